@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib'
 
 import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serve } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
 import { main } from '../src/node/cli/main.ts'
 import type { BenchResult } from './engine.ts'
 import { measureMainThread } from './page.ts'
@@ -30,13 +30,13 @@ export async function run(): Promise<BenchResult[]> {
       fileURLToPath(new URL('../tools/build/guide-pages.mjs', import.meta.url)),
     ])
   const requested = new Set<string>()
-  const site = await serve({
+  const site = await serveStaticFiles({
     root: DIST,
     headers: { 'cache-control': 'max-age=600' },
     onRequest: (path) => requested.add(path),
   })
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
-  const docs = await serve({
+  const docs = await serveStaticFiles({
     root: folder,
     onRequest: (path) => path.startsWith('/etcdscope/') && requested.add(path.slice('/etcdscope'.length)),
   })

@@ -1,9 +1,9 @@
 import { runFuzzSeed } from '../src/sim/fuzz/fuzz-run.ts'
 import { InvariantMonitor } from '../src/sim/fuzz/invariant-monitor.ts'
-import { Player } from '../src/sim/cluster/player.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
-import { defaultConfig, type ClusterConfig } from '../src/model/recording/config.ts'
-import { endOfInstant } from '../src/model/position.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'
+import { posAtEndOfInstant } from '../src/model/position.ts'
 import type { RecordedInput, Recording } from '../src/model/recording/recording.ts'
 
 /** One benchmark measurement. `min` and `max` are the optional lower and upper limits for `value`. */
@@ -24,18 +24,18 @@ export function run(): Promise<BenchResult[]> {
 }
 
 function warmUp(): void {
-  play(Simulation.create(1, defaultConfig(5)), 60 * SECOND)
+  play(Simulation.create(1, defaultClusterConfig(5)), 60 * SECOND)
 }
 
 /** Measures the simulation speed of a cluster that only exchanges heartbeats. */
 function idle(members: number): BenchResult {
-  const value = measureSpeedup(defaultConfig(members), 1200)
+  const value = measureSpeedup(defaultClusterConfig(members), 1200)
   const row = { name: `${members} idle members`, value, unit: 'virtual s / s' }
   return members === 5 ? { ...row, min: 2000 } : row
 }
 
 function busy(members: number, workload: number): BenchResult {
-  const config = { ...defaultConfig(members), workload }
+  const config = { ...defaultClusterConfig(members), workload }
   return {
     name: `${members} members, ${workload} puts per simulated second`,
     value: measureSpeedup(config, 60),
@@ -57,22 +57,22 @@ function measureSpeedup(config: ClusterConfig, seconds: number): number {
 
 /** Measures replay and seek times in a ten-minute recording with five writes per second and periodic crashes. */
 function seek(): readonly BenchResult[] {
-  const config = { ...defaultConfig(5), workload: 5 }
+  const config = { ...defaultClusterConfig(5), workload: 5 }
   const inputs: RecordedInput[] = []
   for (let at = 20; at < 600; at += 40) {
     const member = `n${1 + ((at / 20) % 5)}`
-    inputs.push({ pos: endOfInstant(at * SECOND), input: { kind: 'crash', member } })
-    inputs.push({ pos: endOfInstant((at + 10) * SECOND), input: { kind: 'restart', member } })
+    inputs.push({ pos: posAtEndOfInstant(at * SECOND), input: { kind: 'crash', member } })
+    inputs.push({ pos: posAtEndOfInstant((at + 10) * SECOND), input: { kind: 'restart', member } })
   }
   const recording: Recording = { version: 1, seed: 1, config, inputs }
-  const player = Player.start(recording)
-  const replaySeconds = timed(() => player.runTo(endOfInstant(600 * SECOND)))
+  const player = RecordingPlayer.start(recording)
+  const replaySeconds = timed(() => player.runTo(posAtEndOfInstant(600 * SECOND)))
   let worst = 0
   for (let i = 1; i <= 60; i++) {
     const at = ((i * 37) % 60) * 10 + (i % 7)
     worst = Math.max(
       worst,
-      timed(() => player.seek(endOfInstant(at * SECOND))),
+      timed(() => player.seek(posAtEndOfInstant(at * SECOND))),
     )
   }
   return [
@@ -104,9 +104,9 @@ function checkers(): BenchResult {
   const wall = (isChecked: boolean): number =>
     timed(() => {
       for (const recording of recordings) {
-        const player = Player.start(recording)
+        const player = RecordingPlayer.start(recording)
         const watch = new InvariantMonitor(player.sim, true)
-        player.runTo(endOfInstant(60 * SECOND), isChecked ? (sim) => watch.observe(sim) : undefined)
+        player.runTo(posAtEndOfInstant(60 * SECOND), isChecked ? (sim) => watch.observe(sim) : undefined)
       }
     })
   const rounds = Array.from({ length: 8 }, () => [wall(false), wall(true)] as const)

@@ -1,5 +1,5 @@
-import { gradeAttempt } from '../src/sim/story/grade-run.ts'
-import { parseSubmission } from '../src/model/story/attempts.ts'
+import { gradeExerciseAttempt } from '../src/sim/story/grade-run.ts'
+import { parseStudentSubmission } from '../src/model/story/attempts.ts'
 import { sampleSubmissionLinks, sampleAssignmentPage } from '../tests/random-assignments.ts'
 import type { BenchResult } from './engine.ts'
 
@@ -10,8 +10,8 @@ export function run(): Promise<BenchResult[]> {
   const text = sampleAssignmentPage()
   const links = sampleSubmissionLinks(text, STUDENTS)
   const began = performance.now()
-  for (const { run: submitted } of links.map(parseSubmission))
-    if (submitted.ok) gradeAttempt(text, submitted.value)
+  for (const { run: submitted } of links.map(parseStudentSubmission))
+    if (submitted.ok) gradeExerciseAttempt(text, submitted.value)
   const value = (performance.now() - began) / 1000
   return Promise.resolve([
     { name: `${STUDENTS} submissions for a five-member assignment, graded`, value, unit: 's' },

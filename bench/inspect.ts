@@ -5,16 +5,16 @@ import { join } from 'node:path'
 import { concatBytes, EMPTY_BYTES, encodeUtf8 } from '../src/base/bytes.ts'
 import { crc32c } from '../src/base/crc32c.ts'
 import { id64 } from '../src/base/id64.ts'
-import { openFileSource } from '../src/node/cli/file-source.ts'
+import { openFileByteSource } from '../src/node/cli/file-source.ts'
 import { openDataDirs } from '../src/etcd/datadir/inspect.ts'
-import { encodeFrame } from '../src/etcd/wal/frame.ts'
-import { scanSegment } from '../src/etcd/wal/scan.ts'
+import { encodeWalFrame } from '../src/etcd/wal/frame.ts'
+import { scanWalSegment } from '../src/etcd/wal/scan.ts'
 import { encodeInternalRaftRequest } from '../src/model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, putRequest } from '../src/model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest, createPutRequest } from '../src/model/pb/etcdserverpb.ts'
 import { decodeEntry, encodeEntry } from '../src/model/pb/raftpb-codec.ts'
 import type { WalRecord } from '../src/model/pb/walpb.ts'
 import type { BenchResult } from './engine.ts'
-import { createLargeDb } from './data/large-db.ts'
+import { createLargeBoltFile } from './data/large-db.ts'
 
 const WAL_BYTES = 64e6
 /** Size of the benchmark db, in pages of 4096 bytes. */
@@ -39,7 +39,7 @@ function wal(dir: string, open: number[]): BenchResult[] {
   const written = cpuSeconds(() => (bytes = walBytes()))
   writeFileSync(path, bytes)
   const read = cpuSeconds(() => {
-    const { records } = scanSegment(bytes, 0, true)
+    const { records } = scanWalSegment(bytes, 0, true)
     for (const { record } of records) {
       if (record.type === 'entry' && !decodeEntry(record.data ?? EMPTY_BYTES).ok)
         throw new Error('it decodes')
@@ -62,7 +62,7 @@ function wal(dir: string, open: number[]): BenchResult[] {
 
 /** Measures the extra memory and the CPU time needed to inspect a db that is too large to load into memory. */
 function db(): BenchResult[] {
-  const source = createLargeDb(DB_PAGES)
+  const source = createLargeBoltFile(DB_PAGES)
   let readCount = 0
   let max = 0
   const baseline = memory()
@@ -98,13 +98,13 @@ function walBytes(): Uint8Array {
   const frames: Uint8Array[] = []
   const add = (type: WalRecord['type'], data: Uint8Array | null): number => {
     crc = crc32c(data ?? new Uint8Array(0), crc)
-    const frame = encodeFrame({ type, crc, data })
+    const frame = encodeWalFrame({ type, crc, data })
     frames.push(frame)
     return frame.length
   }
   for (let index = 1, bytes = add('crc', null); bytes < WAL_BYTES; index++) {
-    const put = putRequest(encodeUtf8(`key/${index % 5000}`), VALUE)
-    const data = encodeInternalRaftRequest(internalRaftRequest(id64(index), { put }))
+    const put = createPutRequest(encodeUtf8(`key/${index % 5000}`), VALUE)
+    const data = encodeInternalRaftRequest(createInternalRaftRequest(id64(index), { put }))
     bytes += add('entry', encodeEntry({ type: 'EntryNormal', term: 2, index, data }))
   }
   return concatBytes(frames)
@@ -112,7 +112,7 @@ function walBytes(): Uint8Array {
 
 /** Returns the CPU seconds needed to inspect one file. CPU time is unaffected by other load on the machine. */
 function measureInspect(path: string, open: number[]): number {
-  const source = openFileSource(path, open)
+  const source = openFileByteSource(path, open)
   return cpuSeconds(() => {
     const opened = openDataDirs([{ path, source }])
     if (!opened.ok || opened.value.members.length !== 1) throw new Error('the file can be inspected')

@@ -2,7 +2,7 @@ import { chromium, type Browser, type CDPSession, type Page } from '@playwright/
 import { fileURLToPath } from 'node:url'
 
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serve } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
 import type { BenchResult } from './engine.ts'
 
 const SECONDS = 5
@@ -27,7 +27,7 @@ interface MainThreadLoad {
 
 /** Measures the startup time and rendering cost of the built page on its default run, in a browser without a GPU. */
 export async function run(): Promise<BenchResult[]> {
-  const site = await serve({ root: fileURLToPath(new URL('../dist/', import.meta.url)) })
+  const site = await serveStaticFiles({ root: fileURLToPath(new URL('../dist/', import.meta.url)) })
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
   try {
     const start = await measureStartup(browser, site.url)

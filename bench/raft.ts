@@ -111,7 +111,7 @@ class RawCluster {
     this.stepped = 0
   }
 
-  /** Commits `entries` more entries, keeping up to `highlightInFlight` proposals outstanding. */
+  /** Commits `entries` more entries, keeping up to `inFlightMessageHighlights` proposals outstanding. */
   commit(entries: number, inFlight: number): void {
     const end = this.applied + entries
     let proposed = this.applied

@@ -1,5 +1,5 @@
 import { axeViolations } from './axe.ts'
-import { memberButton, memberButtons } from './user-actions.ts'
+import { locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 for (const theme of ['light', 'dark'])
@@ -24,12 +24,12 @@ for (const theme of ['light', 'dark'])
 test('axe reports no violations on a phone or in an embed', async ({ page, site }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(`${site}#v=1&play=0&t=3s`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   expect(await axeViolations(page)).toEqual([])
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto('about:blank')
   await page.goto(`${site}#v=1&play=0&t=3s&embed=stage+narration+timeline&controls=play`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   expect(await axeViolations(page)).toEqual([])
 })
 
@@ -38,10 +38,10 @@ test('each member is one button whose name includes its role, term, last index a
   site,
 }) => {
   await page.goto(`${site}#v=1&play=0&t=4s`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-    await expect(memberButton(page, name)).toHaveCount(1)
-    await expect(memberButton(page, name)).toHaveAccessibleName(
+    await expect(locateMemberButton(page, name)).toHaveCount(1)
+    await expect(locateMemberButton(page, name)).toHaveAccessibleName(
       /^n\d, (leader|follower), term \d+, log to \d+, commit \d+$/,
     )
   }
@@ -50,7 +50,7 @@ test('each member is one button whose name includes its role, term, last index a
 test('with reduced motion, the page starts paused and shows the setting as on', async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(site)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Reduce motion' })).toHaveAttribute('aria-pressed', 'true')
 })

@@ -2,8 +2,8 @@ import type { BrowserContext, Locator, Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
-import { defaultPageConfig } from '../src/model/recording/config.ts'
-import { decodeLinkText, encodeLinkText } from '../src/model/recording/text-link.ts'
+import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
+import { decompressTextFromUrl, compressTextForUrl } from '../src/model/recording/text-link.ts'
 import {
   crashAndRestartRecording,
   sampleSubmissionLinks,
@@ -11,7 +11,7 @@ import {
   randomAssignment,
 } from '../tests/random-assignments.ts'
 import { expect, test, readTraceHash } from './site.ts'
-import { pressUntil } from './user-actions.ts'
+import { pressUntilFocused } from './user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -109,7 +109,7 @@ test('a captioned run opens at the moment the caption was written', async ({ pag
 
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
   expect(await readFile(await saved.path(), 'utf8')).toBe(
-    decodeLinkText(viewer.url().split('story=')[1] ?? '', 1e6),
+    decompressTextFromUrl(viewer.url().split('story=')[1] ?? '', 1e6),
   )
   await button(viewer, 'A run with captions').click()
   await menuItem(viewer, 'Handout').click()
@@ -171,14 +171,14 @@ test('a hostile link either plays or shows an error, and makes no third-party re
     [task('Large', `at 1s\n${'# filler\n'.repeat(230_000)}`), 'longer than a story may be'],
     [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'too much work to simulate'],
   ] as const) {
-    await page.goto(`${site}#story=${encodeLinkText(text)}`)
+    await page.goto(`${site}#story=${compressTextForUrl(text)}`)
     await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })
     await expect(page.locator('img[src*=evil], a[href*=evil], a[href^=javascript]')).toHaveCount(0)
   }
   const heavy = {
     ...crashAndRestartRecording(),
     inputs: [],
-    config: { ...defaultPageConfig(7, '3.6'), workload: 1000 },
+    config: { ...defaultAppClusterConfig(7, '3.6'), workload: 1000 },
   }
   await page.goto('about:blank')
   await page.goto(`${site}#t=3600s&r=${encodeRecording(heavy)}`)
@@ -207,7 +207,7 @@ async function press(page: Page, target: Locator): Promise<void> {
 
 async function createByKeyboard(page: Page, what: string): Promise<void> {
   await press(page, button(page, 'Create'))
-  await pressUntil('ArrowDown', menuItem(page, what))
+  await pressUntilFocused('ArrowDown', menuItem(page, what))
   await page.keyboard.press('Enter')
 }
 
@@ -278,7 +278,7 @@ test('an assignment’s scheduled actions happen on time, and happen again after
     page.evaluate(
       'etcdscope.recording().inputs.map(({ pos, input }) => `${pos.at} ${input.kind} ${input.member}`).join()',
     )
-  await page.goto(`${site}#story=${encodeLinkText(text)}`)
+  await page.goto(`${site}#story=${compressTextForUrl(text)}`)
   await button(page, 'Begin').click(SLOW)
   await expect.poll(crashes, SLOW).toMatch(/^\d+ crash n3$/)
   const first = await crashes()

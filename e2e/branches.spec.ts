@@ -1,9 +1,9 @@
 import {
   advanceTime,
   crashLeader,
-  playbackControls,
-  memberButton,
-  memberButtons,
+  locatePlaybackControls,
+  locateMemberButton,
+  locateMemberButtons,
   waitForLeader,
 } from './user-actions.ts'
 import { expect, test, readTraceHash } from './site.ts'
@@ -15,7 +15,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   site,
 }) => {
   await page.goto(`${site}#v=1&seed=7&set.workload=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await test.step('elect a leader and crash it', () => crashLeader(page))
   const crashed = await readTraceHash(page)
   const open = page.getByRole('button', { name: /^\d old branch(es)?$/ })
@@ -25,10 +25,10 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   const paused =
     await test.step('a different action at an earlier time turns the first run into a branch', async () => {
       await page.getByRole('button', { name: new RegExp(`^Go to t\\d ${first} elected, `) }).click()
-      await expect(memberButton(page, first)).toHaveAccessibleName(/, leader/)
-      await memberButton(page, first).click()
+      await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, leader/)
+      await locateMemberButton(page, first).click()
       await page.getByRole('button', { name: 'Pause', exact: true }).last().click()
-      await expect(memberButton(page, first)).toHaveAccessibleName(/paused/)
+      await expect(locateMemberButton(page, first)).toHaveAccessibleName(/paused/)
       await expect(open).toHaveAccessibleName('1 old branch')
       await expect(open).toHaveAccessibleDescription(/^Runs that you left/)
       return readTraceHash(page)
@@ -41,14 +41,18 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
     await page.keyboard.press('Tab')
     await expect(rows).toBeFocused()
     await page.keyboard.press('Enter')
-    await expect(memberButton(page, first)).not.toHaveAccessibleName(/paused/)
+    await expect(locateMemberButton(page, first)).not.toHaveAccessibleName(/paused/)
     // The branch list has closed, so Space toggles playback again.
     await page.keyboard.press('Space')
-    await expect(playbackControls(page).getByRole('button', { name: 'Pause', exact: true })).toBeFocused()
+    await expect(
+      locatePlaybackControls(page).getByRole('button', { name: 'Pause', exact: true }),
+    ).toBeFocused()
     await page.keyboard.press('Space')
-    await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeFocused()
+    await expect(
+      locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }),
+    ).toBeFocused()
     await expect(rows).toHaveCount(0)
-    await playbackControls(page).getByRole('button', { name: 'Go to end' }).click()
+    await locatePlaybackControls(page).getByRole('button', { name: 'Go to end' }).click()
     await expect.poll(() => readTraceHash(page)).toBe(crashed)
     await expect(open).toHaveAccessibleName('1 old branch')
   })
@@ -59,14 +63,14 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
       .locator('rect')
       .last()
       .click({ position: { x: 1, y: 1 } })
-    await expect(memberButton(page, first)).toHaveAccessibleName(/paused/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/paused/)
     await expect.poll(() => readTraceHash(page)).toBe(paused)
   })
 
   await test.step('undo also creates a branch', async () => {
     await page.getByRole('button', { name: /^Undo/ }).last().click()
     await expect(open).toHaveAccessibleName('2 old branches')
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, leader/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, leader/)
   })
 })
 
@@ -76,14 +80,14 @@ test.describe('on a phone', () => {
   test('an abandoned branch can be restored from the timeline menu', async ({ page, site }) => {
     await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
     const first = await waitForLeader(page)
-    await memberButton(page, first).tap()
+    await locateMemberButton(page, first).tap()
     await page.getByRole('button', { name: 'Crash', exact: true }).first().tap()
     await advanceTime(page, 3)
     await waitForLeader(page, [first])
     await page.getByRole('button', { name: 'Undo', exact: true }).tap()
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, leader/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, leader/)
     await page.getByRole('button', { name: 'Jump to' }).tap()
     await page.getByRole('button', { name: new RegExp(`^Restore: old branch .*crash ${first}`) }).tap()
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
 })

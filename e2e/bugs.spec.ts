@@ -1,5 +1,5 @@
-import { serveStaticPages } from './static-pages.ts'
-import { serveHostPage, expect, test } from './site.ts'
+import { serveStaticStoryPages } from './static-pages.ts'
+import { serveEmbedHostPage, expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -53,8 +53,8 @@ test('Compare offers every patch release', async ({ page, site }) => {
 })
 
 test('an embedded bug appears as a card that plays when clicked', async ({ page, site }) => {
-  await serveStaticPages(page, site, 'bug-stale-read')
-  const notes = await serveHostPage(
+  await serveStaticStoryPages(page, site, 'bug-stale-read')
+  const notes = await serveEmbedHostPage(
     `<!doctype html><html lang="en"><title>Notes</title><script src="${site}etcd-scope.js"></script><etcd-scope bug="stale-read"></etcd-scope>`,
   )
   await page.goto(notes.url)

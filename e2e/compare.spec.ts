@@ -1,8 +1,8 @@
-import { defaultConfig } from '../src/model/recording/config.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import { playStoryOrThrow } from '../tests/play-story.ts'
-import { INPUT_METHODS } from './user-actions.ts'
+import { INPUT_DEVICE_DRIVERS } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -11,7 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const PARTITIONED_RUN: Recording = {
   version: 1,
   seed: 7,
-  config: { ...defaultConfig(5), release: '3.7.1', preVote: false },
+  config: { ...defaultClusterConfig(5), release: '3.7.1', preVote: false },
   inputs: [
     {
       pos: { at: 2_500_000, seq: 0 },
@@ -23,7 +23,7 @@ const PARTITIONED_RUN: Recording = {
 
 const leaderInTerm = (term: string): RegExp => new RegExp(`, leader, term ${term},`)
 
-for (const { name, use, press, choose } of INPUT_METHODS)
+for (const { name, use, press, choose } of INPUT_DEVICE_DRIVERS)
   test.describe(name, () => {
     test.use(use)
 

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { playbackControls, memberButtons, waitForLeader, pausePlayback } from './user-actions.ts'
+import { locatePlaybackControls, locateMemberButtons, waitForLeader, pausePlayback } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 const RUN = '#v=1&seed=12&set.workload=0'
@@ -15,7 +15,7 @@ const commandItem = (page: Page, text: string): Locator =>
 /** Opens a paused cluster with a leader, and focuses the console. Each command plays until it ends. */
 async function openConsole(page: Page, site: string): Promise<void> {
   await page.goto(`${site}${RUN}&t=3s&play=0&speed=1`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await waitForLeader(page)
   await page.keyboard.press('/')
   await expect(prompt(page)).toBeFocused()
@@ -98,7 +98,9 @@ test('the console runs commands, reads input, streams watches and follows the pl
     const line = page.getByRole('button', { name: 'put tea green: trace it through the cluster' })
     await line.focus()
     await page.keyboard.press('Enter')
-    await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+    await expect(
+      locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }),
+    ).toBeVisible()
     await expect(page.locator('[role=log] > ol > li')).toHaveCount(1)
     expect(all).toBeGreaterThan(8)
     await expect(commandItem(page, 'put tea green').first()).toContainText('waiting')
@@ -129,7 +131,7 @@ test('a queued command shows that it is waiting, and playback started by a comma
   await prompt(page).click()
   await type(page, 'put a 1')
   await expect(commandItem(page, 'put a 1')).toContainText('OK')
-  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await type(page, 'watch a')
   await type(page, 'put a 2')
   await expect(commandItem(page, 'put a 2')).toContainText('waiting for the command above')

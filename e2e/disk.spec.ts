@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
-import { defaultPageConfig } from '../src/model/recording/config.ts'
+import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
 import { advanceTime, pausePlayback, tabTo } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
@@ -175,7 +175,7 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     ['Let fsync lie', { kind: 'fsync-lies', lies: true }],
     ['Honest fsync', { kind: 'fsync-lies', lies: false }],
     ['Slow disk', { kind: 'slow-disk', micros: 200_000 }],
-    ['Normal disk', { kind: 'slow-disk', micros: defaultPageConfig(3).fsyncMs * 1000 }],
+    ['Normal disk', { kind: 'slow-disk', micros: defaultAppClusterConfig(3).fsyncMs * 1000 }],
     ['Keep a copy', { kind: 'copy-dir', as: 'A' }],
     ['Torn write', { kind: 'torn-write' }],
     ['Stop cleanly', { kind: 'stop' }],

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import {
-  getBlockSetup,
-  diffAgainstCapture,
-  DOCS_PAGES,
-  buildBlockText,
-  PROMPT_RESPONSES,
-  type DocsPage,
+  getCodeBlockSetup,
+  diffAgainstCapturedOutput,
+  DOCS_PAGE_FIXTURES,
+  buildCodeBlockText,
+  DOCS_PROMPT_ANSWERS,
+  type DocsPageFixture,
 } from '../tests/docs-pages.ts'
 
 /**
@@ -23,7 +23,7 @@ const FENCE = /^( *)```.*\n[^]*?^ *```$/gm
  * path of a checkout of etcd's website, the blocks are copied verbatim from it.
  */
 export function buildDocsMarkdown(name: string, website?: string): string {
-  const { release, blocks } = DOCS_PAGES[name] as DocsPage
+  const { release, blocks } = DOCS_PAGE_FIXTURES[name] as DocsPageFixture
   const source =
     website === undefined ? null : readFileSync(join(website, 'content/en/docs/v3.6', `${name}.md`), 'utf8')
   const websiteFences = [...(source ?? '').matchAll(FENCE)].map(([fence, indent = '']) =>
@@ -32,8 +32,8 @@ export function buildDocsMarkdown(name: string, website?: string): string {
   const wrapped = Object.keys(blocks)
     .map(Number)
     .map((number) => {
-      const before = getBlockSetup(name, number)
-      const fence = websiteFences[number - 1] ?? `\`\`\`bash\n${buildBlockText(name, number)}\n\`\`\``
+      const before = getCodeBlockSetup(name, number)
+      const fence = websiteFences[number - 1] ?? `\`\`\`bash\n${buildCodeBlockText(name, number)}\n\`\`\``
       return `Block ${number}:\n\n<div id="block-${number}"${before === null ? '' : ` data-before="${before}"`}>\n\n${fence}\n\n</div>\n`
     })
   return `---\ntitle: ${name}\n---\n\n<div data-etcd-release="${release}"></div>\n\n${wrapped.join('\n')}`
@@ -50,17 +50,17 @@ export interface DocsBlockResult {
 export async function runDocsPage(page: Page, name: string): Promise<readonly DocsBlockResult[]> {
   const results: DocsBlockResult[] = []
   await page.locator('etcd-run button').first().waitFor()
-  for (const number of Object.keys((DOCS_PAGES[name] as DocsPage).blocks).map(Number)) {
+  for (const number of Object.keys((DOCS_PAGE_FIXTURES[name] as DocsPageFixture).blocks).map(Number)) {
     const block = page.locator(`#block-${number} etcd-run`)
     if ((await block.count()) === 0) {
       const needsButton =
-        diffAgainstCapture(name, number, []) && buildBlockText(name, number).includes('etcdctl')
+        diffAgainstCapturedOutput(name, number, []) && buildCodeBlockText(name, number).includes('etcdctl')
       results.push({ number, outcome: 'without a button', difference: needsButton ? 'it has no button' : '' })
       continue
     }
     await block.getByRole('button', { name: /^Run \S/ }).click()
     await block.getByRole('button', { name: 'Start over' }).waitFor()
-    for (const text of PROMPT_RESPONSES[`${name} ${number}`] ?? []) {
+    for (const text of DOCS_PROMPT_ANSWERS[`${name} ${number}`] ?? []) {
       const before = await block.getByRole('log').textContent()
       await block.locator('input').fill(text)
       await block.locator('input').press('Enter')
@@ -83,7 +83,7 @@ export async function runDocsPage(page: Page, name: string): Promise<readonly Do
       stdout,
       stderr,
     }))
-    const difference = diffAgainstCapture(name, number, printed)
+    const difference = diffAgainstCapturedOutput(name, number, printed)
     const outcome =
       difference === null ? 'run, with nothing captured' : difference === '' ? 'as captured' : 'otherwise'
     results.push({ number, outcome, difference: difference ?? '' })

@@ -1,5 +1,5 @@
 import { axeViolations } from './axe.ts'
-import { serveHostPage, expect, test } from './site.ts'
+import { serveEmbedHostPage, expect, test } from './site.ts'
 
 const BLOCKS = [
   '$ etcdctl put color red\nOK',
@@ -18,7 +18,7 @@ test.use({ visits: 'first' })
 test('a page’s code blocks share one cluster under a strict CSP, load nothing until run, and store nothing', async ({
   page,
 }) => {
-  const docs = await serveHostPage(buildHostPage('etcdscope/'), {
+  const docs = await serveEmbedHostPage(buildHostPage('etcdscope/'), {
     'content-security-policy': "default-src 'none'; script-src 'self'; worker-src 'self'",
   })
   const requested: string[] = []
@@ -68,7 +68,7 @@ test('code blocks also run cross-origin, and See how plays the command until it 
   page,
   site,
 }) => {
-  const docs = await serveHostPage(buildHostPage(site))
+  const docs = await serveEmbedHostPage(buildHostPage(site))
   await page.goto(docs.url)
   await page.getByRole('button', { name: 'Run etcdctl put color red' }).click()
   await expect(page.getByRole('log')).toHaveText('OK')

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 
-import { INPUT_METHODS } from './user-actions.ts'
+import { INPUT_DEVICE_DRIVERS } from './user-actions.ts'
 import { findVisualProblems } from './visual-checks.ts'
 import { findUntranslatedText } from './translation-checks.ts'
-import { openVisualTestPage, setDisplay, type DisplaySettings } from './visual-page.ts'
+import { openVisualTestPage, applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
 import { expect, test } from './site.ts'
 
 const DISPLAYS: readonly DisplaySettings[] = [
@@ -18,7 +18,7 @@ const DISPLAYS: readonly DisplaySettings[] = [
 
 const alert = (page: Page) => page.getByRole('alert')
 
-for (const { name, use, press, type } of INPUT_METHODS)
+for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
   test.describe(name, () => {
     test.use(use)
 
@@ -66,7 +66,7 @@ test('a drill fits every screen size, before and after the stage is revealed', a
   for (const isRevealed of [false, true]) {
     if (isRevealed) await page.getByRole('button', { name: /Reveal the cluster|看答案/ }).click()
     for (const display of DISPLAYS) {
-      await setDisplay(page, display)
+      await applyDisplaySettings(page, display)
       // The drill's text changes language only after the incident has been replayed.
       await expect.poll(() => findUntranslatedText(page, ['put colour red'])).toEqual([])
       // A phone shows one tool at a time.

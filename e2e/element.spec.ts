@@ -1,4 +1,4 @@
-import { serveHostPage, expect, test } from './site.ts'
+import { serveEmbedHostPage, expect, test } from './site.ts'
 
 const PAGE = (site: string): string => `<!doctype html>
 <html lang="en"><title>A page of docs</title>
@@ -13,7 +13,7 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
   page,
   site,
 }) => {
-  const docs = await serveHostPage(PAGE(site))
+  const docs = await serveEmbedHostPage(PAGE(site))
   await page.goto(docs.url)
   const one = page.frameLocator('#one >> iframe')
   await page.getByRole('button', { name: 'crash it' }).click()
@@ -45,7 +45,7 @@ test('an embed is controlled by buttons in the host page and follows its theme, 
 })
 
 test('an embed with load="now" starts before it is scrolled into view', async ({ page, site }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     `<!doctype html><html lang="en"><title>A page of docs</title><script src="${site}etcd-scope.js"></script>
     <div style="height:3000px"></div><etcd-scope href="#seed=12&t=2s" load="now"></etcd-scope></html>`,
   )
@@ -67,7 +67,7 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   await dialog.getByRole('button', { name: 'Custom element' }).click()
   const code = (await dialog.locator('pre').textContent()) ?? ''
   expect(code).toContain('scene="two-leaders" parts="stage+narration+timeline"')
-  const docs = await serveHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
+  const docs = await serveEmbedHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
   await page.goto(docs.url)
   await page.getByRole('button', { name: 'Try it live' }).click()
   const frame = page.frameLocator('etcd-scope >> iframe')

@@ -1,5 +1,5 @@
-import { memberButtons } from './user-actions.ts'
-import { serveHostPage, expect, test } from './site.ts'
+import { locateMemberButtons } from './user-actions.ts'
+import { serveEmbedHostPage, expect, test } from './site.ts'
 
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
@@ -12,11 +12,11 @@ for (const { width, height, hash } of [
   }) => {
     await page.setViewportSize({ width, height })
     await page.goto(`${site}#v=1&t=3s&${hash}`)
-    await expect(memberButtons(page)).toHaveCount(5)
+    await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('banner')).toHaveCount(0)
     await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('log') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-    const outside = await memberButtons(page).evaluateAll((buttons) =>
+    const outside = await locateMemberButtons(page).evaluateAll((buttons) =>
       buttons
         .map((button) => button.getBoundingClientRect())
         .filter((box) => box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight),
@@ -56,7 +56,7 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
 test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
-  await memberButtons(page).first().click()
+  await locateMemberButtons(page).first().click()
   await expect(page.getByRole('button', { name: 'Crash', exact: true })).toHaveCount(0)
 })
 
@@ -67,7 +67,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   await page.setViewportSize({ width: 360, height: 460 })
   await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+keys+narration&controls=play`)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
-  const covered = await memberButtons(page).evaluateAll((buttons, corner) => {
+  const covered = await locateMemberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())
     return boxes.filter(
       (box) => box.right > (corner?.x ?? 0) && box.top < (corner?.y ?? 0) + (corner?.height ?? 0),
@@ -92,8 +92,8 @@ test('a host page can read and seek the frame, but can act only if the URL allow
 }) => {
   const html = (allow: string): string =>
     `<!doctype html><title>A page of docs</title><iframe width="720" height="480" src="${site}#v=1&embed=stage+timeline${allow}"></iframe>`
-  const untrustedHost = await serveHostPage(html(''))
-  const trustedHost = await serveHostPage((origin) => html(`&allow=${origin}`))
+  const untrustedHost = await serveEmbedHostPage(html(''))
+  const trustedHost = await serveEmbedHostPage((origin) => html(`&allow=${origin}`))
 
   const call = (
     name: string,
@@ -125,7 +125,7 @@ test('a host page can read and seek the frame, but can act only if the URL allow
 })
 
 test('ten thousand hostile messages leave the frame unchanged and responsive', async ({ page, site }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     `<!doctype html><title>A hostile page</title><iframe width="720" height="480" src="${site}#v=1&t=3s&embed=stage"></iframe>`,
   )
   await page.goto(docs.url)

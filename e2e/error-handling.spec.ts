@@ -1,4 +1,4 @@
-import { memberButtons, waitForLeader } from './user-actions.ts'
+import { locateMemberButtons, waitForLeader } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 const BAD_URLS = [
@@ -16,7 +16,7 @@ for (const { what, hash, says } of BAD_URLS)
   }) => {
     await page.goto(`${site}#${hash}&speed=1`)
     await expect(page.getByRole('status').filter({ hasText: says })).toBeVisible()
-    await expect(memberButtons(page)).toHaveCount(5)
+    await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
     await page.getByRole('button', { name: 'Dismiss' }).click()
     await expect(page.getByText(says)).toHaveCount(0)
@@ -29,14 +29,14 @@ test('an unknown URL key is ignored with one console message', async ({ page, si
     if (message.text().startsWith('etcdscope:')) notes.push(message.text())
   })
   await page.goto(`${site}#v=1&colour=blue&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   expect(notes).toHaveLength(1)
   expect(notes[0]).toContain('colour')
 })
 
 test('a worker crash is reported, and the same run can be restarted', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const [worker] = page.workers()
   await worker!.evaluate(() => {
     setTimeout(() => {
@@ -50,6 +50,6 @@ test('a worker crash is reported, and the same run can be restarted', async ({ p
   await expect(alert.getByRole('button', { name: 'Copy recording' })).toBeVisible()
   await alert.getByRole('button', { name: 'Start again' }).click()
   await expect(alert).toHaveCount(0)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
 })

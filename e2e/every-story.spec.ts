@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LANGS } from '../src/base/lang.ts'
-import { pageNameToSource } from '../src/model/story/source.ts'
+import { pageNameToStoryRef } from '../src/model/story/source.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 
 /** Steps through every scene and lesson at a projector resolution of 1366 × 768. */
@@ -24,7 +24,7 @@ function findOverflows(page: Page): Promise<readonly string[]> {
 
 for (const lang of LANGS)
   for (const { name, links, title } of readGuide(lang).cards.values()) {
-    const { kind, id } = pageNameToSource(name)
+    const { kind, id } = pageNameToStoryRef(name)
     if (links !== null || (kind !== 'scene' && kind !== 'lesson')) continue
     test(`every step of ${name} is shown, and its caption fits (${lang})`, async ({ shared }) => {
       const page = await shared.page('stories')

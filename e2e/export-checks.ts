@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
  * Exports the stage as SVG with the page's Save button, and returns the differences between the file's marks and those
  * on screen.
  */
-export async function findExportProblems(page: Page): Promise<readonly string[]> {
+export async function findSvgExportProblems(page: Page): Promise<readonly string[]> {
   const { still, moving } = await page.evaluate(() => ({
     still: [...document.querySelectorAll('main [data-mark]')].map(
       (mark) => mark.getAttribute('data-mark') ?? '',

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
-import { serve } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
 import { DIST_DIR, expect, test } from './site.ts'
 
 const STRICT_CSP =
@@ -17,7 +17,7 @@ async function savePicture(page: Page, kind: 'SVG' | 'PNG'): Promise<{ name: str
 }
 
 test('the stage exports as an SVG with all its marks and as a PNG, under a strict CSP', async ({ page }) => {
-  const site = await serve({ root: DIST_DIR, headers: { 'content-security-policy': STRICT_CSP } })
+  const site = await serveStaticFiles({ root: DIST_DIR, headers: { 'content-security-policy': STRICT_CSP } })
   await page.goto(`${site.url}#v=1&t=3s&play=0&select=member:n3`)
   await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
 

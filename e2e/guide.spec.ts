@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
-import { advanceTime, memberButtons, putKey } from './user-actions.ts'
+import { advanceTime, locateMemberButtons, putKey } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 // With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
@@ -126,12 +126,12 @@ test('the New cluster dialog validates its settings, starts the cluster and upda
   await dialog.getByLabel('Election timeout').fill('2000')
   await start.click()
   await expect(dialog).toHaveCount(0)
-  await expect(memberButtons(page)).toHaveCount(3)
+  await expect(locateMemberButtons(page)).toHaveCount(3)
   await expect(page).toHaveURL(/&members=3&.*set\.electionMs=2000/)
   await page.reload()
-  await expect(memberButtons(page)).toHaveCount(3)
+  await expect(locateMemberButtons(page)).toHaveCount(3)
   await page.goBack()
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
 test('a glossary term in a caption opens a definition that closes without leaving the story and links to a demo scene', async ({

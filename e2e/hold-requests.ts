@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 /** Delays every request for `url` until the returned function is called. */
-export async function holdRequests(page: Page, url: string | RegExp): Promise<() => void> {
+export async function holdHttpRequests(page: Page, url: string | RegExp): Promise<() => void> {
   let release = (): void => undefined
   const released = new Promise<void>((resolve) => (release = resolve))
   await page.route(url, async (route) => {

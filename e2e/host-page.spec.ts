@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { addOfflineSupport } from '../tools/release/offline.mjs'
-import { serve } from '../tools/serve.mjs'
-import { DIST_DIR, serveHostPage, expect, test } from './site.ts'
+import { serveStaticFiles } from '../tools/serve.mjs'
+import { DIST_DIR, serveEmbedHostPage, expect, test } from './site.ts'
 import { measureLayoutShift } from './layout-shift.ts'
 
 /** Tests that an embed behaves well inside a third-party documentation page. */
@@ -24,7 +24,7 @@ const ready = (page: Page): Promise<void> =>
 test('hovering only preloads the embed, and the second click of a double click does not reach it', async ({
   page,
 }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     buildHostPage(`<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope>`),
   )
   await page.goto(docs.url)
@@ -50,7 +50,7 @@ test('hovering only preloads the embed, and the second click of a double click d
 
 for (const width of [1200, 390])
   test(`at ${width} px, the layout does not shift when the script loads late`, async ({ page }) => {
-    const docs = await serveHostPage(
+    const docs = await serveEmbedHostPage(
       buildHostPage(
         `<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope><p>${'After. '.repeat(300)}</p>`,
       ),
@@ -63,7 +63,7 @@ for (const width of [1200, 390])
   })
 
 test('the embed matches the width of the text when that is narrower than the column', async ({ page }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     buildHostPage(
       `<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope>`,
       'body{width:1000px}body>p{max-width:80%}',
@@ -85,7 +85,7 @@ test('an embed registers no service worker and stores nothing', async ({ page })
       '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',
     ),
   )
-  const served = await serve({ root: folder })
+  const served = await serveStaticFiles({ root: folder })
   await page.goto(served.url)
   await page.locator('iframe').first().contentFrame().getByRole('button', { name: /^Next/ }).click()
   await page.reload()
@@ -100,7 +100,7 @@ test('an embed registers no service worker and stores nothing', async ({ page })
 })
 
 test('at 640 px with a timeline, members stay legible and messages are not tab stops', async ({ page }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     buildHostPage(
       '<etcd-scope scene="two-leaders" step="3" parts="stage+narration+timeline" load="now"></etcd-scope>' +
         '<etcd-scope scene="write-path" step="3" parts="stage+narration+timeline" load="now"></etcd-scope>',
@@ -126,7 +126,7 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
 })
 
 test('a cluster without a client is centered', async ({ page }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     buildHostPage('<etcd-scope scene="first-election" layers="all" load="now"></etcd-scope>'),
   )
   await page.goto(docs.url)
@@ -148,7 +148,7 @@ test('a cluster without a client is centered', async ({ page }) => {
 })
 
 test('an element plays a story from a file, and shows an error if the file is missing', async ({ page }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     buildHostPage('<etcd-scope src="outage.md"></etcd-scope><etcd-scope src="gone/outage.md"></etcd-scope>'),
   )
   await writeFile(
@@ -164,7 +164,7 @@ test('an element plays a story from a file, and shows an error if the file is mi
 })
 
 test('user-supplied markup cannot make the embed load a foreign script', async ({ page }) => {
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     `<img name="currentScript" src="/uploads/a">${buildHostPage('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="alive"></etcd-scope>')}<script src="etcdscope/etcd-run.js"></script><pre>etcdctl put a 1</pre>`,
   )
   const scripts: string[] = []

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 import { addOfflineSupport } from '../tools/release/offline.mjs'
-import { serve } from '../tools/serve.mjs'
-import { DIST_DIR, serveHostPage, expect, test } from './site.ts'
+import { serveStaticFiles } from '../tools/serve.mjs'
+import { DIST_DIR, serveEmbedHostPage, expect, test } from './site.ts'
 
 const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
@@ -32,7 +32,7 @@ function collectCspViolations(page: Page): readonly string[] {
 test('the page works at a sub-path under a strict CSP, with no violations and no third-party requests', async ({
   page,
 }) => {
-  const served = await serve({
+  const served = await serveStaticFiles({
     root: DIST_DIR,
     prefix: '/docs/play/',
     headers: { 'content-security-policy': STRICT_CSP },
@@ -58,8 +58,8 @@ test('the page works in a cross-origin frame with a strict CSP, sandboxed to all
   page,
 }) => {
   const policy = STRICT_CSP.replace("worker-src 'self'", "worker-src 'self' blob:")
-  const inner = await serve({ root: DIST_DIR, headers: { 'content-security-policy': policy } })
-  const docs = await serveHostPage(
+  const inner = await serveStaticFiles({ root: DIST_DIR, headers: { 'content-security-policy': policy } })
+  const docs = await serveEmbedHostPage(
     `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s"></iframe>`,
   )
   await page.goto(docs.url)
@@ -78,7 +78,7 @@ test('the page works in same-origin and cross-origin frames, with and without a 
     `src="${site}#v=1&t=2s&embed=stage"`,
     `src="${site}#v=1&t=2s&embed=stage" sandbox="allow-scripts allow-same-origin"`,
   ]
-  const docs = await serveHostPage(
+  const docs = await serveEmbedHostPage(
     `<!doctype html><title>A page of docs</title>${frames.map((frame) => `<iframe width="400" height="300" ${frame}></iframe>`).join('')}`,
   )
   await page.goto(docs.url)
@@ -96,7 +96,7 @@ test('the element works under a strict CSP without violations, and in a page loa
   const reports = collectCspViolations(page)
   const html = (from: string): string =>
     `<!doctype html><html lang="en"><title>A page of docs</title><script src="${from}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s"></etcd-scope></html>`
-  const docs = await serveHostPage(html(site), { 'content-security-policy': policy })
+  const docs = await serveEmbedHostPage(html(site), { 'content-security-policy': policy })
   const expectLeaderShown = () =>
     expect(page.frameLocator('etcd-scope >> iframe').getByRole('button', { name: /, leader/ })).toBeVisible()
   await page.goto(docs.url)
@@ -116,7 +116,7 @@ test('the element works under a strict CSP without violations, and in a page loa
 test('a link that replays differently offers to open in the version that created it, if the site hosts that version', async ({
   page,
 }) => {
-  const docs = await serveHostPage('<!doctype html><title>A page of docs</title>')
+  const docs = await serveEmbedHostPage('<!doctype html><title>A page of docs</title>')
   await symlink(DIST_DIR, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
   const requested: string[] = []
   page.on('request', (request) => {
@@ -182,7 +182,7 @@ test('after one visit, a release build works offline, including its lazy chunks'
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-release-'))
   await cp(DIST_DIR, folder, { recursive: true })
   addOfflineSupport(folder)
-  const served = await serve({ root: folder, prefix: '/docs/etcdscope/' })
+  const served = await serveStaticFiles({ root: folder, prefix: '/docs/etcdscope/' })
   await page.goto(served.url)
   await page.evaluate(() => navigator.serviceWorker.ready)
   await served.close()

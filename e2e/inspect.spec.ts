@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-import { sourceFromBytes } from '../src/base/byte-source.ts'
-import { expandArchive } from '../src/etcd/datadir/inspect.ts'
+import { byteSourceFromArray } from '../src/base/byte-source.ts'
+import { extractIfArchive } from '../src/etcd/datadir/inspect.ts'
 import { DIST_DIR, expect, test } from './site.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/datadir/', import.meta.url))
@@ -39,7 +39,7 @@ async function drop(page: Page, name: string, bytes: Uint8Array): Promise<void> 
 
 /** Returns the files of a sample data dir, with the WAL's preallocated zeros trimmed to keep browser tests fast. */
 function readSampleFiles(sample: string): readonly { readonly path: string; readonly bytes: Uint8Array }[] {
-  const files = expandArchive(sample, sourceFromBytes(readFileSync(`${FIXTURES}${sample}.tar.gz`)))
+  const files = extractIfArchive(sample, byteSourceFromArray(readFileSync(`${FIXTURES}${sample}.tar.gz`)))
   if (!files.ok) throw new Error(files.error)
   return files.value.map(({ path, source }) => ({
     path,

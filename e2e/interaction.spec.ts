@@ -1,4 +1,10 @@
-import { playbackControls, memberButton, waitForLeader, pausePlayback, putKey } from './user-actions.ts'
+import {
+  locatePlaybackControls,
+  locateMemberButton,
+  waitForLeader,
+  pausePlayback,
+  putKey,
+} from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -8,7 +14,7 @@ test('a jump pauses at its target and shows the caption for it', async ({ page, 
   const leader = await waitForLeader(page)
   await page.keyboard.press('j')
   await page.getByRole('button', { name: 'Previous election' }).click()
-  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
     new RegExp(`${leader} is elected leader of term \\d`),
   )
@@ -20,10 +26,10 @@ test('playback waits while the user types a command, and resumes when it is sent
   await page.keyboard.press('/')
   await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused()
   await page.keyboard.type('put colour go')
-  await expect(playbackControls(page)).toContainText('waiting for you')
-  const pausedAt = await playbackControls(page).getByRole('timer').textContent()
+  await expect(locatePlaybackControls(page)).toContainText('waiting for you')
+  const pausedAt = await locatePlaybackControls(page).getByRole('timer').textContent()
   await page.keyboard.type('ld')
-  expect(await playbackControls(page).getByRole('timer').textContent()).toBe(pausedAt)
+  expect(await locatePlaybackControls(page).getByRole('timer').textContent()).toBe(pausedAt)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tabpanel', { name: 'Console' })).toContainText('OK')
 })
@@ -34,7 +40,7 @@ test('an isolated leader can be written to from its action row, and undo reports
 }) => {
   await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
   const leader = await waitForLeader(page)
-  await memberButton(page, leader).click()
+  await locateMemberButton(page, leader).click()
   await page.getByRole('button', { name: 'Isolate', exact: true }).click()
   await page.getByRole('button', { name: 'Write…', exact: true }).click()
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
@@ -51,7 +57,7 @@ test.describe('on a phone', () => {
   test('the console’s buttons do not overlap while a command is pending', async ({ page, site }) => {
     await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
     const leader = await waitForLeader(page)
-    await memberButton(page, leader).tap()
+    await locateMemberButton(page, leader).tap()
     await page.getByRole('button', { name: 'Isolate', exact: true }).tap()
     await page.getByRole('tab', { name: 'Console' }).tap()
     await page.getByRole('textbox').fill('put fruit mango')

@@ -2,11 +2,11 @@ import type { Page } from '@playwright/test'
 
 import {
   advanceTime,
-  logEntries,
+  locateLogEntries,
   readMemberStatuses,
   readLeaders,
-  memberButton,
-  memberButtons,
+  locateMemberButton,
+  locateMemberButtons,
   waitForLeader,
   openSharedLink,
   tabTo,
@@ -52,17 +52,17 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await test.step('the leader’s number key selects it, and k crashes it', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press(first.slice(1))
-    await expect(memberButton(page, first)).toBeFocused()
-    await expect(memberButton(page, first)).toHaveAttribute('aria-pressed', 'true')
+    await expect(locateMemberButton(page, first)).toBeFocused()
+    await expect(locateMemberButton(page, first)).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
   await test.step('write a key from the client card', async () => {
     await write(page, 'tea', 'green')
-    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(4)
+    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(4)
     await page.keyboard.press('Escape')
   })
 
@@ -71,15 +71,15 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('k')
     await advanceTime(page, 2)
-    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(5)
+    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(5)
   })
 
   await test.step('k crashes and restarts the member that has focus', async () => {
     const steps = (await readMemberStatuses(page)).findIndex(
       ({ name, role }) => role === 'follower' && name !== first,
     )
-    const other = memberButtons(page).nth(steps)
-    await memberButtons(page).first().focus()
+    const other = locateMemberButtons(page).nth(steps)
+    await locateMemberButtons(page).first().focus()
     for (let i = 0; i < steps; i++) await page.keyboard.press('Tab')
     await expect(other).toBeFocused()
     await page.keyboard.press('k')
@@ -100,7 +100,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
 
   await test.step('a write to the partitioned leader stays uncommitted, and the majority elects a new leader', async () => {
     await write(page, 'stuck', 'here', second)
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
@@ -109,23 +109,23 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await test.step('undo removes the write, and redo restores it', async () => {
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+z')
-    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
     await page.keyboard.press('Control+Shift+Z')
     await advanceTime(page, 3)
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
 
   await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write(page, 'shape', 'round', third)
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
     await page.keyboard.press('Escape')
     await tabTo(page, /^Heal$/)
     await page.keyboard.press('Enter')
     await advanceTime(page, 3)
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(5)
-    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
+    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
@@ -139,7 +139,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await playOrPause(page, 'Pause')
     await playOrPause(page, 'Play')
     await page.keyboard.press('Home')
-    await expect(memberButtons(page).first()).toHaveAccessibleName(/term 1/)
+    await expect(locateMemberButtons(page).first()).toHaveAccessibleName(/term 1/)
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {

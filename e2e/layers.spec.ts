@@ -1,5 +1,5 @@
-import { holdRequests } from './hold-requests.ts'
-import { serveStaticPages } from './static-pages.ts'
+import { holdHttpRequests } from './hold-requests.ts'
+import { serveStaticStoryPages } from './static-pages.ts'
 import { expect, test } from './site.ts'
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
@@ -19,8 +19,8 @@ test('an introductory lesson hides most layers, and E shows full detail at the s
 })
 
 test('a story’s first image and caption appear before the page script loads', async ({ page, site }) => {
-  await serveStaticPages(page, site, 'lesson-why-a-majority')
-  const release = await holdRequests(page, '**/assets/page-*.js')
+  await serveStaticStoryPages(page, site, 'lesson-why-a-majority')
+  const release = await holdHttpRequests(page, '**/assets/page-*.js')
   await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
   await expect(page.locator('#poster svg')).toContainText('its list')
   await expect(page.locator('#poster')).toContainText('One server')
@@ -40,7 +40,7 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
 })
 
 test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
-  await serveStaticPages(page, site, 'two-copies')
+  await serveStaticStoryPages(page, site, 'two-copies')
   await page.route(/assets\/part-story-loader/, () => undefined)
   await page.goto(`${site}#panel=guide`)
   await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()

@@ -4,12 +4,12 @@ import { id64 } from '../src/base/id64.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { Wal } from '../src/etcd/wal/wal.ts'
 import { encodeInternalRaftRequest } from '../src/model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, putRequest } from '../src/model/pb/etcdserverpb.ts'
-import { clusterId } from '../src/model/pb/membership.ts'
+import { createInternalRaftRequest, createPutRequest } from '../src/model/pb/etcdserverpb.ts'
+import { computeClusterId } from '../src/model/pb/membership.ts'
 import type { Entry } from '../src/model/pb/raftpb.ts'
-import { defaultConfig } from '../src/model/recording/config.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import type { DataDirMember } from '../src/model/data-dirs/data-dirs.ts'
-import { printDataDirs } from '../src/model/data-dirs/print-data-dirs.ts'
+import { encodeDataDirs } from '../src/model/data-dirs/encode-data-dirs.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
 
 const ENTRIES = 100_000
@@ -27,7 +27,7 @@ export function getLongLogRecording(): unknown {
 let cached: unknown
 
 function buildRecording(): unknown {
-  const config = { ...defaultConfig(3), snapshotCount: 1_000_000 }
+  const config = { ...defaultClusterConfig(3), snapshotCount: 1_000_000 }
   const sim = Simulation.create(7, config)
   while ((sim.nextAt() ?? Infinity) <= 4_000_000) sim.step()
   const members = sim.members.map(({ name, id, disk }): DataDirMember => {
@@ -48,8 +48,8 @@ function buildRecording(): unknown {
     return { name, id, membership: 'voter', unstarted: false, files }
   })
   const ids = members.map(({ id }) => id).sort()
-  const text = printDataDirs({
-    clusterId: clusterId(ids),
+  const text = encodeDataDirs({
+    clusterId: computeClusterId(ids),
     confChangeIndex: members.length,
     forceNewClusterMember: '',
     members,
@@ -64,7 +64,7 @@ function buildRecording(): unknown {
 
 function leaseRenewalEntry(index: number, term: number): Entry {
   const key = `/registry/leases/node-${index % NODES}`
-  const put = putRequest(encodeUtf8(key), encodeUtf8(`renewed ${Math.floor(index / NODES)} times`))
-  const data = encodeInternalRaftRequest(internalRaftRequest(id64(BigInt(index)), { put }))
+  const put = createPutRequest(encodeUtf8(key), encodeUtf8(`renewed ${Math.floor(index / NODES)} times`))
+  const data = encodeInternalRaftRequest(createInternalRaftRequest(id64(BigInt(index)), { put }))
   return { type: 'EntryNormal', term, index, data }
 }

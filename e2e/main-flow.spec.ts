@@ -1,17 +1,17 @@
 import {
   advanceTime,
-  playbackControls,
-  logEntries,
+  locatePlaybackControls,
+  locateLogEntries,
   waitForCommitOnAll,
   readMemberStatuses,
   readLeaders,
-  memberButton,
-  memberButtons,
+  locateMemberButton,
+  locateMemberButtons,
   waitForLeader,
   openSharedLink,
   pausePlayback,
   putKey,
-  setSpeed,
+  selectPlaybackSpeed,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -26,7 +26,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await page.goto(`${site}#seed=12&set.workload=0`)
 
   await test.step('the first leader is elected on screen', async () => {
-    await expect(memberButtons(page)).toHaveCount(5)
+    await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('button', { name: /^n\d, candidate/ }).first()).toBeVisible()
     await waitForLeader(page)
   })
@@ -36,11 +36,11 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await page.evaluate(`etcdscope.seek('3s')`)
 
   await test.step('the user crashes the leader, and a new one is elected', async () => {
-    await memberButton(page, first).click()
+    await locateMemberButton(page, first).click()
     await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
-    await setSpeed(page, '1×')
-    await playbackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
+    await selectPlaybackSpeed(page, '1×')
+    await locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
     await waitForLeader(page, [first])
   })
   const second = await waitForLeader(page, [first])
@@ -51,7 +51,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await test.step('a write reaches every running member', async () => {
     await putKey(page, 'colour', 'blue')
     await advanceTime(page, 1)
-    await expect.poll(() => logEntries(page, 'colour=blue').count()).toBe(4)
+    await expect.poll(() => locateLogEntries(page, 'colour=blue').count()).toBe(4)
     const highest = Math.max(
       ...(await readMemberStatuses(page)).map(({ log }) => log).filter(Number.isFinite),
     )
@@ -59,22 +59,22 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   })
 
   await test.step('the crashed member restarts and catches up', async () => {
-    await memberButton(page, first).click()
+    await locateMemberButton(page, first).click()
     await page.getByRole('button', { name: 'Restart', exact: true }).first().click()
-    await expect(memberButton(page, first)).toHaveAccessibleName(/follower/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/follower/)
     await advanceTime(page, 2)
-    await expect.poll(() => logEntries(page, 'colour=blue').count()).toBe(5)
+    await expect.poll(() => locateLogEntries(page, 'colour=blue').count()).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member', async () => {
     await page.getByRole('button', { name: 'Partition', exact: true }).click()
-    await memberButton(page, second).click()
-    await memberButton(page, first).click()
+    await locateMemberButton(page, second).click()
+    await locateMemberButton(page, first).click()
     await page.keyboard.press('Enter')
     await expect(page.getByText(/partition/i).first()).toBeVisible()
     await putKey(page, 'stuck', 'here', second)
     await advanceTime(page, 3)
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
     await waitForLeader(page, [first, second])
   })
   const third = await waitForLeader(page, [first, second])
@@ -82,7 +82,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await test.step('the majority accepts a write that the minority does not receive', async () => {
     await putKey(page, 'shape', 'round', third)
     await advanceTime(page, 1)
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
   })
 
   await test.step('after healing, the uncommitted entry is truncated from every log, and the event log reports it', async () => {
@@ -92,15 +92,15 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     const feed = page.getByRole('region', { name: 'Events' })
     await expect(feed.getByText(/ strikes /).first()).toBeAttached()
     await page.getByRole('button', { name: 'All events' }).click()
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(5)
-    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
+    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
   await test.step('undoing the heal restores the partition', async () => {
     await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
     await expect(page.getByRole('button', { name: 'Heal', exact: true }).first()).toBeEnabled()
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
   })
 
   await test.step('clicking the timeline seeks to before the write', async () => {
@@ -108,7 +108,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     const box = (await timeline.boundingBox())!
     // The timeline's upper row spans the whole run. The lower part shows only the last few seconds.
     await page.mouse.click(box.x + box.width * 0.05, box.y + 24)
-    await expect(logEntries(page, 'colour=blue')).toHaveCount(0)
+    await expect(locateLogEntries(page, 'colour=blue')).toHaveCount(0)
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {

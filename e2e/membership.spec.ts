@@ -6,7 +6,7 @@ import {
   waitForCommitOnAll,
   readMemberStatuses,
   readLeaders,
-  memberButton,
+  locateMemberButton,
   waitForLeader,
   tabTo,
 } from './user-actions.ts'
@@ -43,7 +43,7 @@ async function expectWritesSucceed(page: Page): Promise<void> {
 /** Asserts that the named member catches up with the leader's current log. */
 async function expectCatchUp(page: Page, name: string): Promise<void> {
   await advanceTime(page, 1)
-  await expect(memberButton(page, name)).toHaveAccessibleName(/, (follower|leader), /)
+  await expect(locateMemberButton(page, name)).toHaveAccessibleName(/, (follower|leader), /)
   let log = 0
   await expect.poll(async () => (log = (await readLeaders(page))[0]?.log ?? 0)).toBeGreaterThan(0)
   await advanceTime(page, 1)
@@ -83,7 +83,7 @@ test('by pointer: a learner is added, started and promoted', async ({ page, site
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   await perform(membersPanel(page).getByRole('button', { name: 'Add n4 as learner' }))
   await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
-  await expect(memberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
+  await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
   await expect(membersPanel(page).getByText(/\(100%\); it can be promoted at 90%/)).toBeVisible()
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2')
   const quorumBar = membersPanel(page).getByRole('img').filter({ hasText: 'n1' }).first()
@@ -100,7 +100,7 @@ test('by pointer: a dead member is removed and then replaced, and writes succeed
 }) => {
   await page.goto(`${site}#${RUN}`)
   const dead = await findFollower(page)
-  await memberButton(page, dead).click()
+  await locateMemberButton(page, dead).click()
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
@@ -134,7 +134,7 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const dead = await findFollower(page)
-  await memberButton(page, dead).click()
+  await locateMemberButton(page, dead).click()
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
@@ -290,7 +290,7 @@ test('by keyboard: a dead member must be removed before its replacement is added
   await test.step('a follower’s number key selects it, and k crashes it', async () => {
     await page.keyboard.press(dead.slice(1))
     await page.keyboard.press('k')
-    await expect(memberButton(page, dead)).toHaveAccessibleName(/, down/)
+    await expect(locateMemberButton(page, dead)).toHaveAccessibleName(/, down/)
   })
 
   await test.step('adding a member first is rejected', async () => {
@@ -337,7 +337,7 @@ test('by pointer: a member’s action row opens its server log, and a log line s
 }) => {
   await page.goto(`${site}#${RUN}`)
   const leader = await waitForLeader(page)
-  await memberButton(page, leader).click()
+  await locateMemberButton(page, leader).click()
   await page
     .getByRole('toolbar', { name: /^Actions/ })
     .getByRole('button', { name: 'Server log' })
@@ -349,7 +349,7 @@ test('by pointer: a member’s action row opens its server log, and a log line s
   await elected.getByRole('button', { name: /^Go to/ }).click()
   // At that moment no later lines exist, and the first entry of the term is not yet committed.
   await expect(log.getByRole('listitem').filter({ hasText: 'published' })).toHaveCount(0)
-  await expect(memberButton(page, leader)).toHaveAccessibleName(/leader, term 2/)
+  await expect(locateMemberButton(page, leader)).toHaveAccessibleName(/leader, term 2/)
   await page.getByRole('combobox', { name: 'of' }).selectOption('all members')
   await expect(
     page
@@ -424,7 +424,7 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: 'Members' }).tap()
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
     const dead = await findFollower(page)
-    await memberButton(page, dead).tap()
+    await locateMemberButton(page, dead).tap()
     await perform(
       page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
       'tap',

@@ -1,6 +1,12 @@
 import type { Page } from '@playwright/test'
 
-import { advanceTime, playbackControls, memberButton, memberButtons, waitForLeader } from './user-actions.ts'
+import {
+  advanceTime,
+  locatePlaybackControls,
+  locateMemberButton,
+  locateMemberButtons,
+  waitForLeader,
+} from './user-actions.ts'
 import { expect, test, readTraceHash } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -9,7 +15,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 async function findCoveredMembers(page: Page, text: RegExp): Promise<readonly string[]> {
   const notice = await page.getByRole('status').filter({ hasText: text }).locator('p').boundingBox()
   const covered: string[] = []
-  for (const one of await memberButtons(page).all()) {
+  for (const one of await locateMemberButtons(page).all()) {
     const box = await one.boundingBox()
     const overlaps =
       notice === null ||
@@ -34,9 +40,9 @@ for (const { on, viewport } of [
       await page.clock.install()
       await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
       const leader = await waitForLeader(page)
-      await memberButton(page, leader).click()
+      await locateMemberButton(page, leader).click()
       await page.keyboard.press('k')
-      await expect(memberButton(page, leader)).toHaveAccessibleName(/, down/)
+      await expect(locateMemberButton(page, leader)).toHaveAccessibleName(/, down/)
       const crashAgain = async (): Promise<void> => {
         await page.keyboard.press('Escape')
         await page.keyboard.press('k')
@@ -48,7 +54,7 @@ for (const { on, viewport } of [
         await crashAgain()
         await expect(errorNotice).toBeVisible()
         expect(await findCoveredMembers(page, /is already down/)).toEqual([])
-        await playbackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
+        await locatePlaybackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
         await expect(errorNotice).toHaveCount(0)
       })
 
@@ -70,7 +76,7 @@ for (const { on, viewport } of [
 
     test('a jump that finds nothing shows a brief notice that covers no member', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
-      await expect(memberButtons(page)).toHaveCount(5)
+      await expect(locateMemberButtons(page)).toHaveCount(5)
       await page.getByRole('button', { name: 'Jump to' }).click()
       await page.getByRole('button', { name: 'Previous election' }).click()
       const notice = page.getByRole('status').filter({ hasText: 'no election' })
@@ -84,7 +90,7 @@ for (const { on, viewport } of [
     test('the stage keeps its height as the caption changes', async ({ page, site }) => {
       await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
       const leader = await waitForLeader(page)
-      await memberButton(page, leader).click()
+      await locateMemberButton(page, leader).click()
       await page.keyboard.press('k')
       await page.keyboard.press('Escape')
       await advanceTime(page, 2.5)

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
-import { serve } from '../tools/serve.mjs'
-import { holdRequests } from './hold-requests.ts'
+import { serveStaticFiles } from '../tools/serve.mjs'
+import { holdHttpRequests } from './hold-requests.ts'
 import { DIST_DIR, expect, test } from './site.ts'
 
 const STRICT_CSP =
@@ -31,8 +31,11 @@ test.describe('on a first visit', () => {
       test('a poster without controls shows the cluster exactly where the live page then draws it', async ({
         page,
       }) => {
-        const site = await serve({ root: DIST_DIR, headers: { 'content-security-policy': STRICT_CSP } })
-        const release = await holdRequests(page, PAGE_SCRIPT)
+        const site = await serveStaticFiles({
+          root: DIST_DIR,
+          headers: { 'content-security-policy': STRICT_CSP },
+        })
+        const release = await holdHttpRequests(page, PAGE_SCRIPT)
         await page.goto(site.url, { waitUntil: 'commit' })
         await expect(page.locator('#poster svg text')).toHaveCount(10)
         await expect(page.locator('#poster')).toContainText(text)
@@ -56,7 +59,7 @@ test.describe('on a first visit', () => {
 })
 
 test('a returning visitor sees no poster', async ({ page, site }) => {
-  await holdRequests(page, PAGE_SCRIPT)
+  await holdHttpRequests(page, PAGE_SCRIPT)
   await page.goto(site, { waitUntil: 'commit' })
   await expect(page.locator('.starting')).toBeVisible()
   await expect(page.locator('#poster')).toHaveCount(0)

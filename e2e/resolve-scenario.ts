@@ -1,14 +1,14 @@
-import { resolveRunFromHash, parseHash } from '../src/web/api/url-state.ts'
-import { createApi } from '../src/web/api/js-api.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../src/web/api/url-state.ts'
+import { createPublicApi } from '../src/web/api/js-api.ts'
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { createSession } from '../src/web/session/create-session.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'
-import { spawnInProcess } from '../tests/support/in-process-worker.ts'
+import { spawnInProcessWorker } from '../tests/support/in-process-worker.ts'
 import type { VisualScenario } from './visual-scenarios.ts'
 
 /** The run and position of a visual test scenario, computed in Node with the same session code that the page uses. */
-export interface ResolvedScenario {
+export interface ResolvedVisualScenario {
   /** URL hash that opens the scenario, without the `#`. Empty if the recording does not fit in a URL. */
   readonly hash: string
   /** Trace hash that a page must report once it shows the scenario. */
@@ -21,16 +21,16 @@ export interface ResolvedScenario {
  * Plays a scenario without a browser. Throws if a line fails or the result misses the scenario's minimum term or
  * message count.
  */
-export async function resolveScenario(scenario: VisualScenario): Promise<ResolvedScenario> {
+export async function resolveVisualScenario(scenario: VisualScenario): Promise<ResolvedVisualScenario> {
   const session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: initialRecording(scenario),
     at: null,
     view: {},
     play: false,
     pageUrl: '',
   })
-  const api = createApi(session)
+  const api = createPublicApi(session)
   await api.ready()
   await playScenario(api, scenario)
   const { at, inFlight, members } = api.state()
@@ -49,7 +49,7 @@ export async function resolveScenario(scenario: VisualScenario): Promise<Resolve
 }
 
 function initialRecording({ recording, run = 'seed=7' }: VisualScenario): Recording {
-  if (recording === undefined) return resolveRunFromHash(parseHash(run).state).recording
+  if (recording === undefined) return resolveRunFromUrlHash(parseUrlHash(run).state).recording
   const opened = parseRecording(recording())
   if (!opened.ok) throw new Error('the recording of a scenario is invalid')
   return opened.value

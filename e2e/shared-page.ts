@@ -1,6 +1,6 @@
 import { test as base, type Browser, type Page } from '@playwright/test'
 
-import { serve } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
 import { openVisualTestPage } from './visual-page.ts'
 import { DIST_DIR, expect } from './site.ts'
 
@@ -40,7 +40,7 @@ class SharedPages {
 export const sharedPageTest = base.extend<{ shared: SharedPages }, { sharedPages: SharedPages }>({
   sharedPages: [
     async ({ browser }, use) => {
-      const served = await serve({ root: DIST_DIR })
+      const served = await serveStaticFiles({ root: DIST_DIR })
       const pages = new SharedPages(browser, served.url)
       await use(pages)
       await pages.close()

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { serve } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
 
 export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 
@@ -28,7 +28,7 @@ export const test = base.extend<{
     { auto: true },
   ],
   site: async ({}, use) => {
-    const served = await serve({ root: DIST_DIR })
+    const served = await serveStaticFiles({ root: DIST_DIR })
     await use(served.url)
     await served.close()
   },
@@ -52,13 +52,13 @@ export { expect }
  * Serves `html` as a third-party host page on its own origin, with the built site under `etcdscope/`. If `html` is a
  * function, it receives that origin.
  */
-export async function serveHostPage(
+export async function serveEmbedHostPage(
   html: string | ((origin: string) => string),
   headers: Readonly<Record<string, string>> = {},
 ) {
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
   await symlink(DIST_DIR, join(folder, 'etcdscope'), 'junction')
-  const { url, close } = await serve({ root: folder, headers })
+  const { url, close } = await serveStaticFiles({ root: folder, headers })
   const text = typeof html === 'string' ? html : html(new URL(url).origin)
   await writeFile(join(folder, 'index.html'), text)
   return { url, folder, close: () => Promise.all([close(), rm(folder, { recursive: true })]) }

@@ -1,4 +1,4 @@
-import { holdRequests } from './hold-requests.ts'
+import { holdHttpRequests } from './hold-requests.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-*.js'
@@ -12,7 +12,7 @@ for (const [lang, notice] of [
     site,
   }) => {
     await page.clock.install()
-    const release = await holdRequests(page, WORKER_SCRIPT)
+    const release = await holdHttpRequests(page, WORKER_SCRIPT)
     const fallbacks: string[] = []
     page.on('request', (request) => request.url().includes('/engine-') && fallbacks.push(request.url()))
     await page.goto(`${site}#t=2s&play=0&lang=${lang}`, { waitUntil: 'domcontentloaded' })
@@ -40,7 +40,7 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
   site,
 }) => {
   await page.clock.install({ time: 0 })
-  const release = await holdRequests(page, /part-InspectPanel/)
+  const release = await holdHttpRequests(page, /part-InspectPanel/)
   await page.goto(`${site}#t=2s&play=0`)
   await readLeaderName(page)
   await page.clock.pauseAt(3_600_000)

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 /** Finds text on the page that is too small, clipped, partly covered or overlapping other text. */
-export function findTextProblems(page: Page): Promise<readonly string[]> {
+export function findTextLayoutProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(inspectText)
 }
 

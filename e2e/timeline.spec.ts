@@ -1,9 +1,9 @@
 import {
   crashLeader,
-  playbackControls,
+  locatePlaybackControls,
   readLeaders,
-  memberButton,
-  memberButtons,
+  locateMemberButton,
+  locateMemberButtons,
   waitForLeader,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
@@ -15,7 +15,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
   site,
 }) => {
   await page.goto(`${site}#v=1&seed=7`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const timeline = page.getByRole('slider', { name: 'Timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
   const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
@@ -27,7 +27,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
   await expect(note).toBeVisible()
 
   await test.step('after seeking to the start, the marks remain but the note about the crash is hidden', async () => {
-    await playbackControls(page).getByRole('button', { name: 'Go to start' }).click()
+    await locatePlaybackControls(page).getByRole('button', { name: 'Go to start' }).click()
     await expect.poll(now).toBe(0)
     await expect(crash).toBeVisible()
     const seenTo = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuemax'))
@@ -43,7 +43,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
     await election.click()
     await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
     await crash.click()
-    await expect(memberButton(page, first)).toHaveAccessibleName(/down/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/down/)
     await expect(note).toBeVisible()
   })
 
@@ -66,28 +66,28 @@ test('playback runs until there is a leader and then pauses, and a member campai
   site,
 }) => {
   await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&panel=members&set.preVote=false`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')
     await page.getByRole('group', { name: 'Run until' }).getByRole('button', { name: what }).click()
   }
   await until('a leader is elected')
   const first = await waitForLeader(page)
-  await expect(playbackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   const other = first === 'n2' ? 'n3' : 'n2'
-  await memberButton(page, other).click()
+  await locateMemberButton(page, other).click()
   await page.getByRole('button', { name: `Start an election on ${other}` }).click()
   await until('all members catch up')
-  await expect(memberButton(page, other)).toHaveAccessibleName(/term [3-9]/)
+  await expect(locateMemberButton(page, other)).toHaveAccessibleName(/term [3-9]/)
 })
 
 test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   await page.goto(`${site}#v=1&seed=7&t=3s&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()
   for (const unit of ['caption', 'event', 'message']) {
-    await playbackControls(page).getByRole('combobox', { name: 'Step size' }).first().selectOption(unit)
+    await locatePlaybackControls(page).getByRole('combobox', { name: 'Step size' }).first().selectOption(unit)
     for (const [name, direction] of [
       ['Step', 1],
       ['Step back', -1],
@@ -95,7 +95,7 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
       await page.evaluate(`etcdscope.seek('3s').then(() => etcdscope.step(${direction}, '${unit}'))`)
       const expected = await position()
       await page.evaluate(`etcdscope.seek('3s')`)
-      await playbackControls(page).getByRole('button', { name, exact: true }).click()
+      await locatePlaybackControls(page).getByRole('button', { name, exact: true }).click()
       await expect.poll(position, `${name} by ${unit}`).toBe(expected)
       reached.add(expected)
     }
@@ -106,7 +106,7 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
 
 test('the timeline’s keys move backward and forward within the played range', async ({ page, site }) => {
   await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
   const timeline = page.getByRole('slider', { name: 'Timeline' })
   const KEYS = {

@@ -1,9 +1,9 @@
 import {
   advanceTime,
-  logEntries,
+  locateLogEntries,
   readLeaders,
-  memberButton,
-  memberButtons,
+  locateMemberButton,
+  locateMemberButtons,
   waitForLeader,
   openSharedLink,
 } from './user-actions.ts'
@@ -29,34 +29,34 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   }
 
   await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await waitForLeader(page)
 
   await test.step('the user crashes the leader, and a new one is elected', async () => {
-    await memberButton(page, first).tap()
+    await locateMemberButton(page, first).tap()
     await tapButton('Crash')
-    await expect(memberButton(page, first)).toHaveAccessibleName(/, down/)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
   await test.step('a write reaches every running member, and the crashed member after it restarts', async () => {
     await write('tea', 'green')
-    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(4)
-    await memberButton(page, first).tap()
+    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(4)
+    await locateMemberButton(page, first).tap()
     await tapButton('Restart')
     await advanceTime(page, 2)
-    await expect.poll(() => logEntries(page, 'tea=green').count()).toBe(5)
+    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member, so its write stays uncommitted', async () => {
     await tapButton('Tools')
     await tapButton('Partition')
-    await memberButton(page, second).tap()
-    await memberButton(page, first).tap()
+    await locateMemberButton(page, second).tap()
+    await locateMemberButton(page, first).tap()
     await tapButton('Apply')
     await write('stuck', 'here', second)
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
@@ -64,25 +64,25 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
 
   await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write('shape', 'round', third)
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
     await tapButton('Tools')
     await tapButton('Heal')
     await advanceTime(page, 3)
-    await expect.poll(() => logEntries(page, 'shape=round').count()).toBe(5)
-    await expect(logEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
+    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
   await test.step('undo restores the partition', async () => {
     await tapButton('Undo')
-    await expect(logEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
   })
 
   await test.step('tapping the timeline seeks to before the write', async () => {
     const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
     await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
-    await expect(logEntries(page, 'tea=green')).toHaveCount(0)
+    await expect(locateLogEntries(page, 'tea=green')).toHaveCount(0)
     await tapButton('Play')
     await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
   })
@@ -98,7 +98,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   site,
 }) => {
   await page.goto(`${site}#v=1&play=0`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))
   await handle.press('ArrowUp')

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
 
-import { setDisplay, type DisplaySettings } from './visual-page.ts'
+import { applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
 
 /** A user action in the tour: press the step's button (`on`), click a server, or enter a custom value. */
 type TourAction = 'on' | { readonly server: string } | { readonly word: string }
 
 /** Action sequences that walk through the tour. Each screenshot is named after the message key of its tour step. */
-export const TOUR_PATHS: Readonly<Record<string, readonly TourAction[]>> = {
+export const TOUR_WALKTHROUGHS: Readonly<Record<string, readonly TourAction[]>> = {
   opening: Array.from({ length: 9 }, () => 'on'),
   'opening-astray': [
     { word: 'mmmmmmmmmmmmmm' },
@@ -40,7 +40,7 @@ export async function* walkTour(
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
-  await setDisplay(page, display)
+  await applyDisplaySettings(page, display)
   const strip = page.locator('section[data-tour]')
   const currentStepId = async (): Promise<string> => (await strip.getAttribute('data-tour')) ?? ''
   yield await currentStepId()

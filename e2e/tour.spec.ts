@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { TOUR_VIEWPORTS, walkTour, TOUR_PATHS } from './tour-walkthrough.ts'
-import { memberButtons } from './user-actions.ts'
+import { TOUR_VIEWPORTS, walkTour, TOUR_WALKTHROUGHS } from './tour-walkthrough.ts'
+import { locateMemberButtons } from './user-actions.ts'
 import { findVisualProblems } from './visual-checks.ts'
-import { openVisualTestPage, setDisplay } from './visual-page.ts'
+import { openVisualTestPage, applyDisplaySettings } from './visual-page.ts'
 import { expect, test } from './site.ts'
 
 test.use({ visits: 'first' })
@@ -53,11 +53,11 @@ test('the tour has a new user write a value and crash the leader, then opens the
     expect(sentences).toContain(caption)
   await expect(tour(page)).toContainText('Can you make them forget jam?')
   await expect(tour(page).getByRole('button', { name: /^(Lessons|Create an assignment)$/ })).toHaveCount(2)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible()
   await page.goto('about:blank')
   await page.goto(site)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(tour(page)).toHaveCount(0)
 })
 
@@ -71,7 +71,7 @@ test('crashing three servers explains the lost quorum, and E toggles the full vi
   await press(page, 'Start one again')
   await expect(tour(page)).not.toContainText('no server answers')
   await page.keyboard.press('e')
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await page.keyboard.press('e')
   await expect(servers(page)).toHaveCount(5)
 })
@@ -88,7 +88,7 @@ test('the first screen links to the assignment editor', async ({ page, site }) =
   await page.goto(site)
   await page.getByRole('button', { name: 'Create an assignment' }).click()
   await expect(page.getByRole('heading', { name: 'Create an assignment' })).toBeVisible()
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
 test.describe('with reduced motion', () => {
@@ -111,7 +111,7 @@ test.describe('with reduced motion', () => {
   })
 })
 
-for (const [name, actions] of Object.entries(TOUR_PATHS))
+for (const [name, actions] of Object.entries(TOUR_WALKTHROUGHS))
   test(`every step of "${name}" passes the visual checks on every screen size`, async ({ browser, site }) => {
     test.slow()
     const page = await openVisualTestPage(browser)
@@ -119,7 +119,7 @@ for (const [name, actions] of Object.entries(TOUR_PATHS))
     for await (const caption of walkTour(page, site, actions, first))
       for (const screen of TOUR_VIEWPORTS)
         for (const display of [first, { theme: 'dark', lang: 'zh' } as const]) {
-          await setDisplay(page, { ...display, ...screen })
+          await applyDisplaySettings(page, { ...display, ...screen })
           const where = `${caption}, ${screen.width}×${screen.height} ${display.lang}`
           expect.soft(await findVisualProblems(page, screen.touch), where).toEqual([])
         }

@@ -2,8 +2,8 @@ import type { Page } from '@playwright/test'
 import fc from 'fast-check'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { FIRST_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
-import { advanceTime, memberButton, memberButtons } from './user-actions.ts'
+import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
+import { advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
@@ -87,7 +87,7 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 const SEQUENCES = fc.sample(
   fc.array(fc.constantFrom(...Object.keys(ACTIONS)), { minLength: 16, maxLength: 16 }),
   {
-    seed: FIRST_SEED,
+    seed: FIRST_FUZZ_SEED,
     numRuns: 6 * FUZZ_SCALE,
     unbiased: true,
   },
@@ -141,24 +141,24 @@ test('a changed segment size survives a reload, and running a script changes the
 
 test('Compare opens and closes with the URL', async ({ page, site }) => {
   await page.goto(`${site}#seed=8`)
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
   await setHash(page, 'seed=8&compare=preVote:false')
-  await expect(memberButtons(page)).toHaveCount(10)
+  await expect(locateMemberButtons(page)).toHaveCount(10)
   await setHash(page, 'seed=8')
-  await expect(memberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
 test('the language and the undo stack survive a reload', async ({ page, site }) => {
   await page.goto(`${site}#seed=8&t=3s&lang=en`)
-  await memberButton(page, 'n2').click()
+  await locateMemberButton(page, 'n2').click()
   await button(page, 'Crash').click()
   await button(page, '中文').click()
   await expect(page).toHaveURL(/lang=zh.*&r=/)
   await page.reload()
   await button(page, 'English').click()
-  await expect(memberButton(page, 'n2')).toHaveAccessibleName(/down/)
+  await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
   await button(page, 'Undo').click()
-  await expect(memberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
+  await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
 })
 
 test('leaving a drill early leaves its URL, and Back returns to it', async ({ page, site }) => {

@@ -5,7 +5,7 @@ import { readTraceHash, type test } from './site.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
 
-export interface MemberStatus {
+export interface DisplayedMemberStatus {
   readonly name: string
   readonly role: string
   readonly term: number
@@ -15,17 +15,17 @@ export interface MemberStatus {
 
 const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|paused|removed|not started)'
 
-export function memberButton(page: Page, name: string): Locator {
+export function locateMemberButton(page: Page, name: string): Locator {
   return page.getByRole('button', { name: new RegExp(`^${name}, ${ROLE_PATTERN}`) })
 }
 
-export function memberButtons(page: Page): Locator {
+export function locateMemberButtons(page: Page): Locator {
   return page.getByRole('button', { name: new RegExp(`^n\\d, ${ROLE_PATTERN}`) })
 }
 
 /** Parses the status of every member from the accessible name of its button, in DOM order. */
-export async function readMemberStatuses(page: Page): Promise<readonly MemberStatus[]> {
-  const names = await memberButtons(page).evaluateAll((buttons) =>
+export async function readMemberStatuses(page: Page): Promise<readonly DisplayedMemberStatus[]> {
+  const names = await locateMemberButtons(page).evaluateAll((buttons) =>
     buttons.map((button) => button.getAttribute('aria-label') ?? ''),
   )
   return names.map((text) => ({
@@ -38,7 +38,7 @@ export async function readMemberStatuses(page: Page): Promise<readonly MemberSta
 }
 
 /** Returns the running members that consider themselves leader, highest term first. */
-export async function readLeaders(page: Page): Promise<readonly MemberStatus[]> {
+export async function readLeaders(page: Page): Promise<readonly DisplayedMemberStatus[]> {
   return (await readMemberStatuses(page))
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.term - a.term)
@@ -57,21 +57,21 @@ export async function waitForLeader(page: Page, excluded: readonly string[] = []
 }
 
 /** Selects a playback speed, first expanding the timeline that contains the control. */
-export async function setSpeed(page: Page, label: string): Promise<void> {
+export async function selectPlaybackSpeed(page: Page, label: string): Promise<void> {
   const expandButton = page.getByRole('button', { name: 'Timeline', expanded: false })
   if (await expandButton.isVisible()) await expandButton.click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
 }
 
 /** Locates the playback controls. Use it to tell their Pause button from the stage's tool of the same name. */
-export function playbackControls(page: Page): Locator {
+export function locatePlaybackControls(page: Page): Locator {
   return page.getByRole('group', { name: 'Playback' })
 }
 
 /** Pauses playback. Does nothing if it is already paused. */
 export async function pausePlayback(page: Page): Promise<void> {
-  await expect(playbackControls(page).getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible()
-  const button = playbackControls(page).getByRole('button', { name: 'Pause', exact: true })
+  await expect(locatePlaybackControls(page).getByRole('button', { name: /^(Play|Pause)$/ })).toBeVisible()
+  const button = locatePlaybackControls(page).getByRole('button', { name: 'Pause', exact: true })
   if (await button.isVisible()) await button.click()
 }
 
@@ -91,9 +91,9 @@ export async function advanceTime(page: Page, seconds: number): Promise<void> {
 export async function crashLeader(page: Page): Promise<string> {
   await advanceTime(page, 2)
   const name = await waitForLeader(page)
-  await memberButton(page, name).click()
+  await locateMemberButton(page, name).click()
   await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
-  await expect(memberButton(page, name)).toHaveAccessibleName(/down/)
+  await expect(locateMemberButton(page, name)).toHaveAccessibleName(/down/)
   await advanceTime(page, 2.5)
   await waitForLeader(page, [name])
   return name
@@ -110,7 +110,7 @@ export async function putKey(page: Page, key: string, value: string, to?: string
 }
 
 /** Locates the entries with this label in the Log panel, one for each member that has the entry. */
-export function logEntries(page: Page, label: string): Locator {
+export function locateLogEntries(page: Page, label: string): Locator {
   return page.getByRole('tabpanel', { name: 'Log' }).getByTitle(label, { exact: true })
 }
 
@@ -142,7 +142,7 @@ export async function tabTo(page: Page, name: RegExp, maxPresses = 80): Promise<
 }
 
 /** An input method (pointer, keyboard or touch), for tests of flows that must work with all three. */
-export interface InputMethod {
+export interface InputDeviceDriver {
   readonly name: 'by pointer' | 'by keyboard' | 'by touch'
   /** Browser options for this input method, to pass to `test.use`. */
   readonly use: Parameters<typeof test.use>[0]
@@ -153,7 +153,7 @@ export interface InputMethod {
   readonly type: (page: Page, line: string) => Promise<void>
 }
 
-const POINTER: InputMethod = {
+const POINTER: InputDeviceDriver = {
   name: 'by pointer',
   use: { viewport: { width: 1440, height: 900 } },
   press: (target) => target.click(),
@@ -166,16 +166,16 @@ const POINTER: InputMethod = {
 }
 
 /** The keyboard input method. It moves focus only with keys, never by calling `focus()`. */
-const KEYBOARD: InputMethod = {
+const KEYBOARD: InputDeviceDriver = {
   name: 'by keyboard',
   use: { viewport: { width: 1366, height: 768 } },
   async press(target) {
-    await pressUntil('Tab', target)
+    await pressUntilFocused('Tab', target)
     await target.page().keyboard.press('Enter')
   },
   async choose(target) {
-    await pressUntil('Tab', target.page().getByRole('radio', { checked: true }))
-    await pressUntil('ArrowDown', target)
+    await pressUntilFocused('Tab', target.page().getByRole('radio', { checked: true }))
+    await pressUntilFocused('ArrowDown', target)
   },
   async type(page, line) {
     await expect(page.getByRole('textbox')).toBeFocused()
@@ -184,7 +184,7 @@ const KEYBOARD: InputMethod = {
   },
 }
 
-const TOUCH: InputMethod = {
+const TOUCH: InputDeviceDriver = {
   name: 'by touch',
   use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
   press: (target) => target.tap(),
@@ -196,10 +196,10 @@ const TOUCH: InputMethod = {
   },
 }
 
-export const INPUT_METHODS: readonly InputMethod[] = [POINTER, KEYBOARD, TOUCH]
+export const INPUT_DEVICE_DRIVERS: readonly InputDeviceDriver[] = [POINTER, KEYBOARD, TOUCH]
 
 /** Presses `key` repeatedly until `target` has focus. */
-export async function pressUntil(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
+export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
   await expect(target).toBeVisible()
   // Resolving a locator by role scans the whole page, so do it once and not after every key.
   const handle = await target.elementHandle()
@@ -222,7 +222,7 @@ export async function openSharedLink(page: Page): Promise<Page> {
   expect(hash).toMatch(/^[0-9a-f]{16}$/)
   const other = await page.context().newPage()
   await other.goto(link)
-  await expect(memberButtons(other)).toHaveCount(5)
+  await expect(locateMemberButtons(other)).toHaveCount(5)
   await expect.poll(() => readTraceHash(other)).toBe(hash)
   return other
 }

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { findColorProblems } from './color-checks.ts'
 import { findLogPanelProblems } from './log-panel-checks.ts'
 import { findPopoverProblems } from './popover-checks.ts'
-import { findTextProblems } from './text-checks.ts'
+import { findTextLayoutProblems } from './text-checks.ts'
 
 /** Runs the layout, text, color, log and popover checks on the page. Returns one message per problem. */
 export async function findVisualProblems(page: Page, touch: boolean): Promise<readonly string[]> {
@@ -11,7 +11,7 @@ export async function findVisualProblems(page: Page, touch: boolean): Promise<re
   const canEmulateTouch = page.context().browser()?.browserType().name() === 'chromium'
   return [
     ...(await page.evaluate(inspectLayout, touch && canEmulateTouch)),
-    ...(await findTextProblems(page)),
+    ...(await findTextLayoutProblems(page)),
     ...(await findColorProblems(page)),
     ...(await findLogPanelProblems(page)),
     ...(await findPopoverProblems(page)),

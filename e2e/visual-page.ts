@@ -1,7 +1,7 @@
 import type { Browser, CDPSession, Page } from '@playwright/test'
 
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
-import type { ResolvedScenario } from './resolve-scenario.ts'
+import type { ResolvedVisualScenario } from './resolve-scenario.ts'
 import type { VisualScenario } from './visual-scenarios.ts'
 
 /** The display settings for a visual test: screen size, input type, theme and language. */
@@ -30,7 +30,7 @@ type PageWindow = Window & { readonly etcdscope: PageApi }
 
 const cdpSessions = new WeakMap<Page, CDPSession>()
 
-/** Opens a page whose screen size and input type `setDisplay` and `showScenario` can change later. */
+/** Opens a page whose screen size and input type `applyDisplaySettings` and `showVisualScenario` can change later. */
 export async function openVisualTestPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ locale: 'en-US', viewport: null })
   const page = await context.newPage()
@@ -55,11 +55,11 @@ async function setScreen(page: Page, { width, height, touch }: DisplaySettings):
  * Opens a scenario in the page and waits until it is drawn. If the site is already loaded, only the URL hash changes.
  * `extraParams` is appended to the hash, for example to make it an embed.
  */
-export async function showScenario(
+export async function showVisualScenario(
   page: Page,
   site: string,
   scenario: VisualScenario,
-  resolved: ResolvedScenario,
+  resolved: ResolvedVisualScenario,
   display: DisplaySettings,
   extraParams = '',
 ): Promise<void> {
@@ -96,7 +96,7 @@ export async function showScenario(
 }
 
 /** Applies a screen size, theme and language to an open page, and waits for the redraw. */
-export async function setDisplay(page: Page, display: DisplaySettings): Promise<void> {
+export async function applyDisplaySettings(page: Page, display: DisplaySettings): Promise<void> {
   await setScreen(page, display)
   await page.evaluate(({ theme, lang, present = false }) => {
     ;(window as unknown as PageWindow).etcdscope.show({ theme, lang, present })
@@ -107,7 +107,7 @@ export async function setDisplay(page: Page, display: DisplaySettings): Promise<
 async function openRecording(
   page: Page,
   scenario: VisualScenario,
-  resolved: ResolvedScenario,
+  resolved: ResolvedVisualScenario,
 ): Promise<void> {
   await page.evaluate(
     async ({ recording, at, panel }) => {

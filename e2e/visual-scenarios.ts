@@ -1,4 +1,4 @@
-import { defaultPageConfig } from '../src/model/recording/config.ts'
+import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import { getLongLogRecording } from './long-log.ts'
 
@@ -61,7 +61,7 @@ const STALE_LOG_LINES = [
 const TERM_40_RECORDING = encodeRecording({
   version: 1,
   seed: 7,
-  config: { ...defaultPageConfig(5), preVote: false },
+  config: { ...defaultAppClusterConfig(5), preVote: false },
   inputs: Array.from({ length: 38 }, (_, i) => ({
     pos: { at: 4_000_000 + i * 10_000, seq: 0 },
     input: { kind: 'campaign', member: 'n1' },

@@ -1,11 +1,16 @@
 import type { Page } from '@playwright/test'
 
-import { resolveScenario } from './resolve-scenario.ts'
+import { resolveVisualScenario } from './resolve-scenario.ts'
 import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
 import { findVisualProblems } from './visual-checks.ts'
-import { findExportProblems } from './export-checks.ts'
+import { findSvgExportProblems } from './export-checks.ts'
 import { findUntranslatedText } from './translation-checks.ts'
-import { openVisualTestPage, showScenario, setDisplay, type DisplaySettings } from './visual-page.ts'
+import {
+  openVisualTestPage,
+  showVisualScenario,
+  applyDisplaySettings,
+  type DisplaySettings,
+} from './visual-page.ts'
 import { expect, sharedPageTest as test } from './shared-page.ts'
 
 type Screen = Pick<DisplaySettings, 'width' | 'height' | 'touch' | 'present'>
@@ -38,20 +43,27 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
 
 for (const [i, moment] of VISUAL_SCENARIOS.entries())
   test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({ shared }) => {
-    const resolved = await resolveScenario(moment)
+    const resolved = await resolveVisualScenario(moment)
     const toDisplays = (screens: readonly Screen[]): readonly DisplaySettings[] =>
       screens.map((screen, j) => ({ ...screen, ...THEMES_AND_LANGS[(i + j) % THEMES_AND_LANGS.length]! }))
     const first = THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]!
     const page = await shared.page('')
-    await showScenario(page, shared.site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
+    await showVisualScenario(page, shared.site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
     await expectNoProblemsOnAll(page, moment, toDisplays(DESKTOP_SCREENS))
-    expect.soft(await findExportProblems(page), 'the saved picture').toEqual([])
+    expect.soft(await findSvgExportProblems(page), 'the saved picture').toEqual([])
     await expectNoProblemsOnAll(page, moment, toDisplays(TOUCH_SCREENS))
     // A recording that is too large for a URL cannot be embedded or presented.
     if (moment.recording === undefined) {
       await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))
       const frame = await shared.page(EMBED)
-      await showScenario(frame, shared.site, moment, resolved, { ...EMBED_SCREENS[0]!, ...first }, EMBED)
+      await showVisualScenario(
+        frame,
+        shared.site,
+        moment,
+        resolved,
+        { ...EMBED_SCREENS[0]!, ...first },
+        EMBED,
+      )
       await expectNoProblemsOnAll(frame, moment, toDisplays(EMBED_SCREENS))
     }
     // A page whose worker has crashed cannot be reused.
@@ -64,7 +76,7 @@ async function expectNoProblemsOnAll(
   displays: readonly DisplaySettings[],
 ): Promise<void> {
   for (const display of displays) {
-    await setDisplay(page, display)
+    await applyDisplaySettings(page, display)
     await expectNoProblems(page, moment, display)
   }
 }
@@ -95,7 +107,7 @@ test('an embed shows the logs of all five members beside the stage', async ({ sh
   await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
   await page.locator('[data-log-cell="n5:13"]').waitFor()
   for (const width of [640, 690, 1160]) {
-    await setDisplay(page, {
+    await applyDisplaySettings(page, {
       width,
       height: Math.round(width / 1.5),
       touch: false,

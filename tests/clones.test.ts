@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { CHECKERS } from '../src/sim/cluster/checkers/index.ts'
+import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { CommittedLog } from '../src/sim/cluster/checkers/committed-log.ts'
-import { Player } from '../src/sim/cluster/player.ts'
-import { snapshotState } from './state-snapshot.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
+import { deepSnapshotObject } from './state-snapshot.ts'
 import { AlertEvaluator } from '../src/model/metrics/alerts.ts'
 import { MetricsScraper } from '../src/model/metrics/metrics-scraper.ts'
-import { endOfInstant, type Pos } from '../src/model/position.ts'
-import { defaultConfig } from '../src/model/recording/config.ts'
+import { posAtEndOfInstant, type Pos } from '../src/model/position.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import { MINOR_VERSIONS } from '../src/model/releases/release-name.ts'
 import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
@@ -43,9 +43,9 @@ const UNCOPIED_FIELDS: readonly string[] = [
 test('every class with a clone method copies all of its fields', () => {
   // Some classes are used only by one release, so run them all.
   const runs = MINOR_VERSIONS.map((release) => {
-    const config = defaultConfig(3, release)
+    const config = defaultClusterConfig(3, release)
     const run = new ObservedRun({ version: RECORDING_VERSION, seed: 1, config, inputs: [] })
-    run.runTo(endOfInstant(5_000_000))
+    run.runTo(posAtEndOfInstant(5_000_000))
     return run
   })
   const all = reachable([...runs, new CommittedLog(), new AlertEvaluator()])
@@ -77,8 +77,8 @@ test('a clone is independent of its original and continues identically', () => {
 class ObservedRun {
   constructor(
     recording: Recording,
-    private readonly player = Player.start(recording),
-    private readonly watch = RunAnalyzer.start(recording, CHECKERS),
+    private readonly player = RecordingPlayer.start(recording),
+    private readonly watch = RunAnalyzer.start(recording, INVARIANT_CHECKERS),
     private readonly scrapes = new MetricsScraper(recording.config),
     private readonly outcomes = new WriteOutcomeIndex(),
   ) {}
@@ -99,7 +99,7 @@ class ObservedRun {
   }
 
   state(): unknown {
-    return snapshotState([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
+    return deepSnapshotObject([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
   }
 }
 

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { sourceFromBytes } from '../src/base/byte-source.ts'
+import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { idToHex } from '../src/base/id64.ts'
-import type { DataFile } from '../src/etcd/datadir/data-file.ts'
-import type { ParsedMember } from '../src/etcd/datadir/parsed-member.ts'
-import { expandArchive, openDataDirs } from '../src/etcd/datadir/inspect.ts'
+import type { DataDirFile } from '../src/etcd/datadir/data-file.ts'
+import type { ParsedMemberDir } from '../src/etcd/datadir/parsed-member.ts'
+import { extractIfArchive, openDataDirs } from '../src/etcd/datadir/inspect.ts'
 import { configFromDataDirs } from '../src/etcd/datadir/import-cluster.ts'
-import { LabRunner } from '../src/sim/script/lab-runner.ts'
-import { snapshotState } from './state-snapshot.ts'
+import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
+import { deepSnapshotObject } from './state-snapshot.ts'
 import { dataDirFiles } from '../src/sim/cluster/data-dir.ts'
-import { Player } from '../src/sim/cluster/player.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import type { Simulation } from '../src/sim/cluster/simulation.ts'
-import { scanSegment } from '../src/etcd/wal/scan.ts'
+import { scanWalSegment } from '../src/etcd/wal/scan.ts'
 import type { ClusterConfig } from '../src/model/recording/config.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import { validateDataDirs } from '../src/model/data-dirs/parse-data-dirs.ts'
-import { endOfInstant } from '../src/model/position.ts'
+import { posAtEndOfInstant } from '../src/model/position.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
@@ -33,24 +33,24 @@ function fixture(name: string): URL {
 }
 
 /** Cache of unpacked samples, because each has up to 128 MB of zeros. */
-const unpacked = new Map<string, readonly DataFile[]>()
+const unpacked = new Map<string, readonly DataDirFile[]>()
 
-function filesOf(sample: string): readonly DataFile[] {
+function filesOf(sample: string): readonly DataDirFile[] {
   const known = unpacked.get(sample)
   if (known !== undefined) return known
-  const files = expandArchive(sample, sourceFromBytes(readFileSync(fixture(`${sample}.tar.gz`))))
+  const files = extractIfArchive(sample, byteSourceFromArray(readFileSync(fixture(`${sample}.tar.gz`))))
   if (!files.ok) throw new Error(files.error)
   unpacked.set(sample, files.value)
   return files.value
 }
 
-function opened(files: readonly DataFile[]): readonly ParsedMember[] {
+function opened(files: readonly DataDirFile[]): readonly ParsedMemberDir[] {
   const dirs = openDataDirs(files)
   if (!dirs.ok) throw new Error(dirs.error)
   return dirs.value.members
 }
 
-function configOf(files: readonly DataFile[], alone: number | null = null): ClusterConfig {
+function configOf(files: readonly DataDirFile[], alone: number | null = null): ClusterConfig {
   const config = configFromDataDirs(opened(files), alone)
   if (!config.ok) throw new Error(config.error)
   return config.value
@@ -76,8 +76,8 @@ function afterBoot(sample: string): Served {
 
 /** Runs a lab script from the start of a recording, and returns each line's output. */
 function runScript(recording: Recording, script: string): { sim: Simulation; out: readonly string[] } {
-  const { sim } = Player.start(recording)
-  const runner = new LabRunner(sim)
+  const { sim } = RecordingPlayer.start(recording)
+  const runner = new LabScriptRunner(sim)
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
   for (const line of lines.value) runner.runLine(line)
@@ -133,15 +133,15 @@ describe('running a real data dir in the simulator', () => {
 
   test('the run is deterministic: seeking back or replaying gives an identical state', () => {
     const recording = recordingOf(configOf(filesOf('b-three')))
-    const one = Player.start(recording)
-    one.runTo(endOfInstant(3_000_000))
-    const state = snapshotState(one.sim)
-    one.runTo(endOfInstant(6_000_000))
-    one.seek(endOfInstant(500_000))
-    one.seek(endOfInstant(3_000_000))
-    expect(snapshotState(one.sim)).toEqual(state)
-    const other = Player.start(recordingOf(configOf(filesOf('b-three'))))
-    other.runTo(endOfInstant(3_000_000))
+    const one = RecordingPlayer.start(recording)
+    one.runTo(posAtEndOfInstant(3_000_000))
+    const state = deepSnapshotObject(one.sim)
+    one.runTo(posAtEndOfInstant(6_000_000))
+    one.seek(posAtEndOfInstant(500_000))
+    one.seek(posAtEndOfInstant(3_000_000))
+    expect(deepSnapshotObject(one.sim)).toEqual(state)
+    const other = RecordingPlayer.start(recordingOf(configOf(filesOf('b-three'))))
+    other.runTo(posAtEndOfInstant(3_000_000))
     expect(other.sim.hash()).toBe(one.sim.hash())
   })
 })
@@ -183,10 +183,10 @@ describe('with some data dirs missing', () => {
 
 describe('a damaged data dir behaves as in real etcd', () => {
   const files = filesOf('a-single')
-  const changed = (change: (path: string, bytes: Uint8Array) => Uint8Array): readonly DataFile[] =>
+  const changed = (change: (path: string, bytes: Uint8Array) => Uint8Array): readonly DataDirFile[] =>
     files.map(({ path, source }) => ({
       path,
-      source: sourceFromBytes(change(path, source.read(0, source.size).slice())),
+      source: byteSourceFromArray(change(path, source.read(0, source.size).slice())),
     }))
 
   test('a flipped byte in the middle of the WAL is fatal', () => {
@@ -227,14 +227,14 @@ describe('a damaged data dir behaves as in real etcd', () => {
 
 /** Returns the offset of the last sector boundary that falls inside a WAL record. */
 function sectorInARecord(wal: Uint8Array): number {
-  const { records } = scanSegment(wal, 0, true)
+  const { records } = scanWalSegment(wal, 0, true)
   const split = records.findLast(({ offset, bytes }) => (offset % 512) + bytes > 512)
   if (split === undefined) throw new Error('a record lies across two sectors')
   return Math.ceil((split.offset + 1) / 512) * 512
 }
 
 describe('invalid input is rejected with a message', () => {
-  const errorOf = (files: readonly DataFile[], alone: number | null = null): string => {
+  const errorOf = (files: readonly DataDirFile[], alone: number | null = null): string => {
     const config = configFromDataDirs(opened(files), alone)
     return config.ok ? '' : config.error
   }
@@ -249,7 +249,7 @@ describe('invalid input is rejected with a message', () => {
   test('more than 128 MB of data', () => {
     const big = new Uint8Array(130 * 1024 * 1024)
     const db = filesOf('a-single').map((file) =>
-      file.path.endsWith('/db') ? { ...file, source: sourceFromBytes(big) } : file,
+      file.path.endsWith('/db') ? { ...file, source: byteSourceFromArray(big) } : file,
     )
     expect(errorOf(db)).toContain('too large')
   })

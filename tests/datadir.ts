@@ -27,10 +27,10 @@ export function readExpectedDataDir(name: string): ExpectedDataDir {
 }
 
 export interface ExpectedDataDir {
-  readonly dirs: Readonly<Record<string, ExpectedMember>>
+  readonly dirs: Readonly<Record<string, ExpectedDataDirMember>>
 }
 
-export interface ExpectedMember {
+export interface ExpectedDataDirMember {
   readonly cluster_id: string
   readonly member_id: string
   readonly hardstate: { readonly term: number; readonly vote: string; readonly commit: number }
@@ -53,12 +53,12 @@ export interface ExpectedMember {
   }
   readonly db: {
     readonly current_revision: number
-    readonly keys: readonly ExpectedKey[]
+    readonly keys: readonly ExpectedDataDirKey[]
     readonly hashkv: number
   }
 }
 
-export interface ExpectedKey {
+export interface ExpectedDataDirKey {
   readonly key: string
   readonly value: string
   readonly create_revision: number

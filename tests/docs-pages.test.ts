@@ -1,18 +1,23 @@
 import { expect, test } from 'vitest'
 
-import { PageSession } from '../src/sim/code-blocks/page-session.ts'
-import type { Release } from '../src/model/releases/releases.ts'
-import { getDocsPageBlocks, diffAgainstCapture, DOCS_PAGES, PROMPT_RESPONSES } from './docs-pages.ts'
+import { DocsPageSession } from '../src/sim/code-blocks/page-session.ts'
+import type { EtcdRelease } from '../src/model/releases/releases.ts'
+import {
+  getDocsPageBlocks,
+  diffAgainstCapturedOutput,
+  DOCS_PAGE_FIXTURES,
+  DOCS_PROMPT_ANSWERS,
+} from './docs-pages.ts'
 
-test.each(Object.entries(DOCS_PAGES))(
+test.each(Object.entries(DOCS_PAGE_FIXTURES))(
   'the code blocks of %s print the output captured from real servers',
   (name, page) => {
     const blocks = getDocsPageBlocks(name)
-    const session = new PageSession(blocks, page.release as Release)
+    const session = new DocsPageSession(blocks, page.release as EtcdRelease)
     const differences = blocks.flatMap(({ number, runnable }, block) => {
       if (!runnable) return []
       session.act({ action: 'run', block })
-      for (const text of PROMPT_RESPONSES[`${name} ${number}`] ?? [])
+      for (const text of DOCS_PROMPT_ANSWERS[`${name} ${number}`] ?? [])
         session.act({ action: 'type', block, text })
       const { lines } = session.act({ action: 'stop', block }).find((one) => one.block === block)!
       const printed = lines.map(({ command, pieces }) => {
@@ -20,7 +25,7 @@ test.each(Object.entries(DOCS_PAGES))(
           pieces.map((piece) => (piece.to === to && 'text' in piece ? piece.text : '')).join('')
         return { command, stdout: of('out'), stderr: of('err') }
       })
-      const difference = diffAgainstCapture(name, number, printed)
+      const difference = diffAgainstCapturedOutput(name, number, printed)
       return difference ? [`block ${number}: ${difference}`] : []
     })
     expect(differences.join('')).toBe('')

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs'
 
-import type { EtcdctlCase } from './support/etcdctl-transcript/etcdctl-case.ts'
-import { normalizeCaseOutput } from './support/etcdctl-transcript/normalize-output.ts'
+import type { EtcdctlTestCase } from './support/etcdctl-transcript/etcdctl-case.ts'
+import { normalizeEtcdctlOutput } from './support/etcdctl-transcript/normalize-output.ts'
 import { findFirstEtcdCommand } from '../src/embed/code-blocks/find-code-blocks.ts'
-import { JOIN_CLUSTER_PATTERN, type DocBlock } from '../src/model/doc-blocks.ts'
+import { JOIN_CLUSTER_PATTERN, type DocsCodeBlock } from '../src/model/doc-blocks.ts'
 
 /**
  * The commands of one of 18 pages of etcd's documentation, with the output captured by running them in order on real
  * servers. Three outputs come from a later session (3.6.17 under goreman 0.3.12): goreman's two, and `snapshot status`
  * after the page's own loop, which the first session had replaced.
  */
-export interface DocsPage {
+export interface DocsPageFixture {
   readonly release: string
   /** The command lines of each block, keyed by the number of its code fence in the page's source. */
   readonly blocks: Readonly<Record<string, readonly string[]>>
@@ -28,9 +28,9 @@ interface CapturedCommand {
   readonly before?: string
 }
 
-export const DOCS_PAGES = JSON.parse(
+export const DOCS_PAGE_FIXTURES = JSON.parse(
   readFileSync(new URL('fixtures/docs-pages.json', import.meta.url), 'utf8'),
-) as Readonly<Record<string, DocsPage>>
+) as Readonly<Record<string, DocsPageFixture>>
 
 /**
  * Steps that were performed manually during the capture, such as starting or stopping a server, keyed by page and
@@ -44,7 +44,7 @@ const MANUAL_STEPS: Readonly<Record<string, string>> = {
 }
 
 /** The user's responses to interactive prompts, in order, keyed by page and block. */
-export const PROMPT_RESPONSES: Readonly<Record<string, readonly string[]>> = {
+export const DOCS_PROMPT_ANSWERS: Readonly<Record<string, readonly string[]>> = {
   'demo 1': ['rootpw', 'rootpw', '123', '123'],
   'op-guide/maintenance 8': ['infra3.etcd'],
 }
@@ -52,10 +52,10 @@ export const PROMPT_RESPONSES: Readonly<Record<string, readonly string[]>> = {
 /**
  * Returns a block's `data-before` value: the setup that the page assumes has already happened. Null if there is none.
  */
-export function getBlockSetup(name: string, block: number): string | null {
+export function getCodeBlockSetup(name: string, block: number): string | null {
   return (
     MANUAL_STEPS[`${name} ${block}`] ??
-    DOCS_PAGES[name]?.cases.find((one) => one.block === block)?.before ??
+    DOCS_PAGE_FIXTURES[name]?.cases.find((one) => one.block === block)?.before ??
     null
   )
 }
@@ -64,8 +64,8 @@ export function getBlockSetup(name: string, block: number): string | null {
  * Reconstructs a block's text as a documentation page shows it: with prompts, stdin, commands run in other terminals,
  * and the id printed by `member add`.
  */
-export function buildBlockText(name: string, block: number): string {
-  const { blocks, cases } = DOCS_PAGES[name] as DocsPage
+export function buildCodeBlockText(name: string, block: number): string {
+  const { blocks, cases } = DOCS_PAGE_FIXTURES[name] as DocsPageFixture
   const captured = cases.filter((one) => one.block === block)
   const beside = captured.flatMap(({ stdin = '', during = [], before, argv }, i) => {
     if (argv.includes('txn') && argv[0] === 'etcdctl') return [stdin]
@@ -86,18 +86,18 @@ export function buildBlockText(name: string, block: number): string {
 }
 
 /** Returns a page's code blocks as `etcd-run.js` would find them, each with its fence number. */
-export function getDocsPageBlocks(name: string): readonly (DocBlock & { readonly number: number })[] {
-  return Object.keys((DOCS_PAGES[name] as DocsPage).blocks)
+export function getDocsPageBlocks(name: string): readonly (DocsCodeBlock & { readonly number: number })[] {
+  return Object.keys((DOCS_PAGE_FIXTURES[name] as DocsPageFixture).blocks)
     .map(Number)
     .map((number) => {
-      const [text, setup] = [buildBlockText(name, number), getBlockSetup(name, number)]
+      const [text, setup] = [buildCodeBlockText(name, number), getCodeBlockSetup(name, number)]
       const before = setup === null ? null : { wrapper: number, text: setup }
       return { number, text, runnable: findFirstEtcdCommand(text) !== undefined, before }
     })
 }
 
 /** The stdout and stderr of one command in a code block. */
-export interface BlockCommandOutput {
+export interface CodeBlockCommandOutput {
   /** The command line, or '' if the block has only one command. */
   readonly command: string
   readonly stdout: string
@@ -108,15 +108,15 @@ export interface BlockCommandOutput {
  * Describes how a block's output differs from the captured output. Returns '' if they match, and null if none was
  * captured.
  */
-export function diffAgainstCapture(
+export function diffAgainstCapturedOutput(
   name: string,
   block: number,
-  printed: readonly BlockCommandOutput[],
+  printed: readonly CodeBlockCommandOutput[],
 ): string | null {
-  const { blocks, cases } = DOCS_PAGES[name] as DocsPage
+  const { blocks, cases } = DOCS_PAGE_FIXTURES[name] as DocsPageFixture
   const collapseSpaces = (line: string): string => line.replace(/\s+/g, ' ').trim()
   // For a block that starts a server, the capture listed the members with a command that is not on the page.
-  let captured = JOIN_CLUSTER_PATTERN.test(buildBlockText(name, block))
+  let captured = JOIN_CLUSTER_PATTERN.test(buildCodeBlockText(name, block))
     ? []
     : cases.filter((one) => one.block === block)
   // A block that repeats earlier commands is compared with their captured output.
@@ -155,7 +155,7 @@ function sortWords(line: string): string {
  */
 function normalizeOutput(
   { argv, line }: CapturedCommand,
-  output: Pick<BlockCommandOutput, 'stdout' | 'stderr'>,
+  output: Pick<CodeBlockCommandOutput, 'stdout' | 'stderr'>,
 ): string {
   let stdout = output.stdout
     .replace(
@@ -171,8 +171,8 @@ function normalizeOutput(
     .replace(/(?<=^ETCD_INITIAL_CLUSTER="(?:.*,)?)(?!infra[12]=http:\/\/127)[^,"\n]+/gm, '<added>')
   // The capture omits the full list of metrics, which was too long.
   if (line.includes('grep -v debugging')) stdout = /^$|^# HELP(?![^]*debugging)/.test(stdout) ? '' : stdout
-  const { stdout: out, stderr } = normalizeCaseOutput(
-    { argv, exit: 0 } as EtcdctlCase,
+  const { stdout: out, stderr } = normalizeEtcdctlOutput(
+    { argv, exit: 0 } as EtcdctlTestCase,
     { stdout, stderr: output.stderr, exit: 0 },
     {},
   )

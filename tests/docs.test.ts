@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { main } from '../src/node/cli/main.ts'
-import { parseHash } from '../src/web/api/url-state.ts'
+import { parseUrlHash } from '../src/web/api/url-state.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LAB_VERBS } from '../src/model/script/lab-script.ts'
-import { literalText, tokenizeLabLine } from '../src/model/script/lab-words.ts'
-import { SETTING_KEYS } from '../src/model/recording/settings.ts'
-import { devtool } from './support/devtool.ts'
+import { labWordToLiteral, tokenizeLabLine } from '../src/model/script/lab-words.ts'
+import { CLUSTER_SETTING_KEYS } from '../src/model/recording/settings.ts'
+import { runDevtoolCli } from './support/devtool.ts'
 
 /** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 
@@ -73,7 +73,7 @@ test('every URL hash in the docs parses without errors or warnings', () => {
   )
   expect(hashes.length).toBeGreaterThan(8)
   const wrong = hashes.filter((hash) => {
-    const { warnings, errors } = parseHash(hash)
+    const { warnings, errors } = parseUrlHash(hash)
     return warnings.length + errors.length > 0
   })
   expect(wrong).toEqual([])
@@ -95,7 +95,7 @@ test('the documented URL settings match the supported ones', () => {
   const listed = [...table.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
   )
-  expect(listed.sort()).toEqual([...SETTING_KEYS].sort())
+  expect(listed.sort()).toEqual([...CLUSTER_SETTING_KEYS].sort())
 })
 
 describe('every example command runs successfully:', () => {
@@ -117,10 +117,12 @@ describe('every example command runs successfully:', () => {
     const [, tool, line = ''] = /^npm run -s (etcdscope|devtool) -- (.+)$/.exec(command) ?? []
     const words = tokenizeLabLine(line)
     const argv = words.ok
-      ? words.value.map((token) => (token.kind === 'word' ? (literalText(token.word) ?? '') : token.text))
+      ? words.value.map((token) =>
+          token.kind === 'word' ? (labWordToLiteral(token.word) ?? '') : token.text,
+        )
       : []
     let [out, err] = ['', '']
-    const run = tool === 'devtool' ? devtool : main
+    const run = tool === 'devtool' ? runDevtoolCli : main
     const exit = await run(argv, { out: (text) => void (out += text), err: (text) => void (err += text) })
     expect({ exit, err: exit === 0 ? '' : err }).toEqual({ exit: 0, err: '' })
     expect(out).not.toBe('')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { verifyExplanations } from './support/why-fuzz/verify-explanations.ts'
-import { LabRunner } from '../src/sim/script/lab-runner.ts'
+import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { partsToPlainText } from '../src/web/i18n/text-part.ts'
 import { formatIdleCaption } from '../src/web/i18n/captions/idle.ts'
@@ -9,45 +9,45 @@ import { formatEventCaption } from '../src/web/i18n/captions/event-caption.ts'
 import { formatWhyCard } from '../src/web/i18n/explain/format-why-card.ts'
 import type { World } from '../src/model/protocol/view/world.ts'
 import type { WhyCardData } from '../src/model/claims/why-card.ts'
-import type { EntryStatus } from '../src/model/claims/claim.ts'
-import { defaultConfig } from '../src/model/recording/config.ts'
+import type { EntryReplicationStatus } from '../src/model/claims/claim.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
-import { endOfInstant } from '../src/model/position.ts'
+import { posAtEndOfInstant } from '../src/model/position.ts'
 import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
-import type { TraceKind, TraceEventOf } from '../src/model/events/trace.ts'
-import { getEntryStatus } from '../src/model/explain/entry-status.ts'
+import type { TraceEventKind, TraceEventOf } from '../src/model/events/trace.ts'
+import { getEntryReplicationStatus } from '../src/model/explain/entry-status.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
-import { buildWhyView } from '../src/worker/panels/why.ts'
-import { projectWorld } from '../src/worker/views/world.ts'
+import { buildWhyCardResponse } from '../src/worker/panels/why.ts'
+import { buildWorldFromSim } from '../src/worker/views/world.ts'
 import { playBuiltInStory } from './play-story.ts'
 
 /** Regression tests for captions and why-cards that once contradicted the run they described. */
 
-const FIVE = { ...defaultConfig(5, '3.4'), fsyncMs: 1 }
+const FIVE = { ...defaultClusterConfig(5, '3.4'), fsyncMs: 1 }
 
 /** Runs a lab script after electing n1, and returns the run positioned at its end. */
 function runScript(script: string, config = FIVE): SeekableRun {
   const lines = parseLabScript(`wait 50ms\ncampaign n1\nwait 300ms\n${script}`)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, config))
+  const runner = new LabScriptRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
   const seekable = new SeekableRun(
     { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
     [],
     false,
   )
-  seekable.moveTo(endOfInstant(runner.pos.at))
+  seekable.moveTo(posAtEndOfInstant(runner.pos.at))
   return seekable
 }
 
-function lastEvent<K extends TraceKind>({ sim }: SeekableRun, kind: K): TraceEventOf<K> {
+function lastEvent<K extends TraceEventKind>({ sim }: SeekableRun, kind: K): TraceEventOf<K> {
   const event = sim.trace.since(0).findLast((one) => one.kind === kind)
   if (event === undefined) throw new Error(`no ${kind}`)
   return event as TraceEventOf<K>
 }
 
-function whyCardFor(run: SeekableRun, event: TraceEventOf<TraceKind>): WhyCardData {
-  const { card } = buildWhyView({ run, at: run.sim.pos }, run.simAt(event), {
+function whyCardFor(run: SeekableRun, event: TraceEventOf<TraceEventKind>): WhyCardData {
+  const { card } = buildWhyCardResponse({ run, at: run.sim.pos }, run.simAt(event), {
     about: 'why',
     event: event.id,
   })
@@ -56,7 +56,7 @@ function whyCardFor(run: SeekableRun, event: TraceEventOf<TraceKind>): WhyCardDa
 }
 
 const worldOf = (seekable: SeekableRun): World =>
-  projectWorld(seekable.sim, seekable.analysisAt(seekable.sim.pos))
+  buildWorldFromSim(seekable.sim, seekable.analysisAt(seekable.sim.pos))
 const textOf = (card: WhyCardData): string => partsToPlainText(formatWhyCard(card, 'en').text)
 
 const CUT_OFF = `partition n1 n2 | n3 n4 n5
@@ -96,12 +96,12 @@ test('an entry stored on a majority is not committed until the leader knows that
   seekable.moveTo({ at: 450_000, seq: 0 })
   const { index } = lastEvent(seekable, 'proposed')
   const term = 2
-  expect(getEntryStatus(worldOf(seekable), index, term)).toMatchObject({
+  expect(getEntryReplicationStatus(worldOf(seekable), index, term)).toMatchObject({
     fate: 'unheard',
     holders: ['n1', 'n2', 'n3', 'n4', 'n5'],
     counted: ['n1'],
   })
-  const { card } = buildWhyView({ run: seekable, at: seekable.sim.pos }, seekable.sim, {
+  const { card } = buildWhyCardResponse({ run: seekable, at: seekable.sim.pos }, seekable.sim, {
     about: 'why',
     index,
     term,
@@ -134,7 +134,7 @@ test('the idle caption says that a leader in a minority partition is still leade
 })
 
 test('in Figure 8, an entry stored on three of five members is truncated, and every statement about it is true', () => {
-  const statuses: EntryStatus[] = []
+  const statuses: EntryReplicationStatus[] = []
   for (const { recording, lines } of playBuiltInStory('figure-8').runs) {
     const outcome = verifyExplanations(recording, (lines.at(-1)?.to.at ?? 0) + 200_000, [], (statement) => {
       if ('kind' in statement && statement.kind === 'entry') statuses.push(statement)

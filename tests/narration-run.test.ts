@@ -1,17 +1,17 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { createApi } from '../src/web/api/js-api.ts'
+import { createPublicApi } from '../src/web/api/js-api.ts'
 import { createSession } from '../src/web/session/create-session.ts'
 import type { Session } from '../src/web/session/session.ts'
-import { defaultConfig } from '../src/model/recording/config.ts'
-import { CHECKERS } from '../src/sim/cluster/checkers/index.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
+import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { LANGS } from '../src/base/lang.ts'
 import { describeInvariant } from '../src/web/i18n/captions/invariants.ts'
 import { formatEventCaption } from '../src/web/i18n/captions/event-caption.ts'
 import { hasCaption } from '../src/model/events/event-display.ts'
-import { captionRank } from '../src/web/ui/captions/caption-scheduler.ts'
+import { captionPriorityIndex } from '../src/web/ui/captions/caption-scheduler.ts'
 import { computeCaption } from '../src/web/ui/captions/use-caption.ts'
-import { spawnInProcess } from './support/in-process-worker.ts'
+import { spawnInProcessWorker } from './support/in-process-worker.ts'
 
 /** Tests which captions are shown while whole runs play with automatic pacing (docs/pacing.md). */
 
@@ -20,11 +20,16 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
-const recording = { version: 1 as const, seed: 7, config: { ...defaultConfig(5), workload: 1 }, inputs: [] }
+const recording = {
+  version: 1 as const,
+  seed: 7,
+  config: { ...defaultClusterConfig(5), workload: 1 },
+  inputs: [],
+}
 
 async function sessionAfter(lines: readonly string[]): Promise<Session> {
   const session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording,
     at: null,
     view: {},
@@ -32,7 +37,7 @@ async function sessionAfter(lines: readonly string[]): Promise<Session> {
     pageUrl: 'https://example.org/',
   })
   open.push(session)
-  await createApi(session).ready()
+  await createPublicApi(session).ready()
   for (const line of lines) {
     const { exit, stderr } = await session.runLine(line, false)
     if (exit !== 0) throw new Error(`${line}: ${stderr}`)
@@ -106,7 +111,7 @@ test('stepping by caption always reaches a new caption, and goes straight from a
   for (const event of events.filter(({ kind }) => kind !== 'input'))
     expect([event.kind, hasCaption(event)]).toEqual([
       event.kind,
-      formatEventCaption(event, 'en') !== null && captionRank(event) !== null,
+      formatEventCaption(event, 'en') !== null && captionPriorityIndex(event) !== null,
     ])
 })
 
@@ -127,6 +132,6 @@ test('while there is no leader, no caption claims that writes are being proposed
 })
 
 test('every checked invariant has a description in both languages', () => {
-  for (const { name } of CHECKERS)
+  for (const { name } of INVARIANT_CHECKERS)
     for (const lang of LANGS) expect(describeInvariant(name, lang)).not.toBe(name)
 })

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 
-import { LabRunner } from '../src/sim/script/lab-runner.ts'
-import { Player } from '../src/sim/cluster/player.ts'
+import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
-import { defaultConfig, type ClusterConfig } from '../src/model/recording/config.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
-import type { Episode, EpisodeKind } from '../src/model/pacing/episode.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../src/model/pacing/episode.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
-import { makePacing, type PacingReason, type Pacing } from '../src/model/pacing/pacing.ts'
-import { endOfInstant, type SimMicros } from '../src/model/position.ts'
+import { buildPlaybackPacing, type PacingReason, type PlaybackPacing } from '../src/model/pacing/pacing.ts'
+import { posAtEndOfInstant, type SimMicros } from '../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import type { TraceEvent } from '../src/model/events/trace.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
@@ -24,8 +24,8 @@ const END = 25 * SECOND
 const MIN_VISIBLE_MS = 120
 
 function recordScript(seed: number, members: number, script: string, change: Partial<ClusterConfig> = {}) {
-  const config = { ...defaultConfig(members), ...change }
-  const runner = new LabRunner(Simulation.create(seed, config))
+  const config = { ...defaultClusterConfig(members), ...change }
+  const runner = new LabScriptRunner(Simulation.create(seed, config))
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
   for (const line of lines.value) {
@@ -109,7 +109,7 @@ const RUNS: readonly (readonly [string, Recording])[] = [
 interface PacedRun {
   readonly seekable: SeekableRun
   readonly events: readonly TraceEvent[]
-  readonly pacing: Pacing
+  readonly pacing: PlaybackPacing
 }
 
 const pacedRuns = new Map<Recording, PacedRun>()
@@ -118,9 +118,9 @@ function paceRun(recording: Recording): PacedRun {
   const known = pacedRuns.get(recording)
   if (known !== undefined) return known
   const seekable = new SeekableRun(recording, [])
-  seekable.moveTo(endOfInstant(END))
+  seekable.moveTo(posAtEndOfInstant(END))
   const events = seekable.sim.trace.since(0)
-  const pacing = makePacing(seekable.segments, recording, 1)
+  const pacing = buildPlaybackPacing(seekable.segments, recording, 1)
   const made = { seekable, events, pacing }
   pacedRuns.set(recording, made)
   return made
@@ -155,7 +155,7 @@ test('in the default run, the first leader is elected after 4 to 9 real seconds,
 })
 
 /** Returns the first completed episode of a kind in the run and after each user action. */
-function firstEpisodes({ seekable }: PacedRun, kind: EpisodeKind): readonly Episode[] {
+function firstEpisodes({ seekable }: PacedRun, kind: SlowMotionEpisodeKind): readonly SlowMotionEpisode[] {
   return seekable.segments.flatMap(({ from, to, episodes }) => {
     const until = Math.min(to?.at ?? END, END - 2 * SECOND)
     const first = episodes.find(({ kind: its, start }) => its === kind && start >= from.at && start < until)
@@ -163,7 +163,7 @@ function firstEpisodes({ seekable }: PacedRun, kind: EpisodeKind): readonly Epis
   })
 }
 
-function endOfEpisode({ start, end }: Episode): SimMicros {
+function endOfEpisode({ start, end }: SlowMotionEpisode): SimMicros {
   return Math.min(end ?? Infinity, start + SECOND)
 }
 
@@ -228,8 +228,8 @@ test.each(RUNS)(
 test.each(RUNS)('%s: the speed curve is the same after seeking back and continuing', (_, recording) => {
   const whole = paceRun(recording).pacing.pieces
   const seekable = new SeekableRun(recording, [])
-  for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(endOfInstant(at * SECOND))
-  const part = makePacing(seekable.segments, recording, 1).pieces
+  for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(posAtEndOfInstant(at * SECOND))
+  const part = buildPlaybackPacing(seekable.segments, recording, 1).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)
@@ -237,8 +237,8 @@ test.each(RUNS)('%s: the speed curve is the same after seeking back and continui
 })
 
 test.each(RUNS)('%s: pacing does not affect the simulation', (_, recording) => {
-  const player = Player.start(recording)
-  player.runTo(endOfInstant(END))
+  const player = RecordingPlayer.start(recording)
+  player.runTo(posAtEndOfInstant(END))
   expect(paceRun(recording).seekable.sim.hash()).toBe(player.sim.hash())
 })
 

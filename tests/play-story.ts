@@ -2,7 +2,7 @@ import { defined } from '../src/base/assert.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { playStory, type PlayStoryOptions } from '../src/sim/story/play-story.ts'
 import { formatStoryError } from '../src/model/story/page.ts'
-import type { PlayedRun, PlayedStory } from '../src/model/story/story.ts'
+import type { PlayedStoryRun, PlayedStory } from '../src/model/story/story.ts'
 
 const STORY_CACHE = new Map<string, PlayedStory>()
 
@@ -16,7 +16,7 @@ export function playBuiltInStory(name: string, seed = 1): PlayedStory {
 }
 
 /** Returns the run in which a built-in story starts. */
-export function firstStoryRun(name: string, seed = 1): PlayedRun {
+export function firstStoryRun(name: string, seed = 1): PlayedStoryRun {
   const { runs, steps } = playBuiltInStory(name, seed)
   return defined(runs[steps[0]?.run ?? 0], 'a story has a run')
 }

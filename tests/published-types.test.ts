@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { makePackage } from '../tools/release/npm-package.mjs'
+import { buildNpmPackage } from '../tools/release/npm-package.mjs'
 
 /** A third-party project in a temporary directory, with the package installed as it would be released. */
 
 const modules = fileURLToPath(new URL('../node_modules', import.meta.url))
 const projectDir = mkdtempSync(join(tmpdir(), 'etcdscope-types-'))
 mkdirSync(join(projectDir, 'node_modules/etcdscope'), { recursive: true })
-makePackage(join(projectDir, 'node_modules/etcdscope'))
+buildNpmPackage(join(projectDir, 'node_modules/etcdscope'))
 for (const name of ['react', 'csstype', '@types'])
   symlinkSync(join(modules, name), join(projectDir, 'node_modules', name))
 const options = { module: 'preserve', jsx: 'react-jsx', strict: true, noEmit: true, types: [] }

@@ -1,25 +1,25 @@
 import { defined } from '../src/base/assert.ts'
 import { Rng } from '../src/base/rng.ts'
-import { Player } from '../src/sim/cluster/player.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
-import { runToTime } from '../src/sim/story/run-until-alert.ts'
-import { gradeRun } from '../src/sim/story/grade-run.ts'
+import { runSimToTime } from '../src/sim/story/run-until-alert.ts'
+import { gradeExerciseRun } from '../src/sim/story/grade-run.ts'
 import { makeAssignment } from '../src/sim/story/make-assignment.ts'
 import { playStory } from '../src/sim/story/play-story.ts'
 import type { Input } from '../src/model/input/input.ts'
 import { formatPos } from '../src/model/position-text.ts'
-import { endOfInstant, type Pos } from '../src/model/position.ts'
-import { defaultPageConfig } from '../src/model/recording/config.ts'
+import { posAtEndOfInstant, type Pos } from '../src/model/position.ts'
+import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../src/model/recording/recording.ts'
-import { encodeLinkText } from '../src/model/recording/text-link.ts'
-import { decodeLinkedStory } from '../src/model/story/guide.ts'
+import { compressTextForUrl } from '../src/model/recording/text-link.ts'
+import { decodeStoryFromUrl } from '../src/model/story/guide.ts'
 import { formatStoryError } from '../src/model/story/page.ts'
-import { parseRecordedLine, readRecordedLineInput } from '../src/model/story/recorded-line.ts'
+import { parseRecordedInputLine, validateRecordedLineInput } from '../src/model/story/recorded-line.ts'
 import { toSolutionStats } from '../src/model/story/solution-stats.ts'
-import { formatAssignmentPage } from '../src/model/story/write-page.ts'
+import { formatAssignmentMarkdown } from '../src/model/story/write-page.ts'
 import { storyWording } from '../src/web/i18n/en/story.ts'
-import { ChaosGenerator, CHAOS_WEIGHTS, healingInputs } from '../src/sim/fuzz/chaos.ts'
+import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults } from '../src/sim/fuzz/chaos.ts'
 
 /** An assignment generated from a random run and verified against that run. */
 export interface RandomAssignment {
@@ -70,12 +70,12 @@ export function randomAssignment(seed: number): RandomAssignment | null {
     description: DESCRIPTION,
   } as const
   const [id = '', idWithoutSolution = ''] = [true, false].map((includesSolution) =>
-    encodeLinkText(
-      formatAssignmentPage(script, { ...words, includesSolution, stats: toSolutionStats(summary) }),
+    compressTextForUrl(
+      formatAssignmentMarkdown(script, { ...words, includesSolution, stats: toSolutionStats(summary) }),
     ),
   )
   // From here on, use only the link's contents, with a different seed from the author's.
-  const found = decodeLinkedStory({ kind: 'story', id })
+  const found = decodeStoryFromUrl({ kind: 'story', id })
   const text = found.ok ? found.value.text : ''
   const played = playStory(text, { seed: seed + 1, untrusted: true })
   if (!played.ok) throw new Error(`seed ${seed}: ${formatStoryError(played.error)}`)
@@ -87,7 +87,7 @@ export function randomAssignment(seed: number): RandomAssignment | null {
   )
   if (hashAt(start, begins) !== traceHash) throw new Error(`seed ${seed}: the task opens at another moment`)
   const { attempt, until } = followSolution(start, text)
-  const grade = gradeRun(text, attempt, until)
+  const grade = gradeExerciseRun(text, attempt, until)
   if (!grade.ok || !grade.value.solved)
     throw new Error(`seed ${seed}: its own solution does not solve it:\n${text}`)
   return { hash: `story=${id}`, hashWithoutSolution: `story=${idWithoutSolution}`, begins, traceHash }
@@ -100,17 +100,18 @@ export function randomAssignment(seed: number): RandomAssignment | null {
 function shortRun(seed: number): Recording {
   const rng = Rng.fromSeed(seed).fork('run')
   const small = {
-    ...defaultPageConfig(3, '3.6'),
+    ...defaultAppClusterConfig(3, '3.6'),
     heartbeatMs: 400,
     electionMs: 2000,
     workload: rng.chance(1, 4) ? 1 : 0,
   }
-  const config = seed % 25 === 0 ? defaultPageConfig(5, rng.pick(['3.4', '3.5', '3.7'] as const)) : small
+  const config =
+    seed % 25 === 0 ? defaultAppClusterConfig(5, rng.pick(['3.4', '3.5', '3.7'] as const)) : small
   const sim = Simulation.create(seed, config)
   const chaos = new ChaosGenerator(rng, CHAOS_WEIGHTS, 400_000)
   const inputs: RecordedInput[] = []
   const act = (at: number, make: () => Input | null): void => {
-    runToTime(sim, at)
+    runSimToTime(sim, at)
     const input = make()
     if (input === null || sim.validate(input) !== null) return
     inputs.push({ pos: sim.pos, input })
@@ -121,12 +122,12 @@ function shortRun(seed: number): Recording {
   act(FAULTS_UNTIL - 1, () => ({ kind: 'crash', member: rng.pick(sim.members).name }))
   const isNeeded = ({ kind }: Input): boolean =>
     ['restart', 'resume', 'heal'].includes(kind) || inputs.some(({ input }) => input.kind === kind)
-  for (const input of healingInputs(sim).filter(isNeeded)) act(FAULTS_UNTIL, () => input)
+  for (const input of inputsToHealAllFaults(sim).filter(isNeeded)) act(FAULTS_UNTIL, () => input)
   return { version: RECORDING_VERSION, seed, config, inputs }
 }
 
 function hashAt(recording: Recording, pos: Pos): string {
-  const player = Player.start(recording)
+  const player = RecordingPlayer.start(recording)
   player.runTo(pos)
   return player.sim.hash()
 }
@@ -137,7 +138,7 @@ function followSolution(
   text: string,
 ): { readonly attempt: Recording; readonly until: Pos } {
   const lines = (/```lab solution\n([^]*?)\n```/.exec(text)?.[1] ?? '').split('\n').flatMap((line) => {
-    const parsed = parseRecordedLine(line.slice('at '.length))
+    const parsed = parseRecordedInputLine(line.slice('at '.length))
     return parsed.ok ? [parsed.value] : []
   })
   const memberNames = [
@@ -145,7 +146,7 @@ function followSolution(
     ...start.config.initialCluster.map(({ name }) => name),
   ]
   const userInputs = lines.flatMap(({ pos, rawInput }) => {
-    const input = rawInput === null ? null : readRecordedLineInput(rawInput, memberNames)
+    const input = rawInput === null ? null : validateRecordedLineInput(rawInput, memberNames)
     return input?.ok === true ? [{ pos, input: input.value }] : []
   })
   return {
@@ -157,7 +158,7 @@ function followSolution(
 /** Returns a run of five members in which three crash and the author then restarts them. */
 export function crashAndRestartRecording(): Recording {
   const at = (seconds: number, kind: 'crash' | 'restart', member: string) => ({
-    pos: endOfInstant(seconds * 1_000_000),
+    pos: posAtEndOfInstant(seconds * 1_000_000),
     input: { kind, member },
   })
   const down = ['n1', 'n2', 'n3']
@@ -165,7 +166,7 @@ export function crashAndRestartRecording(): Recording {
     ...down.map((name) => at(4, 'crash', name)),
     ...down.map((name, i) => at(9 + i, 'restart', name)),
   ]
-  return { version: RECORDING_VERSION, seed: 12, config: defaultPageConfig(5, '3.6'), inputs }
+  return { version: RECORDING_VERSION, seed: 12, config: defaultAppClusterConfig(5, '3.6'), inputs }
 }
 
 /**
@@ -184,12 +185,12 @@ export function sampleSubmissionLinks(text: string, students: number): readonly 
     const done = rng.pick([restarts, restarts, restarts, restarts.slice(1), restarts.slice(2), [other]])
     let at = begins.at
     const userInputs = done.map((input) => ({
-      pos: endOfInstant((at += rng.between(1, 6000) * 1000)),
+      pos: posAtEndOfInstant((at += rng.between(1, 6000) * 1000)),
       input,
     }))
     const config = i % 27 === 26 ? { ...start.config, checkQuorum: false } : start.config
     const r = encodeRecording({ ...start, config, inputs: [...start.inputs, ...userInputs] })
-    const link = `https://etcdscope.example/#v=1&story=${encodeLinkText(text)}&t=${formatPos(endOfInstant(at + 10_000_000))}&r=${r}`
+    const link = `https://etcdscope.example/#v=1&story=${compressTextForUrl(text)}&t=${formatPos(posAtEndOfInstant(at + 10_000_000))}&r=${r}`
     return `student ${i + 1} ${i % 40 === 12 ? link.slice(0, -40) : link}`
   })
 }
@@ -211,5 +212,5 @@ export function sampleAssignmentPage(): string {
     assignment: 'Make writes succeed, and bring every member up to date.',
     description: DESCRIPTION,
   }
-  return formatAssignmentPage(script, { ...words, formatAlert, includesSolution: true, stats: null })
+  return formatAssignmentMarkdown(script, { ...words, formatAlert, includesSolution: true, stats: null })
 }

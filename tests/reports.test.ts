@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { main } from '../src/node/cli/main.ts'
-import { playScript, type ScriptResult, eventsOfKind } from './support/play.ts'
+import { playLabScript, type LabScriptTestResult, eventsOfKind } from './support/play.ts'
 
 /**
  * Reproduces operators' reports and verifies the results against what real servers did. `fixtures/reports/README.md`
@@ -13,8 +13,8 @@ import { playScript, type ScriptResult, eventsOfKind } from './support/play.ts'
 const FIXTURES_DIR = new URL('fixtures/reports/', import.meta.url)
 
 /** Plays a report's lab script. `settings` are lines to run before it. */
-function playReport(report: string, settings = '', members = 3): ScriptResult {
-  return playScript(
+function playReport(report: string, settings = '', members = 3): LabScriptTestResult {
+  return playLabScript(
     `${settings}\n${readFileSync(new URL(`${report}.lab`, FIXTURES_DIR), 'utf8')}`,
     1,
     members,
@@ -22,7 +22,7 @@ function playReport(report: string, settings = '', members = 3): ScriptResult {
 }
 
 /** Returns the output of each script line that contains the given text. */
-function outputOf({ results }: ScriptResult, line: string): readonly string[] {
+function outputOf({ results }: LabScriptTestResult, line: string): readonly string[] {
   return results.filter((one) => one.line.includes(line)).map(({ stdout, stderr }) => stdout + stderr)
 }
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
 import { verifyExplanations } from './support/why-fuzz/verify-explanations.ts'
-import { Player } from '../src/sim/cluster/player.ts'
-import { CHECKERS } from '../src/sim/cluster/checkers/index.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
+import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { SAFETY_RULES, type SafetyRule } from '../src/model/recording/config.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
-import { endOfInstant, type Pos } from '../src/model/position.ts'
+import { posAtEndOfInstant, type Pos } from '../src/model/position.ts'
 import { firstStoryRun, playStoryOrThrow } from './play-story.ts'
-import { seeds } from './support/seeds.ts'
+import { fuzzSeeds } from './support/seeds.ts'
 
 /**
  * The invariant that each safety rule's story violates when the rule is off. With the rule on, the same inputs violate
@@ -44,10 +44,10 @@ wait 8s
 ~~~`
 
 function findViolatedInvariants(recording: Recording, until: Pos): readonly string[] {
-  const checkers = CHECKERS.map((kind) => ({ name: kind.name, checker: kind.create() }))
+  const checkers = INVARIANT_CHECKERS.map((kind) => ({ name: kind.name, checker: kind.create() }))
   const violated = new Set<string>()
   let seen = 0
-  Player.start(recording).runTo(until, (sim) => {
+  RecordingPlayer.start(recording).runTo(until, (sim) => {
     const events = sim.trace.range(seen, sim.trace.length)
     seen = sim.trace.length
     for (const { name, checker } of checkers) if (checker.observe(events, sim).length > 0) violated.add(name)
@@ -56,12 +56,12 @@ function findViolatedInvariants(recording: Recording, until: Pos): readonly stri
 }
 
 test.each(SAFETY_RULES)('disabling %s violates its invariant', (rule) => {
-  for (const seed of seeds(1)) {
+  for (const seed of fuzzSeeds(1)) {
     const { recording, lines } =
       (rule === 'no-op' ? playStoryOrThrow(NO_OP_STORY, { seed }).runs[0] : undefined) ??
       firstStoryRun(`rule-${rule}`, seed)
     // A liveness invariant is violated only after its deadline, so run a little longer.
-    const end = endOfInstant((lines.at(-1)?.to.at ?? 0) + 2_000_000)
+    const end = posAtEndOfInstant((lines.at(-1)?.to.at ?? 0) + 2_000_000)
     expect(recording.config.rulesOff).toEqual([rule])
     expect(findViolatedInvariants(recording, end)).toContain(VIOLATED_INVARIANTS[rule])
     expect(

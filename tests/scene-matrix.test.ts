@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 
-import { resolveScenario } from '../e2e/resolve-scenario.ts'
+import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
 import { VISUAL_SCENARIOS } from '../e2e/visual-scenarios.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LANGS } from '../src/base/lang.ts'
 import { getTranslator } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
-import { FULL_DETAIL, type DetailLevel } from '../src/model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, type StageDetailLevel } from '../src/model/protocol/view/layers.ts'
 import { parsePos } from '../src/model/position-text.ts'
 import type { Mark } from '../src/web/scene/mark.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { estimateTextWidth } from '../src/web/scene/text-width.ts'
-import { pageNameToSource } from '../src/model/story/source.ts'
-import { getLessonDetail } from '../src/web/ui/kit/lesson-layers.ts'
-import { sceneTexts } from '../src/web/ui/stage/scene-texts.ts'
-import { buildStills } from '../src/worker/guide/stills.ts'
+import { pageNameToStoryRef } from '../src/model/story/source.ts'
+import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
+import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
+import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
 /**
@@ -33,12 +33,12 @@ const STAGES = [
 ]
 
 const STORIES = [...readGuide('en').cards.values()]
-  .filter(({ name, links }) => links === null && ['scene', 'lesson'].includes(pageNameToSource(name).kind))
+  .filter(({ name, links }) => links === null && ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind))
   .map(({ name }) => name)
 
 test.each(STORIES)('every step of %s fits every stage', (name) => {
-  const problems = buildStills(playBuiltInStory(name)).flatMap((still, step) =>
-    problemsOf(still, getLessonDetail(name, step) ?? FULL_DETAIL).map(
+  const problems = buildStoryStillFrames(playBuiltInStory(name)).flatMap((still, step) =>
+    problemsOf(still, getLessonDetailLevel(name, step) ?? FULL_DETAIL_LEVEL).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),
   )
@@ -49,18 +49,24 @@ test.each(STORIES)('every step of %s fits every stage', (name) => {
 test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
   'the moment $name fits every stage',
   async (moment) => {
-    const { recording, at } = await resolveScenario(moment)
+    const { recording, at } = await resolveVisualScenario(moment)
     const pos = parsePos(at)
     if (!pos.ok) throw new Error(`${at} is not a position`)
-    const [still] = buildStills({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
-    expect(problemsOf(still!, FULL_DETAIL)).toEqual([])
+    const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
+    expect(problemsOf(still!, FULL_DETAIL_LEVEL)).toEqual([])
   },
 )
 
-function problemsOf(still: StillFrame, shown: DetailLevel): readonly string[] {
+function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
   return STAGES.flatMap((size) =>
     LANGS.flatMap((lang) => {
-      const marks = buildStillFrameScene(still, null, size, sceneTexts(getTranslator(lang), [], shown), shown)
+      const marks = buildStillFrameScene(
+        still,
+        null,
+        size,
+        getStageTexts(getTranslator(lang), [], shown),
+        shown,
+      )
       const ids = marks.map(({ id }) => id)
       return [
         ...still.world.members

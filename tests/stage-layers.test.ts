@@ -2,21 +2,25 @@ import { expect, test } from 'vitest'
 
 import { loadTranslations, getTranslator } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
-import { FULL_DETAIL, LAYERS, type Layer } from '../src/model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, STAGE_LAYERS, type StageLayer } from '../src/model/protocol/view/layers.ts'
 import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
 import type { Mark } from '../src/web/scene/mark.ts'
 import { findVisibleGlyphDetails } from '../src/web/scene/annotations.ts'
 import { isLeaderCutOff } from '../src/web/scene/stage-annotations.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { estimateTextWidth } from '../src/web/scene/text-width.ts'
-import { entryKey, EntryStore } from '../src/web/session/store/entry-store.ts'
-import { parseSideView, SIDE_VIEW_EXAMPLES } from '../src/model/story/side-view.ts'
+import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
+import { parseStorySideView, SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
 import type { PlayedStory } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import { getLessonDetail, chooseCallout, LESSON_LAYERS } from '../src/web/ui/kit/lesson-layers.ts'
+import {
+  getLessonDetailLevel,
+  chooseCallout,
+  STAGE_LAYERS_BY_LESSON,
+} from '../src/web/ui/kit/lesson-layers.ts'
 import { STORY_FIGURES } from '../src/web/ui/panels/subject/StoryFigure.tsx'
-import { sceneTexts } from '../src/web/ui/stage/scene-texts.ts'
-import { buildStills } from '../src/worker/guide/stills.ts'
+import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
+import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
 const STAGES = [
@@ -28,7 +32,7 @@ const STAGES = [
 const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
 /** IDs of the marks that label a layer, for layers that do not use the shared `meaning:word`. */
-const LABELS: Partial<Record<Layer, RegExp>> = {
+const LABELS: Partial<Record<StageLayer, RegExp>> = {
   brace: /^brace:0:does$/,
   ballot: /^message:\d+:word$/,
   heartbeat: /^message:\d+:named$/,
@@ -38,27 +42,27 @@ const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame
 
 function storyWithStills(page: string) {
   const story = PLAYED.get(page)?.story ?? playBuiltInStory(page)
-  const known = PLAYED.get(page) ?? { story, stills: buildStills(story) }
+  const known = PLAYED.get(page) ?? { story, stills: buildStoryStillFrames(story) }
   PLAYED.set(page, known)
   return known
 }
 
 test('a step that introduces a layer labels it, on a desktop and on a phone', async () => {
   await loadTranslations('zh')
-  for (const [page, all] of Object.entries(LESSON_LAYERS)) {
+  for (const [page, all] of Object.entries(STAGE_LAYERS_BY_LESSON)) {
     // The timeline is a control below the stage, so the scene has no mark for it.
     const rows = all.filter(({ introduces }) => introduces !== undefined && introduces !== 'time')
     if (rows.length === 0) continue
     const stills = storyWithStills(page).stills
     for (const { fromStep, introduces } of rows) {
-      const [still, shown] = [stills[fromStep - 1]!, getLessonDetail(page, fromStep - 1)!]
+      const [still, shown] = [stills[fromStep - 1]!, getLessonDetailLevel(page, fromStep - 1)!]
       for (const size of STAGES)
         for (const lang of ['en', 'zh'] as const) {
           const marks = buildStillFrameScene(
             still,
             null,
             size,
-            sceneTexts(getTranslator(lang), [], shown),
+            getStageTexts(getTranslator(lang), [], shown),
             shown,
           )
           const id = LABELS[introduces!] ?? /^meaning:word$/
@@ -74,13 +78,13 @@ test('a step that introduces a layer labels it, on a desktop and on a phone', as
 
 test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
   await loadTranslations('zh')
-  const problems = Object.keys(LESSON_LAYERS)
+  const problems = Object.keys(STAGE_LAYERS_BY_LESSON)
     .filter((page) => !page.startsWith('exercise-'))
     .flatMap((page) => {
       const { story, stills } = storyWithStills(page)
       return stills.flatMap((still, step) => {
         const [shown, highlights] = [
-          getLessonDetail(page, step)!,
+          getLessonDetailLevel(page, step)!,
           buildHighlights(story.steps[step]!.highlights, []),
         ]
         return [...STAGES, ...TINY].flatMap((size) =>
@@ -89,7 +93,7 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
               still,
               highlights,
               size,
-              sceneTexts(getTranslator(lang), [], shown),
+              getStageTexts(getTranslator(lang), [], shown),
               shown,
             )
             const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
@@ -136,8 +140,8 @@ function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
 
 test('lessons draw no layer before introducing it', () => {
   // These layers are text, and need no introduction.
-  const known = new Set<Layer>(['name', 'value', 'client'])
-  for (const { layers, introduces } of Object.values(LESSON_LAYERS).flat()) {
+  const known = new Set<StageLayer>(['name', 'value', 'client'])
+  for (const { layers, introduces } of Object.values(STAGE_LAYERS_BY_LESSON).flat()) {
     if (introduces !== undefined) known.add(introduces)
     expect(layers.filter((sign) => !known.has(sign))).toEqual([])
   }
@@ -163,16 +167,16 @@ const CONVENTIONS: Readonly<Record<string, (mark: Mark) => boolean>> = {
 
 test('no step of the first lessons shows two new visual conventions at once', () => {
   const seen = new Set<string>()
-  const crowded = Object.keys(LESSON_LAYERS)
+  const crowded = Object.keys(STAGE_LAYERS_BY_LESSON)
     .filter((page) => page.startsWith('lesson-'))
     .flatMap((page) =>
       storyWithStills(page).stills.flatMap((still, step) => {
-        const shown = getLessonDetail(page, step)!
+        const shown = getLessonDetailLevel(page, step)!
         const marks = buildStillFrameScene(
           still,
           null,
           STAGES[0]!,
-          sceneTexts(getTranslator('en'), [], shown),
+          getStageTexts(getTranslator('en'), [], shown),
           shown,
         )
         const fresh = Object.keys(CONVENTIONS).filter(
@@ -196,12 +200,12 @@ function calloutsShown(page: string, met: readonly string[]): readonly string[] 
       ...callouts,
     ])
     if (explains === undefined) continue
-    const shown = { ...FULL_DETAIL, explains }
+    const shown = { ...FULL_DETAIL_LEVEL, explains }
     const marks = buildStillFrameScene(
       stills[step]!,
       null,
       { width: 872, height: 480 },
-      sceneTexts(getTranslator('en')),
+      getStageTexts(getTranslator('en')),
       shown,
     )
     if (marks.some(({ id }) => id === 'meaning:word')) callouts.push(explains)
@@ -216,19 +220,19 @@ test('a later story explains each layer once, and not at all to a user who has s
 })
 
 test('the CheckQuorum arc and the snapshot band get callouts, and an arriving snapshot always does', () => {
-  expect(calloutsShown('later-term', LAYERS)).toEqual(['check'])
-  expect(calloutsShown('away-too-long', [...LAYERS, 'founding'])).toEqual(['snapshot', 'snapshot'])
+  expect(calloutsShown('later-term', STAGE_LAYERS)).toEqual(['check'])
+  expect(calloutsShown('away-too-long', [...STAGE_LAYERS, 'founding'])).toEqual(['snapshot', 'snapshot'])
 })
 
 test('every `show` argument has a figure, apart from three special cases', () => {
-  const without = SIDE_VIEW_EXAMPLES.filter(
-    (labels) => !(parseSideView(labels.split(' '))!.view in STORY_FIGURES),
+  const without = SHOW_DIRECTIVE_EXAMPLES.filter(
+    (labels) => !(parseStorySideView(labels.split(' '))!.view in STORY_FIGURES),
   )
   expect(without).toEqual(['runs', 'logs n1', 'nothing'])
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {
-  const { world } = buildStills(playBuiltInStory('two-majorities-at-once'))[1]!
+  const { world } = buildStoryStillFrames(playBuiltInStory('two-majorities-at-once'))[1]!
   const leaders = world.members.filter(({ role }) => role === 'leader')
   expect(leaders.map((one) => isLeaderCutOff(one, world))).toEqual([false, false])
 })
@@ -236,9 +240,9 @@ test('a leader with a majority in its own configuration is not labeled as cut of
 test('two different entries with the same index and term are distinguished by member', () => {
   const put = (member: string, value: string) =>
     ({ index: 9, term: 2, kind: 'put', key: 'color', value, subject: '', bytes: 9, member }) as const
-  const known = EntryStore.EMPTY.with([put('n1', 'blue')])
+  const known = LogEntryStore.EMPTY.with([put('n1', 'blue')])
     .with([put('n4', 'red'), put('n2', 'blue')])
     .with([put('n3', 'red')])
-  const values = ['n1', 'n2', 'n3', 'n4'].map((member) => known.get(entryKey(9, 2), member)?.value)
+  const values = ['n1', 'n2', 'n3', 'n4'].map((member) => known.get(entryIndexTermKey(9, 2), member)?.value)
   expect(values).toEqual(['blue', 'blue', 'red', 'red'])
 })

@@ -3,42 +3,42 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { Player } from '../src/sim/cluster/player.ts'
-import { RunObserver } from '../src/sim/story/run-observer.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
+import { StoryRunObserver } from '../src/sim/story/run-observer.ts'
 import { comparePos } from '../src/model/position.ts'
-import type { EvalContext } from '../src/model/story/eval-context.ts'
-import { parsePlaceholder } from '../src/model/story/placeholders.ts'
+import type { StoryEvalContext } from '../src/model/story/eval-context.ts'
+import { parseCaptionPlaceholder } from '../src/model/story/placeholders.ts'
 import { parseStory } from '../src/sim/story/play-story.ts'
 import { summarizeSideBySideRuns } from '../src/web/i18n/side-by-side-summary.ts'
 import { isReleaseInRanges } from '../src/model/releases/bugs.ts'
 import { allReleases, compareReleases } from '../src/model/releases/release-name.ts'
 import { BUG_CATALOG } from '../src/model/releases/bug-catalog.ts'
-import { parseCondition } from '../src/model/story/condition.ts'
-import { PREDICATES } from '../src/model/story/predicates.ts'
+import { parseStoryCondition } from '../src/model/story/condition.ts'
+import { STORY_MEMBER_PREDICATES } from '../src/model/story/predicates.ts'
 import { STORY_METRICS } from '../src/model/story/story-metrics.ts'
-import type { StoryBlock, StoryPage } from '../src/model/story/page.ts'
-import { QUESTION_IDS } from '../src/model/story/questions/question-ids.ts'
-import { generateQuestionPage } from '../src/model/story/questions/generate-question.ts'
+import type { StoryMarkdownBlock, ParsedStoryPage } from '../src/model/story/page.ts'
+import { QUIZ_QUESTION_IDS } from '../src/model/story/questions/question-ids.ts'
+import { generateQuizPage } from '../src/model/story/questions/generate-question.ts'
 import { KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
-import { CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
-import { SIDE_VIEW_EXAMPLES } from '../src/model/story/side-view.ts'
-import { seeds } from './support/seeds.ts'
-import { getLanguage } from '../src/web/i18n/translator.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
+import { SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
+import { fuzzSeeds } from './support/seeds.ts'
+import { getLanguagePack } from '../src/web/i18n/translator.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const names = readdirSync(`${root}guide/en`)
 const textOf = (lang: 'en' | 'zh', name: string): string =>
   readFileSync(`${root}guide/${lang}/${name}`, 'utf8')
 
-function pageOf(lang: 'en' | 'zh', name: string): StoryPage {
+function pageOf(lang: 'en' | 'zh', name: string): ParsedStoryPage {
   const opened = parseStory(textOf(lang, name))
   if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
   return opened.value.page
 }
 
 /** Returns the language-independent parts of a page in order: its lab-script lines and which answers are correct. */
-function scriptOutline(blocks: readonly StoryBlock[]): readonly string[] {
+function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'lab')
       return [`lab ${block.mark ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
@@ -65,7 +65,7 @@ test('every story exists in both languages, with the same scripts and answers', 
 test('every page that a story links to exists', () => {
   const missing = names.flatMap((name) =>
     pageOf('en', name).next.filter(
-      (next) => !names.includes(`${next}.md`) && !QUESTION_IDS.some((id) => id === next),
+      (next) => !names.includes(`${next}.md`) && !QUIZ_QUESTION_IDS.some((id) => id === next),
     ),
   )
   const linked = ['en', 'zh'].flatMap((lang) =>
@@ -101,9 +101,9 @@ test('between two story steps, the caption stays true until it fades', () => {
   for (const { name } of stories) {
     const { steps, runs } = playBuiltInStory(name)
     for (const [index, { recording }] of runs.entries()) {
-      const player = Player.start(recording)
-      const reader = new RunObserver(player.sim)
-      const read = (since: number): EvalContext => ({
+      const player = RecordingPlayer.start(recording)
+      const reader = new StoryRunObserver(player.sim)
+      const read = (since: number): StoryEvalContext => ({
         moment: reader.read(player.sim),
         since,
         leaderless: reader.leaderless,
@@ -117,11 +117,11 @@ test('between two story steps, the caption stays true until it fades', () => {
         const here = read(player.sim.trace.length - 1)
         const conditions = stop.checks
           .filter((text) => !text.startsWith('beside: '))
-          .map(parseCondition)
+          .map(parseStoryCondition)
           .filter((one) => one.test(here))
         const places = stop.say.flatMap(({ kind, text }) =>
           kind === 'place' && !/^(seconds since|[a-z]+(=.*)?$)/.test(text)
-            ? [parsePlaceholder(text, [])]
+            ? [parseCaptionPlaceholder(text, [])]
             : [],
         )
         const said = places.map((one) => one(here))
@@ -191,13 +191,13 @@ test('correct answers are spread across the answer positions', () => {
     expect(places.filter((one) => one === index).length).toBeGreaterThan(places.length / 5)
 })
 
-test.each(QUESTION_IDS)(
+test.each(QUIZ_QUESTION_IDS)(
   'the run confirms the correct answer to %s, and that answer varies across seeds',
   (id) => {
     const right = new Set<number>()
-    for (const seed of seeds(6)) {
-      const { questions } = getLanguage(seed % 2 === 0 ? 'zh' : 'en').story
-      const [asked, actual] = playStoryOrThrow(generateQuestionPage(id, seed, questions), {
+    for (const seed of fuzzSeeds(6)) {
+      const { questions } = getLanguagePack(seed % 2 === 0 ? 'zh' : 'en').story
+      const [asked, actual] = playStoryOrThrow(generateQuizPage(id, seed, questions), {
         seed,
       }).steps
       expect(actual?.checks.length).toBeGreaterThan(0)
@@ -209,13 +209,13 @@ test.each(QUESTION_IDS)(
 
 test('docs/stories.md documents every condition, placeholder and `show` argument', () => {
   const actual = readFileSync(`${root}docs/stories.md`, 'utf8')
-  const rows = [...PREDICATES, ...CLUSTER_CONDITIONS]
+  const rows = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS]
     .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
     .map(
       ({ example, means = '' }) =>
-        `| \`${example}\` | ${means} | ${getLanguage('zh').story.formatGoal(parseCondition(example))} |`,
+        `| \`${example}\` | ${means} | ${getLanguagePack('zh').story.formatGoal(parseStoryCondition(example))} |`,
     )
   const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
-  const shown = SIDE_VIEW_EXAMPLES.map((words) => `\`${words}\``)
+  const shown = SHOW_DIRECTIVE_EXAMPLES.map((words) => `\`${words}\``)
   expect([...rows, ...places, ...shown].filter((line) => !actual.includes(line))).toEqual([])
 })

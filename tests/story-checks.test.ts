@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { checkStory } from '../src/sim/story/check-story.ts'
-import { parseRelease, type Release } from '../src/model/releases/release-name.ts'
-import { FIRST_SEED, seeds } from './support/seeds.ts'
+import { parseRelease, type EtcdRelease } from '../src/model/releases/release-name.ts'
+import { FIRST_FUZZ_SEED, fuzzSeeds } from './support/seeds.ts'
 
-const OLDER = ['3.4', '3.5', '3.6'].map((minor): Release => {
+const OLDER = ['3.4', '3.5', '3.6'].map((minor): EtcdRelease => {
   const release = parseRelease(minor)
   if (!release.ok) throw new Error(release.error)
   return release.value
@@ -17,11 +17,11 @@ describe.each([...english.values()].map(({ name, text }, index) => ({ name, text
   ({ name, text, index }) => {
     // Both languages have the same scripts (stories.test.ts), so checking one is enough.
     test('passes its checks, its solutions work, and it fails if any essential line is removed', () => {
-      expect(checkStory(text, { seed: FIRST_SEED, verify: true }).fault).toBeNull()
+      expect(checkStory(text, { seed: FIRST_FUZZ_SEED, verify: true }).fault).toBeNull()
     })
 
     test('passes its checks in Chinese, on an older release and another seed', () => {
-      const results = seeds(1).map((seed) => {
+      const results = fuzzSeeds(1).map((seed) => {
         const options = { seed: seed + 1, release: OLDER[(seed + index) % OLDER.length]!, verify: false }
         return { options, ...checkStory(chinese.get(name)?.text ?? '', options) }
       })

@@ -1,29 +1,29 @@
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { summarizeEntry } from '../src/etcd/server/payload.ts'
-import { Player } from '../src/sim/cluster/player.ts'
+import { summarizeEntryPayload } from '../src/etcd/server/payload.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { formatEntryLabel } from '../src/web/i18n/format.ts'
 import { getTranslator } from '../src/web/i18n/translator.ts'
-import { FULL_DETAIL } from '../src/model/protocol/view/layers.ts'
-import { BACKGROUND_CLIENT } from '../src/model/input/client-name.ts'
+import { FULL_DETAIL_LEVEL } from '../src/model/protocol/view/layers.ts'
+import { WORKLOAD_CLIENT_NAME } from '../src/model/input/client-name.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
-import { entryKey, EntryStore } from '../src/web/session/store/entry-store.ts'
+import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
-import { allCaptions } from '../src/model/story/story.ts'
+import { allStoryCaptions } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import { getLessonDetail } from '../src/web/ui/kit/lesson-layers.ts'
+import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
 import { planPresentationSidebar } from '../src/web/ui/presentation/sidebar-plan.ts'
 import { storyCommandsUpTo } from '../src/web/ui/panels/subject/TerminalFigure.tsx'
-import { sceneTexts } from '../src/web/ui/stage/scene-texts.ts'
-import { buildStills } from '../src/worker/guide/stills.ts'
+import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
+import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
 
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'one-lecture')
   .map(({ name }) => name)
-  .filter((name) => getLessonDetail(name, 0) === null)
+  .filter((name) => getLessonDetailLevel(name, 0) === null)
 const RECREATING_STORIES = [...GUIDE.cards]
   .filter(([, { text }]) => /force-new-cluster|snapshot restore|^wipe /m.test(text))
   .map(([name]) => name)
@@ -34,7 +34,7 @@ test.each(RECREATING_STORIES)(
   (name) => {
     const story = playBuiltInStory(name)
     for (const [runIndex, { recording }] of story.runs.entries()) {
-      const moments = allCaptions(story)
+      const moments = allStoryCaptions(story)
         .filter(({ run }) => run === runIndex)
         .map(({ pos }) => pos)
         .sort((a, b) => a.at - b.at || a.seq - b.seq)
@@ -42,8 +42,8 @@ test.each(RECREATING_STORIES)(
       const run = new SeekableRun(recording, [], false)
       run.moveTo(moments.at(-1)!)
       // Add the entries twice, as happens after a seek.
-      const all = EntryStore.EMPTY.with(run.history.entries.all).with(run.history.entries.all)
-      const player = Player.start(recording)
+      const all = LogEntryStore.EMPTY.with(run.history.entries.all).with(run.history.entries.all)
+      const player = RecordingPlayer.start(recording)
       for (const pos of moments) {
         player.runTo(pos)
         const { sim } = player
@@ -53,8 +53,8 @@ test.each(RECREATING_STORIES)(
           const { storage } = server.node
           const log = storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity)
           if (typeof log !== 'object') throw new Error(log)
-          const displayed = log.map(({ index, term }) => known.get(entryKey(index, term), member))
-          const real = log.map((entry) => summarizeEntry(entry, (id) => sim.nameOf(id)))
+          const displayed = log.map(({ index, term }) => known.get(entryIndexTermKey(index, term), member))
+          const real = log.map((entry) => summarizeEntryPayload(entry, (id) => sim.nameOf(id)))
           // Compare only the kind of other entries, because a replacement member reuses the name.
           const describe = (entry: (typeof displayed)[number]) =>
             entry && (entry.kind === 'put' ? formatEntryLabel(entry, 'en') : entry.kind)
@@ -74,18 +74,18 @@ const NARROW = [
 
 test.each(LECTURE)("in %s, every client's response and every rejected vote is drawn", (name) => {
   const story = playBuiltInStory(name)
-  const missing = buildStills(story).flatMap((still, step) =>
+  const missing = buildStoryStillFrames(story).flatMap((still, step) =>
     NARROW.flatMap((size) => {
       const { highlights, checks } = story.steps[step]!
       const ids = buildStillFrameScene(
         still,
         buildHighlights(highlights, []),
         size,
-        sceneTexts(getTranslator('en')),
-        FULL_DETAIL,
+        getStageTexts(getTranslator('en')),
+        FULL_DETAIL_LEVEL,
       ).map(({ id }) => id)
       const clients = still.world.clients.filter(
-        (one) => one.name !== BACKGROUND_CLIENT && one.requests.length > 0,
+        (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
       )
       const rejections = checks.some((one) => one.includes(' refuses '))
         ? [still.flights.findLast(({ reject }) => reject)?.id]
@@ -115,8 +115,8 @@ test.each(LECTURE)(
 )
 
 test("a membership request is labeled with the member's name and its resulting state", () => {
-  const describe = sceneTexts(getTranslator('en'))
-  const requests = buildStills(playBuiltInStory('learner'))
+  const describe = getStageTexts(getTranslator('en'))
+  const requests = buildStoryStillFrames(playBuiltInStory('learner'))
     .at(-1)!
     .world.clients.flatMap((one) => one.requests)
   expect(requests.map((one) => `${describe.request(one)}: ${describe.state(one, 0)}`)).toEqual([

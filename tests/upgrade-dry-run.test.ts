@@ -1,33 +1,37 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { sourceFromBytes } from '../src/base/byte-source.ts'
-import { Player } from '../src/sim/cluster/player.ts'
-import { endOfInstant } from '../src/model/position.ts'
+import { byteSourceFromArray } from '../src/base/byte-source.ts'
+import { RecordingPlayer } from '../src/sim/cluster/player.ts'
+import { posAtEndOfInstant } from '../src/model/position.ts'
 import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import { getDryRunProgress, type DryRunProgress } from '../src/web/ui/panels/inspect/dry-run.ts'
 import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
-import { Inspector } from '../src/worker/inspect/inspector.ts'
-import { projectWorld } from '../src/worker/views/world.ts'
+import { DataDirInspector } from '../src/worker/inspect/inspector.ts'
+import { buildWorldFromSim } from '../src/worker/views/world.ts'
 
 /**
  * Simulates upgrading the fixture to 3.7, and returns the dry run's progress at each given offset from its last action.
  */
 function progressAfter(snapshotFirst: boolean, ...after: readonly number[]): readonly DryRunProgress[] {
   const archive = readFileSync(new URL('fixtures/upgrade/g-35-to-36.tar.gz', import.meta.url))
-  const inspector = new Inspector()
-  inspector.open([{ path: 'g-35-to-36.tar.gz', source: sourceFromBytes(archive) }])
+  const inspector = new DataDirInspector()
+  inspector.open([{ path: 'g-35-to-36.tar.gz', source: byteSourceFromArray(archive) }])
   const plan = { member: null, release: null, upgradeTo: '3.7.3', snapshotFirst } as const
   const response = inspector.query({ about: 'replay', ...plan })
   if (!response.ok || response.value.about !== 'replay') throw new Error('the files can be played')
   const { config, inputs } = response.value
   const until = inputs.at(-1)?.pos.at ?? 0
-  const player = Player.start({ version: RECORDING_VERSION, seed: 1, config, inputs })
+  const player = RecordingPlayer.start({ version: RECORDING_VERSION, seed: 1, config, inputs })
   return after.map((micros) => {
-    const pos = endOfInstant(until + micros)
+    const pos = posAtEndOfInstant(until + micros)
     player.runTo(pos)
     const { sim } = player
-    const world = projectWorld(sim, { violations: [], checkers: null, outcomes: new WriteOutcomeIndex() })
+    const world = buildWorldFromSim(sim, {
+      violations: [],
+      checkers: null,
+      outcomes: new WriteOutcomeIndex(),
+    })
     const events = sim.trace.range(0, sim.trace.length)
     return getDryRunProgress({ pos, world, events }, { to: '3.7', recovers: false, until })
   })

@@ -6,7 +6,7 @@ import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
-import { serve } from './serve.mjs'
+import { serveStaticFiles } from './serve.mjs'
 
 /**
  * Takes screenshots of the built page for every fixed moment, size, theme and language, and writes them with a contact
@@ -17,9 +17,9 @@ import { serve } from './serve.mjs'
  */
 register()
 const { VISUAL_SCENARIOS } = await import('../e2e/visual-scenarios.ts')
-const { walkTour, TOUR_PATHS, TOUR_VIEWPORTS } = await import('../e2e/tour-walkthrough.ts')
-const { resolveScenario } = await import('../e2e/resolve-scenario.ts')
-const { openVisualTestPage, showScenario, setDisplay } = await import('../e2e/visual-page.ts')
+const { walkTour, TOUR_WALKTHROUGHS, TOUR_VIEWPORTS } = await import('../e2e/tour-walkthrough.ts')
+const { resolveVisualScenario } = await import('../e2e/resolve-scenario.ts')
+const { openVisualTestPage, showVisualScenario, applyDisplaySettings } = await import('../e2e/visual-page.ts')
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },
@@ -65,7 +65,7 @@ const LOOKS = [
 if (!values['no-build'] || !existsSync(`${root}dist/index.html`)) await build({ root, logLevel: 'warn' })
 const wanted = values.only?.split(',')
 const isWanted = (name) => wanted === undefined || wanted.includes(name)
-const site = await serve({ root: `${root}dist` })
+const site = await serveStaticFiles({ root: `${root}dist` })
 const executablePath = await findBrowser(console.log)
 const browser = await chromium.launch({
   executablePath,
@@ -82,7 +82,7 @@ async function captureAll() {
   mkdirSync(out, { recursive: true })
   for (const moment of VISUAL_SCENARIOS) await captureMoment(moment, SIZES)
   await captureMoment(ARTICLE_EMBED, EMBED_SIZES, '&embed=stage+narration&controls=play')
-  for (const [name, way] of Object.entries(TOUR_PATHS).filter(([name]) => isWanted(name))) {
+  for (const [name, way] of Object.entries(TOUR_WALKTHROUGHS).filter(([name]) => isWanted(name))) {
     const page = await openVisualTestPage(browser)
     let index = 0
     for await (const sentence of walkTour(page, site.url, way, { ...SIZES[0], ...LOOKS[0] }))
@@ -96,11 +96,11 @@ async function captureAll() {
 async function captureMoment(moment, sizes, more = '') {
   if (!isWanted(moment.name)) return
   const page = await openVisualTestPage(browser)
-  await showScenario(
+  await showVisualScenario(
     page,
     site.url,
     moment,
-    await resolveScenario(moment),
+    await resolveVisualScenario(moment),
     { ...sizes[0], ...LOOKS[0] },
     more,
   )
@@ -112,7 +112,7 @@ async function captureMoment(moment, sizes, more = '') {
 async function shoot(page, name, sizes) {
   for (const [i, size] of sizes.entries())
     for (const look of values.quick ? [LOOKS[i % LOOKS.length]] : LOOKS) {
-      await setDisplay(page, { ...size, ...look })
+      await applyDisplaySettings(page, { ...size, ...look })
       const file = `${name}-${size.width}-${look.theme}-${look.lang}.png`
       await page.screenshot({ path: `${out}${file}` })
       shots.push({ file, ...size })
@@ -127,7 +127,7 @@ async function captureReadmeImage() {
   if (moment === undefined) throw new Error(`there is no moment ${values.only}`)
   /** @type {import('../e2e/visual-page.ts').DisplaySettings} */
   const look = { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' }
-  await showScenario(page, site.url, moment, await resolveScenario(moment), look)
+  await showVisualScenario(page, site.url, moment, await resolveVisualScenario(moment), look)
   await page.screenshot({ path: `${root}docs/picture.png` })
   console.log('docs/picture.png is drawn')
 }

@@ -22,7 +22,13 @@ const MIME_TYPES = {
  * options
  * @returns {Promise<{ url: string, close: () => Promise<void> }>}
  */
-export async function serve({ root, port = 0, prefix = '/', headers = {}, onRequest = () => undefined }) {
+export async function serveStaticFiles({
+  root,
+  port = 0,
+  prefix = '/',
+  headers = {},
+  onRequest = () => undefined,
+}) {
   const server = createServer((request, response) => {
     onRequest(request.url ?? '/')
     void handleRequest(root, prefix, headers, request, response)

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { build } from 'vite'
 
-import { serve } from './serve.mjs'
+import { serveStaticFiles } from './serve.mjs'
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '4173' } } })
 const port = Number(values.port)
@@ -12,5 +12,5 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 }
 const root = fileURLToPath(new URL('..', import.meta.url))
 await build({ root, logLevel: 'warn' })
-const { url } = await serve({ root: fileURLToPath(new URL('../dist', import.meta.url)), port })
+const { url } = await serveStaticFiles({ root: fileURLToPath(new URL('../dist', import.meta.url)), port })
 console.log(`etcdscope is running at ${url}`)

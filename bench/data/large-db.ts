@@ -3,14 +3,14 @@ import { concatBytes, encodeUtf8 } from '../../src/base/bytes.ts'
 import { ID_NONE } from '../../src/base/id64.ts'
 import {
   BRANCH_PAGE,
-  BUCKET_FLAG,
+  BUCKET_LEAF_FLAG,
   BUCKET_HEADER_BYTES,
-  PAGE_ELEMENT_BYTES,
+  BOLT_ELEMENT_HEADER_BYTES,
   BOLT_FORMAT_VERSION,
   fnv64a,
   LEAF_PAGE,
   BOLT_MAGIC,
-  META_BYTES,
+  BOLT_META_BYTES,
   META_PAGE,
   NO_FREELIST,
   PAGE_HEADER_BYTES,
@@ -28,7 +28,7 @@ const FIRST_LEAF = 3
  * large db can be benchmarked without a real file. Layout: two meta pages, a root leaf with the `key` bucket, the
  * leaves, then each level of branch pages.
  */
-export function createLargeDb(rows: number): ByteSource {
+export function createLargeBoltFile(rows: number): ByteSource {
   /** First page id and page count of each B+tree level, from the leaves up. */
   const levels = [{ first: FIRST_LEAF, pages: rows }]
   for (let below = levels[0]; below !== undefined && below.pages > 1; below = levels.at(-1)) {
@@ -36,10 +36,12 @@ export function createLargeDb(rows: number): ByteSource {
   }
   const top = levels.at(-1)?.first ?? FIRST_LEAF
   const size = (top + 1) * PAGE
-  const value = new Uint8Array(PAGE - PAGE_HEADER_BYTES - PAGE_ELEMENT_BYTES - KEY_BYTES - 60).fill(120)
+  const value = new Uint8Array(PAGE - PAGE_HEADER_BYTES - BOLT_ELEMENT_HEADER_BYTES - KEY_BYTES - 60).fill(
+    120,
+  )
   const page = (id: number): Uint8Array => {
     if (id < 2) return metaPage(id, top + 1)
-    if (id === 2) return leafPage(id, encodeUtf8('key'), encodeBucketHeader(top), BUCKET_FLAG)
+    if (id === 2) return leafPage(id, encodeUtf8('key'), encodeBucketHeader(top), BUCKET_LEAF_FLAG)
     const level = levels.findLastIndex(({ first }) => first <= id)
     const indexInLevel = id - (levels[level]?.first ?? 0)
     if (level === 0) {
@@ -90,7 +92,7 @@ function metaPage(id: number, highWater: number): Uint8Array {
   view.setBigUint64(at + 32, NO_FREELIST, true)
   view.setBigUint64(at + 40, BigInt(highWater), true)
   view.setBigUint64(at + 48, BigInt(10 + id), true)
-  view.setBigUint64(at + META_BYTES, fnv64a(bytes.subarray(at, at + META_BYTES)), true)
+  view.setBigUint64(at + BOLT_META_BYTES, fnv64a(bytes.subarray(at, at + BOLT_META_BYTES)), true)
   return bytes
 }
 
@@ -98,11 +100,11 @@ function leafPage(id: number, key: Uint8Array, value: Uint8Array, flags: number)
   const { bytes, view } = createPage(id, LEAF_PAGE, 1)
   const at = PAGE_HEADER_BYTES
   view.setUint32(at, flags, true)
-  view.setUint32(at + 4, PAGE_ELEMENT_BYTES, true)
+  view.setUint32(at + 4, BOLT_ELEMENT_HEADER_BYTES, true)
   view.setUint32(at + 8, key.length, true)
   view.setUint32(at + 12, value.length, true)
-  bytes.set(key, at + PAGE_ELEMENT_BYTES)
-  bytes.set(value, at + PAGE_ELEMENT_BYTES + key.length)
+  bytes.set(key, at + BOLT_ELEMENT_HEADER_BYTES)
+  bytes.set(value, at + BOLT_ELEMENT_HEADER_BYTES + key.length)
   return bytes
 }
 
@@ -114,8 +116,8 @@ function branchPage(
   const { bytes, view } = createPage(id, BRANCH_PAGE, count)
   for (let i = 0; i < count; i++) {
     const { key, child } = element(i)
-    const at = PAGE_HEADER_BYTES + i * PAGE_ELEMENT_BYTES
-    const data = PAGE_HEADER_BYTES + count * PAGE_ELEMENT_BYTES + i * KEY_BYTES
+    const at = PAGE_HEADER_BYTES + i * BOLT_ELEMENT_HEADER_BYTES
+    const data = PAGE_HEADER_BYTES + count * BOLT_ELEMENT_HEADER_BYTES + i * KEY_BYTES
     view.setUint32(at, data - at, true)
     view.setUint32(at + 4, key.length, true)
     view.setBigUint64(at + 8, BigInt(child), true)

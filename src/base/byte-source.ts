@@ -8,11 +8,11 @@ export interface ByteSource {
   read(from: number, to: number): Uint8Array
 }
 
-export function sourceFromBytes(bytes: Uint8Array): ByteSource {
+export function byteSourceFromArray(bytes: Uint8Array): ByteSource {
   return { size: bytes.length, read: (from, to) => bytes.subarray(from, to) }
 }
 
 /** Returns a source limited to the first `size` bytes of `source`. */
-export function limitSource(source: ByteSource, size: number): ByteSource {
+export function truncateByteSource(source: ByteSource, size: number): ByteSource {
   return { size, read: (from, to) => source.read(from, Math.min(to, size)) }
 }

@@ -2,7 +2,7 @@
  * Shrinks a failing list by delta debugging (Zeller): removes chunks, largest first, until no single item can be
  * removed. Preserves order. `fails(items)` must be true on entry.
  */
-export function minimizeFailing<T>(
+export function minimizeFailingList<T>(
   items: readonly T[],
   fails: (subset: readonly T[]) => boolean,
 ): readonly T[] {

@@ -1,6 +1,6 @@
 /** A code block on a third-party documentation page, which the user can run against the simulated cluster. */
 
-export interface DocBlock {
+export interface DocsCodeBlock {
   readonly text: string
   /** Whether the block has a Run button. From other blocks, only variable assignments are used. */
   readonly runnable: boolean
@@ -12,7 +12,7 @@ export interface DocBlock {
 }
 
 /** A note that etcdscope adds to a block's output, as opposed to text printed by the commands. */
-export type BlockNote =
+export type CodeBlockNote =
   /**
    * Something the block uses is not supported. `passed` is true if it was a filter, whose input is then shown
    * unchanged.
@@ -29,9 +29,9 @@ export type BlockNote =
  * A piece of a command's output. `in` is input typed by the user or on their behalf; `log` is a line of the program's
  * log.
  */
-export type OutputPiece =
+export type CommandOutputChunk =
   | { readonly to: 'out' | 'err' | 'in' | 'log'; readonly text: string }
-  | { readonly to: 'note'; readonly note: BlockNote }
+  | { readonly to: 'note'; readonly note: CodeBlockNote }
 
 export interface CommandOutput {
   /** The command as written on the page, or '' for a line that holds only notes. */
@@ -42,12 +42,12 @@ export interface CommandOutput {
   readonly expectedOutput: string
   readonly remarks: string
   /** The output so far. Append-only. */
-  readonly pieces: OutputPiece[]
+  readonly pieces: CommandOutputChunk[]
   /** The exit code, or null while the command is running. */
   exit: number | null
 }
 
-export interface BlockResult {
+export interface CodeBlockResult {
   /** The index of the block on the page. */
   readonly block: number
   /** Sequence number of this run on the page, since a block can run more than once. */
@@ -68,22 +68,22 @@ export interface BlockResult {
 }
 
 /** A user action on a code block. `catch-up` first runs the skipped blocks. `type` with null text sends end-of-file. */
-export type BlockAction =
+export type CodeBlockAction =
   | { readonly action: 'run' | 'catch-up' | 'stop'; readonly block: number }
   | { readonly action: 'type'; readonly block: number; readonly text: string | null }
 
-export type BlocksWorkerRequest =
-  | { readonly action: 'open'; readonly blocks: readonly DocBlock[]; readonly release: string | null }
+export type CodeBlockWorkerRequest =
+  | { readonly action: 'open'; readonly blocks: readonly DocsCodeBlock[]; readonly release: string | null }
   | { readonly action: 'picture'; readonly block: number }
-  | BlockAction
+  | CodeBlockAction
 
 /**
  * The worker's reply: one per request, in order. `picture` holds the URL hash of the run to visualize and its end time
  * in microseconds.
  */
-export interface BlocksWorkerResponse {
+export interface CodeBlockWorkerResponse {
   readonly release: string
-  readonly results: readonly BlockResult[]
+  readonly results: readonly CodeBlockResult[]
   readonly picture?: { readonly link: string; readonly until: number }
   readonly error?: string
 }

@@ -1,10 +1,10 @@
 import { ok, err, type Result } from '../base/result.ts'
-import { END_OF_INSTANT, endOfInstant, type Pos, type SimMicros } from './position.ts'
+import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos, type SimMicros } from './position.ts'
 
 /** Formats a position such as `12.480017s+3`. The `+seq` suffix is omitted for the end of an instant. */
 export function formatPos(pos: Pos): string {
   const time = formatSimTime(pos.at)
-  return pos.seq === END_OF_INSTANT ? time : `${time}+${pos.seq}`
+  return pos.seq === END_OF_INSTANT_SEQ ? time : `${time}+${pos.seq}`
 }
 
 /** Formats a simulated time in seconds with three decimals, or six if needed: `12.480s`, `12.480017s`. */
@@ -20,7 +20,7 @@ export function formatDuration(micros: SimMicros): string {
 }
 
 /** Parses a duration such as `12.480s`, `80ms`, `15us` or `2m` into whole microseconds. The unit is required. */
-export function parseMicros(text: string): Result<SimMicros> {
+export function parseDurationToMicros(text: string): Result<SimMicros> {
   const match = /^(\d+)(?:\.(\d+))?(us|µs|ms|s|m)$/.exec(text.trim())
   if (match === null) return err(`"${text}" is not a time: write it like 12.480s or 80ms`)
   const [, whole = '0', fraction = '', unit = 's'] = match
@@ -38,9 +38,9 @@ export function parseMicros(text: string): Result<SimMicros> {
 /** Parses a position such as `12.480017s+3`; the inverse of `formatPos`. */
 export function parsePos(text: string): Result<Pos> {
   const plus = text.indexOf('+')
-  const time = parseMicros(plus < 0 ? text : text.slice(0, plus))
+  const time = parseDurationToMicros(plus < 0 ? text : text.slice(0, plus))
   if (!time.ok) return time
-  if (plus < 0) return ok(endOfInstant(time.value))
+  if (plus < 0) return ok(posAtEndOfInstant(time.value))
   const seq = text.slice(plus + 1)
   if (!/^\d{1,9}$/.test(seq))
     return err(`"${text}" is not a position: the + must be followed by a whole number`)

@@ -11,7 +11,7 @@ export interface Pos {
 }
 
 /** The `seq` value for the end of an instant, after every step at that time. */
-export const END_OF_INSTANT = 0x7fff_ffff
+export const END_OF_INSTANT_SEQ = 0x7fff_ffff
 
 /** The maximum length of a run (one hour), which bounds the page's memory use. */
 export const MAX_RUN_MICROS: SimMicros = 3_600_000_000
@@ -19,8 +19,8 @@ export const MAX_RUN_MICROS: SimMicros = 3_600_000_000
 export const START_POS: Pos = { at: 0, seq: 0 }
 
 /** Returns the position after every step at time `at`. */
-export function endOfInstant(at: SimMicros): Pos {
-  return { at, seq: END_OF_INSTANT }
+export function posAtEndOfInstant(at: SimMicros): Pos {
+  return { at, seq: END_OF_INSTANT_SEQ }
 }
 
 /** Compares two positions: negative if `a` is earlier, 0 if equal, positive if later. */

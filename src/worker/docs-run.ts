@@ -1,8 +1,8 @@
-import { PageSession } from '../sim/code-blocks/page-session.ts'
-import type { BlocksWorkerResponse, BlocksWorkerRequest } from '../model/doc-blocks.ts'
+import { DocsPageSession } from '../sim/code-blocks/page-session.ts'
+import type { CodeBlockWorkerResponse, CodeBlockWorkerRequest } from '../model/doc-blocks.ts'
 import { formatPos } from '../model/position-text.ts'
 import { encodeRecording } from '../model/recording/encode-recording.ts'
-import { DEFAULT_RELEASE, parseRelease, type Release } from '../model/releases/release-name.ts'
+import { DEFAULT_RELEASE, parseRelease, type EtcdRelease } from '../model/releases/release-name.ts'
 
 /**
  * Message port of the cluster behind `etcd-run.js`. Normally this runs as a worker. If the browser forbids that
@@ -10,21 +10,21 @@ import { DEFAULT_RELEASE, parseRelease, type Release } from '../model/releases/r
  */
 const port = (self as { etcdscopePort?: MessagePort }).etcdscopePort ?? (self as unknown as MessagePort)
 
-let page: { readonly release: Release; readonly session: PageSession } | null = null
+let page: { readonly release: EtcdRelease; readonly session: DocsPageSession } | null = null
 
-port.onmessage = ({ data }: MessageEvent<BlocksWorkerRequest>) => {
+port.onmessage = ({ data }: MessageEvent<CodeBlockWorkerRequest>) => {
   try {
     port.postMessage(handleMessage(data))
   } catch (error) {
-    port.postMessage({ release: '', results: [], error: String(error) } satisfies BlocksWorkerResponse)
+    port.postMessage({ release: '', results: [], error: String(error) } satisfies CodeBlockWorkerResponse)
   }
 }
 
-function handleMessage(message: BlocksWorkerRequest): BlocksWorkerResponse {
+function handleMessage(message: CodeBlockWorkerRequest): CodeBlockWorkerResponse {
   if (message.action === 'open') {
     const release = parseRelease(message.release ?? DEFAULT_RELEASE)
     if (!release.ok) throw new Error(release.error)
-    page = { release: release.value, session: new PageSession(message.blocks, release.value) }
+    page = { release: release.value, session: new DocsPageSession(message.blocks, release.value) }
     return { release: page.release, results: [] }
   }
   if (page === null) throw new Error('No page is open.')

@@ -1,11 +1,11 @@
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import type { Landmark } from '../model/protocol/messages.ts'
-import { comparePos, endOfInstant, type Pos, type SimMicros } from '../model/position.ts'
+import type { JumpToEventKind } from '../model/protocol/messages.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
 /** How far ahead, in simulated time, a seek searches for an event. */
-export const SEARCH_MICROS: SimMicros = 120_000_000
+export const EVENT_SEARCH_HORIZON_MICROS: SimMicros = 120_000_000
 const CHUNK: SimMicros = 100_000
 
 type EventPredicate = (event: TraceEvent) => boolean
@@ -13,7 +13,7 @@ type EventPredicate = (event: TraceEvent) => boolean
 /**
  * Returns a predicate for the events of a landmark kind. Violations are excluded, because they are not in the trace.
  */
-export function landmarkPredicate(what: Exclude<Landmark, 'violation'>): EventPredicate {
+export function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>): EventPredicate {
   switch (what) {
     case 'election':
       return (event) => event.kind === 'election' && event.result === 'won' && !event.pre
@@ -53,9 +53,9 @@ function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredica
   let left = n
   let last: Pos = from
   let traced = run.sim.trace.length
-  const end = from.at + SEARCH_MICROS
+  const end = from.at + EVENT_SEARCH_HORIZON_MICROS
   for (let at = from.at; at < end; at += CHUNK) {
-    run.advance(endOfInstant(at))
+    run.advance(posAtEndOfInstant(at))
     for (; traced < run.sim.trace.length; traced++) {
       const event = run.sim.trace.at(traced)
       if (comparePos(event, last) <= 0 || !matches(event)) continue
@@ -67,10 +67,14 @@ function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredica
 }
 
 /** Returns the position of the next or previous invariant violation, or null. */
-export function findViolation(run: SeekableRun, from: Pos, direction: 'next' | 'previous'): Pos | null {
+export function findViolationPosition(
+  run: SeekableRun,
+  from: Pos,
+  direction: 'next' | 'previous',
+): Pos | null {
   if (direction === 'next') {
-    for (let at = from.at; at < from.at + SEARCH_MICROS; at += 10 * CHUNK) {
-      run.moveTo(endOfInstant(at))
+    for (let at = from.at; at < from.at + EVENT_SEARCH_HORIZON_MICROS; at += 10 * CHUNK) {
+      run.moveTo(posAtEndOfInstant(at))
       const next = run.violations.find(({ pos }) => comparePos(pos, from) > 0)
       if (next !== undefined) return next.pos
     }

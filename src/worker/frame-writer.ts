@@ -1,5 +1,5 @@
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import type { Frame, FrameBatch } from '../model/protocol/messages.ts'
+import type { SimFrame, SimFrameBatch } from '../model/protocol/messages.ts'
 import type { EventLogEntry } from '../model/protocol/view/event-log.ts'
 import type { Flight, World } from '../model/protocol/view/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
@@ -7,24 +7,24 @@ import type { Name } from '../model/input/input.ts'
 import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { violationEvents } from './views/violation-events.ts'
+import { violationsToTraceEvents } from './views/violation-events.ts'
 import { belongsInEventLog } from './views/event-log.ts'
-import { projectEndedFlight, projectActiveFlight } from './views/flight.ts'
-import { isEmptyPatch, diffWorlds, projectWorld } from './views/world.ts'
+import { buildEndedFlightView, buildActiveFlightView } from './views/flight.ts'
+import { isEmptyWorldPatch, diffWorlds, buildWorldFromSim } from './views/world.ts'
 import { reuseIfEqual } from './views/reuse-if-equal.ts'
 
 /**
  * Converts a run's steps into frames for the page: state patches plus events. Starts from a window and never emits a
  * step twice, so the run may seek back and forth underneath it.
  */
-export class FrameWriter {
+export class SimFrameBuilder {
   private writtenPos: Pos
   private world: World
   private traced: number
   private marks: number
   private entries: number
   private segments: number
-  private frames: Frame[] = []
+  private frames: SimFrame[] = []
   private eventLog: EventLogEntry[] = []
   private readonly flights = new Map<number, Flight>()
   /** Messages in flight, as last sent to the page. */
@@ -44,7 +44,7 @@ export class FrameWriter {
     this.entries = run.history.entries.all.length
     this.segments = run.closedSegments
     for (const flight of run.sim.flights.values())
-      this.live.set(flight.id, projectActiveFlight(run.sim, flight))
+      this.live.set(flight.id, buildActiveFlightView(run.sim, flight))
   }
 
   get writtenTo(): Pos {
@@ -66,12 +66,12 @@ export class FrameWriter {
     for (const event of happened) if (belongsInEventLog(event)) this.eventLog.push(event)
     const touched = this.touchedBy(sim, happened)
     const { run } = this
-    const world = projectWorld(sim, run.analysisAt(sim.pos), this.world, (name) => touched.has(name))
+    const world = buildWorldFromSim(sim, run.analysisAt(sim.pos), this.world, (name) => touched.has(name))
     const patch = diffWorlds(this.world, world)
     const events =
       grain > 0 ? happened.filter(isInEventLog) : happened.filter(({ kind }) => kind !== 'log-line')
     const violations = this.newViolationEvents(sim, happened)
-    if (events.length === 0 && violations.length === 0 && isEmptyPatch(patch)) return
+    if (events.length === 0 && violations.length === 0 && isEmptyWorldPatch(patch)) return
     this.world = world
     this.frames.push({
       pos: sim.pos,
@@ -83,10 +83,10 @@ export class FrameWriter {
   }
 
   /** Returns everything not yet sent to the page, and clears the buffers. */
-  flush(simulatedTo: SimMicros): FrameBatch {
+  flush(simulatedTo: SimMicros): SimFrameBatch {
     const { history } = this.run
     const segments = this.run.segments
-    const report: FrameBatch = {
+    const report: SimFrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
       frames: this.frames,
@@ -131,12 +131,12 @@ export class FrameWriter {
       if (coarse && !isInEventLog(event)) continue
       if (event.kind === 'sent') {
         const flight = sim.flights.get(event.msg)
-        if (flight !== undefined) this.recordFlight(projectActiveFlight(sim, flight))
+        if (flight !== undefined) this.recordFlight(buildActiveFlightView(sim, flight))
       } else if (event.kind === 'received' || event.kind === 'dropped') {
-        this.recordFlight(projectEndedFlight(sim, event, this.live.get(event.msg)?.delayed ?? false))
+        this.recordFlight(buildEndedFlightView(sim, event, this.live.get(event.msg)?.delayed ?? false))
         this.live.delete(event.msg)
       } else if (event.kind === 'input') {
-        for (const flight of sim.flights.values()) this.recordFlight(projectActiveFlight(sim, flight))
+        for (const flight of sim.flights.values()) this.recordFlight(buildActiveFlightView(sim, flight))
       }
     }
   }
@@ -150,7 +150,7 @@ export class FrameWriter {
 
   private newViolationEvents(sim: Simulation, happened: readonly TraceEvent[]): readonly TraceEvent[] {
     const before = this.traced - happened.length
-    return violationEvents(
+    return violationsToTraceEvents(
       this.run.violations.filter(
         ({ traced, pos }) => traced > before && traced <= this.traced && comparePos(pos, sim.pos) <= 0,
       ),

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 
-import { CHECKERS } from '../sim/cluster/checkers/index.ts'
+import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import type {
   WorkerResponse,
-  FrameBatch,
-  WorkerMessage,
+  SimFrameBatch,
+  MessageFromWorker,
   WorkerRequest,
-  RunWindow,
+  RunResetMessage,
 } from '../model/protocol/messages.ts'
 import { patchWorld } from '../web/session/store/patch-world.ts'
-import { defaultConfig } from '../model/recording/config.ts'
+import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { DEFAULT_RECORDING } from '../model/recording/default-recordings.ts'
-import { endOfInstant, START_POS, type Pos } from '../model/position.ts'
+import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
 import { handleGuideRequest } from './guide/handle-guide-request.ts'
@@ -29,7 +29,7 @@ type RequestBody = WorkerRequest extends infer T
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
   panel: () => Promise.resolve(handlePanelQuery),
-  checkers: () => Promise.resolve(CHECKERS),
+  checkers: () => Promise.resolve(INVARIANT_CHECKERS),
   inspect: () => Promise.resolve(handleInspectRequest),
   guide: () => Promise.resolve(handleGuideRequest),
   dirs: () => Promise.resolve(validateDataDirs),
@@ -37,26 +37,26 @@ const PARTS: WorkerHostOptions['chunks'] = {
 
 /** A worker host that runs its slices synchronously and records all its reports. */
 class TestHost {
-  readonly reports: WorkerMessage[] = []
+  readonly reports: MessageFromWorker[] = []
   private waiting: (() => void)[] = []
   private request = 0
   private readonly host = new WorkerHost({
     post: (report) => this.reports.push(report),
     defer: (go) => this.waiting.push(go),
     chunks: { ...PARTS, line: () => this.lines },
-    preloaded: { checkers: CHECKERS },
+    preloaded: { checkers: INVARIANT_CHECKERS },
   })
 
   constructor(private readonly lines = Promise.resolve(runLine)) {}
 
-  send(message: RequestBody): Extract<WorkerMessage, { readonly kind: 'done' | 'refused' }> {
+  send(message: RequestBody): Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }> {
     const request = ++this.request
     this.host.handleMessage({ ...message, request })
     return this.answer()
   }
 
   /** Runs a line. Async, because the chunk that runs lines may have to load first. */
-  async line(line: string): Promise<Extract<WorkerMessage, { readonly kind: 'done' | 'refused' }>> {
+  async line(line: string): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }>> {
     const before = this.reports.length
     this.host.handleMessage({
       kind: 'line',
@@ -69,7 +69,7 @@ class TestHost {
     return this.answer()
   }
 
-  async queryDisk(at: Pos): Promise<Extract<WorkerMessage, { readonly kind: 'done' | 'refused' }>> {
+  async queryDisk(at: Pos): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }>> {
     const before = this.reports.length
     const query = {
       about: 'disk',
@@ -85,7 +85,7 @@ class TestHost {
     return this.answer()
   }
 
-  private answer(): Extract<WorkerMessage, { readonly kind: 'done' | 'refused' }> {
+  private answer(): Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }> {
     const last = this.reports.at(-1)
     if (last?.kind !== 'done' && last?.kind !== 'refused')
       throw new Error(`no response: ${JSON.stringify(last)}`)
@@ -97,11 +97,11 @@ class TestHost {
     for (let go = this.waiting.shift(); go !== undefined; go = this.waiting.shift()) go()
   }
 
-  get window(): RunWindow {
-    return this.reports.findLast((report) => report.kind === 'window') as RunWindow
+  get window(): RunResetMessage {
+    return this.reports.findLast((report) => report.kind === 'window') as RunResetMessage
   }
 
-  frames(): FrameBatch[] {
+  frames(): SimFrameBatch[] {
     const { epoch } = this.window
     return this.reports
       .filter((report) => report.kind === 'frames')
@@ -109,7 +109,7 @@ class TestHost {
   }
 
   /** Seeks to `pos` and returns the resulting window. */
-  at(pos: Pos): RunWindow {
+  at(pos: Pos): RunResetMessage {
     this.send({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 })
     return this.window
   }
@@ -121,8 +121,8 @@ function loaded(recording: Recording, at: Pos | null = null): TestHost {
   return worker
 }
 
-const quiet: Recording = { version: 1, seed: 3, config: defaultConfig(3), inputs: [] }
-const seconds = (n: number): Pos => endOfInstant(n * 1_000_000)
+const quiet: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
+const seconds = (n: number): Pos => posAtEndOfInstant(n * 1_000_000)
 
 test('a loaded run shows its initial state and elects a leader when played', () => {
   const worker = loaded(quiet)
@@ -315,7 +315,7 @@ test('coarse frames skip steps, but each matches a fine frame’s state', () => 
 })
 
 test('an internal error produces one crash report with the recording, and no further responses', () => {
-  const reports: WorkerMessage[] = []
+  const reports: MessageFromWorker[] = []
   const host = new WorkerHost({
     post: (report) => reports.push(report),
     defer: () => undefined,
@@ -367,7 +367,7 @@ test('a panel query is answered for its own position without moving the run', as
 })
 
 test('checkers can load after the first frame, and then recheck the run from the start', async () => {
-  const reports: WorkerMessage[] = []
+  const reports: MessageFromWorker[] = []
   const waiting: (() => void)[] = []
   const host = new WorkerHost({
     post: (report) => reports.push(report),
@@ -381,11 +381,13 @@ test('checkers can load after the first frame, and then recheck the run from the
   host.handleMessage({ kind: 'watch', playhead: START_POS, until: 1_000_000, grain: 0 })
   for (let go = waiting.shift(); go !== undefined; go = waiting.shift()) go()
   const frames = reports.flatMap((report) => (report.kind === 'frames' ? report.frames : []))
-  expect(frames.findLast(({ patch }) => patch.cluster)?.patch.cluster?.checkers).toBe(CHECKERS.length)
+  expect(frames.findLast(({ patch }) => patch.cluster)?.patch.cluster?.checkers).toBe(
+    INVARIANT_CHECKERS.length,
+  )
 })
 
 test('a run that may violate an invariant loads its checkers before it is shown', async () => {
-  const reports: WorkerMessage[] = []
+  const reports: MessageFromWorker[] = []
   const host = new WorkerHost({
     post: (report) => reports.push(report),
     defer: () => undefined,
@@ -399,5 +401,5 @@ test('a run that may violate an invariant loads its checkers before it is shown'
   expect(reports).toEqual([])
   for (let i = 0; i < 5; i++) await Promise.resolve()
   const window = reports.find((report) => report.kind === 'window')
-  expect(window?.world.cluster.checkers).toBe(CHECKERS.length)
+  expect(window?.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
 })

@@ -1,18 +1,18 @@
 import { assertNever, defined } from '../base/assert.ts'
 import { ok, err, type Result } from '../base/result.ts'
 import {
-  PROTOCOL_VERSION,
+  WORKER_PROTOCOL_VERSION,
   type WorkerResponse,
-  type WorkerMessage,
+  type MessageFromWorker,
   type SeekTarget,
   type WorkerRequest,
-  type RunWindow,
+  type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import type { CheckerDefinition } from '../sim/cluster/checkers/checker.ts'
+import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import type { Input } from '../model/input/input.ts'
 import {
   comparePos,
-  endOfInstant,
+  posAtEndOfInstant,
   MAX_RUN_MICROS,
   START_POS,
   type Pos,
@@ -24,15 +24,15 @@ import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import { UndoHistory, truncateRecording } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
-import { FrameWriter } from './frame-writer.ts'
+import { SimFrameBuilder } from './frame-writer.ts'
 import type { handleGuideRequest } from './guide/handle-guide-request.ts'
 import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
 import { advanceWithinBudget } from './load-budget.ts'
 import type * as lines from './run-line.ts'
 import type { handlePanelQuery } from './panels/handle-panel-query.ts'
-import { STEP_END_PREDICATES } from '../model/events/event-display.ts'
-import { findEventPosition, findViolation, landmarkPredicate } from './find-position.ts'
-import { buildWindowReport } from './window.ts'
+import { PLAYBACK_STEP_PREDICATES } from '../model/events/event-display.ts'
+import { findEventPosition, findViolationPosition, jumpToEventPredicate } from './find-position.ts'
+import { buildRunResetMessage } from './window.ts'
 
 /** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
 const STEPS_PER_SLICE = 400
@@ -40,22 +40,22 @@ const STEPS_PER_SLICE = 400
 const FIRST_SLICE_STEPS = 40
 
 export interface WorkerHostOptions {
-  readonly post: (report: WorkerMessage) => void
+  readonly post: (report: MessageFromWorker) => void
   /** Schedules a callback to run after pending messages have been handled. */
   readonly defer: (callback: () => void) => void
-  readonly chunks: { readonly [Kind in keyof LazyChunks]: () => Promise<LazyChunks[Kind]> }
+  readonly chunks: { readonly [Kind in keyof LazyWorkerChunks]: () => Promise<LazyWorkerChunks[Kind]> }
   /** Chunks that are already loaded. */
-  readonly preloaded?: Partial<LazyChunks>
+  readonly preloaded?: Partial<LazyWorkerChunks>
 }
 
 /** The worker's lazily loaded chunks. Each loads with the first message that needs it. */
-export interface LazyChunks {
+export interface LazyWorkerChunks {
   /** Runs lab script and etcdctl. */
   readonly line: typeof lines
   /** Handles panel queries. */
   readonly panel: typeof handlePanelQuery
   /** The invariant checkers for Raft and etcd. */
-  readonly checkers: readonly CheckerDefinition[]
+  readonly checkers: readonly InvariantDefinition[]
   /** Inspects files that the user opened. */
   readonly inspect: typeof handleInspectRequest
   /** Plays stories. */
@@ -81,13 +81,13 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
-  private frames: FrameWriter | null = null
+  private frames: SimFrameBuilder | null = null
   private readAhead: ReadAhead | null = null
   private epoch = 0
   private running = false
   private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
-  private chunks: Partial<LazyChunks>
+  private chunks: Partial<LazyWorkerChunks>
   /** Messages queued while a chunk is loading, or null if none is loading. */
   private queued: WorkerRequest[] | null = null
 
@@ -97,7 +97,7 @@ export class WorkerHost {
   }
 
   start(): void {
-    this.options.post({ kind: 'ready', version: PROTOCOL_VERSION })
+    this.options.post({ kind: 'ready', version: WORKER_PROTOCOL_VERSION })
   }
 
   handleMessage(message: WorkerRequest): void {
@@ -111,7 +111,7 @@ export class WorkerHost {
    * commands create inputs. The checkers are needed up front if a rule is off or the run opens at a given position;
    * otherwise they load after the first frame.
    */
-  private requiredChunk(message: WorkerRequest): keyof LazyChunks | null {
+  private requiredChunk(message: WorkerRequest): keyof LazyWorkerChunks | null {
     const { kind } = message
     if (kind === 'panel' || kind === 'inspect' || kind === 'guide') return kind
     if (kind === 'load') {
@@ -224,7 +224,7 @@ export class WorkerHost {
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'words', text })
     const run = new SeekableRun(recording, this.chunks.checkers ?? [])
-    if (!advanceWithinBudget(run, at ?? endOfInstant(0))) return err({ why: 'too-costly' })
+    if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
     if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)
       void this.loadCheckersLazily()
@@ -273,7 +273,10 @@ export class WorkerHost {
     const { prefix, pos } = this.truncateAt(run, at)
     const plain = { ...prefix, inputs: [...prefix.inputs, { pos, input }] }
     undoHistory.recordAction(prefix, pos)
-    run.fork(pos, prefix.typed === undefined ? plain : this.lines.continueCommands(run, prefix, pos, input))
+    run.fork(
+      pos,
+      prefix.typed === undefined ? plain : this.lines.continueRunningCommands(run, prefix, pos, input),
+    )
     run.advance({ at: pos.at, seq: pos.seq + 1 })
   }
 
@@ -285,7 +288,7 @@ export class WorkerHost {
     return { prefix: truncateRecording(run.recording, run.player.inputsDone, pos), pos }
   }
 
-  private get lines(): LazyChunks['line'] {
+  private get lines(): LazyWorkerChunks['line'] {
     return defined(this.chunks.line, 'lines are loaded')
   }
 
@@ -295,7 +298,7 @@ export class WorkerHost {
     message: LineMessage,
   ): Result<WorkerResponse, UserError> {
     const { prefix, pos } = this.truncateAt(run, message.at)
-    const outcome = this.lines.runLine(run, prefix, pos, message.line, message)
+    const outcome = this.lines.runConsoleLine(run, prefix, pos, message.line, message)
     if (!outcome.ok) return err({ why: 'words', text: outcome.error })
     const { recording, endedAt, ...output } = outcome.value
     if (recording !== null) {
@@ -317,7 +320,8 @@ export class WorkerHost {
     if (undone === null) return err({ why: 'nothing-to-undo' })
     const { recording, pos } = undone
     run.fork(pos, recording)
-    if (recording.typed !== undefined) run.fork(pos, this.lines.continueCommands(run, recording, pos, null))
+    if (recording.typed !== undefined)
+      run.fork(pos, this.lines.continueRunningCommands(run, recording, pos, null))
     if (comparePos(at, pos) < 0) run.moveTo(at)
     return this.postWindow('undo')
   }
@@ -347,18 +351,18 @@ export class WorkerHost {
    * Re-simulates up to `reach` and then moves to `pos`, so that a run the user returns to has its known timeline again.
    */
   private restoreReach(run: SeekableRun, reach: SimMicros, pos: Pos): void {
-    run.moveTo(endOfInstant(Math.min(reach, MAX_RUN_MICROS)))
+    run.moveTo(posAtEndOfInstant(Math.min(reach, MAX_RUN_MICROS)))
     run.moveTo(pos)
   }
 
   /** Posts a window for the new position and cancels the outdated read-ahead. */
-  private postWindow(reason: RunWindow['reason']): Result<WorkerResponse, UserError> {
+  private postWindow(reason: RunResetMessage['reason']): Result<WorkerResponse, UserError> {
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
     this.readAhead = null
-    const window = buildWindowReport(this.epoch, reason, run, undoHistory)
-    this.frames = new FrameWriter(this.epoch, run, window.world)
+    const window = buildRunResetMessage(this.epoch, reason, run, undoHistory)
+    this.frames = new SimFrameBuilder(this.epoch, run, window.world)
     this.options.post(window)
     return ok({ kind: 'moved', to: window.pos })
   }
@@ -383,13 +387,13 @@ export class WorkerHost {
       const input = run.recording.inputs[run.player.inputsDone]
       const due = Math.min(next ?? Infinity, input?.pos.at ?? Infinity)
       if (due > readAhead.until) break
-      run.advance(endOfInstant(due), (sim) => {
+      run.advance(posAtEndOfInstant(due), (sim) => {
         steps++
         frames.writeChanges(sim, readAhead.grain)
       })
     }
     const done = steps < limit
-    if (done) run.advance(endOfInstant(readAhead.until))
+    if (done) run.advance(posAtEndOfInstant(readAhead.until))
     this.options.post(frames.flush(done ? readAhead.until : run.sim.pos.at))
     if (done) this.readAhead = null
     else this.keepRunning()
@@ -423,7 +427,7 @@ function resolveSeekTarget(run: SeekableRun, target: SeekTarget): Result<Pos, Us
     case 'pos':
       return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
     case 'step': {
-      const resolved = findEventPosition(run, target.from, target.n, STEP_END_PREDICATES[target.unit])
+      const resolved = findEventPosition(run, target.from, target.n, PLAYBACK_STEP_PREDICATES[target.unit])
       if (resolved !== null) return ok(resolved)
       if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
       return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
@@ -432,8 +436,8 @@ function resolveSeekTarget(run: SeekableRun, target: SeekTarget): Result<Pos, Us
       const { from, direction, what } = target
       const found =
         what === 'violation'
-          ? findViolation(run, from, direction)
-          : findEventPosition(run, from, direction === 'next' ? 1 : -1, landmarkPredicate(what))
+          ? findViolationPosition(run, from, direction)
+          : findEventPosition(run, from, direction === 'next' ? 1 : -1, jumpToEventPredicate(what))
       if (found !== null) return ok(found)
       return err({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
     }

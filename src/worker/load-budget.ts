@@ -1,4 +1,4 @@
-import { WorkBudget, BudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
+import { StoryWorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
 import type { Pos, SimMicros } from '../model/position.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
@@ -15,7 +15,7 @@ const PACING_LOOKAHEAD: SimMicros = 1_000_000
  * same on every machine.
  */
 export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_STEPS): boolean {
-  const budget = new WorkBudget({ steps: maxSteps, bytes: MAX_BYTES })
+  const budget = new StoryWorkBudget({ steps: maxSteps, bytes: MAX_BYTES })
   let [inputs, paced] = [0, { at: 0, done: 0 }]
   try {
     run.advance(at, (sim) => {
@@ -26,12 +26,12 @@ export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_ST
       inputs = run.player.inputsDone
       if (done < paced.done + RATE_CHECK_INTERVAL) return
       if (RATE_CHECK_INTERVAL * (at.at - now) > 10 * maxSteps * Math.max(now - paced.at, PACING_LOOKAHEAD))
-        throw new BudgetExceededError()
+        throw new WorkBudgetExceededError()
       paced = { at: now, done }
     })
     return true
   } catch (error) {
-    if (error instanceof BudgetExceededError) return false
+    if (error instanceof WorkBudgetExceededError) return false
     throw error
   }
 }

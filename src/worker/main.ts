@@ -15,7 +15,7 @@ const host = new WorkerHost({
   chunks: {
     line: () => import('./run-line.ts'),
     panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanelQuery,
-    checkers: async () => (await import('../sim/cluster/checkers/index.ts')).CHECKERS,
+    checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
     inspect: async () => (await import('./inspect/inspect-chunk.ts')).handleInspectRequest,
     guide: async () => (await import('./guide/handle-guide-request.ts')).handleGuideRequest,
     dirs: async () => (await import('./inspect/inspect-chunk.ts')).validateDataDirs,

@@ -1,21 +1,21 @@
 import { beforeAll, expect, it } from 'vitest'
 
-import { CHECKERS } from '../sim/cluster/checkers/index.ts'
+import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import { idToHex } from '../base/id64.ts'
-import type { FrameBatch } from '../model/protocol/messages.ts'
+import type { SimFrameBatch } from '../model/protocol/messages.ts'
 import type { Flight, MemberView } from '../model/protocol/view/world.ts'
-import { defaultConfig } from '../model/recording/config.ts'
+import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
-import { endOfInstant } from '../model/position.ts'
+import { posAtEndOfInstant } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
-import { FrameWriter } from './frame-writer.ts'
-import { buildWindowReport } from './window.ts'
+import { SimFrameBuilder } from './frame-writer.ts'
+import { buildRunResetMessage } from './window.ts'
 
 /** Tests what reaches the page from one run with membership changes, a follower read and a leadership transfer. */
 
-const CONFIG = { ...defaultConfig(3), workload: 2 }
+const CONFIG = { ...defaultClusterConfig(3), workload: 2 }
 const LEARNER = {
   verb: 'member-add',
   name: 'n4',
@@ -23,7 +23,7 @@ const LEARNER = {
   learner: true,
 } as const
 
-let frames: FrameBatch
+let frames: SimFrameBatch
 let flights: readonly Flight[]
 
 beforeAll(() => {
@@ -41,26 +41,29 @@ beforeAll(() => {
       seed: 1,
       config: CONFIG,
       inputs: [
-        { pos: endOfInstant(7_000_000), input: clientInput(LEARNER, leader) },
+        { pos: posAtEndOfInstant(7_000_000), input: clientInput(LEARNER, leader) },
         {
-          pos: endOfInstant(7_500_000),
+          pos: posAtEndOfInstant(7_500_000),
           input: clientInput({ ...LEARNER, name: 'n5', peerURLs: ['http://127.0.0.1:52380'] }, leader),
         },
-        { pos: endOfInstant(8_000_000), input: { kind: 'start', member: 'n4' } },
+        { pos: posAtEndOfInstant(8_000_000), input: { kind: 'start', member: 'n4' } },
         {
-          pos: endOfInstant(10_000_000),
+          pos: posAtEndOfInstant(10_000_000),
           input: clientInput({ verb: 'get', key: 'k1', serializable: false }, one),
         },
-        { pos: endOfInstant(11_000_000), input: { kind: 'transfer', member: one } },
-        { pos: endOfInstant(13_000_000), input: clientInput({ verb: 'member-remove', id: id(two) }, one) },
+        { pos: posAtEndOfInstant(11_000_000), input: { kind: 'transfer', member: one } },
+        {
+          pos: posAtEndOfInstant(13_000_000),
+          input: clientInput({ verb: 'member-remove', id: id(two) }, one),
+        },
       ],
     },
-    CHECKERS,
+    INVARIANT_CHECKERS,
   )
-  run.moveTo(endOfInstant(0))
-  const window = buildWindowReport(1, 'load', run, new UndoHistory())
-  const writer = new FrameWriter(1, run, window.world)
-  run.advance(endOfInstant(16_000_000), (sim) => writer.writeChanges(sim, 0))
+  run.moveTo(posAtEndOfInstant(0))
+  const window = buildRunResetMessage(1, 'load', run, new UndoHistory())
+  const writer = new SimFrameBuilder(1, run, window.world)
+  run.advance(posAtEndOfInstant(16_000_000), (sim) => writer.writeChanges(sim, 0))
   frames = writer.flush(16_000_000)
   flights = frames.flights
 })
@@ -68,9 +71,9 @@ beforeAll(() => {
 function firstLeader(): { names: readonly string[]; id: (name: string) => string; leader: string } {
   const run = new SeekableRun(
     { version: 1, seed: 1, config: CONFIG, inputs: [] } satisfies Recording,
-    CHECKERS,
+    INVARIANT_CHECKERS,
   )
-  run.moveTo(endOfInstant(7_000_000))
+  run.moveTo(posAtEndOfInstant(7_000_000))
   const { sim } = run
   const leader = sim.leader()
   if (leader === null) throw new Error('seed 1 has a leader after 7 s')

@@ -1,14 +1,19 @@
 import { expect, it } from 'vitest'
 
 import { firingAlerts } from '../model/metrics/alerts.ts'
-import { defaultConfig } from '../model/recording/config.ts'
-import { endOfInstant, type SimMicros } from '../model/position.ts'
+import { defaultClusterConfig } from '../model/recording/config.ts'
+import { posAtEndOfInstant, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { SeekableRun } from './seekable-run.ts'
-import { MetricsTimeline } from './metrics-timeline.ts'
+import { RunMetricsHistory } from './metrics-timeline.ts'
 
 const SECOND: SimMicros = 1_000_000
-const HEALTHY: Recording = { version: 1, seed: 2, config: { ...defaultConfig(3), workload: 2 }, inputs: [] }
+const HEALTHY: Recording = {
+  version: 1,
+  seed: 2,
+  config: { ...defaultClusterConfig(3), workload: 2 },
+  inputs: [],
+}
 const FORK_POS = { at: 40 * SECOND, seq: 1 }
 const CRASHES: Recording = {
   ...HEALTHY,
@@ -20,19 +25,19 @@ const CRASHES: Recording = {
 
 it('a fork discards the metrics after it and keeps those before it', () => {
   const run = new SeekableRun(HEALTHY, [], false)
-  run.moveTo(endOfInstant(70 * SECOND))
-  const timeline = MetricsTimeline.of(run)
-  for (const second of [20, 50, 70]) timeline.upTo(endOfInstant(second * SECOND))
+  run.moveTo(posAtEndOfInstant(70 * SECOND))
+  const timeline = RunMetricsHistory.of(run)
+  for (const second of [20, 50, 70]) timeline.upTo(posAtEndOfInstant(second * SECOND))
   run.fork(FORK_POS, CRASHES)
-  run.moveTo(endOfInstant(110 * SECOND))
+  run.moveTo(posAtEndOfInstant(110 * SECOND))
   const metricsOf = (one: SeekableRun): unknown => {
-    const { scrapes, alerts } = MetricsTimeline.of(one).upTo(endOfInstant(110 * SECOND))
+    const { scrapes, alerts } = RunMetricsHistory.of(one).upTo(posAtEndOfInstant(110 * SECOND))
     return [scrapes.taken, firingAlerts(alerts, 109 * SECOND)]
   }
   const fresh = new SeekableRun(CRASHES, [], false)
-  fresh.moveTo(endOfInstant(110 * SECOND))
+  fresh.moveTo(posAtEndOfInstant(110 * SECOND))
   expect(metricsOf(run)).toEqual(metricsOf(fresh))
-  expect(firingAlerts(timeline.upTo(endOfInstant(110 * SECOND)).alerts, 110 * SECOND)).toMatchObject([
+  expect(firingAlerts(timeline.upTo(posAtEndOfInstant(110 * SECOND)).alerts, 110 * SECOND)).toMatchObject([
     { name: 'etcdNoLeader', member: 'n3', firesAt: 105 * SECOND },
   ])
 })

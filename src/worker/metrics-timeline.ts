@@ -1,6 +1,6 @@
 import { AlertEvaluator } from '../model/metrics/alerts.ts'
 import { MetricsScraper } from '../model/metrics/metrics-scraper.ts'
-import { comparePos, endOfInstant, type Pos, type SimMicros } from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { SeekableRun } from './seekable-run.ts'
@@ -17,7 +17,7 @@ interface Checkpoint {
 }
 
 /** The Prometheus scrapes and alerts of one run, computed lazily. */
-export class MetricsTimeline {
+export class RunMetricsHistory {
   private recording: Recording
   private checkpoints: readonly Checkpoint[] = []
 
@@ -25,9 +25,9 @@ export class MetricsTimeline {
     this.recording = run.recording
   }
 
-  static of(run: SeekableRun): MetricsTimeline {
+  static of(run: SeekableRun): RunMetricsHistory {
     let timeline = TIMELINES.get(run)
-    if (timeline === undefined) TIMELINES.set(run, (timeline = new MetricsTimeline(run)))
+    if (timeline === undefined) TIMELINES.set(run, (timeline = new RunMetricsHistory(run)))
     return timeline
   }
 
@@ -64,10 +64,11 @@ export class MetricsTimeline {
   /** Switches to another recording, keeping the checkpoints from before the two diverge. */
   private adopt(recording: Recording): void {
     if (recording === this.recording) return
-    const fork = findRecordingDivergence(this.recording, recording) ?? endOfInstant(Number.MAX_SAFE_INTEGER)
+    const fork =
+      findRecordingDivergence(this.recording, recording) ?? posAtEndOfInstant(Number.MAX_SAFE_INTEGER)
     this.checkpoints = this.checkpoints.filter(({ pos }) => comparePos(pos, fork) <= 0)
     this.recording = recording
   }
 }
 
-const TIMELINES = new WeakMap<SeekableRun, MetricsTimeline>()
+const TIMELINES = new WeakMap<SeekableRun, RunMetricsHistory>()

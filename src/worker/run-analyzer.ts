@@ -1,7 +1,7 @@
-import { CheckerSet } from '../sim/cluster/checkers/checker-set.ts'
-import type { CheckerDefinition, Violation } from '../sim/cluster/checkers/checker.ts'
+import { InvariantCheckerSet } from '../sim/cluster/checkers/checker-set.ts'
+import type { InvariantDefinition, InvariantViolation } from '../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import { EpisodeBuilder } from '../model/pacing/episodes.ts'
+import { SlowMotionEpisodeBuilder } from '../model/pacing/episodes.ts'
 import { START_POS, type Pos } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 
@@ -13,16 +13,16 @@ export class RunAnalyzer {
   pos: Pos = START_POS
   /** Number of trace events processed. */
   traced = 0
-  readonly episodes: EpisodeBuilder
-  private readonly checkers: CheckerSet
+  readonly episodes: SlowMotionEpisodeBuilder
+  private readonly checkers: InvariantCheckerSet
 
-  private constructor(episodes: EpisodeBuilder, checkers: CheckerSet) {
+  private constructor(episodes: SlowMotionEpisodeBuilder, checkers: InvariantCheckerSet) {
     this.episodes = episodes
     this.checkers = checkers
   }
 
-  static start(recording: Recording, invariants: readonly CheckerDefinition[]): RunAnalyzer {
-    return new RunAnalyzer(new EpisodeBuilder(recording.config), CheckerSet.of(invariants))
+  static start(recording: Recording, invariants: readonly InvariantDefinition[]): RunAnalyzer {
+    return new RunAnalyzer(new SlowMotionEpisodeBuilder(recording.config), InvariantCheckerSet.of(invariants))
   }
 
   get checkerCount(): number {
@@ -37,7 +37,7 @@ export class RunAnalyzer {
   }
 
   /** Processes the step that `sim` just executed, and returns the violations found. */
-  observe(sim: Simulation): readonly Violation[] {
+  observe(sim: Simulation): readonly InvariantViolation[] {
     const events = sim.trace.since(this.traced)
     for (const event of events) this.episodes.observe(event)
     const found = this.checkers.observe(events, sim)

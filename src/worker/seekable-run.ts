@@ -1,10 +1,10 @@
-import type { CheckerDefinition, Violation } from '../sim/cluster/checkers/checker.ts'
+import type { InvariantDefinition, InvariantViolation } from '../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import { Player } from '../sim/cluster/player.ts'
-import type { ViolationView } from '../model/protocol/view/world.ts'
+import { RecordingPlayer } from '../sim/cluster/player.ts'
+import type { InvariantViolationView } from '../model/protocol/view/world.ts'
 import type { PacingSegment } from '../model/pacing/episode.ts'
 import type { WriteOutcome } from '../model/claims/claim.ts'
-import { comparePos, endOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { RunHistory } from './views/history.ts'
 import { buildPacingSegment } from './views/segment.ts'
@@ -18,7 +18,7 @@ const CHECKPOINT_EVERY: SimMicros = 5 * SECOND
 /** If a panel query jumps further ahead than this, its player is recreated. */
 const MAX_QUERY_JUMP: SimMicros = 2 * SECOND
 /** Time without an action after which a cluster that can settle is assumed to have settled. */
-export const SETTLE_MICROS: SimMicros = 10 * SECOND
+export const CLUSTER_SETTLE_MICROS: SimMicros = 10 * SECOND
 /** Above this many checkpoints, every second old one is discarded. */
 const MAX_CHECKPOINTS = 64
 
@@ -26,8 +26,8 @@ export interface FoundViolation {
   readonly pos: Pos
   /** Trace length after the step that violated the invariant. */
   readonly traced: number
-  readonly violation: Violation
-  readonly view: ViolationView
+  readonly violation: InvariantViolation
+  readonly view: InvariantViolationView
 }
 
 /**
@@ -35,38 +35,38 @@ export interface FoundViolation {
  * data depends only on the recording, so seeking back keeps it; only a fork discards it.
  */
 export class SeekableRun {
-  player: Player
+  player: RecordingPlayer
   readonly history = new RunHistory()
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private found: FoundViolation[] = []
   /** Views of the first n violations, indexed by n, so that worlds with the same count share one array. */
-  private prefixes: (readonly ViolationView[])[] = [[]]
+  private prefixes: (readonly InvariantViolationView[])[] = [[]]
   private checkpoints: RunAnalyzer[]
   /** Write outcomes simulated beyond `reach`, to find out how pending writes end. */
   private ahead: { readonly until: SimMicros; readonly outcomes: WriteOutcomeIndex } | null = null
   /** Separate player for panel queries. It trails the playhead, so the next query is usually close by. */
-  private queryPlayer: Player | null = null
+  private queryPlayer: RecordingPlayer | null = null
 
   /** Set `paced` to false if the run is only queried and never played, to skip the pacing look-ahead at every input. */
   constructor(
     recording: Recording,
-    invariants: readonly CheckerDefinition[],
+    invariants: readonly InvariantDefinition[],
     private readonly paced = true,
   ) {
-    this.player = Player.start(recording)
+    this.player = RecordingPlayer.start(recording)
     this.analyzer = RunAnalyzer.start(recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
   }
 
   /** Installs lazily loaded checkers and rechecks everything simulated so far. */
-  installCheckers(invariants: readonly CheckerDefinition[]): void {
+  installCheckers(invariants: readonly InvariantDefinition[]): void {
     const { pos } = this.analyzer
     this.analyzer = RunAnalyzer.start(this.recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
     this.found = []
     this.prefixes = [[]]
-    Player.start(this.recording).runTo(pos, (sim) => this.checkInvariants(sim))
+    RecordingPlayer.start(this.recording).runTo(pos, (sim) => this.checkInvariants(sim))
   }
 
   get sim(): Simulation {
@@ -111,7 +111,7 @@ export class SeekableRun {
    * clone if needed, so the result does not depend on how much has been played.
    */
   writeOutcome(at: SimMicros, request: number): WriteOutcome | null {
-    const until = Math.max(at, this.recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
+    const until = Math.max(at, this.recording.inputs.at(-1)?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
     const outcomes = this.outcomesTo(until)
     return outcomes.outcomeOf(request, outcomes.settledBy(until))
   }
@@ -121,7 +121,7 @@ export class SeekableRun {
     if (this.ahead !== null && this.ahead.until >= until) return this.ahead.outcomes
     const outcomes = this.history.outcomes.clone()
     let { traced } = this.analyzer
-    this.player.clone().runTo(endOfInstant(until), ({ trace }) => {
+    this.player.clone().runTo(posAtEndOfInstant(until), ({ trace }) => {
       for (const event of trace.since(traced)) outcomes.observe(event)
       traced = Math.max(traced, trace.length)
     })
@@ -129,7 +129,7 @@ export class SeekableRun {
     return outcomes
   }
 
-  private violationsAt(pos: Pos): readonly ViolationView[] {
+  private violationsAt(pos: Pos): readonly InvariantViolationView[] {
     let count = this.found.length
     while (count > 0 && comparePos((this.found[count - 1] as FoundViolation).pos, pos) > 0) count--
     return this.prefixes[count] ?? []
@@ -216,7 +216,7 @@ export class SeekableRun {
   private checkInvariants(sim: Simulation): void {
     for (const violation of this.analyzer.observe(sim)) {
       const { claim, members, detail } = violation
-      const view: ViolationView = { claim, at: sim.pos.at, members, detail }
+      const view: InvariantViolationView = { claim, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
       this.prefixes.push(this.found.map((found) => found.view))
       this.history.addViolation(view, sim.trace.length - 1, sim.pos.seq)

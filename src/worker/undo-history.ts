@@ -1,11 +1,11 @@
-import type { UserActionPoint } from '../model/protocol/messages.ts'
+import type { UndoPoint } from '../model/protocol/messages.ts'
 import type { Input } from '../model/input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 
 interface UndoneAction {
   readonly recording: Recording
-  readonly acts: readonly UserActionPoint[]
+  readonly acts: readonly UndoPoint[]
   /** Position of the undone action. */
   readonly pos: Pos
   /** The action's first input, or null for a command that did not affect the cluster. */
@@ -17,7 +17,7 @@ interface UndoneAction {
 /** Undo and redo history of the user's actions in a run. */
 export class UndoHistory {
   /** The user's actions in this page, oldest first. */
-  acts: readonly UserActionPoint[]
+  acts: readonly UndoPoint[]
   private undone: UndoneAction[] = []
 
   /** `before` is the history of a run with the same inputs. Without it, no action counts as the user's. */
@@ -61,7 +61,7 @@ export class UndoHistory {
   }
 
   /** Restores the action list when the user returns to an earlier run. */
-  restoreActions(acts: readonly UserActionPoint[]): void {
+  restoreActions(acts: readonly UndoPoint[]): void {
     this.acts = acts
     this.undone = []
   }
@@ -83,7 +83,7 @@ export function truncateRecording(recording: Recording, inputs: number, pos: Pos
   return sliceRecording(recording, inputs, kept?.length ?? 0)
 }
 
-function actAt({ inputs, typed }: Recording, pos: Pos): UserActionPoint {
+function actAt({ inputs, typed }: Recording, pos: Pos): UndoPoint {
   return { inputs: inputs.length, typed: typed?.length ?? 0, pos }
 }
 

@@ -1,23 +1,23 @@
-import type { RunWindow } from '../model/protocol/messages.ts'
+import type { RunResetMessage } from '../model/protocol/messages.ts'
 import { comparePos } from '../model/position.ts'
 import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { UndoHistory } from './undo-history.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { violationEvents } from './views/violation-events.ts'
+import { violationsToTraceEvents } from './views/violation-events.ts'
 import { eventLogUpTo } from './views/event-log.ts'
-import { projectRecentFlights } from './views/flight.ts'
-import { projectWorld } from './views/world.ts'
+import { buildRecentFlightViews } from './views/flight.ts'
+import { buildWorldFromSim } from './views/world.ts'
 
 const RECENT = 200
 
 /** Builds the `window` report: everything the page needs to render the run's current position. */
-export function buildWindowReport(
+export function buildRunResetMessage(
   epoch: number,
-  reason: RunWindow['reason'],
+  reason: RunResetMessage['reason'],
   run: SeekableRun,
   undoHistory: UndoHistory,
-): RunWindow {
+): RunResetMessage {
   const { sim, history, recording } = run
   return {
     kind: 'window',
@@ -32,8 +32,8 @@ export function buildWindowReport(
     pos: sim.pos,
     hash: sim.hash(),
     eventCount: sim.trace.length,
-    world: projectWorld(sim, run.analysisAt(sim.pos)),
-    flights: projectRecentFlights(sim),
+    world: buildWorldFromSim(sim, run.analysisAt(sim.pos)),
+    flights: buildRecentFlightViews(sim),
     entries: [...history.entries.all],
     recent: recentOf(run),
     marks: [...history.marks],
@@ -49,6 +49,6 @@ function recentOf({ sim, violations }: SeekableRun): readonly TraceEvent[] {
     if (isInEventLog(event)) out.push(event)
   }
   const from = out.at(-1)?.id ?? 0
-  const violationList = violationEvents(violations.filter(({ pos }) => comparePos(pos, sim.pos) <= 0))
+  const violationList = violationsToTraceEvents(violations.filter(({ pos }) => comparePos(pos, sim.pos) <= 0))
   return [...out, ...violationList.filter(({ id }) => id >= from)].sort((a, b) => a.id - b.id)
 }

@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
-import { etcdscope } from './cli.ts'
-import { lowerPriority, requireProgram, runAtLowPriority } from './install.ts'
-import { promtool } from './programs.ts'
+import { runEtcdscopeCli } from './cli.ts'
+import { lowerProcessPriority, installBinaryOrSkip, runAtLowPriority } from './install.ts'
+import { promtoolBinary } from './programs.ts'
 import { scratchDir } from './scratch.ts'
 
-lowerPriority()
+lowerProcessPriority()
 
 const SCENARIOS: Record<string, readonly [settings: readonly string[], script: string]> = {
   'two of three are gone': [['workload=8'], 'wait 5m\ncrash n3\nwait 2m\ncrash n2\nwait 32m\n'],
@@ -36,14 +36,14 @@ interface TestFile {
 }
 
 test('Prometheus fires every alert exactly when the simulation does, and each at least once', async (context) => {
-  const tool = await requireProgram(context, promtool)
+  const tool = await installBinaryOrSkip(context, promtoolBinary)
   const dir = scratchDir(context)
   const read = (file: string): unknown => JSON.parse(readFileSync(join(dir, file), 'utf8'))
   const fired = new Set<string>()
   for (const [name, [settings, script]] of Object.entries(SCENARIOS)) {
     writeFileSync(join(dir, 'script'), `wait until healthy\n${script}`)
     const sets = settings.flatMap((setting) => ['--set', setting])
-    await etcdscope('run', ...sets, '--script', join(dir, 'script'), '--metrics', dir)
+    await runEtcdscopeCli('run', ...sets, '--script', join(dir, 'script'), '--metrics', dir)
     await expect(
       runAtLowPriority(tool, ['test', 'rules', 'test.yml'], { cwd: dir }),
       name,

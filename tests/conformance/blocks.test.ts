@@ -4,15 +4,20 @@ import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 
-import { PageSession } from '../../src/sim/code-blocks/page-session.ts'
-import type { BlockResult } from '../../src/model/doc-blocks.ts'
-import type { EtcdctlCase } from '../support/etcdctl-transcript/etcdctl-case.ts'
-import { normalizeCaseOutput } from '../support/etcdctl-transcript/normalize-output.ts'
-import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
-import { spawn } from './child-processes.mjs'
-import { requireProgram, type ExternalProgram } from './install.ts'
-import { realEtcd, type EtcdBuild, RELEASES, systemProgram } from './programs.ts'
-import { createEtcdEnv, startServer } from './real-server.mjs'
+import { DocsPageSession } from '../../src/sim/code-blocks/page-session.ts'
+import type { CodeBlockResult } from '../../src/model/doc-blocks.ts'
+import type { EtcdctlTestCase } from '../support/etcdctl-transcript/etcdctl-case.ts'
+import { normalizeEtcdctlOutput } from '../support/etcdctl-transcript/normalize-output.ts'
+import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { spawnTracked } from './child-processes.mjs'
+import { installBinaryOrSkip, type ExternalBinary } from './install.ts'
+import {
+  realEtcdBinary,
+  type InstalledEtcdBuild,
+  CONFORMANCE_ETCD_RELEASES,
+  systemBinary,
+} from './programs.ts'
+import { createEtcdEnv, startRealEtcdServer } from './real-server.mjs'
 import { scratchDir } from './scratch.ts'
 
 /**
@@ -99,7 +104,7 @@ const MEMBERS = [1, 2, 3].map((n) => ({
 }))
 
 /** The blocks delete keys, so they must never reach an etcd that the user is running. */
-const procfilePorts: ExternalProgram<void> = {
+const procfilePorts: ExternalBinary<void> = {
   name: "a port of etcd's Procfile",
   remedy: 'stop the server that listens on it',
   async get() {
@@ -111,10 +116,10 @@ const procfilePorts: ExternalProgram<void> = {
   },
 }
 
-const CASES = RELEASES.flatMap((release, index) =>
+const CASES = CONFORMANCE_ETCD_RELEASES.flatMap((release, index) =>
   Array.from(
     { length: 2 * FUZZ_SCALE },
-    (_, i) => [release, FIRST_SEED + i * RELEASES.length + index] as const,
+    (_, i) => [release, FIRST_FUZZ_SEED + i * CONFORMANCE_ETCD_RELEASES.length + index] as const,
   ),
 )
 
@@ -123,16 +128,16 @@ test.for(CASES)(
   'real etcd %s prints the same output as the simulation for block order %i',
   { retry: 1 },
   async ([release, seed], context) => {
-    const build = await requireProgram(context, realEtcd(release))
-    for (const program of [systemProgram('bash'), systemProgram('curl'), procfilePorts])
-      await requireProgram(context, program)
+    const build = await installBinaryOrSkip(context, realEtcdBinary(release))
+    for (const program of [systemBinary('bash'), systemBinary('curl'), procfilePorts])
+      await installBinaryOrSkip(context, program)
     const order = shuffled(seed)
     const real = await runOnRealServers(build, scratchDir(context), order)
-    const session = new PageSession(
+    const session = new DocsPageSession(
       PAGE.map((lines) => ({ text: lines.join('\n'), runnable: true, before: null })),
       release,
     )
-    let results: readonly BlockResult[] = []
+    let results: readonly CodeBlockResult[] = []
     for (const block of order) results = session.act({ action: 'run', block })
     expect(results).toHaveLength(PAGE.length)
     const differences = results.flatMap(({ block, lines }) =>
@@ -159,7 +164,7 @@ function shuffled(seed: number): readonly number[] {
 }
 
 async function runOnRealServers(
-  build: EtcdBuild,
+  build: InstalledEtcdBuild,
   cwd: string,
   order: readonly number[],
 ): Promise<readonly (readonly Output[])[]> {
@@ -168,7 +173,7 @@ async function runOnRealServers(
     '--initial-cluster-token=etcd-cluster-1',
     `--initial-cluster=${MEMBERS.map(({ name, peer }) => `${name}=${peer}`).join()}`,
   ]
-  const servers = MEMBERS.map((member) => startServer(build, cwd, member, flags))
+  const servers = MEMBERS.map((member) => startRealEtcdServer(build, cwd, member, flags))
   const running: ChildProcess[] = []
   const bash = (line: string) => spawnSync('bash', ['--norc', '-c', line], { cwd, env, encoding: 'utf8' })
   const outputs: Output[][] = PAGE.map(() => [])
@@ -191,7 +196,7 @@ async function runOnRealServers(
           continue
         }
         const [open, output] = [
-          spawn('bash', ['--norc', '-c', `exec ${line.slice(0, -1)}`], { cwd, env }),
+          spawnTracked('bash', ['--norc', '-c', `exec ${line.slice(0, -1)}`], { cwd, env }),
           { stdout: '', stderr: '' },
         ]
         for (const stream of ['stdout', 'stderr'] as const)
@@ -224,8 +229,8 @@ function normalizeOutput(line: string, { stdout, stderr }: Output = { stdout: ''
   if (line.includes('/v3/')) text = text.replace(/, +"/g, ',"').replace(/, +\{/g, ',{')
   // These commands exist to compare log lines, so keep them.
   if (line.includes('2>&1')) return JSON.stringify(text.replace(/^[\d-]{10} [\d:.]+/gm, 'TIME'))
-  const normalized = normalizeCaseOutput(
-    { argv: line.split(/\s+/), exit: 0 } as unknown as EtcdctlCase,
+  const normalized = normalizeEtcdctlOutput(
+    { argv: line.split(/\s+/), exit: 0 } as unknown as EtcdctlTestCase,
     { stdout: text, stderr: stderr.replace(/^bash: line \d+: /gm, ''), exit: 0 },
     {},
   )

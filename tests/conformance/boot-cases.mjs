@@ -12,7 +12,7 @@ const SMALL_LIMITS = [
  * or a function that builds one from the members' peer URLs. `boot` names the members to start, with `flags`. With
  * `only`, no other members may remain in the member list. `asks` lists etcdctl commands whose output is compared.
  */
-export const EXPORT_CASES = {
+export const DATA_DIR_EXPORT_TEST_CASES = {
   'one member, put and overwritten and deleted': { members: 1, script: singleMemberScript(), boot: ['n1'] },
   'three members through crashes and elections': {
     members: 3,
@@ -84,7 +84,7 @@ export const EXPORT_CASES = {
 }
 
 /** Test cases that load data dirs written by a real etcd 3.4, from `tests/fixtures/datadir`. */
-export const REPLAY_CASES = {
+export const DATA_DIR_IMPORT_TEST_CASES = {
   'three members': { sample: 'b-three', boot: ['m1', 'm2', 'm3'] },
   'one of three, with --force-new-cluster': {
     sample: 'b-three',

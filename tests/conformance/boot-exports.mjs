@@ -4,16 +4,16 @@ import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 
 import { MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
-import { etcdscope, parseWithIds } from './cli.ts'
-import { readWithBothParsers } from './independent-readers.mjs'
+import { runEtcdscopeCli, parseJsonWith64BitIds } from './cli.ts'
+import { readDataDirWithBothParsers } from './independent-readers.mjs'
 import { allocateLoopbackHost, clientPortOf } from './real-cluster.mjs'
-import { etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
+import { retryEtcdctlUntilSuccess, runRealEtcdTool, startRealEtcdServer } from './real-server.mjs'
 
 /**
- * Simulates one of `EXPORT_CASES` on the release of `build` and exports it. Real servers must boot from the export with
+ * Simulates one of `DATA_DIR_EXPORT_TEST_CASES` on the release of `build` and exports it. Real servers must boot from the export with
  * the same data as the simulation.
  */
-export async function checkExport(build, dir, test) {
+export async function checkRealEtcdBootsExport(build, dir, test) {
   const { members, script, boot, flags = [], only = false, sets = [], joins = [], snapshots = false } = test
   const { asks = [] } = test
   const host = allocateLoopbackHost()
@@ -22,7 +22,7 @@ export async function checkExport(build, dir, test) {
   writeFileSync(scriptFile, typeof script === 'function' ? script(urls) : script)
   const recording = join(dir, 'recording.json')
   const settings = [`release=${build.version}`, ...sets].flatMap((set) => ['--set', set])
-  await etcdscope(
+  await runEtcdscopeCli(
     'run',
     '--members',
     String(members),
@@ -44,7 +44,9 @@ export async function checkExport(build, dir, test) {
   if (typeof script === 'string' && script.includes('LEASE1'))
     await fillLeaseIds(recording, scriptFile, script)
   const out = join(dir, 'out')
-  const exported = parse(await etcdscope('export', recording, '--script', scriptFile, '--out', out, '--json'))
+  const exported = parse(
+    await runEtcdscopeCli('export', recording, '--script', scriptFile, '--out', out, '--json'),
+  )
   if (snapshots) {
     const { files } = exported.members.find(({ name }) => name === boot.at(-1))
     const has = (ending) => files.some(({ path }) => path.endsWith(ending))
@@ -52,7 +54,7 @@ export async function checkExport(build, dir, test) {
   }
   const inspected = await inspect(build, out, boot, exported)
   for (const name of boot) {
-    const { theirs, ours } = readWithBothParsers(join(out, name), inspected.dirs[name])
+    const { theirs, ours } = readDataDirWithBothParsers(join(out, name), inspected.dirs[name])
     equal(`waldump.py, boltdump.py and inspect of ${name}`, ours, theirs)
   }
   await withServers(
@@ -68,10 +70,14 @@ export async function checkExport(build, dir, test) {
 }
 
 /**
- * Loads one of `REPLAY_CASES` into the simulation, writes to it, upgrades it one minor release at a time to the release
+ * Loads one of `DATA_DIR_IMPORT_TEST_CASES` into the simulation, writes to it, upgrades it one minor release at a time to the release
  * of `build`, and exports it. Real servers must boot from the export with nothing lost.
  */
-export async function checkReplay(build, dir, { sample, boot, flags = /** @type {string[]} */ ([]) }) {
+export async function checkDataDirRoundTrip(
+  build,
+  dir,
+  { sample, boot, flags = /** @type {string[]} */ ([]) },
+) {
   const archive = fileURLToPath(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
   const served = JSON.parse(readFileSync(archive.replace('.tar.gz', '.expected.json'), 'utf8'))
   const host = allocateLoopbackHost()
@@ -91,7 +97,9 @@ export async function checkReplay(build, dir, { sample, boot, flags = /** @type 
   const [scriptFile, out] = [join(dir, 'script'), join(dir, 'out')]
   writeFileSync(scriptFile, script.join('\n'))
   const source = ['--data-dir', archive, '--release', '3.4', ...flags]
-  const exported = parse(await etcdscope('export', ...source, '--script', scriptFile, '--out', out, '--json'))
+  const exported = parse(
+    await runEtcdscopeCli('export', ...source, '--script', scriptFile, '--out', out, '--json'),
+  )
   const want = (await inspect(build, out, boot, exported)).verdict.after_boot
   equal('the simulation wrote three revisions', want.revision, served.verdict.after_boot.revision + 3)
   await withServers(build, out, members, [], (etcdctl) => compare(etcdctl, want, exported, boot))
@@ -108,7 +116,7 @@ function memberAt(host, name) {
 /** Runs `etcdscope inspect` on the export, asserts that it agrees with the simulation, and returns its output. */
 async function inspect(build, out, boot, exported) {
   const dirs = boot.map((name) => join(out, name))
-  const inspected = parse(await etcdscope('inspect', ...dirs, '--release', build.version, '--json'))
+  const inspected = parse(await runEtcdscopeCli('inspect', ...dirs, '--release', build.version, '--json'))
   const { boots, after_boot: want } = inspected.verdict
   equal('inspect says that it boots', boots, true)
   const held = exported.members.find(({ name }) => name === boot[0])
@@ -119,10 +127,10 @@ async function inspect(build, out, boot, exported) {
 
 /** Boots `members` from their data directories in `dir`, and calls `check` for each with a function that runs etcdctl against it. */
 async function withServers(build, dir, members, flags, check) {
-  const servers = members.map((member) => startServer(build, dir, member, flags))
+  const servers = members.map((member) => startRealEtcdServer(build, dir, member, flags))
   try {
     for (const { client } of members)
-      await check((...args) => etcdctlWhenReady(build, servers, client, ...args), client)
+      await check((...args) => retryEtcdctlUntilSuccess(build, servers, client, ...args), client)
   } finally {
     await Promise.all(servers.map((server) => server.stop()))
   }
@@ -132,11 +140,11 @@ async function withServers(build, dir, members, flags, check) {
 async function compareCommandOutput(build, endpoint, recording, script, asks, dir) {
   const lines = join(dir, 'asks')
   writeFileSync(lines, script + asks.map((line) => `etcdctl ${line}\n`).join(''))
-  const { client } = parse(await etcdscope('run', recording, '--script', lines, '--json'))
+  const { client } = parse(await runEtcdscopeCli('run', recording, '--script', lines, '--json'))
   for (const [i, line] of asks.entries()) {
     const ours = client.at(i - asks.length)
     const longTimeouts = ['--dial-timeout=20s', '--command-timeout=20s']
-    const real = await runTool(build, [
+    const real = await runRealEtcdTool(build, [
       'etcdctl',
       `--endpoints=${endpoint}`,
       ...longTimeouts,
@@ -151,7 +159,7 @@ async function compareCommandOutput(build, endpoint, recording, script, asks, di
 /** Replaces the `LEASEn` placeholders in the script with the lease ids that its first lines grant. */
 async function fillLeaseIds(recording, scriptFile, script) {
   writeFileSync(scriptFile, script.slice(0, script.indexOf('printf')))
-  const { client } = parse(await etcdscope('run', recording, '--script', scriptFile, '--json'))
+  const { client } = parse(await runEtcdscopeCli('run', recording, '--script', scriptFile, '--json'))
   const ids = client.flatMap(({ stdout }) => /^lease ([0-9a-f]+) granted/.exec(stdout)?.[1] ?? [])
   equal('leases that are granted', ids.length, 3)
   writeFileSync(
@@ -227,7 +235,7 @@ async function compareLeases(etcdctl, want, exported) {
 
 /** @returns {any} */
 function parse(json) {
-  return parseWithIds(json)
+  return parseJsonWith64BitIds(json)
 }
 
 function equal(what, got, wanted) {

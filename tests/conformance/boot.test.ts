@@ -1,23 +1,34 @@
 import { describe, test } from 'vitest'
 
-import { EXPORT_CASES, REPLAY_CASES } from './boot-cases.mjs'
-import { checkExport, checkReplay } from './boot-exports.mjs'
-import { lowerPriority, requireProgram } from './install.ts'
-import { realEtcd, RELEASES, systemProgram } from './programs.ts'
+import { DATA_DIR_EXPORT_TEST_CASES, DATA_DIR_IMPORT_TEST_CASES } from './boot-cases.mjs'
+import { checkRealEtcdBootsExport, checkDataDirRoundTrip } from './boot-exports.mjs'
+import { lowerProcessPriority, installBinaryOrSkip } from './install.ts'
+import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES, systemBinary } from './programs.ts'
 import { scratchDir } from './scratch.ts'
 
-lowerPriority()
+lowerProcessPriority()
 
-describe.for(RELEASES)('etcd %s boots from', (release) => {
-  test.concurrent.for(Object.entries(EXPORT_CASES))('the export of %s', async ([, cluster], context) => {
-    await requireProgram(context, systemProgram('python3'))
-    await checkExport(await requireProgram(context, realEtcd(release)), scratchDir(context), cluster)
-  })
+describe.for(CONFORMANCE_ETCD_RELEASES)('etcd %s boots from', (release) => {
+  test.concurrent.for(Object.entries(DATA_DIR_EXPORT_TEST_CASES))(
+    'the export of %s',
+    async ([, cluster], context) => {
+      await installBinaryOrSkip(context, systemBinary('python3'))
+      await checkRealEtcdBootsExport(
+        await installBinaryOrSkip(context, realEtcdBinary(release)),
+        scratchDir(context),
+        cluster,
+      )
+    },
+  )
 
-  test.concurrent.for(Object.entries(REPLAY_CASES))(
+  test.concurrent.for(Object.entries(DATA_DIR_IMPORT_TEST_CASES))(
     'real data dirs modified by the simulation: %s',
     async ([, replay], context) => {
-      await checkReplay(await requireProgram(context, realEtcd(release)), scratchDir(context), replay)
+      await checkDataDirRoundTrip(
+        await installBinaryOrSkip(context, realEtcdBinary(release)),
+        scratchDir(context),
+        replay,
+      )
     },
   )
 })

@@ -1,22 +1,24 @@
 import { test } from 'vitest'
 
 import { ETCD_BUGS, isReleaseInRanges } from '../../src/model/releases/bugs.ts'
-import { compareReleases, type Release } from '../../src/model/releases/releases.ts'
+import { compareReleases, type EtcdRelease } from '../../src/model/releases/releases.ts'
 import { FUZZ_SCALE } from '../support/seeds.ts'
-import { requireProgram } from './install.ts'
-import { realEtcd, RELEASES, strace } from './programs.ts'
-import { reproduceBug, BUG_RECIPES } from './real-bugs.mjs'
+import { installBinaryOrSkip } from './install.ts'
+import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES, straceBinary } from './programs.ts'
+import { reproduceBug, BUG_REPRO_RECIPES } from './real-bugs.mjs'
 
 /**
  * The releases to test. Adds 3.5.2, the last with `saves-index-before-rows`, and 3.5.3, since `leaves-index-behind`
  * exists only in 3.5.3 and 3.5.4.
  */
-const TESTED_RELEASES = [...RELEASES, '3.5.2' as Release, '3.5.3' as Release].sort(compareReleases)
+const TESTED_RELEASES = [...CONFORMANCE_ETCD_RELEASES, '3.5.2' as EtcdRelease, '3.5.3' as EtcdRelease].sort(
+  compareReleases,
+)
 /** Attempts allowed to reproduce a bug. Some recipes depend on a race that they win only two times in five. */
 const TRIES_WITH_BUG = 30
 const TRIES_WITH_FIX = 5 * FUZZ_SCALE
 
-const CASES = (Object.keys(BUG_RECIPES) as (keyof typeof BUG_RECIPES)[]).map((name) => {
+const CASES = (Object.keys(BUG_REPRO_RECIPES) as (keyof typeof BUG_REPRO_RECIPES)[]).map((name) => {
   const last = TESTED_RELEASES.findLastIndex((release) =>
     isReleaseInRanges(release, ETCD_BUGS[name].releases),
   )
@@ -24,12 +26,12 @@ const CASES = (Object.keys(BUG_RECIPES) as (keyof typeof BUG_RECIPES)[]).map((na
 })
 
 test.concurrent.for(CASES)('%s occurs in etcd %s and not in %s', async ([name, affected, fixed], context) => {
-  const recipe = BUG_RECIPES[name]
+  const recipe = BUG_REPRO_RECIPES[name]
   const builds = [
-    await requireProgram(context, realEtcd(affected)),
-    await requireProgram(context, realEtcd(fixed)),
+    await installBinaryOrSkip(context, realEtcdBinary(affected)),
+    await installBinaryOrSkip(context, realEtcdBinary(fixed)),
   ]
-  const tracer = 'disks' in recipe ? await requireProgram(context, strace) : null
+  const tracer = 'disks' in recipe ? await installBinaryOrSkip(context, straceBinary) : null
   const before = await reproduceBug(recipe, builds[0], TRIES_WITH_BUG, tracer)
   context.expect(before.seen, before.report).toBe(true)
   let after = await reproduceBug(recipe, builds[1], TRIES_WITH_FIX, tracer)

@@ -3,10 +3,10 @@ import { spawn as spawnProcess } from 'node:child_process'
 const running = new Map()
 
 /**
- * Node's `spawn`, but it also tracks the process so that `killChildren` can kill it.
+ * Node's `spawn`, but it also tracks the process so that `killChildProcesses` can kill it.
  * @type {typeof spawnProcess}
  */
-export const spawn = /** @type {any} */ (
+export const spawnTracked = /** @type {any} */ (
   (command, args, options) => {
     const child = spawnProcess(command, args, options)
     // A detached child leads a process group, which a negative ID addresses.
@@ -17,7 +17,7 @@ export const spawn = /** @type {any} */ (
 )
 
 /** Kills every process that is still running, such as the servers of a test that timed out. */
-export function killChildren() {
+export function killChildProcesses() {
   for (const pid of running.values()) {
     try {
       process.kill(pid, 'SIGKILL')

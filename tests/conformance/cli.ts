@@ -1,7 +1,7 @@
 import { main } from '../../src/node/cli/main.ts'
 
 /** Runs the `etcdscope` command in this process and returns its stdout. Throws if the exit code is not 0. */
-export async function etcdscope(...argv: string[]): Promise<string> {
+export async function runEtcdscopeCli(...argv: string[]): Promise<string> {
   let [out, err] = ['', '']
   const exit = await main(argv, { out: (text) => (out += text), err: (text) => (err += text) })
   if (exit !== 0) throw new Error(`etcdscope ${argv[0]} exited with ${exit}: ${err || out.slice(0, 500)}`)
@@ -9,6 +9,6 @@ export async function etcdscope(...argv: string[]): Promise<string> {
 }
 
 /** Parses JSON, turning 64-bit IDs into strings because a number cannot hold them. */
-export function parseWithIds(json: string): unknown {
+export function parseJsonWith64BitIds(json: string): unknown {
   return JSON.parse(json.replace(/(": ?)(\d{16,})(?=\s*[,}])/g, '$1"$2"'))
 }

@@ -389,7 +389,7 @@ const WEIGHTED_KINDS = Object.entries(GENERATORS).flatMap(([kind, [weight]]) =>
 )
 
 /** Returns a random command as `{ tool, args, endpoints, stdin, during, exit, grants }`. The last four are optional. */
-export function randomCommand(rng, now) {
+export function randomEtcdctlCommand(rng, now) {
   const [, draw] = GENERATORS[rng.pick(WEIGHTED_KINDS)]
   const line = { tool: 'etcdctl', endpoints: now.endpoints.slice(0, 1), ...draw(rng, now) }
   // With authentication enabled, most commands pass credentials.

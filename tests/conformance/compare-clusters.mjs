@@ -1,9 +1,9 @@
-import { LabRunner } from '../../src/sim/script/lab-runner.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { MetricsScraper } from '../../src/model/metrics/metrics-scraper.ts'
-import { defaultConfig } from '../../src/model/recording/config.ts'
+import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { parseScriptHeader } from '../../src/model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
 import { clientPortOf, RealCluster } from './real-cluster.mjs'
 
 const SEEDS = [1, 2, 3]
@@ -14,7 +14,7 @@ const OUTCOME_PATTERN =
   /context deadline exceeded|request timed out|unhealthy cluster|not enough started members|has been compacted|future revision|proposal dropped|no leader|already exists|not found|too many learner|learner|FAILURE|SUCCESS/
 
 /**
- * Returns the simulated runs of a story, for `compareClusters`. Call it before starting any real cluster: it blocks the
+ * Returns the simulated runs of a story, for `compareRealAndSimClusters`. Call it before starting any real cluster: it blocks the
  * event loop, which proxies the traffic between real servers.
  */
 export function simulateStory(story, release) {
@@ -30,7 +30,7 @@ export function simulateStory(story, release) {
  * @param {{ strace?: string | null, exact?: boolean }} options
  * @returns {Promise<string[]>}
  */
-export async function compareClusters(build, story, simulated, options) {
+export async function compareRealAndSimClusters(build, story, simulated, options) {
   const { strace = null, exact = false } = options
   let persistent = /** @type {string[] | null} */ (null)
   for (let attempt = 1; attempt <= MAX_ATTEMPTS && persistent?.length !== 0; attempt++) {
@@ -107,7 +107,7 @@ function affectedKeys(line) {
  * all inputs.
  */
 export function simulateScript(script, members, release, seed) {
-  const header = parseScriptHeader(`set release=${release}\n${script}`, defaultConfig(members))
+  const header = parseLabScriptHeader(`set release=${release}\n${script}`, defaultClusterConfig(members))
   const lines = parseLabScript(script)
   if (!header.ok) throw new Error(header.error)
   if (!lines.ok) throw new Error(lines.error)
@@ -115,7 +115,7 @@ export function simulateScript(script, members, release, seed) {
   const scrapes = new MetricsScraper(sim.config)
   const readings = new Map()
   let seen = 0
-  const runner = new LabRunner(sim)
+  const runner = new LabScriptRunner(sim)
   const results = runner.runScript(lines.value, (no, { at }) => {
     for (; seen < sim.trace.length; seen++) scrapes.observe(sim.trace.at(seen))
     readings.set(no, scrapes.read(at))

@@ -17,10 +17,14 @@ import { applyDelete, applyPut, applyTxn, checkRangeRevision } from '../../src/e
 import { leaseErrorMessage, mvccErrorMessage } from '../../src/etcd/server/rpc/errors.ts'
 import { executeRange } from '../../src/etcd/server/rpc/range.ts'
 import { WatchHub } from '../../src/etcd/server/rpc/watch.ts'
-import { revisionHeader } from '../../src/model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../src/model/pb/rpcpb.ts'
 import { getReleaseBehavior } from '../../src/model/releases/releases.ts'
-import { deleteRangeRequest, putRequest, rangeRequest } from '../../src/model/pb/etcdserverpb.ts'
-import { runTool } from './real-server.mjs'
+import {
+  createDeleteRangeRequest,
+  createPutRequest,
+  createRangeRequest,
+} from '../../src/model/pb/etcdserverpb.ts'
+import { runRealEtcdTool } from './real-server.mjs'
 
 /**
  * Sends random sequences of put, range, delete, txn, compaction, lease and watch requests to a real etcd (through its
@@ -40,7 +44,7 @@ const WATCH_EVERY = 10
  * Runs `count` random request sequences against the server at `endpoint`, which must be empty. Throws at the first
  * difference.
  */
-export async function runSequences(build, endpoint, count, seed) {
+export async function fuzzRequestsAgainstRealEtcd(build, endpoint, count, seed) {
   const rng = Rng.fromSeed(seed)
   const etcd = getReleaseBehavior(build.version)
   const ours = { kv: new KvStore(), lessor: new Lessor(2), etcd }
@@ -106,7 +110,7 @@ function randomRequest(rng, { kv, lessor }) {
 }
 
 const gets = (count) =>
-  Array.from({ length: count }, () => ({ kind: 'range', request: rangeRequest(encodeUtf8('a'), {}) }))
+  Array.from({ length: count }, () => ({ kind: 'range', request: createRangeRequest(encodeUtf8('a'), {}) }))
 
 const randomKey = (rng) => encodeUtf8(rng.chance(1, 30) ? '' : rng.pick(KEYS))
 const randomRangeEnd = (rng) => encodeUtf8(rng.pick(['', '', '\0', 'b', 'c', 'z']))
@@ -117,13 +121,13 @@ function randomPut(rng) {
   if (rng.chance(1, 3)) fields.prevKv = true
   if (rng.chance(1, 12)) fields.ignoreValue = true
   if (rng.chance(1, 12)) fields.ignoreLease = true
-  return putRequest(randomKey(rng), encodeUtf8(rng.chance(1, 8) ? '' : `v${rng.below(5)}`), fields)
+  return createPutRequest(randomKey(rng), encodeUtf8(rng.chance(1, 8) ? '' : `v${rng.below(5)}`), fields)
 }
 
 function randomRange(rng, kv) {
   const revision = () => Math.max(0, kv.rev - 15 + rng.below(18))
   const maybe = (fields) => (rng.chance(1, 4) ? fields() : {})
-  return rangeRequest(randomKey(rng), {
+  return createRangeRequest(randomKey(rng), {
     rangeEnd: randomRangeEnd(rng),
     ...maybe(() => ({ limit: rng.below(4) })),
     ...maybe(() => ({ revision: revision() })),
@@ -140,7 +144,7 @@ function randomRange(rng, kv) {
 }
 
 function randomDelete(rng) {
-  return deleteRangeRequest(randomKey(rng), randomRangeEnd(rng), rng.chance(1, 2))
+  return createDeleteRangeRequest(randomKey(rng), randomRangeEnd(rng), rng.chance(1, 2))
 }
 
 function randomTxn(rng, kv, depth) {
@@ -204,17 +208,21 @@ function applyToStore({ kv, lessor, etcd }, { kind, request }) {
   const of = (response) => (typeof response === 'string' ? { error: response } : plain(response))
   switch (kind) {
     case 'put':
-      return of(checkPutRequest(request) ?? applyPut({ kv, lessor }, request, revisionHeader))
+      return of(checkPutRequest(request) ?? applyPut({ kv, lessor }, request, revisionOnlyResponseHeader))
     case 'range':
       return of(
         checkRangeRequest(request) ??
           checkRangeRevision(kv, request) ??
-          executeRange(kv, request, revisionHeader, etcd),
+          executeRange(kv, request, revisionOnlyResponseHeader, etcd),
       )
     case 'deleteRange':
-      return of(checkDeleteRequest(request) ?? applyDelete({ kv, lessor }, request, revisionHeader))
+      return of(
+        checkDeleteRequest(request) ?? applyDelete({ kv, lessor }, request, revisionOnlyResponseHeader),
+      )
     case 'txn':
-      return of(checkTxnRequest(request, 128) ?? applyTxn({ kv, lessor, etcd }, request, revisionHeader))
+      return of(
+        checkTxnRequest(request, 128) ?? applyTxn({ kv, lessor, etcd }, request, revisionOnlyResponseHeader),
+      )
     case 'compaction': {
       const error = kv.compact(request.revision, etcd)
       return error === null ? { revision: kv.rev } : { error: mvccErrorMessage(error) }
@@ -400,8 +408,8 @@ function kvFromJson({ key = '', value = '', create_revision, mod_revision, versi
 async function compareWatch(endpoint, sequence, rng, kv) {
   const hub = new WatchHub()
   const what = randomWatch(rng, kv)
-  const updates = [hub.add(1, what, kv, revisionHeader, 0)]
-  if (!updates[0].last) updates.push(...hub.catchUp(kv, revisionHeader))
+  const updates = [hub.add(1, what, kv, revisionOnlyResponseHeader, 0)]
+  if (!updates[0].last) updates.push(...hub.catchUp(kv, revisionOnlyResponseHeader))
   /** @type {(updates: import('../../src/etcd/server/rpc/watch.ts').WatchNotification) => unknown[]} */
   const plain = ({ response, last }) => {
     if (last) return [{ compacted: response.compactRevision, reason: response.cancelReason }]
@@ -479,7 +487,7 @@ async function watchOnce(endpoint, request, count) {
 
 /** Returns the KV hash by running etcdctl, because the gateway exposes only the hash of the whole db file. */
 async function fetchKvHash(build, endpoint) {
-  const { stdout } = await runTool(build, [
+  const { stdout } = await runRealEtcdTool(build, [
     'etcdctl',
     '--endpoints',
     endpoint,

@@ -3,12 +3,17 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 import { Rng } from '../../src/base/rng.ts'
-import { etcdctlTranscript } from '../support/etcdctl-transcript/etcdctl-transcript.ts'
-import { formatSession } from '../support/etcdctl-transcript/session-file.ts'
-import { spawn } from './child-processes.mjs'
-import { randomCommand } from './command-lines.mjs'
+import { etcdctlTranscriptCommand } from '../support/etcdctl-transcript/etcdctl-transcript.ts'
+import { formatEtcdctlTranscript } from '../support/etcdctl-transcript/session-file.ts'
+import { spawnTracked } from './child-processes.mjs'
+import { randomEtcdctlCommand } from './command-lines.mjs'
 import { findFreePorts } from './free-ports.mjs'
-import { createEtcdEnv, etcdctlWhenReady, runTool, startServer } from './real-server.mjs'
+import {
+  createEtcdEnv,
+  retryEtcdctlUntilSuccess,
+  runRealEtcdTool,
+  startRealEtcdServer,
+} from './real-server.mjs'
 
 const NAMES = ['m1', 'm2', 'm3']
 /**
@@ -20,7 +25,7 @@ const SETTLE_SECONDS = 7
  * Runs `count` random command lines with the etcdctl and etcdutl of `build` against three of its servers, and then with ours against
  * simulated ones. `exit` is 0 if all outputs agree; `report` lists the differences.
  */
-export async function compareSession(build, scratch, count, seed) {
+export async function compareWithRealEtcdctl(build, scratch, count, seed) {
   const ports = await findFreePorts(NAMES.length * 2)
   const members = NAMES.map((name, i) => ({ name, client: ports[2 * i], peer: ports[2 * i + 1] }))
   const shape = { release: build.version, token: 'sessions', members }
@@ -30,11 +35,11 @@ export async function compareSession(build, scratch, count, seed) {
     `--initial-cluster-token=${shape.token}`,
   ]
   const servers = members.map(({ name, client, peer }) =>
-    startServer(build, scratch, { name, client: url(client), peer: url(peer) }, flags),
+    startRealEtcdServer(build, scratch, { name, client: url(client), peer: url(peer) }, flags),
   )
   const session = join(scratch, 'session.txt')
   try {
-    await etcdctlWhenReady(
+    await retryEtcdctlUntilSuccess(
       build,
       servers,
       members.map(({ client }) => url(client)).join(),
@@ -42,19 +47,22 @@ export async function compareSession(build, scratch, count, seed) {
       'status',
     )
     await sleep(SETTLE_SECONDS * 1000)
-    writeFileSync(session, formatSession(await record({ build, scratch, shape }, Rng.fromSeed(seed), count)))
+    writeFileSync(
+      session,
+      formatEtcdctlTranscript(await record({ build, scratch, shape }, Rng.fromSeed(seed), count)),
+    )
   } finally {
     await Promise.all(servers.map((server) => server.stop()))
   }
   let report = ''
   const print = (text) => void (report += text)
   return {
-    exit: etcdctlTranscript({ positional: [session], flags: new Map() }, { out: print, err: print }),
+    exit: etcdctlTranscriptCommand({ positional: [session], flags: new Map() }, { out: print, err: print }),
     report,
   }
 }
 
-/** @returns {Promise<import('../support/etcdctl-transcript/etcdctl-case.ts').EtcdctlCase[]>} */
+/** @returns {Promise<import('../support/etcdctl-transcript/etcdctl-case.ts').EtcdctlTestCase[]>} */
 async function record(cluster, rng, count) {
   const { shape } = cluster
   const endpoints = shape.members.map(({ client }) => `127.0.0.1:${client}`)
@@ -85,7 +93,7 @@ async function record(cluster, rng, count) {
       during = [],
       exit = null,
       grants,
-    } = randomCommand(rng, now)
+    } = randomEtcdctlCommand(rng, now)
     /** @type {[string, ...string[]]} */
     const argv = [tool, ...(tool === 'etcdctl' ? [`--endpoints=${asked.join()}`] : []), ...args]
     const output =
@@ -128,13 +136,13 @@ function grantedId(stdout) {
 }
 
 function run({ build, scratch }, argv, stdin = '') {
-  return runTool(build, argv, { cwd: scratch, stdin })
+  return runRealEtcdTool(build, argv, { cwd: scratch, stdin })
 }
 
 /** Runs a command that does not exit by itself, executes the `during` commands meanwhile, and then interrupts it. */
 async function runUntilInterrupted(cluster, [tool, ...args], during) {
   const { build, scratch, shape } = cluster
-  const child = spawn(join(build.dir, tool), args, {
+  const child = spawnTracked(join(build.dir, tool), args, {
     cwd: scratch,
     env: createEtcdEnv(build),
     stdio: ['ignore', 'pipe', 'pipe'],

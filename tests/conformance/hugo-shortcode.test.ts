@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, test } from 'vitest'
 
-import { requireProgram } from './install.ts'
-import { hugo } from './programs.ts'
+import { installBinaryOrSkip } from './install.ts'
+import { hugoBinary } from './programs.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const SVG =
@@ -14,7 +14,7 @@ const SVG =
 
 let hugoPath = ''
 beforeEach(async (context) => {
-  hugoPath = await requireProgram(context, hugo)
+  hugoPath = await installBinaryOrSkip(context, hugoBinary)
 })
 
 /** Builds a one-page Hugo site that uses the etcdscope module. */

@@ -11,13 +11,13 @@ const TOOLS = fileURLToPath(new URL('readers', import.meta.url))
  * Summarizes a data dir twice for comparison: `theirs` from the Python readers and `ours` from `facts`, which is
  * `dirs.<member>` of `inspect --json`.
  */
-export function readWithBothParsers(dir, facts) {
+export function readDataDirWithBothParsers(dir, facts) {
   const theirs = { ...theirWal(dir), db: facts.db === null ? null : theirDb(dir) }
   return { theirs, ours: { ...ourWal(facts), db: facts.db === null ? null : ourDb(facts.db) } }
 }
 
 /** Runs one of the Python readers and returns its parsed `--json` output. */
-export function runReader(tool, dir) {
+export function runPythonDataDirReader(tool, dir) {
   const { stdout, stderr } = spawnSync('python3', ['-B', `${TOOLS}/${tool}`, dir, '--json'], {
     encoding: 'utf8',
     maxBuffer: 1 << 29,
@@ -33,7 +33,7 @@ function parseBig(json) {
 }
 
 function theirWal(dir) {
-  const { files, problem } = runReader('waldump.py', dir)
+  const { files, problem } = runPythonDataDirReader('waldump.py', dir)
   const records = files.flatMap((file) => file.records)
   const of = (type) => records.filter((record) => record.type === type).map(({ data }) => data)
   const entries = of('entry')
@@ -95,7 +95,7 @@ function ourWal({ cluster_id, member_id, hardstate, entries, wal }) {
 }
 
 function theirDb(dir) {
-  const { size, page_size, pages, metas, buckets, summary } = runReader('boltdump.py', dir)
+  const { size, page_size, pages, metas, buckets, summary } = runPythonDataDirReader('boltdump.py', dir)
   const rows = (name) => buckets.find((bucket) => bucket.name === name)?.rows ?? []
   const newest = metas.filter(({ ok }) => ok).sort((a, b) => b.txid - a.txid)[0]
   return {

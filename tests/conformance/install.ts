@@ -8,13 +8,13 @@ import { promisify } from 'node:util'
 import type { TestContext } from 'vitest'
 
 /** The cache directory, with one folder per installed program. It is outside the checkout, so it survives `npm ci`. */
-export const CACHE_DIR = resolve(
+export const BINARY_CACHE_DIR = resolve(
   process.env.ETCDSCOPE_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'etcdscope'),
 )
 const LOW_PRIORITY = 10
 
 /** An external program that a conformance test needs. */
-export interface ExternalProgram<T> {
+export interface ExternalBinary<T> {
   readonly name: string
   /** Completes the sentence "To get it, ...". */
   readonly remedy: string
@@ -26,9 +26,9 @@ const attempts = new Map<string, Promise<unknown>>()
 const reported = new Set<string>()
 
 /** Returns the program, installing it if necessary. If that fails, skips the test and prints the reason. */
-export async function requireProgram<T>(
+export async function installBinaryOrSkip<T>(
   context: Pick<TestContext, 'skip'>,
-  program: ExternalProgram<T>,
+  program: ExternalBinary<T>,
 ): Promise<T> {
   const attempt = (attempts.get(program.name) as Promise<T> | undefined) ?? program.get()
   attempts.set(program.name, attempt)
@@ -52,9 +52,9 @@ export async function ensureInstalled(
   queue: string,
   install: (dir: string) => Promise<unknown>,
 ): Promise<string> {
-  const dir = join(CACHE_DIR, name)
+  const dir = join(BINARY_CACHE_DIR, name)
   const marker = join(dir, '.complete')
-  const lock = join(tmpdir(), `etcdscope-${shortHash(CACHE_DIR)}-${queue}.lock`)
+  const lock = join(tmpdir(), `etcdscope-${shortHash(BINARY_CACHE_DIR)}-${queue}.lock`)
   while (!existsSync(marker)) {
     if (!tryLock(lock)) {
       await sleep(500)
@@ -106,7 +106,7 @@ export async function runAtLowPriority(
 }
 
 /** Lowers the priority of a CPU-bound test file, so that it cannot starve the real clusters of other files. */
-export function lowerPriority(): void {
+export function lowerProcessPriority(): void {
   setPriority(Math.max(getPriority(), LOW_PRIORITY))
 }
 

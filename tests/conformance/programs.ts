@@ -7,10 +7,10 @@ import {
   type MinorVersion,
   minorVersionOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
   defaultPatchRelease,
 } from '../../src/model/releases/releases.ts'
-import { ensureInstalled, shortHash, type ExternalProgram, runAtLowPriority } from './install.ts'
+import { ensureInstalled, shortHash, type ExternalBinary, runAtLowPriority } from './install.ts'
 import { attachStrace } from './real-disk.mjs'
 
 /** The external programs that the conformance tests use, with their pinned versions and sources. */
@@ -22,27 +22,29 @@ const GO_FLAGS = ['-gcflags=all=-l -dwarf=false', '-gcflags=std=-dwarf=false', '
 const GO_ENV = { CGO_ENABLED: '0', GOGC: '400' }
 
 /** The patch release that the simulator defaults to for each minor release, oldest first. */
-export const RELEASES: readonly Release[] = MINOR_VERSIONS.map(defaultPatchRelease)
+export const CONFORMANCE_ETCD_RELEASES: readonly EtcdRelease[] = MINOR_VERSIONS.map(defaultPatchRelease)
 
-export interface EtcdBuild {
+export interface InstalledEtcdBuild {
   readonly release: MinorVersion
-  readonly version: Release
+  readonly version: EtcdRelease
   /** Folder that contains `etcd`, `etcdctl` and, from 3.5 on, `etcdutl`. */
   readonly dir: string
 }
 
 /**
- * Describes a real etcd release to install. For a patch release outside `RELEASES`, only the server is built, and
+ * Describes a real etcd release to install. For a patch release outside `CONFORMANCE_ETCD_RELEASES`, only the server is built, and
  * etcdctl comes from the default patch.
  */
-export function realEtcd(version: Release): ExternalProgram<EtcdBuild> {
+export function realEtcdBinary(version: EtcdRelease): ExternalBinary<InstalledEtcdBuild> {
   const release = minorVersionOf(version)
   const install = async (): Promise<string> => {
     if (process.platform !== 'linux') throw new Error('real clusters need the loopback addresses of Linux')
     // 3.4 was not released as a Go module.
     if (release === '3.4') return unpackDebianPackages('etcd', version, ['etcd-server', 'etcd-client'])
     const tools =
-      version === defaultPatchRelease(release) ? null : await realEtcd(defaultPatchRelease(release)).get()
+      version === defaultPatchRelease(release)
+        ? null
+        : await realEtcdBinary(defaultPatchRelease(release)).get()
     const module = (name: string): string => `go.etcd.io/etcd/${name}/v3`
     return ensureInstalled(`etcd-${version}`, 'go', async (dir) => {
       const toolPackages = tools === null && { etcdctl: module('etcdctl'), etcdutl: module('etcdutl') }
@@ -58,7 +60,7 @@ export function realEtcd(version: Release): ExternalProgram<EtcdBuild> {
 }
 
 /** A Go test binary that runs data-driven scripts against etcd's Raft library. */
-export const raftLibrary: ExternalProgram<string> = {
+export const goRaftTestBinary: ExternalBinary<string> = {
   name: "etcd's Raft library",
   remedy: NEEDS_GO,
   async get() {
@@ -74,7 +76,7 @@ export const raftLibrary: ExternalProgram<string> = {
   },
 }
 
-export const actionlint: ExternalProgram<string> = {
+export const actionlintBinary: ExternalBinary<string> = {
   name: 'actionlint',
   remedy: NEEDS_GO,
   async get() {
@@ -86,13 +88,13 @@ export const actionlint: ExternalProgram<string> = {
   },
 }
 
-export const promtool: ExternalProgram<string> = {
+export const promtoolBinary: ExternalBinary<string> = {
   name: 'promtool',
   remedy: NEEDS_DEBIAN,
   get: async () => join(await unpackDebianPackages('prometheus', '2.42.0', ['prometheus']), 'promtool'),
 }
 
-export const hugo: ExternalProgram<string> = {
+export const hugoBinary: ExternalBinary<string> = {
   name: 'Hugo',
   remedy: NEEDS_DEBIAN,
   get: async () =>
@@ -100,7 +102,7 @@ export const hugo: ExternalProgram<string> = {
 }
 
 /** Hugo from conda-forge, because Docsy needs a newer version than Debian has. */
-export const recentHugo: ExternalProgram<string> = {
+export const recentHugoBinary: ExternalBinary<string> = {
   name: 'Hugo for Docsy',
   remedy: 'install micromamba',
   async get() {
@@ -120,7 +122,7 @@ export const recentHugo: ExternalProgram<string> = {
   },
 }
 
-export const strace: ExternalProgram<string> = {
+export const straceBinary: ExternalBinary<string> = {
   name: 'strace',
   remedy: `${NEEDS_DEBIAN}, with permission to trace other processes (CAP_SYS_PTRACE)`,
   async get() {
@@ -137,7 +139,7 @@ export const strace: ExternalProgram<string> = {
   },
 }
 
-export const mkdocs: ExternalProgram<string> = {
+export const mkdocsBinary: ExternalBinary<string> = {
   name: 'MkDocs',
   remedy: 'install Python 3 with pip',
   async get() {
@@ -160,7 +162,7 @@ export const mkdocs: ExternalProgram<string> = {
 /**
  * Describes an npm install of the `package.json` at `manifest`. It resolves to the folder that contains `node_modules`.
  */
-export function npmPackages(name: string, manifest: string): ExternalProgram<string> {
+export function npmInstallSpec(name: string, manifest: string): ExternalBinary<string> {
   return {
     name,
     remedy: 'make sure that npm can reach its registry',
@@ -175,7 +177,7 @@ export function npmPackages(name: string, manifest: string): ExternalProgram<str
 }
 
 /** A program that comes with the operating system and is expected on the PATH. */
-export function systemProgram(name: 'bash' | 'curl' | 'python3' | 'unzip'): ExternalProgram<unknown> {
+export function systemBinary(name: 'bash' | 'curl' | 'python3' | 'unzip'): ExternalBinary<unknown> {
   return {
     name,
     remedy: 'install it with your package manager',

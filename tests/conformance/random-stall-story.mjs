@@ -6,7 +6,7 @@ import { Rng } from '../../src/base/rng.ts'
  * because of a slow disk, a paused process or high inbound latency. Meanwhile clients keep sending requests and query
  * its status.
  */
-export function randomStallStory(seed) {
+export function randomLeaderStallScript(seed) {
   const rng = Rng.fromSeed(seed).fork('stuck')
   const members = rng.pick([3, 3, 3, 5])
   const stuck = rng.pick(['n1', 'n1', 'n1', 'n2'])

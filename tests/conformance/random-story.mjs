@@ -10,7 +10,7 @@ const SETTLE_LINES = ['wait 4s']
  * Generates a random lab script that a real cluster can also run: client requests plus process, network, disk and
  * membership faults. It ends by undoing the process and network faults and reading every key.
  */
-export function randomFaultStory(seed) {
+export function randomFaultScript(seed) {
   const rng = Rng.fromSeed(seed)
   const one = (all) => all[rng.below(all.length)]
   const members = one([3, 3, 5])

@@ -3,35 +3,35 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from 'vitest'
 
-import { sourceFromBytes } from '../../src/base/byte-source.ts'
+import { byteSourceFromArray } from '../../src/base/byte-source.ts'
 import { encodeUtf8 } from '../../src/base/bytes.ts'
 import { id64 } from '../../src/base/id64.ts'
 import { main } from '../../src/node/cli/main.ts'
-import { expandArchive } from '../../src/etcd/datadir/inspect.ts'
+import { extractIfArchive } from '../../src/etcd/datadir/inspect.ts'
 import { walSegmentUsedBytes } from '../../src/etcd/datadir/used-bytes.ts'
 import { Disk } from '../../src/etcd/disk/disk.ts'
 import { Membership } from '../../src/etcd/server/membership/membership.ts'
-import { commitBackendChanges, initialDb } from '../../src/etcd/server/storage/backend-changes.ts'
+import { commitBackendChanges, createInitialBoltDb } from '../../src/etcd/server/storage/backend-changes.ts'
 import { BackendImage } from '../../src/etcd/server/storage/backend-image.ts'
-import { EMPTY_COMMITTED_STATE } from '../../src/etcd/server/storage/backend.ts'
+import { EMPTY_COMMITTED_BACKEND_STATE } from '../../src/etcd/server/storage/backend.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
-import { listSegments } from '../../src/etcd/wal/segments.ts'
+import { listWalSegments } from '../../src/etcd/wal/segments.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
 import { encodeWalMetadata } from '../../src/model/pb/walpb.ts'
-import { etcdscope, parseWithIds } from './cli.ts'
-import { readWithBothParsers, runReader } from './independent-readers.mjs'
-import { lowerPriority, requireProgram } from './install.ts'
-import { RELEASES, systemProgram } from './programs.ts'
+import { runEtcdscopeCli, parseJsonWith64BitIds } from './cli.ts'
+import { readDataDirWithBothParsers, runPythonDataDirReader } from './independent-readers.mjs'
+import { lowerProcessPriority, installBinaryOrSkip } from './install.ts'
+import { CONFORMANCE_ETCD_RELEASES, systemBinary } from './programs.ts'
 
-lowerPriority()
-beforeEach((context) => requireProgram(context, systemProgram('python3')))
+lowerProcessPriority()
+beforeEach((context) => installBinaryOrSkip(context, systemBinary('python3')))
 const scratch = mkdtempSync(join(tmpdir(), 'etcdscope-readers-'))
 afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 
 /** Extracts a sample into a temporary directory, writing the WAL's preallocated zeros as sparse holes. */
 function extractSample(sample: string): string {
   const archive = readFileSync(new URL(`../fixtures/datadir/${sample}.tar.gz`, import.meta.url))
-  const files = expandArchive(sample, sourceFromBytes(archive))
+  const files = extractIfArchive(sample, byteSourceFromArray(archive))
   if (!files.ok) throw new Error(files.error)
   const root = mkdtempSync(join(scratch, 'sample-'))
   for (const { path, source } of files.value) {
@@ -48,10 +48,10 @@ async function expectAgreement(root: string, members: readonly string[]): Promis
   let inspected = ''
   // The exit code is 1 for a damaged data directory.
   await main(['inspect', root, '--json'], { out: (text) => (inspected += text), err: () => undefined })
-  const { dirs } = parseWithIds(inspected) as { dirs: Record<string, unknown> }
+  const { dirs } = parseJsonWith64BitIds(inspected) as { dirs: Record<string, unknown> }
   expect(Object.keys(dirs)).toEqual(members)
   for (const member of members) {
-    const { theirs, ours } = readWithBothParsers(join(root, member), dirs[member])
+    const { theirs, ours } = readDataDirWithBothParsers(join(root, member), dirs[member])
     expect(ours).toEqual(theirs)
   }
 }
@@ -115,22 +115,23 @@ stop n1
   ],
 ] as const
 
-test.each(RELEASES.flatMap((release) => EXPORTS.map(([name, script]) => [release, name, script] as const)))(
-  'the readers and etcdscope inspect agree on an export of etcd %s: %s',
-  async (release, _, script) => {
-    const root = mkdtempSync(join(scratch, 'export-'))
-    const file = join(scratch, 'script')
-    writeFileSync(file, script)
-    const sets = [`release=${release}`, ...SMALL_LIMITS].flatMap((set) => ['--set', set])
-    const out = await etcdscope('export', '--script', file, ...sets, '--out', root, '--json')
-    const { members } = JSON.parse(out) as { members: { name: string }[] }
-    expect(members.length).toBeGreaterThanOrEqual(3)
-    await expectAgreement(
-      root,
-      members.map(({ name }) => name),
-    )
-  },
-)
+test.each(
+  CONFORMANCE_ETCD_RELEASES.flatMap((release) =>
+    EXPORTS.map(([name, script]) => [release, name, script] as const),
+  ),
+)('the readers and etcdscope inspect agree on an export of etcd %s: %s', async (release, _, script) => {
+  const root = mkdtempSync(join(scratch, 'export-'))
+  const file = join(scratch, 'script')
+  writeFileSync(file, script)
+  const sets = [`release=${release}`, ...SMALL_LIMITS].flatMap((set) => ['--set', set])
+  const out = await runEtcdscopeCli('export', '--script', file, ...sets, '--out', root, '--json')
+  const { members } = JSON.parse(out) as { members: { name: string }[] }
+  expect(members.length).toBeGreaterThanOrEqual(3)
+  await expectAgreement(
+    root,
+    members.map(({ name }) => name),
+  )
+})
 
 test('waldump.py reads a log of several segments that the engine wrote', () => {
   const disk = new Disk()
@@ -148,14 +149,14 @@ test('waldump.py reads a log of several segments that the engine wrote', () => {
     mkdirSync(dirname(join(dir, path)), { recursive: true })
     writeFileSync(join(dir, path), disk.read(path))
   }
-  const { problem, files } = runReader('waldump.py', dir) as {
+  const { problem, files } = runPythonDataDirReader('waldump.py', dir) as {
     problem: unknown
     files: { records: { type: string; data: { Index?: number } | null }[] }[]
   }
   expect(problem).toBeNull()
   const records = files.flatMap((file) => file.records)
   const indexes = records.flatMap(({ type, data }) => (type === 'entry' ? [data?.Index] : []))
-  expect(files.length).toBe(listSegments(disk).length)
+  expect(files.length).toBe(listWalSegments(disk).length)
   expect(files.length).toBeGreaterThan(1)
   expect(indexes).toEqual(Array.from({ length: 40 }, (_, i) => i + 1))
   expect(records.findLast(({ type }) => type === 'state')?.data).toEqual({ term: 2, vote: 'a1', commit: 40 })
@@ -172,13 +173,22 @@ test('boltdump.py reads a compacted backend of several pages that the engine wro
     storageVersion: null,
     downgrade: null,
   }
-  const stored = { ...EMPTY_COMMITTED_STATE, ...cluster, kv: kv.clone(), consistentIndex: 7, raft: null }
+  const stored = {
+    ...EMPTY_COMMITTED_BACKEND_STATE,
+    ...cluster,
+    kv: kv.clone(),
+    consistentIndex: 7,
+    raft: null,
+  }
   const path = join(scratch, 'db')
   writeFileSync(
     path,
-    new BackendImage(commitBackendChanges(initialDb(), EMPTY_COMMITTED_STATE, stored), 7).bytes(),
+    new BackendImage(
+      commitBackendChanges(createInitialBoltDb(), EMPTY_COMMITTED_BACKEND_STATE, stored),
+      7,
+    ).bytes(),
   )
-  const { metas, buckets } = runReader('boltdump.py', path) as {
+  const { metas, buckets } = runPythonDataDirReader('boltdump.py', path) as {
     metas: unknown[]
     buckets: { name: string; rows: unknown[] }[]
   }

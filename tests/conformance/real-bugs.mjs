@@ -10,7 +10,7 @@ const MAX_ABORTED = 10
  * led by n1 and returns `[whether the bug occurred, a description]`. It throws if the attempt was inconclusive. `disks`
  * marks recipes that need strace.
  */
-export const BUG_RECIPES = {
+export const BUG_REPRO_RECIPES = {
   'txn-drops-reads': {
     members: 3,
     async force(cluster) {

@@ -8,11 +8,11 @@ import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 import { idToHex } from '../../src/base/id64.ts'
-import { memberId } from '../../src/model/pb/membership.ts'
+import { computeInitialMemberId } from '../../src/model/pb/membership.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { spawn } from './child-processes.mjs'
-import { DelayedDisk } from './real-disk.mjs'
-import { RealNetwork } from './real-network.mjs'
+import { spawnTracked } from './child-processes.mjs'
+import { StraceSlowDisk } from './real-disk.mjs'
+import { TcpFaultProxyNetwork } from './real-network.mjs'
 import { createEtcdEnv } from './real-server.mjs'
 
 const COMMAND_TIMEOUT_MS = 60_000
@@ -39,7 +39,7 @@ export class RealCluster {
   #flags = []
   #lease = '0'
   #isBegun = false
-  #network = new RealNetwork((id) => [...this.#members.values()].find((one) => one.id === id)?.name)
+  #network = new TcpFaultProxyNetwork((id) => [...this.#members.values()].find((one) => one.id === id)?.name)
 
   /** `strace` is the path of the strace binary, needed only for slow disks. */
   constructor(build, count, strace) {
@@ -128,12 +128,18 @@ export class RealCluster {
 
   /**
    * Delays a member's WAL system calls by `millis` until it exits or `slow-disk` changes it. For `calls`, see
-   * `DelayedDisk.hold`.
+   * `StraceSlowDisk.hold`.
    */
   async holdDisk(name, millis, calls) {
     const member = this.#members.get(name)
     member.disk?.close()
-    member.disk = await DelayedDisk.hold(this.#strace, member.child.pid, join(this.#dir, name), millis, calls)
+    member.disk = await StraceSlowDisk.hold(
+      this.#strace,
+      member.child.pid,
+      join(this.#dir, name),
+      millis,
+      calls,
+    )
   }
 
   /** Closes a member's peer connections, discarding any data buffered on cut links. */
@@ -160,7 +166,7 @@ export class RealCluster {
   #add(name, id) {
     const port = clientPortOf(name)
     const [client, peer] = [port, port + 1].map((at) => `http://${this.#host}:${at}`)
-    const own = id ?? idToHex(memberId([peer], 'etcd-cluster')).replace(/^0+/, '')
+    const own = id ?? idToHex(computeInitialMemberId([peer], 'etcd-cluster')).replace(/^0+/, '')
     this.#members.set(name, {
       name,
       id: own,
@@ -201,7 +207,7 @@ export class RealCluster {
     const argv = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
     argv.push(...this.#flags)
     if (forceNewCluster) argv.push('--force-new-cluster')
-    member.child = spawn(join(this.#build.dir, 'etcd'), argv, {
+    member.child = spawnTracked(join(this.#build.dir, 'etcd'), argv, {
       cwd: this.#dir,
       env: createEtcdEnv(this.#build),
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -341,7 +347,7 @@ export class RealCluster {
     const env = createEtcdEnv(this.#build)
     if (!line.includes('--endpoints')) env.ETCDCTL_ENDPOINTS = endpoints
     // Use a separate process group, so that SIGINT reaches every process in a pipeline.
-    const child = spawn('bash', ['-c', line], {
+    const child = spawnTracked('bash', ['-c', line], {
       cwd: this.#dir,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -18,7 +18,7 @@ export async function attachStrace(strace, pid, args) {
  * Simulates a slow disk for an unmodified etcd server, by using strace to delay system calls on its current WAL
  * segment.
  */
-export class DelayedDisk {
+export class StraceSlowDisk {
   #tracer
   #calls
 
@@ -37,7 +37,7 @@ export class DelayedDisk {
     const log = `${dataDir}.calls`
     const held = [`--trace=${calls}`, `--inject=${calls}:delay_enter=${millis * 1000}`, '--signal=none']
     const tracer = await attachStrace(strace, pid, ['-f', '-o', log, '-P', join(dir, newest), ...held])
-    return new DelayedDisk(tracer, log)
+    return new StraceSlowDisk(tracer, log)
   }
 
   /** Stops delaying, after letting a call in progress take its full time, as in the simulation. */

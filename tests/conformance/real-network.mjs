@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
  * TCP proxies between real etcd servers that can cut or delay each direction of a link. No new connection succeeds
  * across a cut link, and data on an existing one is buffered until the link is restored or either side disconnects.
  */
-export class RealNetwork {
+export class TcpFaultProxyNetwork {
   /** The directions that are cut, each written as `n1>n2`. */
   cuts = new Set()
   /** Added latency in milliseconds, keyed by direction (`n1>n2`). */

@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from 'node:util'
 
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
-import { pageNameToSource } from '../../src/model/story/source.ts'
-import { defaultConfig } from '../../src/model/recording/config.ts'
+import { pageNameToStoryRef } from '../../src/model/story/source.ts'
+import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { DEFAULT_RELEASE } from '../../src/model/releases/releases.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { parseScriptHeader } from '../../src/model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
 import { simulateScript } from './compare-clusters.mjs'
 
 const { cards } = readGuide('en')
 const NAMES = [...cards.values()]
-  .filter(({ name, links }) => links === null && pageNameToSource(name).kind === 'scene')
+  .filter(({ name, links }) => links === null && pageNameToStoryRef(name).kind === 'scene')
   .map(({ name }) => name)
 
 /** Inputs that `RealCluster` supports in the middle of a story. */
@@ -21,8 +21,8 @@ const SUPPORTED_INPUTS =
   )
 
 /** Returns the guide's scenes that can run on real clusters of `releases`, as `{ release, scene }`. */
-export function playableScenes(
-  /** @type {readonly import('../../src/model/releases/releases.ts').Release[]} */ releases,
+export function scenesRunnableOnRealEtcd(
+  /** @type {readonly import('../../src/model/releases/releases.ts').EtcdRelease[]} */ releases,
 ) {
   // Playing a story is slow, so filter with one release first. Only a story that sets a release can be playable on some
   // releases but not others.
@@ -47,11 +47,11 @@ function sceneToScript(name, release) {
   // A real cluster cannot act in the millisecond during which a message is in flight.
   if (run === null || run.lines.some(({ text }) => /^wait until .* on its way/.test(text))) return null
   const scene = { script: toLabScript(run, paddedWait) }
-  const header = parseScriptHeader(`set release=${release}\n${scene.script}`, defaultConfig(1))
+  const header = parseLabScriptHeader(`set release=${release}\n${scene.script}`, defaultClusterConfig(1))
   if (!header.ok) return null
   const { config, lines } = header.value
   const members = config.initialCluster.length
-  if (!isDeepStrictEqual(config, defaultConfig(members, release))) return null
+  if (!isDeepStrictEqual(config, defaultClusterConfig(members, release))) return null
   const script = scene.script
     .split('\n')
     .slice(lines - 1)
@@ -59,7 +59,7 @@ function sceneToScript(name, release) {
   const parsed = parseLabScript(script)
   if (!parsed.ok) throw new Error(parsed.error)
   const actions = parsed.value.map(({ action }) => action)
-  /** @type {(action: import('../../src/model/script/lab-script.ts').LabAction, place: number) => boolean} */
+  /** @type {(action: import('../../src/model/script/lab-script.ts').LabScriptAction, place: number) => boolean} */
   const isSimulationOnly = (action, place) =>
     action.kind === 'input'
       ? !SUPPORTED_INPUTS.includes(action.input.kind) && !(action.input.kind === 'campaign' && place === 0)

@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { spawn } from './child-processes.mjs'
+import { spawnTracked } from './child-processes.mjs'
 
 const READY_TIMEOUT_MS = 120_000
 
@@ -18,12 +18,12 @@ export function createEtcdEnv(build) {
 
 /**
  * Starts a server whose data directory is `dir/<name>` and whose log is `dir/<name>.log`.
- * @param {import('./programs.ts').EtcdBuild} build
+ * @param {import('./programs.ts').InstalledEtcdBuild} build
  * @param {string} dir
  * @param {{ name: string, client: string, peer: string }} member
  * @param {string[]} flags
  */
-export function startServer(build, dir, { name, client, peer }, flags = []) {
+export function startRealEtcdServer(build, dir, { name, client, peer }, flags = []) {
   const logPath = join(dir, `${name}.log`)
   const log = openSync(logPath, 'w')
   const args = [
@@ -36,7 +36,7 @@ export function startServer(build, dir, { name, client, peer }, flags = []) {
     '--logger=zap',
     ...flags,
   ]
-  const child = spawn(join(build.dir, 'etcd'), args, {
+  const child = spawnTracked(join(build.dir, 'etcd'), args, {
     cwd: dir,
     env: createEtcdEnv(build),
     stdio: ['ignore', log, log],
@@ -62,8 +62,12 @@ export function startServer(build, dir, { name, client, peer }, flags = []) {
  * Runs `etcdctl` or `etcdutl` of `build`. As in a shell, the exit code is 124 after a timeout and 127 for a missing program.
  * @returns {Promise<{ exit: number, stdout: string, stderr: string }>}
  */
-export function runTool(build, [tool, ...args], { cwd = build.dir, stdin = '', timeout = 25_000 } = {}) {
-  const child = spawn(join(build.dir, tool), args, { cwd, env: createEtcdEnv(build) })
+export function runRealEtcdTool(
+  build,
+  [tool, ...args],
+  { cwd = build.dir, stdin = '', timeout = 25_000 } = {},
+) {
+  const child = spawnTracked(join(build.dir, tool), args, { cwd, env: createEtcdEnv(build) })
   const timer = setTimeout(() => child.kill(), timeout)
   const output = { stdout: '', stderr: '' }
   for (const name of ['stdout', 'stderr'])
@@ -77,10 +81,14 @@ export function runTool(build, [tool, ...args], { cwd = build.dir, stdin = '', t
 }
 
 /** Repeats an etcdctl command until it succeeds, and returns its stdout. Throws if one of `servers` exits meanwhile. */
-export async function etcdctlWhenReady(build, servers, endpoint, ...args) {
+export async function retryEtcdctlUntilSuccess(build, servers, endpoint, ...args) {
   const deadline = Date.now() + READY_TIMEOUT_MS
   for (;;) {
-    const { exit, stdout, stderr } = await runTool(build, ['etcdctl', `--endpoints=${endpoint}`, ...args])
+    const { exit, stdout, stderr } = await runRealEtcdTool(build, [
+      'etcdctl',
+      `--endpoints=${endpoint}`,
+      ...args,
+    ])
     if (exit === 0) return stdout
     for (const server of servers) server.assertRunning()
     if (Date.now() > deadline) throw new Error(`etcdctl ${args.join(' ')} keeps failing: ${stderr}`)

@@ -1,22 +1,24 @@
 import { test } from 'vitest'
 
-import { FIRST_SEED, FUZZ_SCALE } from '../support/seeds.ts'
-import { runSequences } from './etcd-sequences.mjs'
-import { requireProgram } from './install.ts'
-import { realEtcd, RELEASES } from './programs.ts'
+import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { fuzzRequestsAgainstRealEtcd } from './etcd-sequences.mjs'
+import { installBinaryOrSkip } from './install.ts'
+import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
 import { allocateLoopbackHost } from './real-cluster.mjs'
-import { etcdctlWhenReady, startServer } from './real-server.mjs'
+import { retryEtcdctlUntilSuccess, startRealEtcdServer } from './real-server.mjs'
 import { scratchDir } from './scratch.ts'
 
-test.concurrent.for(RELEASES)(
+test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
   'real etcd %s responds to random requests as the simulation does',
   async (release, context) => {
-    const build = await requireProgram(context, realEtcd(release))
+    const build = await installBinaryOrSkip(context, realEtcdBinary(release))
     const host = allocateLoopbackHost()
     const member = { name: 's1', client: `http://${host}:2379`, peer: `http://${host}:2380` }
-    const server = startServer(build, scratchDir(context), member, [`--initial-cluster=s1=${member.peer}`])
+    const server = startRealEtcdServer(build, scratchDir(context), member, [
+      `--initial-cluster=s1=${member.peer}`,
+    ])
     context.onTestFinished(() => server.stop())
-    await etcdctlWhenReady(build, [server], member.client, 'get', 'k')
-    await runSequences(build, member.client, 300 * FUZZ_SCALE, FIRST_SEED)
+    await retryEtcdctlUntilSuccess(build, [server], member.client, 'get', 'k')
+    await fuzzRequestsAgainstRealEtcd(build, member.client, 300 * FUZZ_SCALE, FIRST_FUZZ_SEED)
   },
 )

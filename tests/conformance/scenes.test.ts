@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
 import { VERIFIED_RELEASES_BY_STORY } from '../../src/model/story/verified-releases.ts'
-import { compareClusters, simulateStory } from './compare-clusters.mjs'
-import { requireProgram } from './install.ts'
-import { realEtcd, RELEASES } from './programs.ts'
-import { playableScenes } from './real-scenes.mjs'
+import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
+import { installBinaryOrSkip } from './install.ts'
+import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
+import { scenesRunnableOnRealEtcd } from './real-scenes.mjs'
 
 /** One case per release and scene. All simulations run up front; see `simulateStory`. */
-const CASES = playableScenes(RELEASES).map(
+const CASES = scenesRunnableOnRealEtcd(CONFORMANCE_ETCD_RELEASES).map(
   ({ release, scene }) => [release, scene.name, scene, simulateStory(scene, release)] as const,
 )
 
@@ -22,11 +22,11 @@ test('every scene that the app marks as verified on real servers is tested here'
 test.concurrent.for(CASES)(
   'real etcd %s gives the same results as the simulation for the scene %s',
   async ([release, name, scene, ours], context) => {
-    const build = await requireProgram(context, realEtcd(release))
+    const build = await installBinaryOrSkip(context, realEtcdBinary(release))
     // For a verified scene, the app claims that every command has the same outcome, even those that depend on a
     // timed-out write.
     const exact = VERIFIED_RELEASES_BY_STORY[name]?.includes(release) ?? false
-    const differs = await compareClusters(build, scene, ours, { exact })
+    const differs = await compareRealAndSimClusters(build, scene, ours, { exact })
     context.expect(differs, scene.script).toEqual([])
   },
 )

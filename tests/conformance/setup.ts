@@ -1,5 +1,5 @@
 import { afterAll } from 'vitest'
 
-import { killChildren } from './child-processes.mjs'
+import { killChildProcesses } from './child-processes.mjs'
 
-afterAll(killChildren)
+afterAll(killChildProcesses)

@@ -16,30 +16,30 @@ import { afterAll, describe, test, type TestContext } from 'vitest'
 
 import { buildDocsMarkdown, runDocsPage } from '../../e2e/docs-pages.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
-import { serve } from '../../tools/serve.mjs'
-import { DOCS_PAGES } from '../docs-pages.ts'
+import { serveStaticFiles } from '../../tools/serve.mjs'
+import { DOCS_PAGE_FIXTURES } from '../docs-pages.ts'
 import {
-  CACHE_DIR,
-  lowerPriority,
-  requireProgram,
-  type ExternalProgram,
+  BINARY_CACHE_DIR,
+  lowerProcessPriority,
+  installBinaryOrSkip,
+  type ExternalBinary,
   runAtLowPriority,
 } from './install.ts'
-import { hugo, mkdocs, npmPackages, recentHugo } from './programs.ts'
+import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
 
 /**
  * Builds documentation sites as `docs/embed.md` describes, with the package that `npm run release` makes, and opens them in a browser.
  * `ETCD_WEBSITE` may name a checkout of etcd's website, whose pages then replace the recorded blocks.
  */
 
-lowerPriority()
+lowerProcessPriority()
 // Vitest sets it to "test", which would make Vite and the generators build for development.
 delete process.env.NODE_ENV
 
 interface Site {
   readonly name: string
   /** The site generator, unless it is a dependency in the site's `package.json`. */
-  readonly program?: ExternalProgram<string>
+  readonly program?: ExternalBinary<string>
   readonly args: readonly string[]
   readonly out: string
   /** Where the generator expects static files, if it cannot read them from the package. */
@@ -85,7 +85,7 @@ const SITES: readonly Site[] = [
   },
   {
     name: 'Hugo',
-    program: hugo,
+    program: hugoBinary,
     args: ['--quiet'],
     out: 'public',
     embeds: {
@@ -96,8 +96,13 @@ const SITES: readonly Site[] = [
   },
   {
     name: 'Docsy',
-    blocks: { pages: Object.keys(DOCS_PAGES), folder: 'content/docs', under: 'docs/', minMatching: 94 },
-    program: recentHugo,
+    blocks: {
+      pages: Object.keys(DOCS_PAGE_FIXTURES),
+      folder: 'content/docs',
+      under: 'docs/',
+      minMatching: 94,
+    },
+    program: recentHugoBinary,
     args: ['--quiet', '--minify'],
     out: 'public',
   },
@@ -105,7 +110,7 @@ const SITES: readonly Site[] = [
     name: 'MkDocs',
     assets: 'docs',
     blocks: { pages: ONE_PAGE, folder: 'docs', under: '' },
-    program: mkdocs,
+    program: mkdocsBinary,
     args: ['build', '--quiet'],
     out: 'site',
   },
@@ -118,7 +123,7 @@ afterAll(async () => {
   for (const cleanup of cleanups.reverse()) await cleanup()
 })
 
-const browser: ExternalProgram<Browser> = {
+const browser: ExternalBinary<Browser> = {
   name: 'Chromium',
   remedy: 'install it and set CHROMIUM_PATH',
   async get() {
@@ -137,10 +142,10 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     const fixture = join(root, 'tests/fixtures/sites', site.name.toLowerCase())
     const manifest = join(fixture, 'package.json')
     const packages = existsSync(manifest)
-      ? await requireProgram(context, npmPackages(site.name, manifest))
+      ? await installBinaryOrSkip(context, npmInstallSpec(site.name, manifest))
       : null
-    const generator = site.program === undefined ? 'npx' : await requireProgram(context, site.program)
-    const launched = await requireProgram(context, browser)
+    const generator = site.program === undefined ? 'npx' : await installBinaryOrSkip(context, site.program)
+    const launched = await installBinaryOrSkip(context, browser)
     const { url, folder } = await (built ??= buildSite(site, fixture, packages, generator))
     const page = await launched.newPage({ colorScheme: 'light', locale: 'en-US' })
     context.onTestFinished(() => page.close())
@@ -223,8 +228,8 @@ async function buildSite(
   await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
   const packed = readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
   // Build on the cache's file system, so that the packages can be hard-linked.
-  mkdirSync(CACHE_DIR, { recursive: true })
-  const cwd = mkdtempSync(join(CACHE_DIR, 'site-'))
+  mkdirSync(BINARY_CACHE_DIR, { recursive: true })
+  const cwd = mkdtempSync(join(BINARY_CACHE_DIR, 'site-'))
   cleanups.push(() => rmSync(cwd, { recursive: true, force: true }))
   cpSync(fixture, cwd, { recursive: true })
   if (packages === null) writeFileSync(join(cwd, 'package.json'), '{}')
@@ -252,7 +257,7 @@ async function buildSite(
     )
   await runAtLowPriority(generator, site.args, { cwd })
   const folder = join(cwd, site.out)
-  const served = await serve({ root: folder })
+  const served = await serveStaticFiles({ root: folder })
   cleanups.push(() => served.close())
   return { url: served.url, folder }
 }

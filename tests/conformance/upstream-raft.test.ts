@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { runScriptAndDiff, listScriptFiles } from '../support/raft-transcript/script-files.ts'
+import { runRaftTranscriptAndDiff, listRaftTranscriptFiles } from '../support/raft-transcript/script-files.ts'
 
 /**
  * Folder of the Raft library's own test scripts. They are not copied into this repository, so they are read from beside
@@ -11,8 +11,8 @@ import { runScriptAndDiff, listScriptFiles } from '../support/raft-transcript/sc
 const SCRIPTS = fileURLToPath(new URL('../../../shared/fixtures/raft/', import.meta.url))
 
 if (existsSync(SCRIPTS))
-  test.each(listScriptFiles(SCRIPTS))('%s produces the output of the Raft library', (file) => {
-    expect(runScriptAndDiff(SCRIPTS + file)).toBe('')
+  test.each(listRaftTranscriptFiles(SCRIPTS))('%s produces the output of the Raft library', (file) => {
+    expect(runRaftTranscriptAndDiff(SCRIPTS + file)).toBe('')
   })
 else
   test("upstream's Raft scripts", ({ skip }) => {

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url'
 import { strToU8, zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { requireProgram, runAtLowPriority } from './install.ts'
-import { actionlint, systemProgram } from './programs.ts'
+import { installBinaryOrSkip, runAtLowPriority } from './install.ts'
+import { actionlintBinary, systemBinary } from './programs.ts'
 
 /** Runs the Pages workflow's site assembly step unmodified, with a fake `gh` that serves one folder per tag. */
 
@@ -37,8 +37,8 @@ beforeAll(() => {
 afterAll(() => rmSync(workDir, { recursive: true }))
 
 test('publishing a new version keeps the folders of all earlier versions', async (context) => {
-  await requireProgram(context, systemProgram('bash'))
-  await requireProgram(context, systemProgram('unzip'))
+  await installBinaryOrSkip(context, systemBinary('bash'))
+  await installBinaryOrSkip(context, systemBinary('unzip'))
   put(
     'bin/gh',
     '#!/bin/sh\ncase $2 in\nlist) ls tags ;;\ndownload) cp tags/"$3"/*.zip site/ ;;\nesac\n',
@@ -52,7 +52,7 @@ test('publishing a new version keeps the folders of all earlier versions', async
 })
 
 test('the step fails if the earlier versions cannot be downloaded', async (context) => {
-  await requireProgram(context, systemProgram('bash'))
+  await installBinaryOrSkip(context, systemBinary('bash'))
   rmSync(join(workDir, 'site'), { recursive: true, force: true })
   put('bin/gh', '#!/bin/sh\nexit 1\n', 0o755)
   expect(runStep).toThrow(/Command failed/)
@@ -66,5 +66,7 @@ test('nothing is published before the tests have passed', () => {
 test('actionlint reports no errors in the workflows', async (context) => {
   const files = readdirSync(join(root, '.github/workflows')).map((file) => `.github/workflows/${file}`)
   expect(files).toContain('.github/workflows/test.yml')
-  expect(await runAtLowPriority(await requireProgram(context, actionlint), files, { cwd: root })).toBe('')
+  expect(
+    await runAtLowPriority(await installBinaryOrSkip(context, actionlintBinary), files, { cwd: root }),
+  ).toBe('')
 })

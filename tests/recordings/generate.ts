@@ -1,10 +1,10 @@
 import { Rng } from '../../src/base/rng.ts'
 import { runFuzzSeed } from '../../src/sim/fuzz/fuzz-run.ts'
-import { LabRunner } from '../../src/sim/script/lab-runner.ts'
-import { Player } from '../../src/sim/cluster/player.ts'
-import { defaultConfig } from '../../src/model/recording/config.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { endOfInstant } from '../../src/model/position.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 
 const FUZZ_RUNS = 120
@@ -16,7 +16,7 @@ const TAIL_MICROS = 1_500_000
  * Generates the golden recordings: 120 fuzz runs and 80 random lab scripts, each ending shortly after its last input.
  * The scripts also damage disks and use leases, transactions and watches.
  */
-export function generateRecordings(): readonly Recording[] {
+export function generateGoldenRecordings(): readonly Recording[] {
   const fuzzed = Array.from(
     { length: FUZZ_RUNS },
     (_, i) => runFuzzSeed(i + 1, { micros: FAULT_MICROS, config: null, rulesOff: [] }).recording,
@@ -24,7 +24,7 @@ export function generateRecordings(): readonly Recording[] {
   const scripts = Array.from({ length: SCRIPTS }, (_, i) => randomScriptRecording(i + 1))
   return [...fuzzed, ...scripts].map((recording) => {
     const lastAct = recording.inputs.at(-1)?.pos.at ?? 0
-    return { ...recording, end: endOfInstant(lastAct + TAIL_MICROS) }
+    return { ...recording, end: posAtEndOfInstant(lastAct + TAIL_MICROS) }
   })
 }
 
@@ -32,7 +32,7 @@ function randomScriptRecording(seed: number): Recording {
   const rng = Rng.fromSeed(seed).fork('lab-script')
   const members = rng.pick([3, 3, 5])
   const config = {
-    ...defaultConfig(members),
+    ...defaultClusterConfig(members),
     snapshotCount: rng.between(5, 40),
     snapshotCatchUpEntries: rng.between(0, 10),
     walSegmentBytes: rng.between(2, 20) * 1000,
@@ -41,9 +41,9 @@ function randomScriptRecording(seed: number): Recording {
   const text = Array.from({ length: 24 }, () => randomScriptLine(rng, members)).join('\n')
   const script = parseLabScript(`wait until leader\n${text}\n`)
   if (!script.ok) throw new Error(script.error)
-  const player = Player.start({ version: RECORDING_VERSION, seed, config, inputs: [] })
-  player.runTo(endOfInstant(0))
-  const runner = new LabRunner(player.sim)
+  const player = RecordingPlayer.start({ version: RECORDING_VERSION, seed, config, inputs: [] })
+  player.runTo(posAtEndOfInstant(0))
+  const runner = new LabScriptRunner(player.sim)
   for (const line of script.value) runner.runLine(line)
   return { version: RECORDING_VERSION, seed, config, inputs: runner.inputs }
 }

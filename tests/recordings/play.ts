@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 import { defined } from '../../src/base/assert.ts'
-import { Player } from '../../src/sim/cluster/player.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import type { Pos } from '../../src/model/position.ts'
 import { recordingToJson } from '../../src/model/recording/recording-json.ts'
@@ -31,9 +31,9 @@ export function parseGoldenRecording(given: Recording): Recording & { readonly e
 }
 
 /** Plays a recording to its end, and returns it with its trace hash. */
-export function playAndHash(given: Recording): GoldenRecording {
+export function playAndHashRecording(given: Recording): GoldenRecording {
   const recording = parseGoldenRecording(given)
-  const player = Player.start(recording)
+  const player = RecordingPlayer.start(recording)
   player.runTo(recording.end)
   return { hash: player.sim.hash(), recording: recordingToJson(recording) as Recording }
 }

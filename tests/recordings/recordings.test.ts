@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
-import { Player } from '../../src/sim/cluster/player.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { RECORDING_VERSION } from '../../src/model/recording/recording.ts'
-import { parseGoldenRecording, playAndHash, readGoldenRecordings } from './play.ts'
+import { parseGoldenRecording, playAndHashRecording, readGoldenRecordings } from './play.ts'
 
 /**
  * The hash covers a run's behavior, not how it is reported (see `trace-hash.ts`). A changed hash therefore changes what
@@ -13,7 +13,7 @@ it('200 golden recordings still produce their recorded hashes', () => {
   expect(all).toHaveLength(200)
   expect(new Set(all.map(({ recording }) => recording.version))).toEqual(new Set([RECORDING_VERSION]))
   const changed = all.flatMap(({ hash, recording }, index) => {
-    const now = playAndHash(recording).hash
+    const now = playAndHashRecording(recording).hash
     return now === hash ? [] : [`${index + 1}: ${now} instead of ${hash}`]
   })
   expect(changed).toEqual([])
@@ -25,7 +25,7 @@ it('extra log events do not change the hash, even in runs with manual message fa
   )
   for (const { hash, recording } of named.slice(0, 10)) {
     const opened = parseGoldenRecording(recording)
-    const player = Player.start(opened)
+    const player = RecordingPlayer.start(opened)
     player.runTo(opened.end, ({ cluster }) => {
       cluster.emit({ kind: 'log-line', member: 'n1', level: 'INFO', text: 'one more line' })
     })

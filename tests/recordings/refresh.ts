@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 
 import { RECORDING_VERSION } from '../../src/model/recording/recording.ts'
-import { generateRecordings } from './generate.ts'
-import { GOLDEN_RECORDINGS_FILE, playAndHash, readGoldenRecordings } from './play.ts'
+import { generateGoldenRecordings } from './generate.ts'
+import { GOLDEN_RECORDINGS_FILE, playAndHashRecording, readGoldenRecordings } from './play.ts'
 
 /**
  * `npx tsx tests/recordings/refresh.ts` replays the golden recordings and saves their current hashes.
@@ -15,8 +15,8 @@ import { GOLDEN_RECORDINGS_FILE, playAndHash, readGoldenRecordings } from './pla
  */
 const [flag] = process.argv.slice(2)
 const before = readGoldenRecordings()
-const now = (flag === '--draw' ? generateRecordings() : before.map(({ recording }) => recording)).map(
-  playAndHash,
+const now = (flag === '--draw' ? generateGoldenRecordings() : before.map(({ recording }) => recording)).map(
+  playAndHashRecording,
 )
 const changed = now.filter(({ hash }, i) => hash !== before[i]?.hash).length
 const raised = before.every(({ recording }) => recording.version < RECORDING_VERSION)

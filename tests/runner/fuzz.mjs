@@ -6,7 +6,12 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
-import { formatSummaryLine, countVitest, exitCodeOf, sumCounts } from './test-counts.mjs'
+import {
+  formatTestSummaryLine,
+  countVitestResults,
+  exitCodeForTestCounts,
+  sumTestCounts,
+} from './test-counts.mjs'
 
 /**
  * Runs the randomized unit tests on fresh seeds.
@@ -34,13 +39,13 @@ if (![values.seed, values.scale].every((text) => /^[1-9]\d*$/.test(text))) {
 const results = values.merge ? positionals.map(readJson) : [explore(values.seed, values.scale, positionals)]
 if (values.out !== undefined) writeFileSync(values.out, JSON.stringify(results[0]))
 for (const { seed, scale, counts, failures } of results) {
-  console.log(`seed ${seed}, scale ${scale}: ${formatSummaryLine(counts)}`)
+  console.log(`seed ${seed}, scale ${scale}: ${formatTestSummaryLine(counts)}`)
   for (const { file, title } of failures)
     console.log(`  ${title}\n    npm run fuzz -- --seed ${seed} --scale ${scale} ${file}`)
 }
-const total = sumCounts(results.map(({ counts }) => counts))
-console.log(formatSummaryLine(total))
-process.exitCode = exitCodeOf(total, true)
+const total = sumTestCounts(results.map(({ counts }) => counts))
+console.log(formatTestSummaryLine(total))
+process.exitCode = exitCodeForTestCounts(total, true)
 
 function explore(seed, scale, filters) {
   const pattern = "from '(fast-check|.*/seeds\\.ts)'"
@@ -71,7 +76,7 @@ function explore(seed, scale, filters) {
   )
   const report = existsSync(output) ? readJson(output) : { testResults: [] }
   rmSync(folder, { recursive: true })
-  const counts = countVitest(report)
+  const counts = countVitestResults(report)
   if (status !== 0 && counts.failed === 0) counts.failed = 1
   const failures = report.testResults.flatMap(({ name, assertionResults }) =>
     assertionResults

@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url'
 
 import { findBrowser } from '../../tools/find-browser.mjs'
 import {
-  formatSummaryLine,
-  countPlaywright,
-  countVitest,
-  exitCodeOf,
-  NO_TESTS,
-  sumCounts,
+  formatTestSummaryLine,
+  countPlaywrightResults,
+  countVitestResults,
+  exitCodeForTestCounts,
+  ZERO_TEST_COUNTS,
+  sumTestCounts,
 } from './test-counts.mjs'
 
 /**
@@ -58,11 +58,11 @@ for (const stage of SUITES[name] ?? [name]) {
 }
 console.log()
 for (const { stage, counts, seconds } of rows)
-  console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${formatSummaryLine(counts)}`)
-const total = sumCounts(rows.map(({ counts }) => counts))
+  console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${formatTestSummaryLine(counts)}`)
+const total = sumTestCounts(rows.map(({ counts }) => counts))
 if (total.notRun > 0) console.log(`Not run: upstream's Raft scripts, which are not on this machine.`)
-console.log(`\n${formatSummaryLine(total, name === 'ci' || name === 'conformance')}`)
-process.exitCode = exitCodeOf(total, Boolean(process.env.CI))
+console.log(`\n${formatTestSummaryLine(total, name === 'ci' || name === 'conformance')}`)
+process.exitCode = exitCodeForTestCounts(total, Boolean(process.env.CI))
 
 function succeeds(program, args, env = {}) {
   const options = { cwd: root, shell: process.platform === 'win32', env: { ...process.env, ...env } }
@@ -70,12 +70,14 @@ function succeeds(program, args, env = {}) {
 }
 
 function command(program, ...args) {
-  return { ...NO_TESTS, [succeeds(program, args) ? 'passed' : 'failed']: 1 }
+  return { ...ZERO_TEST_COUNTS, [succeeds(program, args) ? 'passed' : 'failed']: 1 }
 }
 
 function vitest(stage, ...args) {
   const flags = ['run', '--allowOnly=false', '--reporter=default', '--reporter=json', ...args, ...extra]
-  return counted(stage, countVitest, (file) => succeeds('vitest', [...flags, `--outputFile.json=${file}`]))
+  return counted(stage, countVitestResults, (file) =>
+    succeeds('vitest', [...flags, `--outputFile.json=${file}`]),
+  )
 }
 
 async function playwright() {
@@ -85,10 +87,10 @@ async function playwright() {
       env.CHROMIUM_PATH = await findBrowser(console.log)
   } catch (error) {
     console.error(error.message)
-    return { ...NO_TESTS, failed: 1 }
+    return { ...ZERO_TEST_COUNTS, failed: 1 }
   }
   const flags = ['test', '--forbid-only', '--reporter=list,json', ...extra]
-  return counted('e2e', countPlaywright, (file) =>
+  return counted('e2e', countPlaywrightResults, (file) =>
     succeeds('playwright', flags, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
   )
 }
@@ -98,7 +100,7 @@ function counted(stage, count, run) {
   const file = join(reports, `${stage}.json`)
   rmSync(file, { force: true })
   const succeeded = run(file)
-  if (!existsSync(file)) return { ...NO_TESTS, failed: 1 }
+  if (!existsSync(file)) return { ...ZERO_TEST_COUNTS, failed: 1 }
   const counts = count(JSON.parse(readFileSync(file, 'utf8')))
   return { ...counts, failed: Math.max(counts.failed, succeeded ? 0 : 1) }
 }

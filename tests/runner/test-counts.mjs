@@ -1,7 +1,7 @@
 /** @typedef {{ passed: number, failed: number, skipped: number, notRun: number }} Counts */
 
 /** @type {Counts} */
-export const NO_TESTS = { passed: 0, failed: 0, skipped: 0, notRun: 0 }
+export const ZERO_TEST_COUNTS = { passed: 0, failed: 0, skipped: 0, notRun: 0 }
 
 /** The only tests that may be absent in CI: they read upstream's Raft scripts in place. */
 const UPSTREAM_RAFT = /tests\/conformance\/upstream-raft\.test\.ts$/
@@ -10,8 +10,8 @@ const UPSTREAM_RAFT = /tests\/conformance\/upstream-raft\.test\.ts$/
  * Counts a report of Vitest's JSON reporter. A file that fails to load counts as one failure.
  * @returns {Counts}
  */
-export function countVitest({ testResults }) {
-  const counts = { ...NO_TESTS }
+export function countVitestResults({ testResults }) {
+  const counts = { ...ZERO_TEST_COUNTS }
   for (const { name, status: fileStatus, assertionResults } of testResults) {
     const statuses = assertionResults.map(({ status }) => status)
     if (fileStatus === 'failed' && !statuses.includes('failed')) counts.failed++
@@ -26,23 +26,23 @@ export function countVitest({ testResults }) {
  * Counts a report of Playwright's JSON reporter. A test that passes only on a retry has failed.
  * @returns {Counts}
  */
-export function countPlaywright({ stats: { expected, unexpected, flaky, skipped } }) {
-  return { ...NO_TESTS, passed: expected, failed: unexpected + flaky, skipped }
+export function countPlaywrightResults({ stats: { expected, unexpected, flaky, skipped } }) {
+  return { ...ZERO_TEST_COUNTS, passed: expected, failed: unexpected + flaky, skipped }
 }
 
 /** @param {readonly Counts[]} all */
-export function sumCounts(all) {
-  const total = { ...NO_TESTS }
+export function sumTestCounts(all) {
+  const total = { ...ZERO_TEST_COUNTS }
   for (const counts of all) for (const key of Object.keys(total)) total[key] += counts[key]
   return total
 }
 
 /** `N passed, N failed`, followed by `, N skipped` if any test was skipped or `alwaysSkips` is set. */
-export function formatSummaryLine({ passed, failed, skipped }, alwaysSkips = false) {
+export function formatTestSummaryLine({ passed, failed, skipped }, alwaysSkips = false) {
   return `${passed} passed, ${failed} failed${skipped > 0 || alwaysSkips ? `, ${skipped} skipped` : ''}`
 }
 
 /** 1 if a test failed or none passed. In CI a skipped test fails the run too. */
-export function exitCodeOf({ passed, failed, skipped }, isCi) {
+export function exitCodeForTestCounts({ passed, failed, skipped }, isCi) {
   return failed > 0 || passed === 0 || (isCi && skipped > 0) ? 1 : 0
 }

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { devtool } from './devtool.ts'
+import { runDevtoolCli } from './devtool.ts'
 
 async function run(...argv: string[]): Promise<{ out: string; exit: number }> {
   let out = ''
-  const exit = await devtool(argv, { out: (text) => (out += text), err: () => {} })
+  const exit = await runDevtoolCli(argv, { out: (text) => (out += text), err: () => {} })
   return { out, exit }
 }
 

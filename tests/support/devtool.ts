@@ -1,11 +1,11 @@
-import { runAsProcess, runProgram, type CommandSpec } from '../../src/node/cli/program.ts'
+import { runCliAsProcess, runCliProgram, type CliCommandSpec } from '../../src/node/cli/program.ts'
 import type { CommandIo } from '../../src/node/cli/io.ts'
-import { etcdctlTranscript } from './etcdctl-transcript/etcdctl-transcript.ts'
-import { raftTranscript } from './raft-transcript/raft-transcript.ts'
-import { whyFuzzCommand } from './why-fuzz/why-fuzz.ts'
+import { etcdctlTranscriptCommand } from './etcdctl-transcript/etcdctl-transcript.ts'
+import { raftTranscriptCommand } from './raft-transcript/raft-transcript.ts'
+import { whyCardFuzzCommand } from './why-fuzz/why-fuzz.ts'
 
 const JSON_FLAG = { '--json': 'print the result as JSON' }
-const COMMANDS: readonly CommandSpec[] = [
+const COMMANDS: readonly CliCommandSpec[] = [
   {
     usage: 'raft-transcript [paths...]',
     description: 'Run data-driven Raft scripts on our Raft library.',
@@ -15,14 +15,14 @@ const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['raft-transcript tests/support/raft-transcript/testdata'],
-    run: raftTranscript,
+    run: raftTranscriptCommand,
   },
   {
     usage: 'etcdctl-transcript [session]',
     description: 'Replay a captured etcdctl session on a simulated cluster, and compare the output.',
     options: JSON_FLAG,
     examples: ['etcdctl-transcript tests/fixtures/etcdctl/3.7.txt'],
-    run: etcdctlTranscript,
+    run: etcdctlTranscriptCommand,
   },
   {
     usage: 'why-fuzz',
@@ -35,13 +35,13 @@ const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['why-fuzz --seeds 1..3'],
-    run: whyFuzzCommand,
+    run: whyCardFuzzCommand,
   },
 ]
 
 /** Runs one of the test tools. Returns the exit code: 0, 1 when a check failed, 2 for bad usage. */
-export function devtool(argv: readonly string[], io: CommandIo): Promise<number> {
-  return runProgram(
+export function runDevtoolCli(argv: readonly string[], io: CommandIo): Promise<number> {
+  return runCliProgram(
     { name: 'devtool', description: 'Test tools of etcdscope.', commands: COMMANDS },
     argv,
     io,
@@ -50,5 +50,5 @@ export function devtool(argv: readonly string[], io: CommandIo): Promise<number>
 
 /** Entry point of `npm run devtool`. */
 export function start(): Promise<void> {
-  return runAsProcess(devtool)
+  return runCliAsProcess(runDevtoolCli)
 }

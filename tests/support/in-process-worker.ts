@@ -1,4 +1,4 @@
-import type { WorkerMessage, WorkerRequest } from '../../src/model/protocol/messages.ts'
+import type { MessageFromWorker, WorkerRequest } from '../../src/model/protocol/messages.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
@@ -11,7 +11,7 @@ export interface InProcessWorker {
 }
 
 /** Spawns an in-process worker. Pass it to `createSession` as `spawn`. */
-export function spawnInProcess(): Promise<Worker> {
+export function spawnInProcessWorker(): Promise<Worker> {
   return Promise.resolve(createInProcessWorker().worker)
 }
 
@@ -24,7 +24,7 @@ export function createInProcessWorker(): InProcessWorker {
   }
   const defer = (go: () => void): void => void Promise.resolve().then(() => (alive ? go() : undefined))
   const host = new WorkerHost({
-    post: (report: WorkerMessage) => {
+    post: (report: MessageFromWorker) => {
       const copy = structuredClone(report)
       defer(() => dispatch('message', copy))
     },
@@ -32,7 +32,7 @@ export function createInProcessWorker(): InProcessWorker {
     chunks: {
       line: () => import('../../src/worker/run-line.ts'),
       panel: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
-      checkers: async () => (await import('../../src/sim/cluster/checkers/index.ts')).CHECKERS,
+      checkers: async () => (await import('../../src/sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
       inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,
       guide: async () => (await import('../../src/worker/guide/handle-guide-request.ts')).handleGuideRequest,
       dirs: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).validateDataDirs,

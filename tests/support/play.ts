@@ -1,17 +1,17 @@
-import type { TraceKind, TraceEventOf } from '../../src/model/events/trace.ts'
-import { defaultConfig } from '../../src/model/recording/config.ts'
+import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
+import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { parseScriptHeader } from '../../src/model/script/script-header.ts'
-import { CheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
-import { CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
+import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
+import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
+import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
-import { LabRunner, type LineResult } from '../../src/sim/script/lab-runner.ts'
+import { LabScriptRunner, type LabLineResult } from '../../src/sim/script/lab-runner.ts'
 
-export interface ScriptResult {
+export interface LabScriptTestResult {
   readonly sim: Simulation
   /** The output of each script line, by index. */
   readonly out: readonly string[]
-  readonly results: readonly LineResult[]
+  readonly results: readonly LabLineResult[]
   /** Details of the invariant violations that the checkers found. */
   readonly violations: readonly string[]
   /** Names of the violated invariants, without duplicates. */
@@ -19,16 +19,16 @@ export interface ScriptResult {
 }
 
 /** Runs a lab script to its end with all invariant checkers enabled. */
-export function playScript(script: string, seed = 1, members = 3): ScriptResult {
+export function playLabScript(script: string, seed = 1, members = 3): LabScriptTestResult {
   const lines = parseLabScript(script)
-  const header = parseScriptHeader(script, defaultConfig(members))
+  const header = parseLabScriptHeader(script, defaultClusterConfig(members))
   if (!lines.ok || !header.ok) throw new Error('the script can be read')
   const sim = Simulation.create(seed, header.value.config)
-  const checkers = CheckerSet.of(CHECKERS)
+  const checkers = InvariantCheckerSet.of(INVARIANT_CHECKERS)
   const violations: string[] = []
   const rules = new Set<string>()
   let seen = 0
-  const runner = new LabRunner(sim, () => {
+  const runner = new LabScriptRunner(sim, () => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
     for (const { claim, detail } of checkers.observe(events, sim)) {
@@ -47,11 +47,11 @@ export function playScript(script: string, seed = 1, members = 3): ScriptResult 
 }
 
 /** Returns all of a run's trace events of one kind. */
-export function eventsOfKind<K extends TraceKind>(sim: Simulation, kind: K): TraceEventOf<K>[] {
+export function eventsOfKind<K extends TraceEventKind>(sim: Simulation, kind: K): TraceEventOf<K>[] {
   return sim.trace.since(0).filter((event): event is TraceEventOf<K> => event.kind === kind)
 }
 
-export function runFor(sim: Simulation, micros: number): void {
+export function advanceSimBy(sim: Simulation, micros: number): void {
   const until = sim.pos.at + micros
   while ((sim.nextAt() ?? Infinity) <= until) sim.step()
   sim.advanceTo(until)

@@ -8,7 +8,7 @@ import {
   type ConfState,
   type Entry,
   type Message,
-  createMessage,
+  createRaftMessage,
   type MessageType,
 } from '../../src/model/pb/raftpb.ts'
 import { confChangeFromEntry } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
@@ -24,22 +24,22 @@ import { EMPTY_CONF_STATE, MemoryStorage } from '../../src/etcd/raft/storage.ts'
 /** Test harness with Raft nodes 1, 2, 3, … connected by a scriptable network. */
 
 /** A node's initial state: the terms of its log from index 1 (the first is a snapshot), and its hard state. */
-export interface NodeStart {
+export interface RaftNodeInitialState {
   readonly log?: readonly number[]
   readonly term?: number
   readonly vote?: number
   readonly commit?: number
 }
 
-export interface NetworkOptions {
+export interface RaftTestNetworkOptions {
   readonly voters: number
   /** Initial states by node number. Other nodes start with an empty log in term 1. */
-  readonly start?: Readonly<Record<number, NodeStart>>
+  readonly start?: Readonly<Record<number, RaftNodeInitialState>>
   readonly options?: Partial<RaftConfig>
 }
 
-export function createRaftNetwork(plan: NetworkOptions): RaftNetwork {
-  const net = new RaftNetwork(plan.options ?? {})
+export function createRaftTestNetwork(plan: RaftTestNetworkOptions): RaftTestNetwork {
+  const net = new RaftTestNetwork(plan.options ?? {})
   const voters = Array.from({ length: plan.voters }, (_, i) => id64(i + 1))
   for (let n = 1; n <= plan.voters; n++) net.add(n, { ...EMPTY_CONF_STATE, voters }, plan.start?.[n] ?? {})
   return net
@@ -65,13 +65,13 @@ export function confChangeFromWords(
   return { transition, changes, context: null }
 }
 
-export const JOINT_EXPLICIT: ConfChangeV2['transition'] = 'ConfChangeTransitionJointExplicit'
+export const JOINT_EXPLICIT_TRANSITION: ConfChangeV2['transition'] = 'ConfChangeTransitionJointExplicit'
 
 /**
  * An in-memory network of Raft nodes. Messages are queued in order until delivered, and each node's Ready is handled
  * synchronously.
  */
-export class RaftNetwork {
+export class RaftTestNetwork {
   private readonly nodes = new Map<number, RawNode>()
   private readonly appliedBy = new Map<number, Entry[]>()
   /** Messages in flight. */
@@ -119,7 +119,7 @@ export class RaftNetwork {
     return entries.map(({ term }) => term)
   }
 
-  add(n: number, confState: ConfState, start: NodeStart = {}): void {
+  add(n: number, confState: ConfState, start: RaftNodeInitialState = {}): void {
     const storage = new MemoryStorage()
     const empty = confState.voters.length === 0
     if (!empty) storage.applySnapshot({ data: null, metadata: { confState, index: 1, term: 1 } })
@@ -213,7 +213,7 @@ export class RaftNetwork {
     for (const n of this.numbers) this.handleReady(n)
     const arriving = this.queue.filter((m) => !this.shouldDrop(m))
     this.queue = []
-    for (const m of arriving) this.nodes.get(nodeNumberOf(m.to))?.step(m)
+    for (const m of arriving) this.nodes.get(raftIdToNodeNumber(m.to))?.step(m)
   }
 
   /** Runs rounds until no node has a Ready and no message is in flight. */
@@ -244,7 +244,7 @@ export class RaftNetwork {
   ): readonly Message[] {
     const { by, ...rest } = fields
     this.handleReady(to)
-    this.node(to).step(createMessage(type, { to: id64(to), from: id64(by), ...rest }))
+    this.node(to).step(createRaftMessage(type, { to: id64(to), from: id64(by), ...rest }))
     return this.handleReady(to)
   }
 
@@ -262,6 +262,6 @@ export class RaftNetwork {
   }
 }
 
-export function nodeNumberOf(id: Message['to']): number {
+export function raftIdToNodeNumber(id: Message['to']): number {
   return Number(idToBigint(id))
 }

@@ -1,43 +1,52 @@
 import { defined } from '../../src/base/assert.ts'
 import { Rng } from '../../src/base/rng.ts'
-import { defaultConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input, Name } from '../../src/model/input/input.ts'
-import { endOfInstant } from '../../src/model/position.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
-import type { TraceKind, TraceEventOf } from '../../src/model/events/trace.ts'
-import { CheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
-import { CHECKERS, type Checker, type Violation } from '../../src/sim/cluster/checkers/index.ts'
+import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
+import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
+import {
+  INVARIANT_CHECKERS,
+  type InvariantChecker,
+  type InvariantViolation,
+} from '../../src/sim/cluster/checkers/index.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 
 /** Creates a simulated cluster for tests, with the default config plus `changes`. */
 
-export function createCluster(members = 3, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
-  return Simulation.create(seed, { ...defaultConfig(members, changes.release), ...changes })
+export function createTestCluster(members = 3, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
+  return Simulation.create(seed, { ...defaultClusterConfig(members, changes.release), ...changes })
 }
 
-export function createRecording(
+export function createTestRecording(
   inputs: readonly RecordedInput[],
   members = 5,
   seed = 1,
   changes: Partial<ClusterConfig> = {},
 ): Recording {
-  return { version: 1, seed, config: { ...defaultConfig(members, changes.release), ...changes }, inputs }
+  return {
+    version: 1,
+    seed,
+    config: { ...defaultClusterConfig(members, changes.release), ...changes },
+    inputs,
+  }
 }
 
-export function runTo(sim: Simulation, seconds: number): void {
+export function runSimTo(sim: Simulation, seconds: number): void {
   const at = Math.round(seconds * 1_000_000)
   while ((sim.nextAt() ?? Infinity) <= at) sim.step()
   sim.advanceTo(at)
 }
 
-export function runFor(sim: Simulation, seconds: number): void {
-  runTo(sim, sim.pos.at / 1_000_000 + seconds)
+export function runSimFor(sim: Simulation, seconds: number): void {
+  runSimTo(sim, sim.pos.at / 1_000_000 + seconds)
 }
 
 /** Steps the simulation until `done` returns true. Throws after `seconds` of simulated time. */
-export function runUntil(sim: Simulation, done: () => boolean, seconds = 20): void {
+export function runSimUntil(sim: Simulation, done: () => boolean, seconds = 20): void {
   const end = sim.pos.at + seconds * 1_000_000
   while (!done()) {
     if ((sim.nextAt() ?? Infinity) > end) throw new Error(`condition not met within ${seconds} s`)
@@ -46,7 +55,7 @@ export function runUntil(sim: Simulation, done: () => boolean, seconds = 20): vo
 }
 
 export function runUntilLeader(sim: Simulation): SimMember {
-  runUntil(sim, () => sim.leader() !== null)
+  runSimUntil(sim, () => sim.leader() !== null)
   return leaderOf(sim)
 }
 
@@ -60,28 +69,41 @@ export function followerNames(sim: Simulation): readonly Name[] {
 }
 
 /** Sends a client request, and runs the simulation until it completes. */
-export function sendRequest(sim: Simulation, to: Name, request: ClientRequest): TraceEventOf<'client-done'> {
+export function sendRequestAndWait(
+  sim: Simulation,
+  to: Name,
+  request: ClientRequest,
+): TraceEventOf<'client-done'> {
   sim.apply({ kind: 'client', client: 'c1', request, to: [to] })
   const { length } = sim.trace
   let done: TraceEventOf<'client-done'> | undefined
-  runUntil(sim, () => (done = eventsOf(sim, 'client-done', length)[0]) !== undefined)
+  runSimUntil(sim, () => (done = traceEventsOfKind(sim, 'client-done', length)[0]) !== undefined)
   return defined(done, 'the request has ended')
 }
 
-export function put(sim: Simulation, to: Name, key: string, value: string): TraceEventOf<'client-done'> {
-  return sendRequest(sim, to, { verb: 'put', key, value })
+export function putAndWait(
+  sim: Simulation,
+  to: Name,
+  key: string,
+  value: string,
+): TraceEventOf<'client-done'> {
+  return sendRequestAndWait(sim, to, { verb: 'put', key, value })
 }
 
-export function get(
+export function getAndWait(
   sim: Simulation,
   to: Name,
   key: string,
   serializable = false,
 ): TraceEventOf<'client-done'> {
-  return sendRequest(sim, to, { verb: 'get', key, serializable })
+  return sendRequestAndWait(sim, to, { verb: 'get', key, serializable })
 }
 
-export function eventsOf<K extends TraceKind>(sim: Simulation, kind: K, from = 0): TraceEventOf<K>[] {
+export function traceEventsOfKind<K extends TraceEventKind>(
+  sim: Simulation,
+  kind: K,
+  from = 0,
+): TraceEventOf<K>[] {
   return sim.trace.since(from).filter((event): event is TraceEventOf<K> => event.kind === kind)
 }
 
@@ -90,9 +112,9 @@ export function runWithCheckers(
   sim: Simulation,
   until: number,
   inputs: readonly RecordedInput[] = [],
-): Violation[] {
-  const checkers = CheckerSet.of(CHECKERS)
-  const found: Violation[] = []
+): InvariantViolation[] {
+  const checkers = InvariantCheckerSet.of(INVARIANT_CHECKERS)
+  const found: InvariantViolation[] = []
   let seen = 0
   const check = (): void => {
     const events = sim.trace.since(seen)
@@ -116,10 +138,10 @@ export function runWithCheckers(
 }
 
 /** Feeds hand-written events to one checker, and returns the details of its violations. */
-export function checkEvents(
-  checker: Checker,
+export function feedEventsToChecker(
+  checker: InvariantChecker,
   sim: Simulation,
-  events: Parameters<Checker['observe']>[0],
+  events: Parameters<InvariantChecker['observe']>[0],
 ): readonly string[] {
   return checker.observe(events, sim).map(({ detail }) => detail)
 }
@@ -128,7 +150,7 @@ export function checkEvents(
  * Returns random faults and requests between 1 s and `seconds` for a cluster of `members`. By default, all faults are
  * cleared at the end.
  */
-export function randomInputs(
+export function randomFaultsAndRequests(
   seed: number,
   members: number,
   seconds: number,
@@ -138,10 +160,10 @@ export function randomInputs(
   const names = Array.from({ length: members }, (_, i) => `n${i + 1}`)
   const inputs: RecordedInput[] = []
   for (let at = 1_000_000; at < seconds * 1_000_000; at += rng.between(1, 900_000)) {
-    inputs.push({ pos: endOfInstant(at), input: randomInput(rng, names) })
+    inputs.push({ pos: posAtEndOfInstant(at), input: randomInput(rng, names) })
   }
   if (!healAtEnd) return inputs
-  const end = endOfInstant(seconds * 1_000_000)
+  const end = posAtEndOfInstant(seconds * 1_000_000)
   const last: Input[] = [
     { kind: 'heal' },
     { kind: 'loss', permille: 0 },

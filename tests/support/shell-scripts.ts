@@ -1,5 +1,5 @@
 /** Shell scripts, each with the output that real bash and the GNU tools produce. */
-export const SHELL_SCRIPTS: readonly (readonly [script: string, output: string])[] = [
+export const SHELL_TEST_CASES: readonly (readonly [script: string, output: string])[] = [
   [`for i in 1 2; do echo $i; done 2>&1 | wc -l; for i in 1; do echo $i; done >/dev/null`, '2\n'],
   [`printf '[%s]' a"b c"'d e' f\\ g "" '' "\\$x \\" \\n" # no word`, '[ab cd e][f g][][][$x " \\n]'],
   [

@@ -1,15 +1,15 @@
 import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
 import { isKeyRequest } from '../../src/model/input/client-request.ts'
-import type { SceneTexts } from '../../src/web/scene/scene-texts.ts'
+import type { StageTexts } from '../../src/web/scene/scene-texts.ts'
 import { EMPTY_ENTRY_LOOKUP } from '../../src/web/scene/entry-lookup.ts'
-import { FULL_DETAIL } from '../../src/model/protocol/view/layers.ts'
-import type { StageSceneInput } from '../../src/web/scene/stage-scene.ts'
+import { FULL_DETAIL_LEVEL } from '../../src/model/protocol/view/layers.ts'
+import type { StageSceneParams } from '../../src/web/scene/stage-scene.ts'
 
 /** Simulated time of the hand-built fixtures that the scene tests use. */
 export const FIXTURE_TIME = 12_462_000
 
-export function aMember(name: string, overrides: Partial<MemberView> = {}): MemberView {
+export function createTestMemberView(name: string, overrides: Partial<MemberView> = {}): MemberView {
   return {
     name,
     id: name,
@@ -47,7 +47,7 @@ export function aMember(name: string, overrides: Partial<MemberView> = {}): Memb
   }
 }
 
-export function aWorld(members: readonly MemberView[], overrides: Partial<World> = {}): World {
+export function createTestWorld(members: readonly MemberView[], overrides: Partial<World> = {}): World {
   const voters = members.filter((member) => !member.isLearner).length
   return {
     members,
@@ -75,14 +75,14 @@ export function aWorld(members: readonly MemberView[], overrides: Partial<World>
 }
 
 /** Returns a healthy world in which n2 is the leader and the other members follow. */
-export function healthyWorld(count: number, groups: World['links']['groups'] = null): World {
+export function createHealthyTestWorld(count: number, groups: World['links']['groups'] = null): World {
   const members = Array.from({ length: count }, (_, i) =>
-    aMember(`n${i + 1}`, i === 1 ? { role: 'leader', timer: null } : {}),
+    createTestMemberView(`n${i + 1}`, i === 1 ? { role: 'leader', timer: null } : {}),
   )
-  return aWorld(members, { links: { groups, cuts: [], lossPermille: 0 } })
+  return createTestWorld(members, { links: { groups, cuts: [], lossPermille: 0 } })
 }
 
-export function aFlight(id: number, overrides: Partial<Flight> = {}): Flight {
+export function createTestFlight(id: number, overrides: Partial<Flight> = {}): Flight {
   return {
     id,
     type: 'MsgHeartbeat',
@@ -105,7 +105,7 @@ export function aFlight(id: number, overrides: Partial<Flight> = {}): Flight {
   }
 }
 
-export const FIXTURE_SCENE_TEXTS: SceneTexts = {
+export const FIXTURE_SCENE_TEXTS: StageTexts = {
   rulesOff: [],
   termLong: (term) => `term ${term}`,
   termShort: (term) => `t${term}`,
@@ -135,7 +135,10 @@ export const FIXTURE_SCENE_TEXTS: SceneTexts = {
   writeOutcome: ({ outcome, leader, revision }) => [outcome, leader ?? String(revision)],
 }
 
-export function aStage(world: World, overrides: Partial<StageSceneInput> = {}): StageSceneInput {
+export function createTestStageScene(
+  world: World,
+  overrides: Partial<StageSceneParams> = {},
+): StageSceneParams {
   return {
     world,
     flights: [],
@@ -147,7 +150,7 @@ export function aStage(world: World, overrides: Partial<StageSceneInput> = {}): 
     hover: null,
     highlights: null,
     isHighRate: false,
-    detail: FULL_DETAIL,
+    detail: FULL_DETAIL_LEVEL,
     entryAt: EMPTY_ENTRY_LOOKUP,
     electionMicros: 1_000_000,
     viewMs: (at) => at / 10,

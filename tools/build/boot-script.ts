@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 
-import { bundleScript, hashedName } from './bundle-script.ts'
+import { bundleScript, contentHashedFileName } from './bundle-script.ts'
 import { DEFAULT_LANG, otherLangs } from '../../src/base/lang.ts'
 
 /** Builds `src/web/boot/main.ts` into a script that runs before the first paint, and adds it and the font preloads to `index.html`. */
@@ -28,7 +28,7 @@ export function bootScriptPlugin(): Plugin {
             ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`part-lang-${lang}`)])),
           },
         })
-        const fileName = hashedName('assets/first', source)
+        const fileName = contentHashedFileName('assets/first', source)
         this.emitFile({ type: 'asset', fileName, source })
         const preloads = files
           .filter((name) => /(inter|jetbrains-mono)-latin.*woff2$/.test(name))

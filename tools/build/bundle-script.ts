@@ -56,6 +56,6 @@ const EAGER_GLOB_PLUGIN: Plugin = {
 }
 
 /** Returns `<prefix>-<content hash>.js`, a name that browsers may cache forever. */
-export function hashedName(prefix: string, source: string): string {
+export function contentHashedFileName(prefix: string, source: string): string {
   return `${prefix}-${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`
 }

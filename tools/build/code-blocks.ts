@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite'
 
-import { bundleScript, hashedName } from './bundle-script.ts'
+import { bundleScript, contentHashedFileName } from './bundle-script.ts'
 
 /**
  * Builds `etcd-run.js`, which other sites load by that name, and the two scripts in `run/` that it loads on the first
@@ -13,7 +13,7 @@ export function codeBlocksPlugin(): Plugin {
     async generateBundle() {
       const emit = async (prefix: string, path: string): Promise<string> => {
         const source = await bundleScript(path)
-        const fileName = hashedName(prefix, source)
+        const fileName = contentHashedFileName(prefix, source)
         this.emitFile({ type: 'asset', fileName, source })
         return fileName
       }

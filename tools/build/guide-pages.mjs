@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { register } from 'tsx/esm/api'
 
-import { renderPreviewCards } from '../release/preview-cards.mjs'
+import { renderLinkPreviewImages } from '../release/preview-cards.mjs'
 
 /**
  * Writes `dist/guide/`: a static page with images for each story, rendered by running the simulator. `ETCDSCOPE_URL` is
@@ -11,11 +11,11 @@ import { renderPreviewCards } from '../release/preview-cards.mjs'
  */
 register()
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const { renderStoryFiles, renderIndexFiles, listPrerenderedStories } =
+const { prerenderStoryFiles, prerenderGuideIndexFiles, listPrerenderedStories } =
   await import('../../src/node/prerender/guide-files.ts')
-const { posterPath } = await import('../../src/embed/element/frame-url.ts')
+const { storyPosterPath } = await import('../../src/embed/element/frame-url.ts')
 const { buildHexPalettes } = await import('../../src/node/prerender/palette.ts')
-const { staticFileName } = await import('../../src/node/prerender/story-pages.ts')
+const { staticStoryBaseName } = await import('../../src/node/prerender/story-pages.ts')
 const { readGuide } = await import('../../src/node/cli/read-guide.ts')
 const { loadGlossary } = await import('../../src/web/i18n/story-texts.ts')
 const { DEFAULT_LANG, LANGS, LANGUAGES } = await import('../../src/base/lang.ts')
@@ -40,17 +40,17 @@ const write = ({ path, text }) => {
   files++
 }
 for (const name of new Set(languages.flatMap(({ guide }) => listPrerenderedStories(guide))))
-  renderStoryFiles(name, options).forEach(write)
-renderIndexFiles(options).forEach(write)
+  prerenderStoryFiles(name, options).forEach(write)
+prerenderGuideIndexFiles(options).forEach(write)
 const font = readdirSync(join(dist, 'assets')).find((name) => /^inter-latin.*woff2$/.test(name))
 write({ path: 'guide/guide.css', text: styles() })
 if (site !== null) {
   const cards = listPrerenderedStories(defaultGuide)
     .filter((name) => defaultGuide.cards.get(name)?.links === null)
-    .map(staticFileName)
-    .map((id) => [join(dist, posterPath(DEFAULT_LANG, id, 1)), join(dist, `guide/cards/${id}.png`)])
+    .map(staticStoryBaseName)
+    .map((id) => [join(dist, storyPosterPath(DEFAULT_LANG, id, 1)), join(dist, `guide/cards/${id}.png`)])
   if (font === undefined) throw new Error('dist/assets has no Inter for the cards')
-  await renderPreviewCards(cards, join(dist, 'assets', font), palettes.light('bg0'))
+  await renderLinkPreviewImages(cards, join(dist, 'assets', font), palettes.light('bg0'))
 }
 addNoscriptLinks()
 console.log(

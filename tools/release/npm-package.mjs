@@ -20,7 +20,7 @@ const CLI_PATH = 'command/src/node/cli/etcdscope.mjs'
  * docs. The site in `PACKAGE_SITE_DIR` and the CLI are added separately.
  * @param {string} folder
  */
-export function makePackage(folder) {
+export function buildNpmPackage(folder) {
   const { name, version, description, license, engines } = JSON.parse(
     readFileSync(join(root, 'package.json'), 'utf8'),
   )
@@ -61,7 +61,7 @@ export function makePackage(folder) {
  * Adds the `npx etcdscope` CLI as a single file without dependencies, and returns its path.
  * @param {string} folder
  */
-export function addCli(folder) {
+export function addCliToPackage(folder) {
   const contents = `import { start } from './src/node/cli/start.ts'\nawait start()`
   buildSync({
     stdin: { contents, resolveDir: root },

@@ -11,7 +11,7 @@ const SIZE = { width: 1200, height: 630 }
  * Renders SVG posters as PNG link previews. `cards` holds pairs of source and target paths, and `font` is the path of
  * the page's font file.
  */
-export async function renderPreviewCards(cards, font, background) {
+export async function renderLinkPreviewImages(cards, font, background) {
   const browser = await chromium.launch({
     executablePath: await findBrowser(console.log),
     args: BROWSER_ARGS,

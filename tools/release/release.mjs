@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
-import { addCli, makePackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
+import { addCliToPackage, buildNpmPackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
 import { listFilesRecursively, addOfflineSupport } from './offline.mjs'
 
 /**
@@ -50,8 +50,8 @@ cpSync(join(root, 'dist'), join(packed, PACKAGE_SITE_DIR), {
   recursive: true,
   filter: (path) => !path.endsWith('sitemap.xml'),
 })
-makePackage(packed)
-addCli(packed)
+buildNpmPackage(packed)
+addCliToPackage(packed)
 run('npm', ['pack', '--silent', '--pack-destination', out], packed)
 rmSync(packed, { recursive: true })
 

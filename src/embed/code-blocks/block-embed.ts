@@ -1,5 +1,5 @@
 import type { EtcdScopeElement } from '../element/api.d.ts'
-import type { BlocksWorkerResponse } from '../../model/doc-blocks.ts'
+import type { CodeBlockWorkerResponse } from '../../model/doc-blocks.ts'
 import type { Lang } from '../../base/lang.ts'
 
 const POLL_INTERVAL_MS = 120
@@ -8,8 +8,8 @@ const POLL_INTERVAL_MS = 120
  * Creates an `<etcd-scope>` that plays a code block's run from its first request to its last response. With reduced
  * motion, it seeks straight to the end.
  */
-export function createBlockEmbed(
-  { link, until }: NonNullable<BlocksWorkerResponse['picture']>,
+export function createCodeBlockEmbed(
+  { link, until }: NonNullable<CodeBlockWorkerResponse['picture']>,
   lang: Lang,
 ): HTMLElement {
   const embed = document.createElement('etcd-scope')

@@ -1,17 +1,17 @@
-import type { BlocksWorkerResponse, BlocksWorkerRequest } from '../../model/doc-blocks.ts'
-import type { RunnablePage } from './runnable-page.ts'
+import type { CodeBlockWorkerResponse, CodeBlockWorkerRequest } from '../../model/doc-blocks.ts'
+import type { RunnableDocsPage } from './runnable-page.ts'
 
 /** The page's connection to the simulated cluster that runs its code blocks. Responses arrive in request order. */
-export class ClusterConnection {
+export class CodeBlockWorkerConnection {
   private port: Pick<MessagePort, 'postMessage' | 'onmessage'> | Worker
   private pending: {
-    readonly message: BlocksWorkerRequest
-    readonly done: (reply: BlocksWorkerResponse) => void
+    readonly message: CodeBlockWorkerRequest
+    readonly done: (reply: CodeBlockWorkerResponse) => void
   }[] = []
   /** Whether the cluster's script failed to load. */
   hasLoadFailed = false
 
-  constructor(private readonly page: RunnablePage) {
+  constructor(private readonly page: RunnableDocsPage) {
     try {
       const worker = new Worker(page.folder + page.cluster)
       worker.onerror = () => {
@@ -24,7 +24,7 @@ export class ClusterConnection {
     }
   }
 
-  request(message: BlocksWorkerRequest): Promise<BlocksWorkerResponse> {
+  request(message: CodeBlockWorkerRequest): Promise<CodeBlockWorkerResponse> {
     this.port.postMessage(message)
     return new Promise((done) => this.pending.push({ message, done }))
   }
@@ -46,7 +46,7 @@ export class ClusterConnection {
   }
 
   private listenTo<T extends Worker | MessagePort>(port: T): T {
-    port.onmessage = ({ data }: MessageEvent<BlocksWorkerResponse>) => this.pending.shift()?.done(data)
+    port.onmessage = ({ data }: MessageEvent<CodeBlockWorkerResponse>) => this.pending.shift()?.done(data)
     return port
   }
 }

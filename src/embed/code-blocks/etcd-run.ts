@@ -1,5 +1,5 @@
 import { getCurrentScript } from '../element/current-script.ts'
-import { createStyleSheet, type RunnablePage } from './runnable-page.ts'
+import { createStyleSheet, type RunnableDocsPage } from './runnable-page.ts'
 import {
   findCodeBlocks,
   findFirstEtcdCommand,
@@ -38,7 +38,7 @@ const STYLE = createStyleSheet(
     `@media print{button{display:none}}`,
 )
 
-let page: RunnablePage | null = null
+let page: RunnableDocsPage | null = null
 let lastPageKey = ''
 let panels: Promise<unknown> | null = null
 
@@ -121,7 +121,7 @@ function createRunHost({ text }: CodeBlock, block: number, lang: Lang): HTMLElem
   button.textContent = label
   button.ariaLabel = `${label} ${findFirstEtcdCommand(text) ?? ''}`
   button.onclick = () => {
-    const currentPage = page as RunnablePage
+    const currentPage = page as RunnableDocsPage
     button.textContent = label
     panels ??= load(LATE_FILES.panels)
     panels.then(

@@ -2,12 +2,12 @@ import {
   ETCD_COMMAND_PATTERN,
   JOIN_CLUSTER_PATTERN,
   SHELL_PROMPT_PATTERN,
-  type DocBlock,
+  type DocsCodeBlock,
 } from '../../model/doc-blocks.ts'
 
 /** A code block found in a documentation page, with its `<pre>` element. */
 
-export interface CodeBlock extends DocBlock {
+export interface CodeBlock extends DocsCodeBlock {
   readonly pre: Element
 }
 

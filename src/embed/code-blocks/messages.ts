@@ -1,4 +1,4 @@
-import type { BlockNote } from '../../model/doc-blocks.ts'
+import type { CodeBlockNote } from '../../model/doc-blocks.ts'
 
 /**
  * UI strings for runnable code blocks. They are separate from the app's catalogs, so that a documentation page loads
@@ -21,7 +21,7 @@ export interface CodeBlockMessages {
   readonly skipped: (count: number) => string
   readonly catchUp: (count: number) => string
   readonly failed: string
-  readonly note: (note: BlockNote) => string
+  readonly note: (note: CodeBlockNote) => string
 }
 
 /** UI strings for the Run button, which is shown before the output panels have loaded. */

@@ -1,4 +1,4 @@
-import type { CommandOutput, BlockAction, BlockResult } from '../../model/doc-blocks.ts'
+import type { CommandOutput, CodeBlockAction, CodeBlockResult } from '../../model/doc-blocks.ts'
 import { createStyleSheet } from './runnable-page.ts'
 import type { CodeBlockMessages } from './messages.ts'
 
@@ -32,14 +32,14 @@ etcd-scope{max-width:min(100%,max(480px,150vh - 150px));scroll-margin:80px 0 16p
 
 const KEEP_IN_VIEW_MS = 1500
 
-export interface OutputPanelCallbacks {
-  readonly act: (act: BlockAction) => void
+export interface CodeBlockOutputCallbacks {
+  readonly act: (act: CodeBlockAction) => void
   readonly startOver: () => void
   readonly toggleEmbed: () => void
 }
 
 /** The output panel below a code block. Output is only ever appended, so a screen reader announces each line once. */
-export class OutputPanel {
+export class CodeBlockOutputPanel {
   private readonly section = createElement('section')
   private readonly log = createElement('div')
   private readonly logLines = createElement('div', 'wrap')
@@ -62,7 +62,7 @@ export class OutputPanel {
     pre: Element,
     private readonly block: number,
     private readonly messages: CodeBlockMessages,
-    private readonly callbacks: OutputPanelCallbacks,
+    private readonly callbacks: CodeBlockOutputCallbacks,
   ) {
     const { section, log, form, field } = this
     this.buttons = {
@@ -115,7 +115,7 @@ export class OutputPanel {
    * input takes focus.
    */
   show(
-    { run, lines, state, skipped, contactedMember }: BlockResult,
+    { run, lines, state, skipped, contactedMember }: CodeBlockResult,
     release: string,
     isTarget: boolean,
   ): void {

@@ -1,8 +1,8 @@
-import type { BlockAction, BlocksWorkerResponse } from '../../model/doc-blocks.ts'
-import { ClusterConnection } from './cluster-connection.ts'
-import type { RunnablePage } from './runnable-page.ts'
-import { OutputPanel } from './output-panel.ts'
-import { createBlockEmbed } from './block-embed.ts'
+import type { CodeBlockAction, CodeBlockWorkerResponse } from '../../model/doc-blocks.ts'
+import { CodeBlockWorkerConnection } from './cluster-connection.ts'
+import type { RunnableDocsPage } from './runnable-page.ts'
+import { CodeBlockOutputPanel } from './output-panel.ts'
+import { createCodeBlockEmbed } from './block-embed.ts'
 import type { CodeBlockMessages } from './messages.ts'
 import { pickByLang } from '../../base/lang.ts'
 
@@ -13,17 +13,17 @@ const MESSAGES = import.meta.glob<CodeBlockMessages>('../../web/i18n/*/embed.ts'
 
 /** Manages the output panels of one page and the cluster that they share. Loaded on the first click on Run. */
 class PagePanels {
-  private readonly panels = new Map<number, OutputPanel>()
-  private opened: Promise<BlocksWorkerResponse> | null = null
+  private readonly panels = new Map<number, CodeBlockOutputPanel>()
+  private opened: Promise<CodeBlockWorkerResponse> | null = null
   /** Index of the block below which the embedded cluster is shown, or null if none is. */
   private embedBlock: number | null = null
 
-  constructor(readonly page: RunnablePage) {}
+  constructor(readonly page: RunnableDocsPage) {}
 
-  async act(act: BlockAction): Promise<void> {
+  async act(act: CodeBlockAction): Promise<void> {
     const { blocks, release } = this.page
     const panel = this.getPanel(act.block)
-    if (connection === null || connection.hasLoadFailed) connection = new ClusterConnection(this.page)
+    if (connection === null || connection.hasLoadFailed) connection = new CodeBlockWorkerConnection(this.page)
     this.opened ??= connection.request({
       action: 'open',
       release,
@@ -55,12 +55,12 @@ class PagePanels {
     scrollBy({ top: (host?.getBoundingClientRect().top ?? 0) - top, behavior: 'instant' })
   }
 
-  private getPanel(block: number): OutputPanel {
+  private getPanel(block: number): CodeBlockOutputPanel {
     const { hosts, blocks, lang } = this.page
     const host = hosts.get(block) as HTMLElement
     const panel =
       this.panels.get(block) ??
-      new OutputPanel(host, blocks[block]?.pre ?? host, block, pickByLang(MESSAGES, lang), {
+      new CodeBlockOutputPanel(host, blocks[block]?.pre ?? host, block, pickByLang(MESSAGES, lang), {
         act: (act) => void this.act(act),
         startOver: () => this.startOver(host),
         toggleEmbed: () => void this.showEmbed(this.embedBlock === block ? null : block),
@@ -90,11 +90,11 @@ class PagePanels {
       customElements.get('etcd-scope') ?? this.page.load('etcd-scope.js').catch(() => undefined),
     ])
     if (picture !== undefined && this.embedBlock === block)
-      this.panels.get(block)?.showEmbed(createBlockEmbed(picture, this.page.lang))
+      this.panels.get(block)?.showEmbed(createCodeBlockEmbed(picture, this.page.lang))
   }
 }
 
-let connection: ClusterConnection | null = null
+let connection: CodeBlockWorkerConnection | null = null
 let currentPanels: PagePanels | null = null
 
 globalThis.etcdscopeRun = (page, block) => {

@@ -2,7 +2,7 @@ import type { CodeBlock } from './find-code-blocks.ts'
 import type { Lang } from '../../base/lang.ts'
 
 /** State that `etcd-run.js` collects about the host page and passes to the script that loads on the first click. */
-export interface RunnablePage {
+export interface RunnableDocsPage {
   readonly blocks: readonly CodeBlock[]
   /** The `<etcd-run>` element after each runnable block, by block index. Its shadow root contains the Run button. */
   readonly hosts: ReadonlyMap<number, HTMLElement>
@@ -18,7 +18,7 @@ export interface RunnablePage {
 
 declare global {
   /** Runs a code block. Undefined until the script for the output panels has loaded. */
-  var etcdscopeRun: ((page: RunnablePage, block: number) => void) | undefined
+  var etcdscopeRun: ((page: RunnableDocsPage, block: number) => void) | undefined
   /** The cluster's end of the message channel, set when the cluster cannot run in a worker. */
   var etcdscopePort: MessagePort | undefined
 }

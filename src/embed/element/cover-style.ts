@@ -3,7 +3,7 @@
  * its own. `--kept` is the aspect ratio of the element's content before the script loaded, which is preserved to avoid
  * a layout shift.
  */
-export const COVER_STYLE = `
+export const EMBED_COVER_CSS = `
 :host{display:block;position:relative;box-sizing:border-box;max-width:var(--most,100%);margin:var(--margin,1.5em 0);overflow:hidden;border:1px solid #8884;border-radius:6px;container-type:inline-size}
 :host([hidden]){display:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;color-scheme:normal;opacity:0}

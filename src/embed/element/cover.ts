@@ -1,4 +1,4 @@
-import { BUG_CARD_STEP, posterPath, captionsScriptPath } from './frame-url.ts'
+import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from './frame-url.ts'
 
 /**
  * Step captions by `lang/story`. Each story's are set by a small script, which needs no CORS or CSP permission beyond
@@ -8,12 +8,12 @@ declare global {
   var etcdscopeCaptions: Partial<Record<string, readonly string[]>> | undefined
 }
 
-export interface CoverElements {
+export interface EmbedCoverElements {
   readonly figure: HTMLElement
   readonly button: HTMLButtonElement
 }
 
-export interface CoverOptions {
+export interface EmbedCoverOptions {
   readonly site: string
   readonly lang: string
   readonly title: string
@@ -30,7 +30,7 @@ export interface CoverOptions {
  * Creates the placeholder shown until the user starts an embed: a poster image, a caption and a button. Uses the
  * element's children if it has any, and otherwise the prebuilt poster and caption of the story step.
  */
-export function createCover(element: HTMLElement, options: CoverOptions): CoverElements {
+export function createEmbedCover(element: HTMLElement, options: EmbedCoverOptions): EmbedCoverElements {
   const { site, lang, onOpen } = options
   const [figure, caption, captionText] = [
     createElement('figure'),
@@ -59,19 +59,19 @@ export function createCover(element: HTMLElement, options: CoverOptions): CoverE
     const step = Number(element.getAttribute('step') ?? 1)
     const hasNoText = element.textContent.trim() === ''
     if (bug !== null && hasNoText)
-      void loadCaptions(site, lang, `bug-${bug}-${BUG_CARD_STEP}`).then((captions) =>
+      void loadCaptions(site, lang, `bug-${bug}-${BUG_COVER_FILE_SUFFIX}`).then((captions) =>
         captionText.append(...createBugCard(captions)),
       )
     else if (story !== null && hasNoText)
       void loadCaptions(site, lang, story).then((captions) => captionText.append(captions[step - 1] ?? ''))
-    const authorImage = findAuthorImage(element)
+    const authorImage = findCustomCoverImage(element)
     const builtPoster =
       story === null
         ? null
         : site +
           (bug === null
-            ? posterPath(lang, story, step, element.getAttribute('layers'))
-            : posterPath(lang, story, BUG_CARD_STEP))
+            ? storyPosterPath(lang, story, step, element.getAttribute('layers'))
+            : storyPosterPath(lang, story, BUG_COVER_FILE_SUFFIX))
     const poster = element.getAttribute('poster') ?? builtPoster
     if (authorImage !== undefined) authorImage.slot = 'poster'
     else if (poster !== null) picture.append(createPosterImage(poster, options.title, markNoPoster))
@@ -84,7 +84,7 @@ export function createCover(element: HTMLElement, options: CoverOptions): CoverE
 }
 
 /** Returns the child that contains an image supplied by the page's author, if any. */
-export function findAuthorImage(element: Element): Element | undefined {
+export function findCustomCoverImage(element: Element): Element | undefined {
   return [...element.children].find((child) => child.matches(':is(img,picture,svg),:has(img,svg)'))
 }
 

@@ -1,7 +1,7 @@
 import type { Call, EtcdScopeAttributes } from './api.d.ts'
-import { COVER_STYLE } from './cover-style.ts'
-import { createCover, findAuthorImage, type CoverElements } from './cover.ts'
-import { buildFrameUrl, minEmbedHeight, type FrameUrlOptions } from './frame-url.ts'
+import { EMBED_COVER_CSS } from './cover-style.ts'
+import { createEmbedCover, findCustomCoverImage, type EmbedCoverElements } from './cover.ts'
+import { buildEmbedIframeUrl, minEmbedHeight, type EmbedUrlOptions } from './frame-url.ts'
 import { getCurrentScript } from './current-script.ts'
 import { isInDarkTheme } from './host-theme.ts'
 import { fetchEncodedStory } from './story-file.ts'
@@ -75,7 +75,7 @@ class EtcdScope extends HTMLElement {
     'lang',
   ]
 
-  private cover: CoverElements | null = null
+  private cover: EmbedCoverElements | null = null
   private frame: HTMLIFrameElement | null = null
   private isReady = false
   /** Whether the frame should replace the cover once it is ready. While false, the frame only preloads. */
@@ -90,16 +90,16 @@ class EtcdScope extends HTMLElement {
 
   connectedCallback(): void {
     const initialHeight =
-      this.shadowRoot === null && findAuthorImage(this) !== undefined ? this.parentHeight : null
+      this.shadowRoot === null && findCustomCoverImage(this) !== undefined ? this.parentHeight : null
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' })
-    root.adoptedStyleSheets = [createStyleSheet(COVER_STYLE)]
+    root.adoptedStyleSheets = [createStyleSheet(EMBED_COVER_CSS)]
     const ratio = this.getAttribute('ratio')
     if (ratio !== null && /^[\d.]+(\s*\/\s*[\d.]+)?$/.test(ratio)) this.style.setProperty('--ratio', ratio)
     const parts = new URLSearchParams(this.frameUrl.split('#')[1]).get('embed')
     this.style.setProperty('--least', `${minEmbedHeight(parts ?? '')}px`)
     this.cleanups = [this.listenToFrame(), this.watchHostTheme(), this.matchTextWidth()]
     const messages = pickByLang(MESSAGES, this.language)
-    this.cover = createCover(this, {
+    this.cover = createEmbedCover(this, {
       site: SITE_URL,
       lang: this.language,
       title: this.getAttribute('title') ?? messages.title,
@@ -158,14 +158,14 @@ class EtcdScope extends HTMLElement {
   }
 
   private get frameUrl(): string {
-    const options: FrameUrlOptions = {
+    const options: EmbedUrlOptions = {
       attribute: (name) => this.getAttribute(name),
       theme: this.theme,
       lang: this.language,
       allow: location.origin,
       story: this.story,
     }
-    return buildFrameUrl(APP_URL, options)
+    return buildEmbedIframeUrl(APP_URL, options)
   }
 
   /** Height of the parent element in px. */
@@ -178,7 +178,7 @@ class EtcdScope extends HTMLElement {
    * painted.
    */
   private preserveHeight(before: number): void {
-    const { figure } = this.cover as CoverElements
+    const { figure } = this.cover as EmbedCoverElements
     this.style.setProperty('--margin', '0 0 1em')
     const { width, height } = figure.getBoundingClientRect()
     if (width === 0) return

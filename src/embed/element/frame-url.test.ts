@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { parseHash } from '../../web/api/url-state.ts'
-import { buildFrameUrl } from './frame-url.ts'
+import { parseUrlHash } from '../../web/api/url-state.ts'
+import { buildEmbedIframeUrl } from './frame-url.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
 
 function urlFor(attributes: Readonly<Record<string, string>>): string {
-  return buildFrameUrl(SITE, {
+  return buildEmbedIframeUrl(SITE, {
     attribute: (name) => attributes[name] ?? null,
     theme: 'dark',
     lang: 'zh',
@@ -17,7 +17,7 @@ function urlFor(attributes: Readonly<Record<string, string>>): string {
 test('the element’s attributes produce a URL that the app parses without errors', () => {
   const url = urlFor({ scene: 'figure-8', parts: 'stage+log+timeline', lock: 'act' })
   expect(url.startsWith(`${SITE}#`)).toBe(true)
-  const { state, warnings, errors } = parseHash(url.slice(url.indexOf('#')))
+  const { state, warnings, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect([warnings, errors]).toEqual([[], []])
   expect(state).toMatchObject({
     scene: 'figure-8',
@@ -33,7 +33,7 @@ test('href accepts a full link, and other attributes override its parameters', (
     href: 'https://elsewhere.example/#v=1&seed=7&t=1.100s&controls=full&embed=stage+keys',
     controls: 'none',
   })
-  const { state, errors } = parseHash(url.slice(url.indexOf('#')))
+  const { state, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect(errors).toEqual([])
   expect(state).toMatchObject({ seed: 7, embed: { parts: ['keys'], controls: 'none' } })
 })

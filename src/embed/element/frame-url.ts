@@ -1,7 +1,7 @@
 import type { EtcdScopeAttributes } from './api.d.ts'
 
 /** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */
-export interface FrameUrlOptions {
+export interface EmbedUrlOptions {
   readonly attribute: (name: keyof EtcdScopeAttributes) => string | null
   /** The theme to force, or null to let the frame choose. */
   readonly theme: string | null
@@ -26,7 +26,7 @@ const PASSTHROUGH_ATTRIBUTES = [
 ] as const
 
 /** Stands in for the step number in the file names of a bug's cover image and card text. */
-export const BUG_CARD_STEP = 'card'
+export const BUG_COVER_FILE_SUFFIX = 'card'
 
 /** The parts that an embed shows by default. */
 export const DEFAULT_EMBED_PARTS = 'stage+narration'
@@ -35,9 +35,9 @@ export const DEFAULT_EMBED_PARTS = 'stage+narration'
  * Builds the URL of an embed's frame. `href` may be a full link or only its hash, and the other attributes override its
  * parameters.
  */
-export function buildFrameUrl(
+export function buildEmbedIframeUrl(
   site: string,
-  { attribute, theme, lang, allow, story = null }: FrameUrlOptions,
+  { attribute, theme, lang, allow, story = null }: EmbedUrlOptions,
 ): string {
   const params = new Map<string, string>([['v', '1']])
   const href = attribute('href') ?? ''
@@ -76,7 +76,7 @@ export function minEmbedHeight(parts: string): number {
  * Returns the site-relative path of the prebuilt poster for a story step, counted from 1. With `layers` set to `all`
  * the poster has full detail, and otherwise only the layers that the step refers to.
  */
-export function posterPath(
+export function storyPosterPath(
   lang: string,
   story: string,
   step: number | string,

@@ -3,7 +3,7 @@
  * without scripts, and prevent a layout shift.
  */
 
-export interface SnippetPoster {
+export interface EmbedPoster {
   /** URL of the image, possibly a data URL. */
   readonly src: string
   readonly width: number
@@ -29,8 +29,8 @@ export function svgToDataUrl(svg: string): string {
 }
 
 /** Returns the `<img>` and `<p>` lines of a snippet. With `jsx`, the style attribute is written as an object. */
-export function formatPosterLines(
-  { src, width, height, alt, sentence }: SnippetPoster,
+export function formatPosterHtmlLines(
+  { src, width, height, alt, sentence }: EmbedPoster,
   jsx = false,
 ): readonly string[] {
   const style = jsx ? "{{ maxWidth: '100%', height: 'auto' }}" : '"max-width:100%;height:auto"'
@@ -41,16 +41,16 @@ export function formatPosterLines(
 }
 
 /** Returns the HTML that an author pastes to embed a cluster. `script` is the URL of `etcd-scope.js`. */
-export function formatElementSnippet(
+export function formatEmbedElementHtml(
   script: string,
   attributes: Iterable<readonly [string, string]>,
-  picture: SnippetPoster,
+  picture: EmbedPoster,
 ): string {
   const formatted = [...attributes].map(([key, value]) => `${key}="${escapeAttribute(value)}"`)
   return [
     `<script src="${escapeAttribute(script)}" defer></script>`,
     `<etcd-scope ${formatted.join(' ')}>`,
-    ...formatPosterLines(picture).map((line) => `  ${line}`),
+    ...formatPosterHtmlLines(picture).map((line) => `  ${line}`),
     '</etcd-scope>',
   ].join('\n')
 }

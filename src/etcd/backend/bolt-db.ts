@@ -1,18 +1,24 @@
 import { toBinaryString } from '../../base/binary-string.ts'
 import { type KeyValue, keyValueSize } from '../../model/pb/mvccpb.ts'
-import { encodeLeafValue, writePageHeader, type BoltMeta, writeMetaPage, writePage } from './bolt-encode.ts'
-import { PAGE_ELEMENT_BYTES, FREELIST_PAGE, LEAF_PAGE } from './bolt-format.ts'
-import type { BoltFile, ParsedPage } from './bolt-reader.ts'
+import {
+  encodeLeafValue,
+  writeBoltPageHeader,
+  type BoltMeta,
+  writeMetaPage,
+  writeBoltPage,
+} from './bolt-encode.ts'
+import { BOLT_ELEMENT_HEADER_BYTES, FREELIST_PAGE, LEAF_PAGE } from './bolt-format.ts'
+import type { BoltFile, ParsedBoltPage } from './bolt-reader.ts'
 import {
   type Bucket,
   bucketElementSize,
-  type PageItem,
-  type KeyBytes,
+  type BoltPageElement,
+  type BoltKeyString,
   lowerBound,
-  type Pager,
+  type BoltPageAllocator,
   encodedPageSize,
   BucketTree,
-  type TreePage,
+  type BoltTreePage,
 } from './bolt-tree.ts'
 
 const PAGE_BYTES = 4096
@@ -21,7 +27,7 @@ const FIRST_PAGES = 4
 /** Pages per chunk of the written-page table. A commit copies only the chunks it touches. */
 const CHUNK_PAGES = 64
 
-type WrittenPages = readonly (readonly (TreePage | undefined)[])[]
+type WrittenPages = readonly (readonly (BoltTreePage | undefined)[])[]
 
 /**
  * An immutable bbolt file as of one commit, with the same page layout as real bbolt. Pages are copy-on-write: a live
@@ -41,22 +47,22 @@ export class BoltDb {
     private readonly metas: readonly [BoltMeta | null, BoltMeta | null],
     /** The meta page of the latest commit. */
     readonly meta: BoltMeta,
-    readonly root: TreePage,
+    readonly root: BoltTreePage,
     readonly free: readonly number[],
     /** IDs of pages freed by the last commit, which the previous tree still references. */
     readonly pending: readonly number[],
     /** Pages that the last commit wrote before its meta page, in file order. */
-    readonly dirtyPages: readonly TreePage[],
+    readonly dirtyPages: readonly BoltTreePage[],
   ) {}
 
   /** Creates an empty file with bbolt's initial layout. */
   static create(): BoltDb {
     const base = new Uint8Array(FIRST_PAGES * PAGE_BYTES)
-    writePageHeader(base.subarray(2 * PAGE_BYTES), 2, FREELIST_PAGE, 0)
-    writePageHeader(base.subarray(3 * PAGE_BYTES), 3, LEAF_PAGE, 0)
+    writeBoltPageHeader(base.subarray(2 * PAGE_BYTES), 2, FREELIST_PAGE, 0)
+    writeBoltPageHeader(base.subarray(3 * PAGE_BYTES), 3, LEAF_PAGE, 0)
     const first: BoltMeta = { txid: 0, root: 3, freelist: 2, highWater: FIRST_PAGES }
     const second = { ...first, txid: 1 }
-    const root: TreePage = { id: 3, span: 1, leaf: true, items: [] }
+    const root: BoltTreePage = { id: 3, span: 1, leaf: true, items: [] }
     return new BoltDb(PAGE_BYTES, base, [], [first, second], second, root, [], [], [])
   }
 
@@ -93,7 +99,7 @@ export class BoltDb {
     return new BoltTxn(this)
   }
 
-  lookup(bucket: KeyBytes, key: KeyBytes): Uint8Array | null {
+  lookup(bucket: BoltKeyString, key: BoltKeyString): Uint8Array | null {
     const found = this.bucket(bucket) ?? NO_BUCKET
     const items = found.root === null ? found.rows : findLeaf(found.root, key).items
     const item = items[lowerBound(items, key)]
@@ -101,13 +107,13 @@ export class BoltDb {
   }
 
   /** Returns a bucket's keys in sorted order. */
-  keys(name: KeyBytes): readonly KeyBytes[] {
+  keys(name: BoltKeyString): readonly BoltKeyString[] {
     const { root, rows } = this.bucket(name) ?? NO_BUCKET
     return (root === null ? rows : itemsUnder(root)).map(({ key }) => key)
   }
 
   /** All [name, bucket] pairs, sorted by name. */
-  get buckets(): readonly (readonly [KeyBytes, Bucket])[] {
+  get buckets(): readonly (readonly [BoltKeyString, Bucket])[] {
     return itemsUnder(this.root).map(({ key, value }) => [key, value as Bucket])
   }
 
@@ -187,7 +193,12 @@ export class BoltDb {
   }
 
   /** Returns the db that results from a commit. Only `BoltTxn` calls this. */
-  withCommit(meta: BoltMeta, root: TreePage, dirtyPages: readonly TreePage[], pages: FreePages): BoltDb {
+  withCommit(
+    meta: BoltMeta,
+    root: BoltTreePage,
+    dirtyPages: readonly BoltTreePage[],
+    pages: FreePages,
+  ): BoltDb {
     const slot = meta.txid % 2
     const metas = slot === 0 ? ([meta, this.metas[1]] as const) : ([this.metas[0], meta] as const)
     const sorted = [...dirtyPages].sort((a, b) => a.id - b.id)
@@ -196,24 +207,24 @@ export class BoltDb {
     return new BoltDb(this.pageBytes, this.base, written, metas, meta, root, free, pending, sorted)
   }
 
-  bucket(name: KeyBytes): Bucket | null {
+  bucket(name: BoltKeyString): Bucket | null {
     const { items } = findLeaf(this.root, name)
     const item = items[lowerBound(items, name)]
     return item?.key === name ? (item.value as Bucket) : null
   }
 
   /** Serializes a page. The result is cached, because successive commits share most pages. */
-  private encodeCached(page: TreePage): Uint8Array {
+  private encodeCached(page: BoltTreePage): Uint8Array {
     const known = ENCODED.get(page)
     if (known !== undefined) return known
     const bytes = new Uint8Array(page.span * this.pageBytes)
-    writePage(bytes, page)
+    writeBoltPage(bytes, page)
     ENCODED.set(page, bytes)
     return bytes
   }
 }
 
-const ENCODED = new WeakMap<TreePage, Uint8Array>()
+const ENCODED = new WeakMap<BoltTreePage, Uint8Array>()
 const NO_BUCKET: Bucket = { root: null, rows: [] }
 const DEFRAG_FILL = 0.9
 /** Rows that defragmentation copies per transaction. */
@@ -225,14 +236,14 @@ interface FreePages {
 }
 
 /** A bbolt write transaction. `commit` returns the resulting db and leaves the original unchanged. */
-export class BoltTxn implements Pager {
+export class BoltTxn implements BoltPageAllocator {
   readonly pageBytes: number
   private readonly free_: number[]
   private readonly freed: number[] = []
-  private readonly dirtyPages: TreePage[] = []
+  private readonly dirtyPages: BoltTreePage[] = []
   private highWater: number
   private readonly names: BucketTree
-  private readonly trees = new Map<KeyBytes, BucketTree>()
+  private readonly trees = new Map<BoltKeyString, BucketTree>()
 
   constructor(private readonly db: BoltDb) {
     this.pageBytes = db.pageBytes
@@ -243,26 +254,26 @@ export class BoltTxn implements Pager {
   }
 
   /** Creates a bucket unless it already exists. */
-  create(name: KeyBytes): void {
+  create(name: BoltKeyString): void {
     if (this.trees.has(name) || this.db.bucket(name) !== null) return
     this.trees.set(name, new BucketTree(this, NO_BUCKET))
     this.names.put(name, NO_BUCKET, bucketElementSize(name, NO_BUCKET))
   }
 
-  fill(name: KeyBytes, fill: number): void {
+  fill(name: BoltKeyString, fill: number): void {
     this.tree(name).fill = fill
   }
 
-  put(name: KeyBytes, key: KeyBytes, value: Uint8Array | KeyValue): void {
+  put(name: BoltKeyString, key: BoltKeyString, value: Uint8Array | KeyValue): void {
     const length = value instanceof Uint8Array ? value.length : keyValueSize(value)
-    this.copy(name, key, value, PAGE_ELEMENT_BYTES + key.length + length)
+    this.copy(name, key, value, BOLT_ELEMENT_HEADER_BYTES + key.length + length)
   }
 
-  copy(name: KeyBytes, key: KeyBytes, value: Uint8Array | KeyValue, bytes: number): void {
+  copy(name: BoltKeyString, key: BoltKeyString, value: Uint8Array | KeyValue, bytes: number): void {
     this.tree(name).put(key, value, bytes)
   }
 
-  delete(name: KeyBytes, key: KeyBytes): void {
+  delete(name: BoltKeyString, key: BoltKeyString): void {
     this.tree(name).delete(key)
   }
 
@@ -283,14 +294,14 @@ export class BoltTxn implements Pager {
     return db.withCommit(meta, root, this.dirtyPages, { free: this.free_, pending })
   }
 
-  write(leaf: boolean, items: readonly PageItem[]): TreePage {
+  write(leaf: boolean, items: readonly BoltPageElement[]): BoltTreePage {
     const span = Math.floor(encodedPageSize(items) / this.pageBytes) + 1
     const page = { id: this.allocate(span), span, leaf, items }
     this.dirtyPages.push(page)
     return page
   }
 
-  free({ id, span }: TreePage): void {
+  free({ id, span }: BoltTreePage): void {
     for (let i = 0; i < span; i++) this.freed.push(id + i)
   }
 
@@ -310,7 +321,7 @@ export class BoltTxn implements Pager {
     return this.highWater - span
   }
 
-  private tree(name: KeyBytes): BucketTree {
+  private tree(name: BoltKeyString): BucketTree {
     const open = this.trees.get(name)
     if (open !== undefined) return open
     const tree = new BucketTree(this, this.db.bucket(name) ?? NO_BUCKET)
@@ -319,22 +330,22 @@ export class BoltTxn implements Pager {
   }
 }
 
-function findLeaf(page: TreePage, key: KeyBytes): TreePage {
+function findLeaf(page: BoltTreePage, key: BoltKeyString): BoltTreePage {
   let leaf = page
   while (!leaf.leaf) {
     const at = lowerBound(leaf.items, key)
-    leaf = leaf.items[leaf.items[at]?.key === key ? at : Math.max(0, at - 1)]?.value as TreePage
+    leaf = leaf.items[leaf.items[at]?.key === key ? at : Math.max(0, at - 1)]?.value as BoltTreePage
   }
   return leaf
 }
 
 /** Returns all leaf items under a page, in key order. */
-function itemsUnder({ leaf, items }: TreePage): readonly PageItem[] {
-  return leaf ? items : items.flatMap(({ value }) => itemsUnder(value as TreePage))
+function itemsUnder({ leaf, items }: BoltTreePage): readonly BoltPageElement[] {
+  return leaf ? items : items.flatMap(({ value }) => itemsUnder(value as BoltTreePage))
 }
 
 /** Returns the written-page table with `pages` added. A page with overflow is stored under every page ID it spans. */
-function withPages(written: WrittenPages, pages: readonly TreePage[]): WrittenPages {
+function withPages(written: WrittenPages, pages: readonly BoltTreePage[]): WrittenPages {
   const chunks = [...written]
   const copiedChunks = new Set<number>()
   for (const page of pages) {
@@ -343,30 +354,34 @@ function withPages(written: WrittenPages, pages: readonly TreePage[]): WrittenPa
       while (chunks.length <= at) chunks.push(EMPTY_CHUNK)
       if (!copiedChunks.has(at)) chunks[at] = [...(chunks[at] ?? EMPTY_CHUNK)]
       copiedChunks.add(at)
-      const chunk = chunks[at] as (TreePage | undefined)[]
+      const chunk = chunks[at] as (BoltTreePage | undefined)[]
       chunk[id % CHUNK_PAGES] = page
     }
   }
   return chunks
 }
 
-const EMPTY_CHUNK: readonly (TreePage | undefined)[] = Array.from({ length: CHUNK_PAGES }, () => undefined)
+const EMPTY_CHUNK: readonly (BoltTreePage | undefined)[] = Array.from(
+  { length: CHUNK_PAGES },
+  () => undefined,
+)
 
 /** Merges two sorted lists of page IDs. */
 function mergeSorted(a: readonly number[], b: readonly number[]): number[] {
   return b.length === 0 ? [...a] : [...a, ...b].sort((x, y) => x - y)
 }
 
-function toTreePage({ id, span, leaf, items }: ParsedPage): TreePage {
+function toTreePage({ id, span, leaf, items }: ParsedBoltPage): BoltTreePage {
   return {
     id,
     span,
     leaf,
-    items: items.map(({ key, value, child, bucket }): PageItem => {
+    items: items.map(({ key, value, child, bucket }): BoltPageElement => {
       const text = toBinaryString(key)
       if (child !== null)
-        return { key: text, bytes: PAGE_ELEMENT_BYTES + key.length, value: toTreePage(child) }
-      if (bucket === null) return { key: text, bytes: PAGE_ELEMENT_BYTES + key.length + value.length, value }
+        return { key: text, bytes: BOLT_ELEMENT_HEADER_BYTES + key.length, value: toTreePage(child) }
+      if (bucket === null)
+        return { key: text, bytes: BOLT_ELEMENT_HEADER_BYTES + key.length + value.length, value }
       const inner = toTreePage(bucket)
       const of: Bucket = bucket.id === 0 ? { root: null, rows: inner.items } : { root: inner, rows: [] }
       return { key: text, bytes: bucketElementSize(text, of), value: of }

@@ -1,19 +1,19 @@
 import { encodeKeyValue } from '../../model/pb/mvccpb.ts'
 import {
   BRANCH_PAGE,
-  BUCKET_FLAG,
+  BUCKET_LEAF_FLAG,
   BUCKET_HEADER_BYTES,
-  PAGE_ELEMENT_BYTES,
+  BOLT_ELEMENT_HEADER_BYTES,
   fnv64a,
   BOLT_FORMAT_VERSION,
   LEAF_PAGE,
   BOLT_MAGIC,
-  META_BYTES,
+  BOLT_META_BYTES,
   META_PAGE,
   NO_FREELIST,
   PAGE_HEADER_BYTES,
 } from './bolt-format.ts'
-import { type PageItem, encodedPageSize, type TreePage, type LeafValue } from './bolt-tree.ts'
+import { type BoltPageElement, encodedPageSize, type BoltTreePage, type BoltLeafValue } from './bolt-tree.ts'
 
 /** The contents of one of bbolt's two meta pages. */
 export interface BoltMeta {
@@ -26,12 +26,12 @@ export interface BoltMeta {
 }
 
 /** Serializes a tree page, including its overflow pages, into the zero-filled buffer `out`. */
-export function writePage(out: Uint8Array, { id, span, leaf, items }: TreePage): void {
-  const view = writePageHeader(out, id, leaf ? LEAF_PAGE : BRANCH_PAGE, items.length)
+export function writeBoltPage(out: Uint8Array, { id, span, leaf, items }: BoltTreePage): void {
+  const view = writeBoltPageHeader(out, id, leaf ? LEAF_PAGE : BRANCH_PAGE, items.length)
   view.setUint32(12, span - 1, true)
-  let data = PAGE_HEADER_BYTES + items.length * PAGE_ELEMENT_BYTES
+  let data = PAGE_HEADER_BYTES + items.length * BOLT_ELEMENT_HEADER_BYTES
   for (const [i, { key, value }] of items.entries()) {
-    const at = PAGE_HEADER_BYTES + i * PAGE_ELEMENT_BYTES
+    const at = PAGE_HEADER_BYTES + i * BOLT_ELEMENT_HEADER_BYTES
     for (let k = 0; k < key.length; k++) out[data + k] = key.charCodeAt(k)
     if ('span' in value) {
       view.setUint32(at, data - at, true)
@@ -40,7 +40,7 @@ export function writePage(out: Uint8Array, { id, span, leaf, items }: TreePage):
       data += key.length
     } else {
       const bytes = encodeLeafValue(value)
-      view.setUint32(at, 'rows' in value ? BUCKET_FLAG : 0, true)
+      view.setUint32(at, 'rows' in value ? BUCKET_LEAF_FLAG : 0, true)
       view.setUint32(at + 4, data - at, true)
       view.setUint32(at + 8, key.length, true)
       view.setUint32(at + 12, bytes.length, true)
@@ -51,7 +51,7 @@ export function writePage(out: Uint8Array, { id, span, leaf, items }: TreePage):
 }
 
 export function writeMetaPage(out: Uint8Array, page: number, meta: BoltMeta, pageBytes: number): void {
-  const view = writePageHeader(out, page, META_PAGE, 0)
+  const view = writeBoltPageHeader(out, page, META_PAGE, 0)
   const at = PAGE_HEADER_BYTES
   view.setUint32(at, BOLT_MAGIC, true)
   view.setUint32(at + 4, BOLT_FORMAT_VERSION, true)
@@ -60,10 +60,10 @@ export function writeMetaPage(out: Uint8Array, page: number, meta: BoltMeta, pag
   view.setBigUint64(at + 32, meta.freelist === null ? NO_FREELIST : BigInt(meta.freelist), true)
   view.setBigUint64(at + 40, BigInt(meta.highWater), true)
   view.setBigUint64(at + 48, BigInt(meta.txid), true)
-  view.setBigUint64(at + META_BYTES, fnv64a(out.subarray(at, at + META_BYTES)), true)
+  view.setBigUint64(at + BOLT_META_BYTES, fnv64a(out.subarray(at, at + BOLT_META_BYTES)), true)
 }
 
-export function writePageHeader(out: Uint8Array, page: number, flags: number, count: number): DataView {
+export function writeBoltPageHeader(out: Uint8Array, page: number, flags: number, count: number): DataView {
   const view = new DataView(out.buffer, out.byteOffset, out.length)
   view.setBigUint64(0, BigInt(page), true)
   view.setUint16(8, flags, true)
@@ -71,16 +71,16 @@ export function writePageHeader(out: Uint8Array, page: number, flags: number, co
   return view
 }
 
-export function encodeLeafValue(value: LeafValue): Uint8Array {
+export function encodeLeafValue(value: BoltLeafValue): Uint8Array {
   if (value instanceof Uint8Array) return value
   if (!('rows' in value)) return encodeKeyValue(value)
   const { root, rows } = value
   const bytes = new Uint8Array(BUCKET_HEADER_BYTES + (root === null ? encodedPageSize(rows) : 0))
   if (root !== null) new DataView(bytes.buffer).setBigUint64(0, BigInt(root.id), true)
-  else writePage(bytes.subarray(BUCKET_HEADER_BYTES), inlinePage(rows))
+  else writeBoltPage(bytes.subarray(BUCKET_HEADER_BYTES), inlinePage(rows))
   return bytes
 }
 
-function inlinePage(rows: readonly PageItem[]): TreePage {
+function inlinePage(rows: readonly BoltPageElement[]): BoltTreePage {
   return { id: 0, span: 1, leaf: true, items: rows }
 }

@@ -3,13 +3,13 @@ import {
   BOLT_FORMAT_VERSION,
   fnv64a,
   BOLT_MAGIC,
-  META_BYTES,
+  BOLT_META_BYTES,
   NO_FREELIST,
   PAGE_HEADER_BYTES,
 } from './bolt-format.ts'
 
 /** A bbolt meta page (page 0 or 1) as parsed from a file. */
-export interface ParsedMeta {
+export interface ParsedBoltMeta {
   readonly pageSize: number
   readonly root: number
   /** Page ID of the freelist, or null if none is stored. */
@@ -27,7 +27,7 @@ export const MAX_META_REGION_BYTES = 2 * 65536
  * Returns the valid meta page with the highest txid, or the error bbolt would give on opening the file. `head` is the
  * file's first `MAX_META_REGION_BYTES` bytes, or the whole file.
  */
-export function readNewestMeta(head: Uint8Array): Result<ParsedMeta> {
+export function readNewestBoltMeta(head: Uint8Array): Result<ParsedBoltMeta> {
   if (head.length < DEFAULT_PAGE_BYTES) return err('invalid database')
   const first = parseMetaAt(head, 0)
   const sizes = first.ok ? [first.value.pageSize] : PAGE_SIZES
@@ -39,14 +39,14 @@ export function readNewestMeta(head: Uint8Array): Result<ParsedMeta> {
   return newest === undefined ? (first.ok ? err('invalid database') : first) : ok(newest)
 }
 
-function parseMetaAt(bytes: Uint8Array, page: number): Result<ParsedMeta> {
+function parseMetaAt(bytes: Uint8Array, page: number): Result<ParsedBoltMeta> {
   const at = page + PAGE_HEADER_BYTES
-  if (at + META_BYTES + 8 > bytes.length) return err('invalid database')
-  const view = new DataView(bytes.buffer, bytes.byteOffset + at, META_BYTES + 8)
+  if (at + BOLT_META_BYTES + 8 > bytes.length) return err('invalid database')
+  const view = new DataView(bytes.buffer, bytes.byteOffset + at, BOLT_META_BYTES + 8)
   if (view.getUint32(0, true) !== BOLT_MAGIC) return err('invalid database')
   if (view.getUint32(4, true) !== BOLT_FORMAT_VERSION) return err('version mismatch')
-  const checksum = fnv64a(bytes.subarray(at, at + META_BYTES))
-  if (view.getBigUint64(META_BYTES, true) !== checksum) return err('checksum error')
+  const checksum = fnv64a(bytes.subarray(at, at + BOLT_META_BYTES))
+  if (view.getBigUint64(BOLT_META_BYTES, true) !== checksum) return err('checksum error')
   const pageSize = view.getUint32(8, true)
   if (!(PAGE_SIZES as readonly number[]).includes(pageSize)) return err('invalid database')
   const freelist = view.getBigUint64(32, true)

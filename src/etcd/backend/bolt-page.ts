@@ -1,20 +1,20 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import {
   BRANCH_PAGE,
-  BUCKET_FLAG,
+  BUCKET_LEAF_FLAG,
   BUCKET_HEADER_BYTES,
-  PAGE_ELEMENT_BYTES,
+  BOLT_ELEMENT_HEADER_BYTES,
   LEAF_PAGE,
   PAGE_HEADER_BYTES,
 } from './bolt-format.ts'
-import type { ParsedMeta } from './bolt-meta.ts'
+import type { ParsedBoltMeta } from './bolt-meta.ts'
 
 export interface BoltRow {
   readonly key: Uint8Array
   readonly value: Uint8Array
 }
 
-export interface LeafRow extends BoltRow {
+export interface BoltLeafRow extends BoltRow {
   /** True if the value is a bucket. Meaningful only in the root bucket's tree. */
   readonly isBucket: boolean
 }
@@ -36,13 +36,13 @@ export interface BoltPage {
 }
 
 /** Reads the pages of a bbolt file and throws if one is referenced twice, like bbolt's scan for free pages. */
-export class PageReader {
+export class BoltPageReader {
   /** IDs of the pages read so far, plus the two meta pages. */
   readonly used = new Set<number>([0, 1])
 
   constructor(
     private readonly source: ByteSource,
-    private readonly meta: ParsedMeta,
+    private readonly meta: ParsedBoltMeta,
   ) {}
 
   /** Reads a branch or leaf page and marks it as used. */
@@ -69,7 +69,7 @@ export class PageReader {
 /** Reads a page and its overflow pages. Throws `CorruptTreeError` if they are out of bounds. */
 export function readPageBytes(
   source: ByteSource,
-  { pageSize, highWater }: ParsedMeta,
+  { pageSize, highWater }: ParsedBoltMeta,
   id: number,
 ): Uint8Array {
   const at = id * pageSize
@@ -92,20 +92,20 @@ export function parseTreePage(bytes: Uint8Array): BoltPage {
     const kind = flags.toString(16).padStart(2, '0')
     throw new CorruptTreeError(`page ${view.getBigUint64(0, true)}: invalid type: unknown<${kind}>`)
   }
-  if (PAGE_HEADER_BYTES + count * PAGE_ELEMENT_BYTES > bytes.length) {
+  if (PAGE_HEADER_BYTES + count * BOLT_ELEMENT_HEADER_BYTES > bytes.length) {
     throw new CorruptTreeError('a page has more elements than room')
   }
   return { view, bytes, isLeaf: flags === LEAF_PAGE, count }
 }
 
-export function readLeafRow({ view, bytes, count }: BoltPage, element: number): LeafRow {
+export function readLeafRow({ view, bytes, count }: BoltPage, element: number): BoltLeafRow {
   if (element >= count) throw new CorruptTreeError('there is no such element')
-  const at = PAGE_HEADER_BYTES + element * PAGE_ELEMENT_BYTES
+  const at = PAGE_HEADER_BYTES + element * BOLT_ELEMENT_HEADER_BYTES
   const key = at + view.getUint32(at + 4, true)
   const value = key + view.getUint32(at + 8, true)
   const end = value + view.getUint32(at + 12, true)
   if (end > bytes.length) throw new CorruptTreeError('an element lies beyond the end of its page')
-  const isBucket = (view.getUint32(at, true) & BUCKET_FLAG) !== 0
+  const isBucket = (view.getUint32(at, true) & BUCKET_LEAF_FLAG) !== 0
   return { key: bytes.subarray(key, value), value: bytes.subarray(value, end), isBucket }
 }
 
@@ -114,7 +114,7 @@ export function readBranchElement(
   { view, bytes }: BoltPage,
   element: number,
 ): { readonly key: Uint8Array; readonly page: number } {
-  const at = PAGE_HEADER_BYTES + element * PAGE_ELEMENT_BYTES
+  const at = PAGE_HEADER_BYTES + element * BOLT_ELEMENT_HEADER_BYTES
   const key = at + view.getUint32(at, true)
   const end = key + view.getUint32(at + 4, true)
   if (end > bytes.length) throw new CorruptTreeError('an element lies beyond the end of its page')

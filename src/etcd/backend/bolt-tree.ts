@@ -1,44 +1,44 @@
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
-import { BUCKET_HEADER_BYTES, PAGE_ELEMENT_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
+import { BUCKET_HEADER_BYTES, BOLT_ELEMENT_HEADER_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
 
 /** A byte string with one UTF-16 code unit per byte, so that `<` orders keys as bbolt does. */
-export type KeyBytes = string
+export type BoltKeyString = string
 
 /**
  * A bbolt bucket: either the root page of its own tree or, if it is small, its rows stored inline in the parent's leaf.
  */
 export interface Bucket {
-  readonly root: TreePage | null
-  readonly rows: readonly PageItem[]
+  readonly root: BoltTreePage | null
+  readonly rows: readonly BoltPageElement[]
 }
 
 /** The value of a leaf element. An MVCC `KeyValue` is encoded lazily, when its page is serialized. */
-export type LeafValue = Uint8Array | KeyValue | Bucket
+export type BoltLeafValue = Uint8Array | KeyValue | Bucket
 
 /**
  * A page element. `bytes` is the combined size of its header, key and value. In a branch page, the value is the child
  * page.
  */
-export interface PageItem<V = LeafValue | TreePage> {
-  readonly key: KeyBytes
+export interface BoltPageElement<V = BoltLeafValue | BoltTreePage> {
+  readonly key: BoltKeyString
   readonly bytes: number
   readonly value: V
 }
 
 /** An immutable B+tree page written by a commit. It covers `span` file pages starting at `id`. */
-export interface TreePage {
+export interface BoltTreePage {
   readonly id: number
   readonly span: number
   readonly leaf: boolean
-  readonly items: readonly PageItem[]
+  readonly items: readonly BoltPageElement[]
 }
 
 /** Allocates and frees a tree's pages within one transaction. */
-export interface Pager {
+export interface BoltPageAllocator {
   readonly pageBytes: number
-  write(leaf: boolean, items: readonly PageItem[]): TreePage
+  write(leaf: boolean, items: readonly BoltPageElement[]): BoltTreePage
   /** Frees a page. It becomes reusable once no reader uses the tree from before this transaction. */
-  free(page: TreePage): void
+  free(page: BoltTreePage): void
 }
 
 /** A mutable in-memory copy of a page, private to the current transaction. */
@@ -47,10 +47,10 @@ class Node {
   released = false
 
   constructor(
-    public page: TreePage | null,
+    public page: BoltTreePage | null,
     public parent: Node | null,
     public leaf: boolean,
-    public items: PageItem<LeafValue | TreePage | Node>[],
+    public items: BoltPageElement<BoltLeafValue | BoltTreePage | Node>[],
   ) {}
 }
 
@@ -69,7 +69,7 @@ export class BucketTree {
   private readonly emptied: Node[] = []
 
   constructor(
-    private readonly pager: Pager,
+    private readonly pager: BoltPageAllocator,
     private readonly before: Bucket,
   ) {}
 
@@ -77,13 +77,13 @@ export class BucketTree {
     return this.top !== null
   }
 
-  put(key: KeyBytes, value: LeafValue, bytes: number): void {
+  put(key: BoltKeyString, value: BoltLeafValue, bytes: number): void {
     const { items } = this.loadLeaf(key)
     const at = lowerBound(items, key)
     items.splice(at, items[at]?.key === key ? 1 : 0, { key, bytes, value })
   }
 
-  delete(key: KeyBytes): void {
+  delete(key: BoltKeyString): void {
     const leaf = this.loadLeaf(key)
     const at = lowerBound(leaf.items, key)
     if (leaf.items[at]?.key !== key) return
@@ -102,14 +102,14 @@ export class BucketTree {
     if (top === null) return this.before
     if (mayInline && top.leaf && encodedPageSize(top.items) <= this.pager.pageBytes / 4) {
       if (top.page !== null) this.pager.free(top.page)
-      return { root: null, rows: top.items as PageItem[] }
+      return { root: null, rows: top.items as BoltPageElement[] }
     }
     let roots = this.spillNode(top)
     while (roots.length > 1) roots = this.spillNode(new Node(null, null, false, roots))
-    return { root: roots[0]?.value as TreePage, rows: [] }
+    return { root: roots[0]?.value as BoltTreePage, rows: [] }
   }
 
-  private loadLeaf(key: KeyBytes): Node {
+  private loadLeaf(key: BoltKeyString): Node {
     const { root, rows } = this.before
     this.top ??= new Node(root, null, root?.leaf ?? true, [...(root?.items ?? rows)])
     let node = this.top
@@ -121,7 +121,7 @@ export class BucketTree {
   }
 
   private child(parent: Node, at: number): Node {
-    const item = parent.items[at] as PageItem<TreePage | Node>
+    const item = parent.items[at] as BoltPageElement<BoltTreePage | Node>
     if (item.value instanceof Node) return item.value
     const node = new Node(item.value, parent, item.value.leaf, [...item.value.items])
     parent.items[at] = { ...item, value: node }
@@ -175,30 +175,35 @@ export class BucketTree {
    * Writes a node and its loaded descendants, splitting as needed. Returns the branch elements that point to the new
    * pages.
    */
-  private spillNode(node: Node): PageItem[] {
-    const items: PageItem[] = []
+  private spillNode(node: Node): BoltPageElement[] {
+    const items: BoltPageElement[] = []
     for (const item of node.items) {
       if (item.value instanceof Node) items.push(...this.spillNode(item.value))
-      else items.push(item as PageItem)
+      else items.push(item as BoltPageElement)
     }
     if (node.page !== null) this.pager.free(node.page)
     return split(items, this.pager.pageBytes, this.fill).map((part) => {
       const key = part[0]?.key ?? ''
-      return { key, bytes: PAGE_ELEMENT_BYTES + key.length, value: this.pager.write(node.leaf, part) }
+      return { key, bytes: BOLT_ELEMENT_HEADER_BYTES + key.length, value: this.pager.write(node.leaf, part) }
     })
   }
 }
 
 /** Returns the size in bytes of a page holding these elements, including the page header. */
-export function encodedPageSize(items: readonly PageItem<unknown>[]): number {
+export function encodedPageSize(items: readonly BoltPageElement<unknown>[]): number {
   let size = PAGE_HEADER_BYTES
   for (const { bytes } of items) size += bytes
   return size
 }
 
 /** Returns the size in bytes of the leaf element that holds a bucket. */
-export function bucketElementSize(name: KeyBytes, { root, rows }: Bucket): number {
-  return PAGE_ELEMENT_BYTES + name.length + BUCKET_HEADER_BYTES + (root === null ? encodedPageSize(rows) : 0)
+export function bucketElementSize(name: BoltKeyString, { root, rows }: Bucket): number {
+  return (
+    BOLT_ELEMENT_HEADER_BYTES +
+    name.length +
+    BUCKET_HEADER_BYTES +
+    (root === null ? encodedPageSize(rows) : 0)
+  )
 }
 
 function adopt(parent: Node): void {
@@ -206,8 +211,8 @@ function adopt(parent: Node): void {
 }
 
 /** Splits elements into pages like bbolt's `split`, keeping at least two keys per page and leaving two for the next. */
-function split(items: PageItem[], pageBytes: number, fill: number): PageItem[][] {
-  const parts: PageItem[][] = []
+function split(items: BoltPageElement[], pageBytes: number, fill: number): BoltPageElement[][] {
+  const parts: BoltPageElement[][] = []
   const threshold = Math.trunc(pageBytes * fill)
   let from = 0
   /** Size in bytes of a page that holds all remaining elements. */
@@ -217,7 +222,7 @@ function split(items: PageItem[], pageBytes: number, fill: number): PageItem[][]
     let to = from
     for (let i = from; i < items.length - MIN_KEYS_PER_PAGE; i++) {
       to = i
-      const { bytes } = items[i] as PageItem
+      const { bytes } = items[i] as BoltPageElement
       if (i >= from + MIN_KEYS_PER_PAGE && size + bytes > threshold) break
       size += bytes
     }
@@ -230,12 +235,12 @@ function split(items: PageItem[], pageBytes: number, fill: number): PageItem[][]
 }
 
 /** Returns the index of the first element whose key is greater than or equal to `key`. */
-export function lowerBound(items: readonly PageItem<unknown>[], key: KeyBytes): number {
+export function lowerBound(items: readonly BoltPageElement<unknown>[], key: BoltKeyString): number {
   let low = 0
   let high = items.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((items[middle] as PageItem<unknown>).key < key) low = middle + 1
+    if ((items[middle] as BoltPageElement<unknown>).key < key) low = middle + 1
     else high = middle
   }
   return low

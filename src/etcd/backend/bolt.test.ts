@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { Rng } from '../../base/rng.ts'
 import { BoltDb } from './bolt-db.ts'
 import { type BoltFile, openBolt } from './bolt-reader.ts'
-import { buildPageMap } from './page-map.ts'
+import { buildBoltPageMap } from './page-map.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 type Rows = readonly (readonly [string, Uint8Array])[]
@@ -126,7 +126,9 @@ describe('commits', () => {
           ])
           expect(got).toEqual([...model].sort(([a], [b]) => (a < b ? -1 : 1)))
           const free = [...db.free, ...db.pending].sort((a, b) => a - b)
-          const unused = buildPageMap(file, 'key').kinds.flatMap((kind, id) => (kind === 'free' ? [id] : []))
+          const unused = buildBoltPageMap(file, 'key').kinds.flatMap((kind, id) =>
+            kind === 'free' ? [id] : [],
+          )
           expect(free).toEqual(unused)
         }
       }),
@@ -190,7 +192,7 @@ describe('commits', () => {
 
 it('the page map classifies every page and identifies the pages of one bucket', () => {
   const file = openOrThrow(writeBuckets().bytes())
-  const { kinds, bucketPages, levels, leaves } = buildPageMap(file, 'key')
+  const { kinds, bucketPages, levels, leaves } = buildBoltPageMap(file, 'key')
   expect(kinds.slice(0, 3)).toEqual(['meta', 'meta', 'free'])
   expect(kinds.filter((kind) => kind === 'free')).toHaveLength(file.pages.free)
   expect(levels.map((level) => level.length)).toEqual([1])
@@ -201,7 +203,7 @@ it('the page map classifies every page and identifies the pages of one bucket', 
   expect(leaves.flatMap(({ items }) => items.map(({ key }) => Buffer.from(key).toString()))).toEqual(
     rows(3000, 40).map(([key]) => key),
   )
-  const [lease] = buildPageMap(file, 'lease').leaves
+  const [lease] = buildBoltPageMap(file, 'lease').leaves
   expect(lease).toMatchObject({ leaf: true, span: 7 })
   expect(kinds.slice(lease?.id, (lease?.id ?? 0) + 7)).toEqual(['leaf', ...Array<string>(6).fill('overflow')])
 })

@@ -2,7 +2,7 @@ import { decodeKeyValue, type KeyValue } from '../../model/pb/mvccpb.ts'
 import type { BoltRow } from './bolt-page.ts'
 
 /** A decoded row of the `key` bucket. For a tombstone, `kv` has only the key. */
-export interface KeyRow {
+export interface KeyBucketRow {
   readonly main: number
   readonly sub: number
   readonly tombstone: boolean
@@ -12,14 +12,14 @@ export interface KeyRow {
 }
 
 /** The fatal errors etcd reports when it cannot rebuild its key index from the `key` bucket. */
-export const INDEX_RESTORE_ERRORS = {
+export const KEY_INDEX_RESTORE_ERRORS = {
   unreadable: 'failed to unmarshal mvccpb.KeyValue',
   revisionOutOfOrder: "panic: 'put' with an unexpected smaller revision",
 } as const
 
 /** Decodes a row of the `key` bucket. Returns null if the bytes are malformed. */
-export function decodeKeyRow(bytes: BoltRow): KeyRow | null {
-  const revision = readRevision(bytes.key)
+export function decodeKeyBucketRow(bytes: BoltRow): KeyBucketRow | null {
+  const revision = decodeRevisionBytes(bytes.key)
   const kv = decodeKeyValue(bytes.value)
   if (revision === null || !kv.ok) return null
   return { ...revision, tombstone: bytes.key[17] === TOMBSTONE, kv: kv.value, bytes }
@@ -28,7 +28,9 @@ export function decodeKeyRow(bytes: BoltRow): KeyRow | null {
 const TOMBSTONE = 0x74
 
 /** Decodes etcd's 17-byte revision encoding into main and sub revision. Returns null if it is malformed. */
-export function readRevision(bytes: Uint8Array): { readonly main: number; readonly sub: number } | null {
+export function decodeRevisionBytes(
+  bytes: Uint8Array,
+): { readonly main: number; readonly sub: number } | null {
   if (bytes.length < 17) return null
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const main = Number(view.getBigUint64(0))

@@ -1,30 +1,30 @@
-import type { BoltFile, ParsedPage } from './bolt-reader.ts'
+import type { BoltFile, ParsedBoltPage } from './bolt-reader.ts'
 
-export type PageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
+export type BoltPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
 /**
  * The kind of every page in a db file, and the pages that belong to one bucket's tree. A page that no tree reaches is
  * free.
  */
-export interface PageMap {
+export interface BoltPageMap {
   /** The kind of each page, indexed by page ID up to the high-water mark. */
-  readonly kinds: readonly PageKind[]
+  readonly kinds: readonly BoltPageKind[]
   readonly bucketPages: ReadonlySet<number>
   /** The bucket's branch pages by level, from the root down. */
-  readonly levels: readonly (readonly ParsedPage[])[]
+  readonly levels: readonly (readonly ParsedBoltPage[])[]
   /** The bucket's leaf pages in key order. A leaf with ID 0 is stored inline in the root bucket. */
-  readonly leaves: readonly ParsedPage[]
+  readonly leaves: readonly ParsedBoltPage[]
 }
 
-export function buildPageMap(file: BoltFile, bucket: string): PageMap {
-  const kinds: PageKind[] = Array.from({ length: file.pages.highWater }, (_, id) =>
+export function buildBoltPageMap(file: BoltFile, bucket: string): BoltPageMap {
+  const kinds: BoltPageKind[] = Array.from({ length: file.pages.highWater }, (_, id) =>
     id < 2 ? 'meta' : 'free',
   )
   if (file.freelist !== null) kinds[file.freelist] = 'freelist'
   const bucketPages = new Set<number>()
-  const levels: ParsedPage[][] = []
-  const leaves: ParsedPage[] = []
-  const walk = (page: ParsedPage, wanted: boolean, level: number): void => {
+  const levels: ParsedBoltPage[][] = []
+  const leaves: ParsedBoltPage[] = []
+  const walk = (page: ParsedBoltPage, wanted: boolean, level: number): void => {
     for (let i = page.id === 0 ? page.span : 0; i < page.span; i++) {
       kinds[page.id + i] = i > 0 ? 'overflow' : page.leaf ? 'leaf' : 'branch'
     }

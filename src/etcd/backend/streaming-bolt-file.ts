@@ -1,6 +1,6 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { MAX_META_REGION_BYTES, readNewestMeta, type ParsedMeta } from './bolt-meta.ts'
+import { MAX_META_REGION_BYTES, readNewestBoltMeta, type ParsedBoltMeta } from './bolt-meta.ts'
 import {
   CORRUPT_TREE_MESSAGE,
   readBranchElement,
@@ -9,15 +9,15 @@ import {
   parseBucketRoot,
   readLeafRow,
   readPageBytes,
-  PageReader,
+  BoltPageReader,
   parseTreePage,
   type BoltRow,
-  type LeafRow,
+  type BoltLeafRow,
   type BoltPage,
 } from './bolt-page.ts'
 
 /** A row's page ID and element index. Page 0 means the row is in an inline bucket, which has no page of its own. */
-export interface RowLocation {
+export interface BoltRowLocation {
   readonly page: number
   readonly element: number
 }
@@ -40,8 +40,8 @@ export class StreamingBoltFile {
   /** Total bytes of the rows visited so far. Overlapping elements in a corrupt file push this past the file size. */
   private rowBytes = 0
   private readonly source: ByteSource
-  private readonly meta: ParsedMeta
-  private readonly reader: PageReader
+  private readonly meta: ParsedBoltMeta
+  private readonly reader: BoltPageReader
   /** One-page cache. Rows are usually requested in order, so most lookups hit the same page. */
   private last: { readonly id: number; readonly page: BoltPage } | null = null
 
@@ -51,9 +51,9 @@ export class StreamingBoltFile {
    */
   static open(
     source: ByteSource,
-    visit: (bucket: string, row: BoltRow, location: RowLocation) => void = () => undefined,
+    visit: (bucket: string, row: BoltRow, location: BoltRowLocation) => void = () => undefined,
   ): Result<StreamingBoltFile> {
-    const meta = readNewestMeta(source.read(0, Math.min(source.size, MAX_META_REGION_BYTES)))
+    const meta = readNewestBoltMeta(source.read(0, Math.min(source.size, MAX_META_REGION_BYTES)))
     if (!meta.ok) return meta
     const file = new StreamingBoltFile(source, meta.value)
     try {
@@ -65,10 +65,10 @@ export class StreamingBoltFile {
     }
   }
 
-  private constructor(source: ByteSource, meta: ParsedMeta) {
+  private constructor(source: ByteSource, meta: ParsedBoltMeta) {
     this.source = source
     this.meta = meta
-    this.reader = new PageReader(source, meta)
+    this.reader = new BoltPageReader(source, meta)
     this.pageSize = meta.pageSize
     this.txid = meta.txid
     this.freelistSynced = meta.freelist !== null
@@ -76,20 +76,20 @@ export class StreamingBoltFile {
   }
 
   /** Reads the row at a location that was passed to `visit`. Does not work for inline buckets. */
-  rowAt({ page, element }: RowLocation): BoltRow {
+  rowAt({ page, element }: BoltRowLocation): BoltRow {
     if (this.last?.id !== page) {
       this.last = { id: page, page: parseTreePage(readPageBytes(this.source, this.meta, page)) }
     }
     return readLeafRow(this.last.page, element)
   }
 
-  private walk(visit: (bucket: string, row: BoltRow, location: RowLocation) => void): void {
+  private walk(visit: (bucket: string, row: BoltRow, location: BoltRowLocation) => void): void {
     this.visitSubtree(this.meta.root, 0, ({ key, value, isBucket }) => {
       if (!isBucket) return
       const { page, inline } = parseBucketRoot(value)
       const name = decodeBucketName(key)
       let count = 0
-      const onRow = (row: LeafRow, location: RowLocation): void => {
+      const onRow = (row: BoltLeafRow, location: BoltRowLocation): void => {
         count++
         visit(name, row, location)
       }
@@ -106,7 +106,7 @@ export class StreamingBoltFile {
   private visitSubtree(
     id: number,
     level: number,
-    onRow: (row: LeafRow, location: RowLocation) => void,
+    onRow: (row: BoltLeafRow, location: BoltRowLocation) => void,
   ): void {
     this.visitPage(this.reader.readTreePage(id), id, level, onRow)
   }
@@ -115,7 +115,7 @@ export class StreamingBoltFile {
     page: BoltPage,
     id: number,
     level: number,
-    onRow: (row: LeafRow, location: RowLocation) => void,
+    onRow: (row: BoltLeafRow, location: BoltRowLocation) => void,
   ): void {
     if (page.isLeaf) {
       for (let element = 0; element < page.count; element++) {

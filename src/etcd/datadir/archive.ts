@@ -2,7 +2,7 @@ import { Gunzip, Unzip, UnzipInflate } from 'fflate'
 
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { hasBoltMagic, type DataFile, SparseFileBuilder } from './data-file.ts'
+import { hasBoltMagic, type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import { TarReader } from './tar.ts'
 import { isAllZeros } from '../../base/zeros.ts'
 
@@ -25,7 +25,7 @@ const TRUNCATED_ARCHIVE = 'the archive ends inside a file'
  * Extracts the files of a `.tar`, `.tar.gz` or `.zip`, or a single gzipped db, which is named after `path`. Returns
  * null if the bytes are not an archive.
  */
-export function extractArchive(path: string, source: ByteSource): Result<readonly DataFile[]> | null {
+export function extractArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> | null {
   const head = source.read(0, 512)
   const other = UNSUPPORTED_FORMATS.find(({ magic }) => magic.every((byte, i) => head[i] === byte))
   if (other !== undefined)
@@ -43,7 +43,7 @@ const UNSUPPORTED_FORMATS = [
   { name: '7z', magic: [0x37, 0x7a, 0xbc, 0xaf] },
 ] as const
 
-function extractTar(source: ByteSource): Result<readonly DataFile[]> {
+function extractTar(source: ByteSource): Result<readonly DataDirFile[]> {
   const tar = new TarReader()
   const budget = new SizeBudget()
   for (let at = 0; at < source.size && tar.problem === null && !budget.exceeded; at += CHUNK_BYTES) {
@@ -53,7 +53,7 @@ function extractTar(source: ByteSource): Result<readonly DataFile[]> {
   return budget.exceeded ? err(TOO_LARGE) : finishTar(tar)
 }
 
-function extractGzip(path: string, source: ByteSource): Result<readonly DataFile[]> {
+function extractGzip(path: string, source: ByteSource): Result<readonly DataDirFile[]> {
   const tar = new TarReader()
   const singleFile = new SparseFileBuilder()
   const budget = new SizeBudget()
@@ -73,13 +73,13 @@ function extractGzip(path: string, source: ByteSource): Result<readonly DataFile
   return isDb === true ? ok([singleFile.finish(name)]) : finishTar(tar)
 }
 
-function finishTar(tar: TarReader): Result<readonly DataFile[]> {
+function finishTar(tar: TarReader): Result<readonly DataDirFile[]> {
   tar.finish()
   return tar.problem === null ? ok(tar.files) : err(tar.problem)
 }
 
-function extractZip(source: ByteSource): Result<readonly DataFile[]> {
-  const files: DataFile[] = []
+function extractZip(source: ByteSource): Result<readonly DataDirFile[]> {
+  const files: DataDirFile[] = []
   const budget = new SizeBudget()
   let problem: string | null = null
   let open = 0

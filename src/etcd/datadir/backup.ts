@@ -3,8 +3,8 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { ByteSource } from '../../base/byte-source.ts'
 import { equalBytes } from '../../base/bytes.ts'
 import { writeMetaPage } from '../backend/bolt-encode.ts'
-import { MAX_META_REGION_BYTES, readNewestMeta } from '../backend/bolt-meta.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import { MAX_META_REGION_BYTES, readNewestBoltMeta } from '../backend/bolt-meta.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 import type { Json } from '../../base/big-json.ts'
 
 /**
@@ -15,9 +15,9 @@ import type { Json } from '../../base/big-json.ts'
  * - `cut`: the file is truncated, for example by an interrupted upload.
  * - `no-hash`: a db copied from a data directory.
  */
-export type BackupState = 'whole' | 'opened' | 'changed' | 'cut' | 'no-hash'
+export type BackupIntegrity = 'whole' | 'opened' | 'changed' | 'cut' | 'no-hash'
 
-export interface Backup extends BackupCheck {
+export interface InspectedBackup extends BackupCheck {
   readonly file: string
   /** The backup's current revision. For a truncated file, this is only as far as it can be read. */
   readonly revision: number
@@ -28,7 +28,7 @@ export interface Backup extends BackupCheck {
 }
 
 interface BackupCheck {
-  readonly state: BackupState
+  readonly state: BackupIntegrity
   /** The error `snapshot restore` fails with unless the hash check is skipped, or null if it accepts the file. */
   readonly restoreError: string | null
 }
@@ -46,7 +46,7 @@ const MAX_REHASH_BYTES = 128 * 1024 * 1024
 const MAX_UNDONE_TRANSACTIONS = 4
 
 /** Inspects a standalone db file as a backup. Returns null if the input is not a single readable or truncated db. */
-export function inspectBackup({ dir, db }: ParsedMember): Backup | null {
+export function inspectBackup({ dir, db }: ParsedMemberDir): InspectedBackup | null {
   const file = dir.snap.get('db')
   const isStandalone = !dir.isDataDir && dir.wal.size === 0 && dir.snap.size === 1
   if (!isStandalone || file === undefined) return null
@@ -65,11 +65,18 @@ export function inspectBackup({ dir, db }: ParsedMember): Backup | null {
 
 /** Returns the db size in bytes according to the meta pages, or 0 if they are unreadable. */
 function readDeclaredSize(file: ByteSource): number {
-  const meta = readNewestMeta(file.read(0, Math.min(MAX_META_REGION_BYTES, file.size)))
+  const meta = readNewestBoltMeta(file.read(0, Math.min(MAX_META_REGION_BYTES, file.size)))
   return meta.ok ? meta.value.highWater * meta.value.pageSize : 0
 }
 
-export function backupToJson({ state, restoreError, revision, keys, bytes, declaredBytes }: Backup): Json {
+export function backupToJson({
+  state,
+  restoreError,
+  revision,
+  keys,
+  bytes,
+  declaredBytes,
+}: InspectedBackup): Json {
   if (state === 'cut')
     return { hash_ok: false, state, refused: restoreError, bytes, told_bytes: declaredBytes }
   return {
@@ -108,7 +115,7 @@ function hashWithHead(head: Uint8Array, file: ByteSource, end: number): Uint8Arr
  * saved.
  */
 function earlierHeads(head: Uint8Array): readonly Uint8Array[] {
-  const meta = readNewestMeta(head)
+  const meta = readNewestBoltMeta(head)
   if (!meta.ok) return []
   return Array.from({ length: MAX_UNDONE_TRANSACTIONS }, (_, i) => {
     const before = new Uint8Array(head)

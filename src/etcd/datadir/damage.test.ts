@@ -1,4 +1,4 @@
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
@@ -6,9 +6,9 @@ import { Rng } from '../../base/rng.ts'
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import { Disk } from '../disk/disk.ts'
 import { recoverFromDisk } from '../server/start/recover.ts'
-import { DEFAULT_SEGMENT_BYTES } from '../wal/wal.ts'
-import { type DataFile, createDataFile } from './data-file.ts'
-import { expandArchive, inspectDataDirs } from './inspect.ts'
+import { DEFAULT_WAL_SEGMENT_BYTES } from '../wal/wal.ts'
+import { type DataDirFile, createDataDirFile } from './data-file.ts'
+import { extractIfArchive, inspectDataDirs } from './inspect.ts'
 import type { Json } from '../../base/big-json.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 
@@ -17,7 +17,7 @@ const WAL = 'member/wal/0000000000000000-0000000000000000.wal'
 /** Loads a sample data directory, dropping the WAL's preallocated zeros. */
 function sample(name: string): Map<string, Uint8Array> {
   const url = new URL(`../../../tests/fixtures/datadir/${name}.tar.gz`, import.meta.url)
-  const files = expandArchive(name, sourceFromBytes(readFileSync(url)))
+  const files = extractIfArchive(name, byteSourceFromArray(readFileSync(url)))
   if (!files.ok) throw new Error(files.error)
   return new Map(
     files.value.map(({ path, source }) => [
@@ -33,7 +33,7 @@ const LAST_RECORD = 5472
 const A_MIDDLE_RECORD = 2900
 
 function verdict(files: Map<string, Uint8Array>): { readonly [name: string]: Json } {
-  const list = [...files].map(([path, bytes]): DataFile => createDataFile(path, bytes))
+  const list = [...files].map(([path, bytes]): DataDirFile => createDataDirFile(path, bytes))
   const result = inspectDataDirs(list)
   if (!result.ok) throw new Error(result.error)
   return result.value.verdict as { readonly [name: string]: Json }
@@ -129,7 +129,7 @@ describe('a corrupt data directory', () => {
         return rng.below(5) === 0 ? bytes.slice(0, rng.below(bytes.length)) : bytes
       })
       const fatal = verdict(files).fatal ?? null
-      const started = recoverFromDisk(toDisk(files), getReleaseBehavior('3.4'), DEFAULT_SEGMENT_BYTES)
+      const started = recoverFromDisk(toDisk(files), getReleaseBehavior('3.4'), DEFAULT_WAL_SEGMENT_BYTES)
       expect(fatal).toBe(started.ok ? null : formatFatalLogLine(started.error, '3.4'))
       seen.add(fatal)
     }
@@ -141,7 +141,7 @@ describe('an archive', () => {
   it('that is truncated is rejected with an error message', () => {
     const url = new URL('../../../tests/fixtures/datadir/a-single.tar.gz', import.meta.url)
     const bytes = new Uint8Array(readFileSync(url)).slice(0, 30_000)
-    const files = expandArchive('cut', sourceFromBytes(bytes))
+    const files = extractIfArchive('cut', byteSourceFromArray(bytes))
     expect(files.ok ? 'read' : files.error).toMatch(/archive/)
   })
 })

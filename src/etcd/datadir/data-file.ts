@@ -1,16 +1,16 @@
-import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
+import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
 import { SparseBytes } from '../../base/sparse-bytes.ts'
 import { isAllZeros } from '../../base/zeros.ts'
 import { BOLT_MAGIC } from '../backend/bolt-format.ts'
 
 /** A file from a data directory: its path and a source to read its bytes from. */
-export interface DataFile {
+export interface DataDirFile {
   readonly path: string
   readonly source: ByteSource
 }
 
-export function createDataFile(path: string, bytes: Uint8Array): DataFile {
-  return { path, source: sourceFromBytes(bytes) }
+export function createDataDirFile(path: string, bytes: Uint8Array): DataDirFile {
+  return { path, source: byteSourceFromArray(bytes) }
 }
 
 /**
@@ -37,7 +37,7 @@ export class SparseFileBuilder {
     }
   }
 
-  finish(path: string): DataFile {
+  finish(path: string): DataDirFile {
     return { path, source: this.bytes }
   }
 }

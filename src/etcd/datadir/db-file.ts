@@ -6,23 +6,23 @@ import { ok, type Result } from '../../base/result.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { BoltRow } from '../backend/bolt-page.ts'
 import { StreamingBoltFile } from '../backend/streaming-bolt-file.ts'
-import { readRevision } from '../backend/key-rows.ts'
+import { decodeRevisionBytes } from '../backend/key-rows.ts'
 import type { AuthStore } from '../server/auth/auth-store.ts'
 import type { ActiveAlarms } from '../server/rpc/alarms.ts'
 import { decodeAlarmRow, decodeLeaseRow, type LeaseRow } from '../server/storage/api-rows.ts'
 import { readAuthStore } from '../server/storage/auth-rows.ts'
-import { type ClusterRows, readClusterRows } from '../server/storage/cluster-rows.ts'
+import { type BackendClusterMetadata, readBackendClusterMetadata } from '../server/storage/cluster-rows.ts'
 import { type Json, parseBigJson } from '../../base/big-json.ts'
-import { KeyTable } from './key-table.ts'
+import { KeyBucketIndex } from './key-table.ts'
 import { formatTextOrHex } from './format-bytes.ts'
 import { formatValuePreview } from './format-value.ts'
 
 /** The decoded contents of an etcd backend file (`member/snap/db`). */
-export interface DbFile extends ClusterRows {
+export interface DbFile extends BackendClusterMetadata {
   readonly bolt: StreamingBoltFile
   readonly fileSize: number
   readonly consistentIndex: number | null
-  readonly rows: KeyTable
+  readonly rows: KeyBucketIndex
   readonly currentRevision: number
   /** The last finished compaction revision, or 0 if the db was never compacted. */
   readonly compactRevision: number
@@ -39,7 +39,7 @@ export interface DbFile extends ClusterRows {
 /** Parses a backend db in a single pass, page by page. The values in the `key` bucket are not kept in memory. */
 export function readDb(file: ByteSource): Result<DbFile> {
   const source = new BlockCache(file)
-  const rows = new KeyTable()
+  const rows = new KeyBucketIndex()
   const smallBuckets = new Map<string, BoltRow[]>()
   const bolt = StreamingBoltFile.open(source, (bucket, row, location) => {
     if (bucket === 'key') rows.add(row, location)
@@ -65,7 +65,7 @@ export function readDb(file: ByteSource): Result<DbFile> {
     compactRevision,
     scheduledCompactRevision: decodeMainRevision(meta.get('scheduledCompactRev')),
     hashKv: rows.hash(compactRevision),
-    ...readClusterRows(getBucketRows),
+    ...readBackendClusterMetadata(getBucketRows),
     leases: getBucketRows('lease').flatMap(decodeLeaseRow),
     alarms: getBucketRows('alarm').flatMap(decodeAlarmRow),
     auth: readAuthStore(getBucketRows),
@@ -115,7 +115,7 @@ export function getBucketRows(db: DbFile, bucket: string): readonly BoltRow[] {
   return db.smallBuckets.get(bucket) ?? []
 }
 
-function keyListToJson(rows: KeyTable, liveRows: readonly number[]): Json {
+function keyListToJson(rows: KeyBucketIndex, liveRows: readonly number[]): Json {
   return liveRows.flatMap((row) => rows.kv(row) ?? []).map(keyValueToJson)
 }
 
@@ -130,7 +130,7 @@ export function keyValueToJson(kv: KeyValue): Json {
   }
 }
 
-function historyToJson(rows: KeyTable): Json {
+function historyToJson(rows: KeyBucketIndex): Json {
   const byRevision = new Map<number, Json[]>()
   for (let i = 0; i < rows.length; i++) {
     const row = rows.row(i)
@@ -156,7 +156,7 @@ function decodeUint64(bytes: Uint8Array | undefined): number | null {
 }
 
 function decodeMainRevision(bytes: Uint8Array | undefined): number | null {
-  return bytes === undefined ? null : (readRevision(bytes)?.main ?? null)
+  return bytes === undefined ? null : (decodeRevisionBytes(bytes)?.main ?? null)
 }
 
 function resultToArray<T>(result: Result<T>): T[] {

@@ -4,11 +4,11 @@ import type { ReleaseBehavior } from '../../model/releases/releases.ts'
 import { fatalErrorForEntry } from '../server/membership/incompatible-entry.ts'
 import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
 import { memberIdFromV2Path } from '../server/payload.ts'
-import type { BootState } from '../server/start/read-boot-state.ts'
-import type { WalLog } from '../wal/wal-log.ts'
+import type { DiskStateAtBoot } from '../server/start/read-boot-state.ts'
+import type { WalRecordIndex } from '../wal/wal-log.ts'
 import type { DbFile } from './db-file.ts'
 
-export interface FatalReplay {
+export interface FatalWalReplayError {
   /** etcd's last log line before it exits, as `<msg>: <error>`. */
   readonly fatal: string
   /** Index of the log entry that causes the fatal error, or null if the cause is not an entry. */
@@ -19,18 +19,18 @@ export interface FatalReplay {
 const UNKNOWN_MEMBER = 'panic: failed to update; member unknown'
 
 /** Returns the fatal error that a server would hit while replaying its WAL, or null if the replay succeeds. */
-export function findFatalReplay(
-  wal: WalLog,
-  { contents: { rows }, db, known }: BootState<DbFile>,
+export function findFatalWalReplayError(
+  wal: WalRecordIndex,
+  { contents: { rows }, db, known }: DiskStateAtBoot<DbFile>,
   etcd: ReleaseBehavior,
-): FatalReplay | null {
+): FatalWalReplayError | null {
   const applied = db?.consistentIndex ?? 0
   let members = known.membership
   for (let i = 0; i < rows.length; i++) {
     const row = rows.at(i)
     const isNew = wal.index(row) > applied
     const isChange = wal.kind(row) === 'conf_change' && (isNew || etcd.members === 'v2-store')
-    const entry = isChange || isReleaseDependent(wal.kind(row)) ? wal.entry(row) : null
+    const entry = isChange || isEntryKindReleaseDependent(wal.kind(row)) ? wal.entry(row) : null
     if (entry === null) continue
     const payload = decodeEntryPayload(entry.type === 'EntryNormal' ? entry.data : null)
     const publisher = payload.ok ? publishingMemberId(payload.value, etcd) : null
@@ -53,7 +53,7 @@ function publishingMemberId(payload: EntryPayload, { dropsV2Puts }: ReleaseBehav
 }
 
 /** Checks whether an entry kind is release-dependent: some etcd releases do not support it, or it carries a version. */
-export function isReleaseDependent(kind: string): boolean {
+export function isEntryKindReleaseDependent(kind: string): boolean {
   return kind.startsWith('v2:') || NEWER_ENTRY_KINDS.has(kind)
 }
 

@@ -2,25 +2,25 @@ import fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE, id64 } from '../../base/id64.ts'
 import {
-  deleteRangeRequest,
-  internalRaftRequest,
+  createDeleteRangeRequest,
+  createInternalRaftRequest,
   type InternalRaftRequest,
-  putRequest,
+  createPutRequest,
   type RequestOp,
 } from '../../model/pb/etcdserverpb.ts'
-import { revisionHeader } from '../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../model/pb/rpcpb.ts'
 import { applyRequest, type StateMachine } from '../server/apply-request.ts'
-import { ApiState } from '../server/rpc/api-state.ts'
+import { ClientApiState } from '../server/rpc/api-state.ts'
 import { readBackend } from '../server/storage/backend-image.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { Lessor } from '../lease/lessor.ts'
 import { readDb } from './db-file.ts'
-import { FileKeySpace } from './file-key-space.ts'
-import { expandArchive } from './inspect.ts'
+import { FileBackedKeySpace } from './file-key-space.ts'
+import { extractIfArchive } from './inspect.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 /** A db from a real etcd: 19 revisions, some deleted keys and one key attached to a lease. */
@@ -35,10 +35,10 @@ const puts = fc
     lease: leases,
     ignoreValue: fc.boolean(),
   })
-  .map(({ key, value, lease, ignoreValue }) => ({ ...putRequest(key, value), lease, ignoreValue }))
+  .map(({ key, value, lease, ignoreValue }) => ({ ...createPutRequest(key, value), lease, ignoreValue }))
 const deletes = fc
   .tuple(keys, fc.constantFrom('', '\0', 'b', 't').map(encodeUtf8))
-  .map(([key, rangeEnd]) => ({ ...deleteRangeRequest(key), rangeEnd }))
+  .map(([key, rangeEnd]) => ({ ...createDeleteRangeRequest(key), rangeEnd }))
 const ops = fc.array(
   fc.oneof(
     puts.map((request): RequestOp => ({ kind: 'put', request })),
@@ -68,8 +68,10 @@ it('returns the same responses as a running server, and ends with the same keys,
     fc.property(fc.array(requests, { maxLength: 30 }), (list) => {
       const [fromServer, fromFile] = [serverState(), fileState()]
       for (const [i, fields] of list.entries()) {
-        const request = internalRaftRequest(id64(i + 1), fields)
-        const responses = [fromServer, fromFile].map((one) => applyRequest(one, request, revisionHeader, 0))
+        const request = createInternalRaftRequest(id64(i + 1), fields)
+        const responses = [fromServer, fromFile].map((one) =>
+          applyRequest(one, request, revisionOnlyResponseHeader, 0),
+        )
         expect(responses[1]).toEqual(responses[0])
       }
       expect(fromFile.kv.hashKv()).toBe(fromServer.kv.hashKv())
@@ -87,7 +89,7 @@ it('returns the same responses as a running server, and ends with the same keys,
 function serverState() {
   const read = readBackend(DB)
   if (!read.ok) throw new Error(read.error)
-  const api = new ApiState(1000)
+  const api = new ClientApiState(1000)
   api.restore(read.value)
   const { kv } = read.value
   const { lessor, alarms, auth } = api
@@ -95,9 +97,9 @@ function serverState() {
 }
 
 function fileState() {
-  const db = readDb(sourceFromBytes(DB))
+  const db = readDb(byteSourceFromArray(DB))
   if (!db.ok) throw new Error(db.error)
-  const kv = new FileKeySpace(db.value)
+  const kv = new FileBackedKeySpace(db.value)
   const lessor = new Lessor(2)
   lessor.restore(db.value.leases, kv.leasedKeys())
   const { alarms, auth } = db.value
@@ -106,7 +108,7 @@ function fileState() {
 
 function sampleDb(): Uint8Array {
   const archive = new URL('../../../tests/fixtures/datadir/a-single.tar.gz', import.meta.url)
-  const files = expandArchive('a', sourceFromBytes(readFileSync(archive)))
+  const files = extractIfArchive('a', byteSourceFromArray(readFileSync(archive)))
   const db = files.ok ? files.value.find(({ path }) => path.endsWith('/db'))?.source : undefined
   if (db === undefined) throw new Error('the sample has a db')
   return db.read(0, db.size)

@@ -3,30 +3,30 @@ import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { encodeKeyValue, encodeTombstone, type KeyValue } from '../../model/pb/mvccpb.ts'
-import type { KeyRow } from '../backend/key-rows.ts'
-import { type RangeMatches, KeySpace } from '../mvcc/key-space.ts'
+import type { KeyBucketRow } from '../backend/key-rows.ts'
+import { type KvsInRange, KeySpace } from '../mvcc/key-space.ts'
 import { type Revision, revisionToBytes } from '../mvcc/revision.ts'
-import type { KeyRange, KeyText } from '../mvcc/tree-index.ts'
+import type { KeyRange, MvccKeyString } from '../mvcc/tree-index.ts'
 import type { DbFile } from './db-file.ts'
-import { KeyTable } from './key-table.ts'
+import { KeyBucketIndex } from './key-table.ts'
 
 /** Either the row number of a row in the db file, or a row added by WAL replay. */
-type Row = number | KeyRow
+type Row = number | KeyBucketRow
 
 /** An MVCC key space backed by a read-only db file, with the changes from WAL replay kept in memory. */
-export class FileKeySpace extends KeySpace {
-  private readonly base: KeyTable
+export class FileBackedKeySpace extends KeySpace {
+  private readonly base: KeyBucketIndex
   /** The db file's KV hash, or null once the key space has been modified. */
   private baseHash: number | null
   /** Numbers of the db file's rows that compaction has removed. */
   private readonly compactedRows = new Set<number>()
-  private added: KeyRow[] = []
+  private added: KeyBucketRow[] = []
   /** The latest row of each live key. */
-  private readonly head: Map<KeyText, Row>
+  private readonly head: Map<MvccKeyString, Row>
 
   constructor(db: DbFile | null) {
     super()
-    this.base = db?.rows ?? new KeyTable()
+    this.base = db?.rows ?? new KeyBucketIndex()
     this.baseHash = db?.hashKv ?? null
     this.compactRev = db?.compactRevision ?? 0
     this.rev = Math.max(db?.currentRevision ?? 1, this.compactRev)
@@ -48,7 +48,7 @@ export class FileKeySpace extends KeySpace {
   }
 
   /** Iterates over the live keys that are attached to a lease. */
-  *leasedKeys(): Iterable<readonly [key: KeyText, lease: Id64]> {
+  *leasedKeys(): Iterable<readonly [key: MvccKeyString, lease: Id64]> {
     for (const [key, row] of this.head) {
       const lease = typeof row === 'number' ? this.base.lease(row) : row.kv.lease
       if (lease !== ID_NONE) yield [key, lease]
@@ -70,7 +70,7 @@ export class FileKeySpace extends KeySpace {
     return crc
   }
 
-  protected kvsAt({ start, end }: KeyRange, main: number, limit: number): RangeMatches {
+  protected kvsAt({ start, end }: KeyRange, main: number, limit: number): KvsInRange {
     const head = main >= this.latestRevision ? this.head : this.headAt(main)
     const isSingleKey = end === `${start}\0`
     const all = isSingleKey ? (head.has(start) ? [start] : []) : [...head.keys()]
@@ -131,7 +131,7 @@ export class FileKeySpace extends KeySpace {
     return Math.max(this.rev, this.added.at(-1)?.main ?? 0)
   }
 
-  private add(row: KeyRow): void {
+  private add(row: KeyBucketRow): void {
     this.baseHash = null
     this.added.push(row)
     const key = toBinaryString(row.kv.key)
@@ -147,8 +147,8 @@ export class FileKeySpace extends KeySpace {
     for (const row of this.added) if (row.main <= main) yield row
   }
 
-  private headAt(main: number): Map<KeyText, Row> {
-    const head = new Map<KeyText, Row>()
+  private headAt(main: number): Map<MvccKeyString, Row> {
+    const head = new Map<MvccKeyString, Row>()
     for (const row of this.rows(main)) {
       const key = toBinaryString(typeof row === 'number' ? this.base.key(row) : row.kv.key)
       if (this.isTombstone(row)) head.delete(key)
@@ -169,6 +169,6 @@ export class FileKeySpace extends KeySpace {
 /** The empty key, used by the placeholder row that only bumps the revision. */
 const EMPTY_KEY = toBinaryString(EMPTY_BYTES)
 
-function mainRevisionOf(base: KeyTable, row: Row): number {
+function mainRevisionOf(base: KeyBucketIndex, row: Row): number {
   return typeof row === 'number' ? base.main(row) : row.main
 }

@@ -1,15 +1,19 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { decodeMember, memberId, type Member } from '../../model/pb/membership.ts'
+import { decodeMember, computeInitialMemberId, type Member } from '../../model/pb/membership.ts'
 import { EMPTY_HARD_STATE } from '../../model/pb/raftpb.ts'
-import { type ClusterConfig, defaultConfig, type ConfiguredMember } from '../../model/recording/config.ts'
-import type { DataDirFile, DataDirMember } from '../../model/data-dirs/data-dirs.ts'
+import {
+  type ClusterConfig,
+  defaultClusterConfig,
+  type ConfiguredMember,
+} from '../../model/recording/config.ts'
+import type { DataDirFileBytes, DataDirMember } from '../../model/data-dirs/data-dirs.ts'
 import { MAX_DATA_DIRS_BYTES } from '../../model/data-dirs/parse-data-dirs.ts'
-import { printDataDirs } from '../../model/data-dirs/print-data-dirs.ts'
-import { isMemberName, validateConfig } from '../../model/recording/settings.ts'
+import { encodeDataDirs } from '../../model/data-dirs/encode-data-dirs.ts'
+import { isValidMemberName, validateClusterConfig } from '../../model/recording/settings.ts'
 import { getBucketRows } from './db-file.ts'
-import { type ParsedMember, findMemberName } from './parsed-member.ts'
+import { type ParsedMemberDir, findMemberName } from './parsed-member.ts'
 import { membershipAtIndex } from './known-members.ts'
 import { walSegmentUsedBytes } from './used-bytes.ts'
 import { detectRelease } from './verdict.ts'
@@ -24,7 +28,7 @@ const TOO_LARGE = 'these files are too large to simulate: the limit is 128 MB, n
  * `alone` is the index of the member to start with --force-new-cluster, or null to start all members unchanged.
  */
 export function configFromDataDirs(
-  members: readonly ParsedMember[],
+  members: readonly ParsedMemberDir[],
   alone: number | null,
 ): Result<ClusterConfig> {
   const dirs = members.filter(({ wal }) => wal.segments.length > 0)
@@ -33,8 +37,8 @@ export function configFromDataDirs(
   const clusters = new Set(dirs.flatMap(({ wal }) => wal.metadata?.clusterId ?? []))
   if (clusters.size > 1)
     return err('these data dirs belong to different clusters: choose those of one cluster')
-  const known = findKnownMembers(dirs)
-  const owners = dirs.map((dir) => findDirOwner(dir, known.members))
+  const known = findLatestMembership(dirs)
+  const owners = dirs.map((dir) => findMemberOfDataDir(dir, known.members))
   if (new Set(owners.map(({ id }) => id)).size < dirs.length)
     return err('two of these data dirs belong to the same member: choose one of them')
   const nonMembers = owners.filter(({ id }) => !known.members.some((member) => member.id === id))
@@ -52,14 +56,14 @@ export function configFromDataDirs(
     const isNonMember = nonMembers.includes(member)
     const membership = isNonMember ? 'removed' : member.isLearner ? 'learner' : 'voter'
     const unstarted = dir < 0 && member.name === ''
-    const own = (files[dir] ?? []).map(({ path, read }): DataDirFile => ({ path, bytes: read() }))
+    const own = (files[dir] ?? []).map(({ path, read }): DataDirFileBytes => ({ path, bytes: read() }))
     return { name: names[i] ?? '', id: member.id, membership, unstarted, files: own }
   })
   const chosen = alone === null ? undefined : members[alone]
   const forcedIndex = chosen === undefined ? -1 : dirs.indexOf(chosen)
   if (chosen !== undefined && forcedIndex < 0)
     return err('that member has no WAL to start a new cluster from')
-  const text = printDataDirs({
+  const text = encodeDataDirs({
     clusterId: [...clusters][0] ?? ID_NONE,
     confChangeIndex: known.to,
     forceNewClusterMember:
@@ -69,11 +73,11 @@ export function configFromDataDirs(
   if (!text.ok) return text
   const initialCluster = all.map((member, i) => toConfiguredMember(member, names[i] ?? '', i))
   const config: ClusterConfig = {
-    ...defaultConfig(1, detectRelease(members)),
+    ...defaultClusterConfig(1, detectRelease(members)),
     initialCluster,
     dataDirs: text.value,
   }
-  const error = validateConfig(config)
+  const error = validateClusterConfig(config)
   return error === null ? ok(config) : err(error)
 }
 
@@ -81,11 +85,11 @@ export function configFromDataDirs(
  * Returns the membership at the highest commit index among the directories, and that index. If nothing is committed,
  * falls back to the whole WAL and then to the db.
  */
-export function findKnownMembers(dirs: readonly ParsedMember[]): {
+export function findLatestMembership(dirs: readonly ParsedMemberDir[]): {
   readonly members: readonly Member[]
   readonly to: number
 } {
-  const commitOf = ({ wal }: ParsedMember): number => (wal.hardState ?? EMPTY_HARD_STATE).commit
+  const commitOf = ({ wal }: ParsedMemberDir): number => (wal.hardState ?? EMPTY_HARD_STATE).commit
   const [best] = [...dirs].sort((a, b) => commitOf(b) - commitOf(a))
   if (best === undefined) return { members: [], to: 0 }
   const to = commitOf(best)
@@ -109,20 +113,20 @@ export function findKnownMembers(dirs: readonly ParsedMember[]): {
  * Finds the member that owns a data directory, by the ID in its WAL or else by name. Returns a placeholder member if
  * none matches.
  */
-export function findDirOwner(dir: ParsedMember, members: readonly Member[]): Member {
+export function findMemberOfDataDir(dir: ParsedMemberDir, members: readonly Member[]): Member {
   const name = findMemberName(dir) ?? dir.dir.name
   const id = dir.wal.metadata?.nodeId
   const known = members.find((member) => (id === undefined ? member.name === name : member.id === id))
   if (known !== undefined) return known
   const peerURLs: readonly string[] = []
-  return { id: id ?? memberId([name], ''), name, peerURLs, clientURLs: [], isLearner: false }
+  return { id: id ?? computeInitialMemberId([name], ''), name, peerURLs, clientURLs: [], isLearner: false }
 }
 
 /** Returns a unique name for each member: its real name if the simulator accepts it, otherwise `m1`, `m2` and so on. */
 export function assignMemberNames(members: readonly Member[]): readonly string[] {
   const names: string[] = []
   for (const [i, { name }] of members.entries()) {
-    names.push(isMemberName(name) && !names.includes(name) ? name : findUnusedName(names, members, i))
+    names.push(isValidMemberName(name) && !names.includes(name) ? name : findUnusedName(names, members, i))
   }
   return names
 }
@@ -158,7 +162,7 @@ interface FileToCopy {
  * Lists the files to copy to a simulated disk. Skips files that etcd ignores, such as `.broken` copies and temporary
  * files.
  */
-function listFilesToCopy({ dir }: ParsedMember): readonly FileToCopy[] {
+function listFilesToCopy({ dir }: ParsedMemberDir): readonly FileToCopy[] {
   const out: FileToCopy[] = []
   for (const [name, { source }] of dir.wal) {
     const size = name.endsWith('.wal') ? walSegmentUsedBytes(source) : -1

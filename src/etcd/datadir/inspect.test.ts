@@ -1,8 +1,8 @@
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
-import { expandArchive, inspectDataDirs } from './inspect.ts'
+import { extractIfArchive, inspectDataDirs } from './inspect.ts'
 import { type Json, parseBigJson, printBigJson } from '../../base/big-json.ts'
 
 const SAMPLES = ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments']
@@ -16,7 +16,7 @@ function expected(name: string): { dirs: { [name: string]: Json }; verdict: { [n
 
 describe('inspect, on data directories from a real etcd', () => {
   it.each(SAMPLES)('reports the expected contents and boot verdict for %s', (name) => {
-    const files = expandArchive(name, sourceFromBytes(readFileSync(fixture(`${name}.tar.gz`))))
+    const files = extractIfArchive(name, byteSourceFromArray(readFileSync(fixture(`${name}.tar.gz`))))
     const result = files.ok ? inspectDataDirs(files.value) : files
     if (!result.ok) throw new Error(result.error)
     const { dirs, verdict } = expected(name)
@@ -26,7 +26,7 @@ describe('inspect, on data directories from a real etcd', () => {
   })
 
   it('distinguishes two directories with the same name', () => {
-    const files = expandArchive('a', sourceFromBytes(readFileSync(fixture('a-single.tar.gz'))))
+    const files = extractIfArchive('a', byteSourceFromArray(readFileSync(fixture('a-single.tar.gz'))))
     if (!files.ok) throw new Error(files.error)
     const twice = ['monday', 'tuesday'].flatMap((day) =>
       files.value.map((file) => ({ ...file, path: `/backup/${day}/${file.path}` })),
@@ -38,7 +38,7 @@ describe('inspect, on data directories from a real etcd', () => {
   })
 
   it('predicts that a directory without a WAL starts a new cluster on the old db, as real etcd does', () => {
-    const files = expandArchive('a', sourceFromBytes(readFileSync(fixture('a-single.tar.gz'))))
+    const files = extractIfArchive('a', byteSourceFromArray(readFileSync(fixture('a-single.tar.gz'))))
     if (!files.ok) throw new Error(files.error)
     const result = inspectDataDirs(files.value.filter(({ path }) => !path.endsWith('.wal')))
     if (!result.ok) throw new Error(result.error)
@@ -54,9 +54,11 @@ describe('inspect, on data directories from a real etcd', () => {
   })
 
   it('gives no verdict for a standalone db, since there is nothing to boot', () => {
-    const files = expandArchive('a', sourceFromBytes(readFileSync(fixture('a-single.tar.gz'))))
+    const files = extractIfArchive('a', byteSourceFromArray(readFileSync(fixture('a-single.tar.gz'))))
     const db = files.ok ? files.value.find(({ path }) => path.endsWith('/db')) : undefined
-    const result = inspectDataDirs([{ path: 'db', source: db?.source ?? sourceFromBytes(new Uint8Array(0)) }])
+    const result = inspectDataDirs([
+      { path: 'db', source: db?.source ?? byteSourceFromArray(new Uint8Array(0)) },
+    ])
     expect(result.ok && result.value.verdict).toBeNull()
   })
 

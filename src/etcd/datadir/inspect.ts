@@ -3,10 +3,10 @@ import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
 import { extractArchive } from './archive.ts'
-import { type Backup, backupToJson, inspectBackup } from './backup.ts'
-import type { DataFile } from './data-file.ts'
+import { type InspectedBackup, backupToJson, inspectBackup } from './backup.ts'
+import type { DataDirFile } from './data-file.ts'
 import { keyValueToJson } from './db-file.ts'
-import { memberToJson, type ParsedMember, parseMemberDir } from './parsed-member.ts'
+import { memberDirToJson, type ParsedMemberDir, parseMemberDir } from './parsed-member.ts'
 import type { Json } from '../../base/big-json.ts'
 import { groupFilesByMember } from './member-dirs.ts'
 import { validateStandaloneFiles } from './standalone-files.ts'
@@ -14,7 +14,7 @@ import type { BootedState, BootProblem } from './verdict.ts'
 import { type BootReport, buildBootReport, buildBootReportWithoutWal } from './verdicts.ts'
 
 /** The JSON report of `etcdscope inspect`. `tests/fixtures/datadir/README.md` specifies `dirs` and `verdict`. */
-export interface Inspection {
+export interface DataDirInspection {
   readonly dirs: Readonly<Record<string, Json>>
   /** The boot verdict, or null if there is no data directory to boot from. */
   readonly verdict: Json
@@ -26,16 +26,16 @@ export interface Inspection {
 
 /** The result of opening data directories: each member parsed as far as possible, plus the boot verdict. */
 export interface OpenedDataDirs {
-  readonly members: readonly ParsedMember[]
+  readonly members: readonly ParsedMemberDir[]
   readonly verdict: BootReport | null
   /** A one-sentence error if a standalone file is not what its name suggests, otherwise null. */
   readonly problem: string | null
   /** The backup check, or null unless the input is a single standalone db. */
-  readonly backup: Backup | null
+  readonly backup: InspectedBackup | null
 }
 
 /** Returns the files inside an archive, or the file itself if it is not an archive. */
-export function expandArchive(path: string, source: ByteSource): Result<readonly DataFile[]> {
+export function extractIfArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> {
   return extractArchive(path, source) ?? ok([{ path, source }])
 }
 
@@ -43,7 +43,7 @@ export function expandArchive(path: string, source: ByteSource): Result<readonly
  * Parses all the member directories found in `files`. `fallback` names a member whose paths include no directory name.
  */
 export function openDataDirs(
-  files: readonly DataFile[],
+  files: readonly DataDirFile[],
   fallback = 'member',
   release: ReleaseName | null = null,
 ): Result<OpenedDataDirs> {
@@ -66,27 +66,38 @@ export function openDataDirs(
 }
 
 export function inspectDataDirs(
-  files: readonly DataFile[],
+  files: readonly DataDirFile[],
   fallback = 'member',
   release: ReleaseName | null = null,
-): Result<Inspection> {
+): Result<DataDirInspection> {
   const opened = openDataDirs(files, fallback, release)
-  return opened.ok ? ok(buildInspection(opened.value)) : opened
+  return opened.ok ? ok(buildDataDirInspection(opened.value)) : opened
 }
 
-function describeBackupProblem({ state, file, restoreError, bytes, declaredBytes }: Backup): string | null {
+function describeBackupProblem({
+  state,
+  file,
+  restoreError,
+  bytes,
+  declaredBytes,
+}: InspectedBackup): string | null {
   return state === 'cut'
     ? `${file} is truncated: it has ${bytes} bytes, and its db alone ${declaredBytes}`
     : restoreError
 }
 
-export function buildInspection({ members, verdict, problem, backup }: OpenedDataDirs): Inspection {
+export function buildDataDirInspection({
+  members,
+  verdict,
+  problem,
+  backup,
+}: OpenedDataDirs): DataDirInspection {
   return {
     // A db without a hash was copied from a data directory. It is not a damaged backup.
     problem:
       problem ?? (backup === null || backup.state === 'no-hash' ? null : describeBackupProblem(backup)),
     backup: backup === null ? null : backupToJson(backup),
-    dirs: Object.fromEntries(members.map((member) => [member.dir.name, memberToJson(member)])),
+    dirs: Object.fromEntries(members.map((member) => [member.dir.name, memberDirToJson(member)])),
     verdict: verdict === null ? null : verdictToJson(verdict),
   }
 }

@@ -6,16 +6,16 @@ import { crc32c } from '../../base/crc32c.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { BoltRow } from '../backend/bolt-page.ts'
-import type { StreamingBoltFile, RowLocation } from '../backend/streaming-bolt-file.ts'
+import type { StreamingBoltFile, BoltRowLocation } from '../backend/streaming-bolt-file.ts'
 import type { Revision } from '../mvcc/revision.ts'
-import { decodeKeyRow, type KeyRow, INDEX_RESTORE_ERRORS } from '../backend/key-rows.ts'
+import { decodeKeyBucketRow, type KeyBucketRow, KEY_INDEX_RESTORE_ERRORS } from '../backend/key-rows.ts'
 
 /**
  * A compact index of a db's `key` bucket. It omits values and takes about 60 bytes per row, so a multi-gigabyte db can
  * be listed in a browser tab. Row contents are read from the file on demand. Rows are numbered from 0 in revision
  * order.
  */
-export class KeyTable {
+export class KeyBucketIndex {
   /** The distinct keys, indexed by key ID. */
   readonly keys: Uint8Array[] = []
   /** Total size in bytes of all stored keys and values. */
@@ -44,17 +44,17 @@ export class KeyTable {
   }
 
   /** Indexes one bbolt row. A malformed row is skipped and recorded in `problem`. */
-  add(bytes: BoltRow, { page, element }: RowLocation): void {
-    const row = decodeKeyRow(bytes)
+  add(bytes: BoltRow, { page, element }: BoltRowLocation): void {
+    const row = decodeKeyBucketRow(bytes)
     if (row === null) {
-      this.problem ??= INDEX_RESTORE_ERRORS.unreadable
+      this.problem ??= KEY_INDEX_RESTORE_ERRORS.unreadable
       return
     }
     const keyId = this.intern(row.kv.key)
     if (keyId === this.latestRows.length) this.latestRows.push(this.length)
     else {
       if (!this.isBefore(this.latestRows.at(keyId), row))
-        this.problem ??= INDEX_RESTORE_ERRORS.revisionOutOfOrder
+        this.problem ??= KEY_INDEX_RESTORE_ERRORS.revisionOutOfOrder
       this.latestRows.set(keyId, this.length)
     }
     this.mains.push(row.main)
@@ -111,8 +111,8 @@ export class KeyTable {
     return this.file.rowAt({ page, element })
   }
 
-  row(row: number): KeyRow | null {
-    return decodeKeyRow(this.readRawRow(row))
+  row(row: number): KeyBucketRow | null {
+    return decodeKeyBucketRow(this.readRawRow(row))
   }
 
   kv(row: number): KeyValue | null {
@@ -183,7 +183,7 @@ class LazyKeyValue implements KeyValue {
   private read: KeyValue | null = null
 
   constructor(
-    private readonly table: KeyTable,
+    private readonly table: KeyBucketIndex,
     private readonly row: number,
   ) {}
 

@@ -3,12 +3,12 @@ import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
 import { Membership } from '../server/membership/membership.ts'
 import { decodeV2Store } from '../server/storage/v2-store.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 
 /**
  * Reconstructs the cluster membership, including removed members, as of entry `until` from the snapshots and the WAL.
  */
-export function membershipAtIndex({ wal, snaps }: ParsedMember, until: number): Membership {
+export function membershipAtIndex({ wal, snaps }: ParsedMemberDir, until: number): Membership {
   const last = snaps.findLast(({ snapshot }) => snapshot !== null && snapshot.metadata.index <= until)
   const from = last?.snapshot?.metadata.index ?? 0
   const store = decodeV2Store(last?.snapshot?.data ?? EMPTY_BYTES)
@@ -34,7 +34,7 @@ const MEMBERSHIP_ENTRY_KINDS: ReadonlySet<string> = new Set([
  * Checks whether the WAL has a committed entry that removes the member itself. Such a member exits right after it
  * starts.
  */
-export function hasCommittedSelfRemoval({ wal }: ParsedMember): boolean {
+export function hasCommittedSelfRemoval({ wal }: ParsedMemberDir): boolean {
   const selfId = wal.metadata?.nodeId
   const commit = wal.hardState?.commit ?? 0
   for (let i = 0; i < wal.entries; i++) {

@@ -1,6 +1,6 @@
 import { defined } from '../../base/assert.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { hasBoltMagic, type DataFile } from './data-file.ts'
+import { hasBoltMagic, type DataDirFile } from './data-file.ts'
 
 /** One member's files, by file name within its `wal/` and `snap/` directories. */
 export interface MemberDir {
@@ -8,14 +8,14 @@ export interface MemberDir {
   readonly name: string
   /** True if the files come from a data directory, even an incomplete one; false for standalone files. */
   readonly isDataDir: boolean
-  readonly wal: ReadonlyMap<string, DataFile>
-  readonly snap: ReadonlyMap<string, DataFile>
+  readonly wal: ReadonlyMap<string, DataDirFile>
+  readonly snap: ReadonlyMap<string, DataDirFile>
 }
 
 /** Exposes a member's files under the paths etcd expects, `member/wal/…` and `member/snap/…`. */
 export function toFileSet({ wal, snap }: MemberDir): FileSet {
   const files = new Map(
-    [...wal].map(([name, file]): readonly [string, DataFile] => [`member/wal/${name}`, file]),
+    [...wal].map(([name, file]): readonly [string, DataDirFile] => [`member/wal/${name}`, file]),
   )
   for (const [name, file] of snap) files.set(`member/snap/${name}`, file)
   const paths = [...files.keys()].sort()
@@ -30,10 +30,10 @@ export function toFileSet({ wal, snap }: MemberDir): FileSet {
  * `<name>`, or a standalone `.wal`, `.snap` or `db`. A backup may have any name, and counts as a member of that name.
  * `fallback` names a member whose paths include no directory name.
  */
-export function groupFilesByMember(files: readonly DataFile[], fallback: string): MemberDir[] {
+export function groupFilesByMember(files: readonly DataDirFile[], fallback: string): MemberDir[] {
   const found = new Map<
     string,
-    { isDataDir: boolean; wal: Map<string, DataFile>; snap: Map<string, DataFile> }
+    { isDataDir: boolean; wal: Map<string, DataDirFile>; snap: Map<string, DataDirFile> }
   >()
   for (const file of files) {
     const location = locateFile(file)
@@ -67,7 +67,7 @@ interface FileLocation {
   readonly name: string
 }
 
-function locateFile({ path, source }: DataFile): FileLocation | null {
+function locateFile({ path, source }: DataDirFile): FileLocation | null {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.')
   const name = parts.pop()
   if (name === undefined) return null

@@ -11,33 +11,33 @@ import { type Json, parseBigJson } from '../../base/big-json.ts'
 import { classifyEntry } from './entry-kind.ts'
 import { toFileSet, type MemberDir } from './member-dirs.ts'
 import { readSnapFiles, snapDirToJson, type ParsedSnapFile } from './snap-files.ts'
-import { listSegments } from '../wal/segments.ts'
-import { type WalFile, WalLog, type WalProblem } from '../wal/wal-log.ts'
+import { listWalSegments } from '../wal/segments.ts'
+import { type WalFile, WalRecordIndex, type WalProblem } from '../wal/wal-log.ts'
 
 /** A member's data directory, parsed as far as possible: WAL, snapshots and backend db. */
-export interface ParsedMember {
+export interface ParsedMemberDir {
   readonly dir: MemberDir
   readonly files: FileSet
-  readonly wal: WalLog
+  readonly wal: WalRecordIndex
   readonly snaps: readonly ParsedSnapFile[]
   /** The parsed backend, or null if the db file is missing or empty (etcd then initializes it). */
   readonly db: Result<DbFile> | null
 }
 
-export function parseMemberDir(dir: MemberDir): ParsedMember {
+export function parseMemberDir(dir: MemberDir): ParsedMemberDir {
   const db = dir.snap.get('db')
   const files = toFileSet(dir)
   return {
     dir,
     files,
-    wal: new WalLog(files, listSegments(files), classifyEntry),
+    wal: new WalRecordIndex(files, listWalSegments(files), classifyEntry),
     snaps: readSnapFiles(dir.snap),
     db: db === undefined || db.source.size === 0 ? null : readDb(db.source),
   }
 }
 
 /** Builds the `dirs.<member>` object of the `inspect --json` output. */
-export function memberToJson(member: ParsedMember): Json {
+export function memberDirToJson(member: ParsedMemberDir): Json {
   const { wal, db, dir } = member
   const { term, vote, commit } = wal.hardState ?? EMPTY_HARD_STATE
   const problem = db !== null && !db.ok ? { db_problem: db.error } : {}
@@ -64,7 +64,7 @@ function problemLocationToJson(problem: WalProblem | null): Json {
   return problem === null ? null : { file: problem.file, offset: problem.offset }
 }
 
-function entriesToJson(wal: WalLog): Json {
+function entriesToJson(wal: WalRecordIndex): Json {
   const kinds: Record<string, number> = {}
   const changes: Json[] = []
   for (let i = 0; i < wal.entries; i++) {
@@ -94,7 +94,10 @@ function confChangeToJson(entry: Entry): Json[] {
   return [{ index: entry.index, type, node: idToHex(nodeId), context: json?.ok === true ? json.value : null }]
 }
 
-function walFileToJson(wal: WalLog, { name, size, firstRow, rows, validBytes, restIsZero }: WalFile): Json {
+function walFileToJson(
+  wal: WalRecordIndex,
+  { name, size, firstRow, rows, validBytes, restIsZero }: WalFile,
+): Json {
   const types: Record<string, number> = {}
   let [first, last]: (number | null)[] = [null, null]
   for (let row = firstRow; row < firstRow + rows; row++) {
@@ -117,7 +120,7 @@ function walFileToJson(wal: WalLog, { name, size, firstRow, rows, validBytes, re
 }
 
 /** Returns the member's own most recent name, taken from the WAL or else the backend, or null if neither has one. */
-export function findMemberName({ wal, db }: ParsedMember): string | null {
+export function findMemberName({ wal, db }: ParsedMemberDir): string | null {
   const memberId = wal.metadata?.nodeId
   if (memberId === undefined) return null
   for (let i = wal.entries - 1; i >= 0; i--) {

@@ -5,9 +5,9 @@ import { formatInitialCluster } from '../../model/recording/initial-cluster.ts'
 import type { RecoveryPlan, RecoveryStep } from '../../model/data-dirs/recovery-plan.ts'
 import { valueForRelease, type MinorVersion } from '../../model/releases/releases.ts'
 import { getBucketRows } from './db-file.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 import type { OpenedDataDirs } from './inspect.ts'
-import { findKnownMembers, assignMemberNames, findDirOwner } from './import-cluster.ts'
+import { findLatestMembership, assignMemberNames, findMemberOfDataDir } from './import-cluster.ts'
 import { detectRelease, predictBoot } from './verdict.ts'
 
 /** A member of the cluster being recovered, with its data directory if there is one. */
@@ -16,7 +16,7 @@ interface RecoveryMember {
   /** The member's name in the simulator, which is also its etcd name if that is valid in both. */
   readonly name: string
   /** The member's parsed data directory, or null if it was not provided. */
-  readonly dir: ParsedMember | null
+  readonly dir: ParsedMemberDir | null
   /** True if etcd boots from this data directory. */
   readonly canBoot: boolean
 }
@@ -29,7 +29,7 @@ export function buildRecoveryPlan(opened: OpenedDataDirs): RecoveryPlan | null {
 
 /** A db file from which every member can be restored with `snapshot restore`. */
 export interface RestoreSource {
-  readonly read: ParsedMember
+  readonly read: ParsedMemberDir
   /** The file's path as it appears in the restore command. */
   readonly file: string
   /** True if the file has no valid hash, so the restore needs `--skip-hash-check`. */
@@ -47,7 +47,7 @@ export function findRestoreSource({ backup, members }: OpenedDataDirs): RestoreS
     return isRestorable ? { read: first, file: backup.file, skipHashCheck: backup.state !== 'whole' } : null
   }
   if (listRecoveryMembers(members).some(({ canBoot, member }) => canBoot && !member.isLearner)) return null
-  const revisionOf = ({ db }: ParsedMember): number => (db?.ok === true ? db.value.currentRevision : 0)
+  const revisionOf = ({ db }: ParsedMemberDir): number => (db?.ok === true ? db.value.currentRevision : 0)
   const [read] = members
     .filter(({ db, dir }) => dir.isDataDir && db?.ok === true && db.value.rows.problem === null)
     .toSorted((a, b) => revisionOf(b) - revisionOf(a))
@@ -58,8 +58,8 @@ export function findRestoreSource({ backup, members }: OpenedDataDirs): RestoreS
  * Returns the data directories that the recovery plan starts first. `alone` is the index of the one that needs
  * --force-new-cluster, or null if they form a quorum.
  */
-export function findMembersToStart(members: readonly ParsedMember[]): {
-  readonly dirs: readonly ParsedMember[]
+export function findRecoverySeedMembers(members: readonly ParsedMemberDir[]): {
+  readonly dirs: readonly ParsedMemberDir[]
   readonly alone: number | null
 } {
   const targets = listRecoveryMembers(members)
@@ -68,7 +68,7 @@ export function findMembersToStart(members: readonly ParsedMember[]): {
   return { dirs, alone: survivor?.dir == null ? null : dirs.indexOf(survivor.dir) }
 }
 
-function planRestart(members: readonly ParsedMember[]): RecoveryPlan | null {
+function planRestart(members: readonly ParsedMemberDir[]): RecoveryPlan | null {
   const targets = listRecoveryMembers(members)
   const survivor = pickSurvivor(targets)
   const stay = survivor === null ? targets.filter(({ canBoot }) => canBoot) : [survivor]
@@ -152,14 +152,15 @@ function backUpDirStep(name: string, dir: string): RecoveryStep {
  * member.
  */
 function backUpAllDirs(
-  members: readonly ParsedMember[],
+  members: readonly ParsedMemberDir[],
   initialMembers: readonly Member[],
 ): readonly RecoveryStep[] {
   const [first, second] = initialMembers
   return members
     .filter(({ dir }) => dir.isDataDir)
     .map((read) => {
-      const owner = first !== undefined && second === undefined ? first : findDirOwner(read, initialMembers)
+      const owner =
+        first !== undefined && second === undefined ? first : findMemberOfDataDir(read, initialMembers)
       return backUpDirStep(owner.name, shellQuote(read.dir.name))
     })
 }
@@ -213,7 +214,7 @@ const BUMP_FLAGS = {
  * Returns the voters recorded in a backup, with names that the simulator accepts. Defaults to a single member if there
  * are none.
  */
-export function readBackupMembers({ db }: ParsedMember): readonly Member[] {
+export function readBackupMembers({ db }: ParsedMemberDir): readonly Member[] {
   const rows = db?.ok === true ? getBucketRows(db.value, 'members') : []
   const members = rows.flatMap(({ value }) => {
     const member = decodeMember(value)
@@ -232,18 +233,18 @@ const DEFAULT_MEMBER: Member = {
   isLearner: false,
 }
 
-function listRecoveryMembers(members: readonly ParsedMember[]): readonly RecoveryMember[] {
+function listRecoveryMembers(members: readonly ParsedMemberDir[]): readonly RecoveryMember[] {
   const dirs = members.filter(({ wal }) => wal.segments.length > 0)
-  const known = findKnownMembers(dirs).members
+  const known = findLatestMembership(dirs).members
   const names = assignMemberNames(known)
   const release = detectRelease(members)
   return known.map((member, i) => {
-    const dir = dirs.find((one) => findDirOwner(one, known).id === member.id) ?? null
+    const dir = dirs.find((one) => findMemberOfDataDir(one, known).id === member.id) ?? null
     return { member, name: names[i] ?? '', dir, canBoot: dir !== null && bootsCleanly(dir, release) }
   })
 }
 
-function bootsCleanly(dir: ParsedMember, release: MinorVersion): boolean {
+function bootsCleanly(dir: ParsedMemberDir, release: MinorVersion): boolean {
   return predictBoot([dir], release, false).problems.length === 0
 }
 

@@ -1,12 +1,12 @@
 import { defined } from '../../base/assert.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { clusterId } from '../../model/pb/membership.ts'
-import { type ClusterConfig, defaultConfig } from '../../model/recording/config.ts'
+import { computeClusterId } from '../../model/pb/membership.ts'
+import { type ClusterConfig, defaultClusterConfig } from '../../model/recording/config.ts'
 import type { DataDirMember } from '../../model/data-dirs/data-dirs.ts'
 import { MAX_DATA_DIRS_BYTES } from '../../model/data-dirs/parse-data-dirs.ts'
-import { printDataDirs } from '../../model/data-dirs/print-data-dirs.ts'
+import { encodeDataDirs } from '../../model/data-dirs/encode-data-dirs.ts'
 import { getReleaseBehavior, minorNumberOf } from '../../model/releases/releases.ts'
-import { validateConfig } from '../../model/recording/settings.ts'
+import { validateClusterConfig } from '../../model/recording/settings.ts'
 import { membersFromInitialCluster } from '../server/initial-members.ts'
 import { restoreDataDir } from '../server/offline/restore.ts'
 import type { OpenedDataDirs } from './inspect.ts'
@@ -14,7 +14,7 @@ import { toConfiguredMember, configFromDataDirs } from './import-cluster.ts'
 import {
   readBackupMembers,
   RESTORE_REVISION_BUMP,
-  findMembersToStart,
+  findRecoverySeedMembers,
   type RestoreSource,
   findRestoreSource,
 } from './recovery-plan.ts'
@@ -27,14 +27,14 @@ import { detectRelease } from './verdict.ts'
 export function buildRecoveryConfig(opened: OpenedDataDirs): Result<ClusterConfig> {
   const source = findRestoreSource(opened)
   if (source !== null) return buildRestoredConfig(opened, source)
-  const { dirs, alone } = findMembersToStart(opened.members)
+  const { dirs, alone } = findRecoverySeedMembers(opened.members)
   return configFromDataDirs(dirs, alone)
 }
 
 /** Builds a cluster config in which every member is restored from the backup. */
 function buildRestoredConfig({ members }: OpenedDataDirs, { read }: RestoreSource): Result<ClusterConfig> {
   const bytes = defined(read.dir.snap.get('db'), 'a backup is a db').source
-  const config = defaultConfig(1, detectRelease(members))
+  const config = defaultClusterConfig(1, detectRelease(members))
   const initialCluster = readBackupMembers(read).map((member, i) =>
     toConfiguredMember(member, member.name, i),
   )
@@ -59,8 +59,8 @@ function buildRestoredConfig({ members }: OpenedDataDirs, { read }: RestoreSourc
     )
     dirMembers.push({ name, id, membership: 'voter', unstarted: false, files: files.value })
   }
-  const id = clusterId(founders.map((one) => one.id))
-  const text = printDataDirs({
+  const id = computeClusterId(founders.map((one) => one.id))
+  const text = encodeDataDirs({
     clusterId: id,
     confChangeIndex: founders.length,
     forceNewClusterMember: '',
@@ -68,6 +68,6 @@ function buildRestoredConfig({ members }: OpenedDataDirs, { read }: RestoreSourc
   })
   if (!text.ok) return text
   const restored: ClusterConfig = { ...config, initialCluster, dataDirs: text.value }
-  const error = validateConfig(restored)
+  const error = validateClusterConfig(restored)
   return error === null ? ok(restored) : err(error)
 }

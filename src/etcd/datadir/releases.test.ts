@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
-import { expandArchive, type OpenedDataDirs, openDataDirs } from './inspect.ts'
+import { extractIfArchive, type OpenedDataDirs, openDataDirs } from './inspect.ts'
 import { predictBoot } from './verdict.ts'
 import type { BootReport } from './verdicts.ts'
 
@@ -29,7 +29,7 @@ interface ExpectedStart {
 }
 
 function openFixture(path: string): OpenedDataDirs & { readonly verdict: BootReport } {
-  const files = expandArchive(path, sourceFromBytes(readFileSync(new URL(path, FIXTURES))))
+  const files = extractIfArchive(path, byteSourceFromArray(readFileSync(new URL(path, FIXTURES))))
   const dirs = files.ok ? openDataDirs(files.value) : files
   if (!dirs.ok || dirs.value.verdict === null) throw new Error(`${path} holds a data dir`)
   return { ...dirs.value, verdict: dirs.value.verdict }

@@ -1,7 +1,7 @@
 import { idToHex } from '../../base/id64.ts'
 import type { Snapshot } from '../../model/pb/raftpb.ts'
-import { decodeSnapFile, isSnapFileName, readSnapBytes, readStoredCrc } from '../snap/snap-file.ts'
-import type { DataFile } from './data-file.ts'
+import { decodeSnapFile, isSnapFileName, readSnapBytes, readSnapFileCrc } from '../snap/snap-file.ts'
+import type { DataDirFile } from './data-file.ts'
 import type { Json } from '../../base/big-json.ts'
 
 export interface ParsedSnapFile {
@@ -15,7 +15,7 @@ export interface ParsedSnapFile {
 }
 
 /** Parses all `.snap` files, sorted by name, oldest first. */
-export function readSnapFiles(files: ReadonlyMap<string, DataFile>): ParsedSnapFile[] {
+export function readSnapFiles(files: ReadonlyMap<string, DataDirFile>): ParsedSnapFile[] {
   return [...files.values()]
     .map((file) => ({ file, name: file.path.slice(file.path.lastIndexOf('/') + 1) }))
     .filter(({ name }) => isSnapFileName(name))
@@ -27,7 +27,7 @@ export function readSnapFiles(files: ReadonlyMap<string, DataFile>): ParsedSnapF
       return {
         name,
         size: file.source.size,
-        crc: readStoredCrc(bytes),
+        crc: readSnapFileCrc(bytes),
         snapshot,
         error: read.ok ? null : read.error,
       }
@@ -35,7 +35,10 @@ export function readSnapFiles(files: ReadonlyMap<string, DataFile>): ParsedSnapF
 }
 
 /** Converts a member's `snap/` directory to JSON. `snaps` is the result of `readSnapFiles(files)`. */
-export function snapDirToJson(files: ReadonlyMap<string, DataFile>, snaps: readonly ParsedSnapFile[]): Json {
+export function snapDirToJson(
+  files: ReadonlyMap<string, DataDirFile>,
+  snaps: readonly ParsedSnapFile[],
+): Json {
   const others = [...files.keys()].filter((name) => name !== 'db' && !isSnapFileName(name)).sort()
   return { files: snaps.map(snapFileToJson), other_files: others }
 }

@@ -1,11 +1,11 @@
 import { isSnapFileName } from '../snap/snap-file.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 
 /**
  * Checks that each standalone file (one outside a data directory) is what its name suggests. Returns a one-sentence
  * error for the first that is not, or null.
  */
-export function validateStandaloneFiles(members: readonly ParsedMember[]): string | null {
+export function validateStandaloneFiles(members: readonly ParsedMemberDir[]): string | null {
   for (const member of members) {
     const problem = member.dir.isDataDir ? null : validateMemberFiles(member)
     if (problem !== null) return problem
@@ -13,7 +13,7 @@ export function validateStandaloneFiles(members: readonly ParsedMember[]): strin
   return null
 }
 
-function validateMemberFiles({ dir, wal, snaps, db }: ParsedMember): string | null {
+function validateMemberFiles({ dir, wal, snaps, db }: ParsedMemberDir): string | null {
   for (const name of dir.wal.keys()) {
     if (!wal.segments.some((segment) => segment.name === name))
       return `${name} is not named like a WAL segment: 0000000000000000-0000000000000000.wal, for its number and its first index`

@@ -8,7 +8,7 @@ export interface TarHeader {
   readonly path: string
   /** Size in bytes of the content that follows the header. */
   readonly size: number
-  readonly type: TarType
+  readonly type: TarEntryType
   /** The GNU sparse map, or null if the file is not sparse. */
   readonly holes: {
     readonly extents: readonly SparseExtent[]
@@ -17,9 +17,9 @@ export interface TarHeader {
   } | null
 }
 
-export type TarType = 'file' | 'long-name' | 'pax' | 'other'
+export type TarEntryType = 'file' | 'long-name' | 'pax' | 'other'
 
-const TYPES: Readonly<Record<number, TarType>> = {
+const TYPES: Readonly<Record<number, TarEntryType>> = {
   0: 'file',
   0x30: 'file',
   // GNU sparse file.
@@ -50,7 +50,7 @@ export function parseTarHeader(block: Uint8Array): TarHeader | null {
 }
 
 /** Parses an extension block that continues a GNU sparse header's list of extents. */
-export function parseSparseExtension(block: Uint8Array): {
+export function parseTarSparseExtension(block: Uint8Array): {
   readonly extents: readonly SparseExtent[]
   readonly more: boolean
 } {

@@ -8,7 +8,7 @@ export interface SparseExtent {
   readonly bytes: number
 }
 
-export interface SparseMap {
+export interface TarSparseMap {
   readonly extents: readonly SparseExtent[]
   /** Size in bytes of the expanded file, including holes. */
   readonly size: number
@@ -23,7 +23,7 @@ const MAX_EXPANDED_BYTES = 16 * 1024 ** 3
  */
 export function expandSparseFile(
   packed: ByteSource,
-  { extents, size }: SparseMap,
+  { extents, size }: TarSparseMap,
   from = 0,
 ): ByteSource | null {
   const out = new SparseBytes()
@@ -43,20 +43,20 @@ export function expandSparseFile(
 /**
  * Expands a sparse file in pax format 1.0, where the map precedes the data as decimal lines padded to a whole block.
  */
-export function expandWithEmbeddedMap(packed: ByteSource, size: number): ByteSource | null {
+export function expandPaxSparseFile(packed: ByteSource, size: number): ByteSource | null {
   const head = decodeUtf8(packed.read(0, Math.min(packed.size, MAX_MAP_BYTES)))
   const count = Number(/^\d{1,6}(?=\n)/.exec(head)?.[0] ?? Number.NaN)
   const lines = head.split('\n', 2 * count + 1)
   if (Number.isNaN(count) || lines.length < 2 * count + 1) return null
   const bytes = lines.reduce((sum, line) => sum + line.length + 1, 0)
-  const extents = parseExtents(lines.slice(1))
+  const extents = parseSparseExtents(lines.slice(1))
   return extents === null ? null : expandSparseFile(packed, { extents, size }, Math.ceil(bytes / 512) * 512)
 }
 
 const MAX_MAP_BYTES = 4 * 1024 * 1024
 
 /** Parses alternating offsets and lengths into extents. Returns null if a number is invalid. */
-export function parseExtents(numbers: readonly string[]): readonly SparseExtent[] | null {
+export function parseSparseExtents(numbers: readonly string[]): readonly SparseExtent[] | null {
   const extents: SparseExtent[] = []
   for (let i = 0; i + 1 < numbers.length; i += 2) {
     const [offset, bytes] = [Number(numbers[i]), Number(numbers[i + 1])]

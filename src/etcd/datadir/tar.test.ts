@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
-import { expandArchive } from './inspect.ts'
+import { extractIfArchive } from './inspect.ts'
 
 /**
  * Archives made with GNU `tar -S`, each of one file: 30 runs of 5000 bytes, 100,000 bytes apart, and a hole at the end.
@@ -11,7 +11,7 @@ import { expandArchive } from './inspect.ts'
 const FIXTURES = new URL('../../../tests/fixtures/tar/', import.meta.url)
 
 it.each(readdirSync(FIXTURES))('extracts the same sparse file from %s', (name) => {
-  const files = expandArchive(name, sourceFromBytes(readFileSync(new URL(name, FIXTURES))))
+  const files = extractIfArchive(name, byteSourceFromArray(readFileSync(new URL(name, FIXTURES))))
   const [file] = files.ok ? files.value : []
   expect(file).toMatchObject({ path: 'holes.db', source: { size: 3_500_000 } })
   const read = (from: number, to: number): string =>

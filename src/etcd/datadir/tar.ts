@@ -1,15 +1,15 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { concatBytes, decodeUtf8 } from '../../base/bytes.ts'
-import { type DataFile, SparseFileBuilder } from './data-file.ts'
+import { type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import {
   TAR_BLOCK_BYTES,
   parseTarHeader,
-  parseSparseExtension,
+  parseTarSparseExtension,
   parsePaxRecords,
   PAX_SPARSE_MAP_KEY,
-  type TarType,
+  type TarEntryType,
 } from './tar-header.ts'
-import { type SparseExtent, parseExtents, expandWithEmbeddedMap, expandSparseFile } from './tar-sparse.ts'
+import { type SparseExtent, parseSparseExtents, expandPaxSparseFile, expandSparseFile } from './tar-sparse.ts'
 
 const MAX_FILES = 10_000
 /** Size limit for a long name or pax header. Anything larger means the input is not a tar archive. */
@@ -17,7 +17,7 @@ const MAX_HEADER_TEXT_BYTES = 1024 * 1024
 
 interface CurrentEntry {
   readonly path: string
-  readonly type: TarType
+  readonly type: TarEntryType
   readonly builder: SparseFileBuilder
   readonly size: number
   /** The sparse map from a GNU-format header, or null if there is none. */
@@ -26,7 +26,7 @@ interface CurrentEntry {
 
 /** A streaming tar reader that supports sparse files (`tar -S`) and long names. It skips links and devices. */
 export class TarReader {
-  readonly files: DataFile[] = []
+  readonly files: DataDirFile[] = []
   /** The error that stopped reading, or null. */
   problem: string | null = null
   private block = new Uint8Array(TAR_BLOCK_BYTES)
@@ -107,7 +107,7 @@ export class TarReader {
   }
 
   private addExtents(): void {
-    const { extents, more } = parseSparseExtension(this.block)
+    const { extents, more } = parseTarSparseExtension(this.block)
     this.hasMoreExtents = more
     const { current } = this
     if (current?.holes == null) return
@@ -139,8 +139,8 @@ export class TarReader {
     if (holes !== null) return expandSparseFile(packed, holes)
     const size = Number(this.pax.get('GNU.sparse.realsize') ?? this.pax.get('GNU.sparse.size') ?? Number.NaN)
     if (!Number.isSafeInteger(size)) return packed
-    if (this.pax.get('GNU.sparse.major') === '1') return expandWithEmbeddedMap(packed, size)
-    const extents = parseExtents((this.pax.get(PAX_SPARSE_MAP_KEY) ?? '').split(','))
+    if (this.pax.get('GNU.sparse.major') === '1') return expandPaxSparseFile(packed, size)
+    const extents = parseSparseExtents((this.pax.get(PAX_SPARSE_MAP_KEY) ?? '').split(','))
     return extents === null ? null : expandSparseFile(packed, { extents, size })
   }
 }

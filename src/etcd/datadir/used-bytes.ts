@@ -1,5 +1,5 @@
 import type { ByteSource } from '../../base/byte-source.ts'
-import { decodeFrameSize, isFrameTooLarge, FRAME_LENGTH_BYTES } from '../wal/frame.ts'
+import { decodeWalFrameSize, isWalFrameTooLarge, WAL_LENGTH_FIELD_BYTES } from '../wal/frame.ts'
 import { isAllZeros } from '../../base/zeros.ts'
 
 const CHUNK_BYTES = 1024 * 1024
@@ -16,11 +16,11 @@ export function walSegmentUsedBytes(segment: ByteSource): number {
 function endOfFrames(segment: ByteSource): number {
   let at = 0
   for (;;) {
-    const head = segment.read(at, at + FRAME_LENGTH_BYTES)
-    if (head.length < FRAME_LENGTH_BYTES) return at
-    const frame = decodeFrameSize(new DataView(head.buffer, head.byteOffset, FRAME_LENGTH_BYTES), 0)
-    if (frame === null || isFrameTooLarge(frame)) return at
-    const next = at + FRAME_LENGTH_BYTES + frame.recordBytes + frame.padBytes
+    const head = segment.read(at, at + WAL_LENGTH_FIELD_BYTES)
+    if (head.length < WAL_LENGTH_FIELD_BYTES) return at
+    const frame = decodeWalFrameSize(new DataView(head.buffer, head.byteOffset, WAL_LENGTH_FIELD_BYTES), 0)
+    if (frame === null || isWalFrameTooLarge(frame)) return at
+    const next = at + WAL_LENGTH_FIELD_BYTES + frame.recordBytes + frame.padBytes
     if (next > segment.size) return at
     at = next
   }

@@ -1,7 +1,7 @@
 import type { Id64 } from '../../base/id64.ts'
 import { err, type Result } from '../../base/result.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
-import { revisionHeader } from '../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../model/pb/rpcpb.ts'
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import {
   getReleaseBehavior,
@@ -15,30 +15,34 @@ import { applyRequest, type StateMachine } from '../server/apply-request.ts'
 import { EMPTY_AUTH_STORE } from '../server/auth/auth-store.ts'
 import type { ActiveAlarms } from '../server/rpc/alarms.ts'
 import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
-import { readBootState, type BootState, findRaftStartPanic } from '../server/start/read-boot-state.ts'
+import { readBootState, type DiskStateAtBoot, findRaftStartPanic } from '../server/start/read-boot-state.ts'
 import { MEMBER_REMOVED_ERROR } from '../server/server-log.ts'
 import { DB_PATH } from '../server/storage/backend.ts'
 import { formatDbOpenError } from '../server/storage/backend-image.ts'
 import { Lessor } from '../lease/lessor.ts'
-import type { WalLog } from '../wal/wal-log.ts'
+import type { WalRecordIndex } from '../wal/wal-log.ts'
 import { type DbFile, readDb } from './db-file.ts'
-import { type FatalReplay, findFatalReplay, isReleaseDependent } from './fatal-replay.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import {
+  type FatalWalReplayError,
+  findFatalWalReplayError,
+  isEntryKindReleaseDependent,
+} from './fatal-replay.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 import { hasCommittedSelfRemoval } from './known-members.ts'
-import { FileKeySpace } from './file-key-space.ts'
+import { FileBackedKeySpace } from './file-key-space.ts'
 
 /** The result of booting one member from its data directory. */
 interface BootResult {
-  readonly member: ParsedMember
-  readonly state: Result<BootState<DbFile>, FatalReplay>
+  readonly member: ParsedMemberDir
+  readonly state: Result<DiskStateAtBoot<DbFile>, FatalWalReplayError>
   /** True if a torn WAL tail was truncated. */
   readonly repaired: boolean
 }
 
 interface RunningMember {
-  readonly member: ParsedMember
-  readonly wal: WalLog
-  readonly state: BootState<DbFile>
+  readonly member: ParsedMemberDir
+  readonly wal: WalRecordIndex
+  readonly state: DiskStateAtBoot<DbFile>
 }
 
 /** The predicted outcome of starting one etcd release on a set of data directories. */
@@ -48,11 +52,11 @@ export interface BootOutcome {
   readonly fatal: string | null
   /** Index of the log entry that causes the fatal error, or null if the cause is not an entry. */
   readonly entryIndex: number | null
-  readonly answers: ServedRequests
+  readonly answers: ServiceAvailability
 }
 
 /** The client requests that a started cluster serves. With `reads`, writes time out or are rejected. */
-export type ServedRequests = 'all' | 'reads' | 'nothing'
+export type ServiceAvailability = 'all' | 'reads' | 'nothing'
 
 /** The detailed prediction for one etcd release started on copies of all the data directories at once. */
 export interface BootVerdict extends BootOutcome {
@@ -60,14 +64,14 @@ export interface BootVerdict extends BootOutcome {
   /** True if a torn WAL tail was truncated. */
   readonly repaired: boolean
   /** The members whose processes keep running. */
-  readonly runningMembers: readonly ParsedMember[]
+  readonly runningMembers: readonly ParsedMemberDir[]
   readonly problems: readonly BootProblem[]
   /** The cluster's state after election and WAL replay, or null if it serves nothing. */
   readonly after: BootedState | null
 }
 
 export interface BootedState {
-  readonly kv: FileKeySpace
+  readonly kv: FileBackedKeySpace
   readonly lessor: Lessor
   readonly alarms: ActiveAlarms
   readonly members: readonly Id64[]
@@ -85,7 +89,7 @@ export type BootProblem =
  * Infers the etcd minor release from the highest version in the files: the storage version, or the cluster version in
  * the db or WAL.
  */
-export function detectRelease(members: readonly ParsedMember[]): MinorVersion {
+export function detectRelease(members: readonly ParsedMemberDir[]): MinorVersion {
   const versions = members.flatMap(({ db, wal }) => {
     const file = db?.ok === true ? db.value : null
     return [file?.storageVersion ?? null, file?.known.clusterVersion ?? null, ...findClusterVersions(wal)]
@@ -98,7 +102,11 @@ export function detectRelease(members: readonly ParsedMember[]): MinorVersion {
  * Predicts what happens when release `name` starts on the directories. With `full` false, it skips computing the state
  * after boot.
  */
-export function predictBoot(members: readonly ParsedMember[], name: ReleaseName, full = true): BootVerdict {
+export function predictBoot(
+  members: readonly ParsedMemberDir[],
+  name: ReleaseName,
+  full = true,
+): BootVerdict {
   const etcd = getReleaseBehavior(name)
   const { minor: release } = etcd
   const processes = members.map((member) => boot(member, etcd))
@@ -118,7 +126,8 @@ export function predictBoot(members: readonly ParsedMember[], name: ReleaseName,
   // Entries written at startup: the new leader's empty entry, the member's attributes, and the cluster version if it
   // increases.
   const startupEntries = minorNumberOf(release) > minorNumberOf(detectRelease(members)) ? 3 : 2
-  const skippedIndex = leader === null ? 0 : lastSkippedIndex(applied, lastIndex(leader), startupEntries)
+  const skippedIndex =
+    leader === null ? 0 : lastIndexSkippedAsApplied(applied, lastIndex(leader), startupEntries)
   const problems: BootProblem[] = []
   if (fatal !== null) problems.push({ kind: 'fatal', line: fatal })
   else if (!hasLeader) problems.push({ kind: 'no-leader' })
@@ -129,7 +138,7 @@ export function predictBoot(members: readonly ParsedMember[], name: ReleaseName,
     fatal,
     entryIndex: failure?.entryIndex ?? null,
     boots: fatal === null && hasLeader,
-    answers: hasLeader ? predictServedRequests(etcd, skippedIndex) : 'nothing',
+    answers: hasLeader ? predictServiceAvailability(etcd, skippedIndex) : 'nothing',
     runningMembers: running.map(({ member }) => member),
     problems,
     after,
@@ -140,7 +149,11 @@ export function predictBoot(members: readonly ParsedMember[], name: ReleaseName,
  * Returns the index up to which new entries are skipped because the db has already applied `applied`, or 0 if no client
  * write is affected. Startup writes `startupEntries` entries before any client's.
  */
-export function lastSkippedIndex(applied: number, lastIndex: number, startupEntries: number): number {
+export function lastIndexSkippedAsApplied(
+  applied: number,
+  lastIndex: number,
+  startupEntries: number,
+): number {
   return applied > lastIndex + startupEntries ? applied : 0
 }
 
@@ -148,13 +161,16 @@ export function lastSkippedIndex(applied: number, lastIndex: number, startupEntr
  * Returns which requests a member serves if writes up to entry `skippedIndex` are silently skipped. A member accepts no
  * clients until its attributes are published, so a release that publishes them to the backend serves nothing.
  */
-export function predictServedRequests({ members }: ReleaseBehavior, skippedIndex: number): ServedRequests {
+export function predictServiceAvailability(
+  { members }: ReleaseBehavior,
+  skippedIndex: number,
+): ServiceAvailability {
   if (skippedIndex === 0) return 'all'
   return members === 'backend' ? 'nothing' : 'reads'
 }
 
 /** Runs the simulated server's recovery code on a member's files without modifying them. */
-function boot(member: ParsedMember, etcd: ReleaseBehavior): BootResult {
+function boot(member: ParsedMemberDir, etcd: ReleaseBehavior): BootResult {
   const { files, wal } = member
   const { state } = readBootState(etcd, files, wal, (path) => {
     const db = path === DB_PATH && member.db !== null ? member.db : readDb(files.source(path))
@@ -172,7 +188,7 @@ function boot(member: ParsedMember, etcd: ReleaseBehavior): BootResult {
     }
   const panic = lacksSnapshotRecord ? NIL_POINTER : findRaftStartPanic(state.value, wal)
   const failure =
-    panic === null ? findFatalReplay(wal, state.value, etcd) : { fatal: panic, entryIndex: null }
+    panic === null ? findFatalWalReplayError(wal, state.value, etcd) : { fatal: panic, entryIndex: null }
   return { member, repaired, state: failure === null ? state : err(failure) }
 }
 
@@ -181,11 +197,11 @@ function boot(member: ParsedMember, etcd: ReleaseBehavior): BootResult {
  */
 const NIL_POINTER = 'panic: runtime error: invalid memory address or nil pointer dereference'
 
-function findClusterVersions(wal: WalLog): readonly string[] {
+function findClusterVersions(wal: WalRecordIndex): readonly string[] {
   const versions: string[] = []
   for (let i = 0; i < wal.entries; i++) {
     const row = wal.entryRow(i)
-    if (!isReleaseDependent(wal.kind(row))) continue
+    if (!isEntryKindReleaseDependent(wal.kind(row))) continue
     const payload = decodeEntryPayload(wal.entry(row)?.data ?? null)
     if (!payload.ok || payload.value.kind === 'empty') continue
     const { value } = payload
@@ -220,7 +236,7 @@ function replayLeaderLog({ wal, state }: RunningMember, etcd: ReleaseBehavior): 
     }
     const payload = decodeEntryPayload(entry.data)
     if (payload.ok && payload.value.kind === 'v3')
-      applyRequest(after, payload.value.request, revisionHeader, 0)
+      applyRequest(after, payload.value.request, revisionOnlyResponseHeader, 0)
   }
   const ids = (list: readonly { readonly id: Id64 }[]): readonly Id64[] => list.map(({ id }) => id)
   return members.voters.length === 0
@@ -232,8 +248,8 @@ function replayLeaderLog({ wal, state }: RunningMember, etcd: ReleaseBehavior): 
 export function loadStoresFromDb(
   db: DbFile | null,
   etcd: ReleaseBehavior,
-): StateMachine & { readonly kv: FileKeySpace } {
-  const kv = new FileKeySpace(db)
+): StateMachine & { readonly kv: FileBackedKeySpace } {
+  const kv = new FileBackedKeySpace(db)
   const lessor = new Lessor(1)
   lessor.restore(db?.leases ?? [], kv.leasedKeys())
   return { kv, lessor, alarms: db?.alarms ?? [], auth: db?.auth ?? EMPTY_AUTH_STORE, etcd, isAwaited: false }

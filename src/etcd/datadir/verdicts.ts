@@ -6,15 +6,15 @@ import {
   minorVersionOf,
   minorNumberOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import { formatDbOpenError } from '../server/storage/backend-image.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 import {
-  type ServedRequests,
-  predictServedRequests,
-  lastSkippedIndex,
+  type ServiceAvailability,
+  predictServiceAvailability,
+  lastIndexSkippedAsApplied,
   detectRelease,
   type BootOutcome,
   loadStoresFromDb,
@@ -22,11 +22,11 @@ import {
   predictBoot,
   type BootProblem,
 } from './verdict.ts'
-import { hasVoterQuorum, collectDirWarnings } from './warnings.ts'
+import { hasVoterQuorum, collectDataDirWarnings } from './warnings.ts'
 
-export interface MinorBootOutcome extends BootOutcome {
+export interface MinorReleaseBootOutcome extends BootOutcome {
   /** The last patch release that fails when later ones boot, or null if all patches behave alike. */
-  readonly lastFailingPatch: Release | null
+  readonly lastFailingPatch: EtcdRelease | null
 }
 
 /** The boot verdict for the data's own etcd release, plus the outcome for every other minor release. */
@@ -35,7 +35,7 @@ export interface BootReport extends BootVerdict {
    * The outcome per minor release. The installed patch is unknown, so if older patches fail where the newest boots,
    * their outcome is reported.
    */
-  readonly byRelease: Readonly<Record<MinorVersion, MinorBootOutcome>>
+  readonly byRelease: Readonly<Record<MinorVersion, MinorReleaseBootOutcome>>
   /** True if the directories include a quorum of the voters, so a leader can be elected. */
   readonly serves: boolean
   readonly warnings: readonly DataDirWarning[]
@@ -46,7 +46,7 @@ export interface BootReport extends BootVerdict {
  * main release; null detects it from the data.
  */
 export function buildBootReport(
-  all: readonly ParsedMember[],
+  all: readonly ParsedMemberDir[],
   requested: ReleaseName | null = null,
 ): BootReport {
   const members = all.filter(({ wal }) => wal.segments.length > 0)
@@ -59,7 +59,7 @@ export function buildBootReport(
   const [another] = others.find(([, { boots }]) => boots) ?? []
   const after = primary.after ?? (another === undefined ? null : predictBoot(members, another).after)
   const isFull = after?.alarms.some(({ alarm }) => alarm === 'NOSPACE') === true
-  const servedBy = ({ runningMembers, answers }: BootVerdict): ServedRequests => {
+  const servedBy = ({ runningMembers, answers }: BootVerdict): ServiceAvailability => {
     if (after === null || !hasVoterQuorum(runningMembers, after)) return 'nothing'
     return isFull && answers === 'all' ? 'reads' : answers
   }
@@ -83,7 +83,7 @@ export function buildBootReport(
     answers: servedBy(primary),
     byRelease,
     serves,
-    warnings: collectDirWarnings(all, primary, byRelease),
+    warnings: collectDataDirWarnings(all, primary, byRelease),
   }
 }
 
@@ -92,15 +92,15 @@ export function buildBootReport(
  * and opens the old db, so entries up to the db's consistent index are skipped.
  */
 export function buildBootReportWithoutWal(
-  member: ParsedMember,
+  member: ParsedMemberDir,
   requested: ReleaseName | null = null,
 ): BootReport {
   const { db } = member
   const release = minorVersionOf(requested ?? detectRelease([member]))
   const file = db?.ok === true ? db.value : null
   const openFailure = db !== null && !db.ok ? formatDbOpenError(db.error) : null
-  const skippedIndex = lastSkippedIndex(file?.consistentIndex ?? 0, 0, BOOTSTRAP_ENTRY_COUNT)
-  const starts = MINOR_VERSIONS.map((one): readonly [MinorVersion, MinorBootOutcome] => {
+  const skippedIndex = lastIndexSkippedAsApplied(file?.consistentIndex ?? 0, 0, BOOTSTRAP_ENTRY_COUNT)
+  const starts = MINOR_VERSIONS.map((one): readonly [MinorVersion, MinorReleaseBootOutcome] => {
     const etcd = getReleaseBehavior(one)
     const layout = file?.storageVersion ?? null
     const isNewer =
@@ -113,7 +113,7 @@ export function buildBootReportWithoutWal(
         boots,
         fatal,
         entryIndex: null,
-        answers: boots ? predictServedRequests(etcd, skippedIndex) : 'nothing',
+        answers: boots ? predictServiceAvailability(etcd, skippedIndex) : 'nothing',
         lastFailingPatch: null,
       },
     ]

@@ -4,28 +4,28 @@ import { expect, it } from 'vitest'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { BoltDb } from '../backend/bolt-db.ts'
 import { openBolt } from '../backend/bolt-reader.ts'
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { decodeMember, encodeMember } from '../../model/pb/membership.ts'
 import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
-import { type DataFile, createDataFile } from './data-file.ts'
-import { expandArchive, openDataDirs } from './inspect.ts'
+import { type DataDirFile, createDataDirFile } from './data-file.ts'
+import { extractIfArchive, openDataDirs } from './inspect.ts'
 
 /** Loads the files of a sample data directory archive. */
-function sample(path: string): readonly DataFile[] {
+function sample(path: string): readonly DataDirFile[] {
   const url = new URL(`../../../tests/fixtures/${path}.tar.gz`, import.meta.url)
-  const files = expandArchive(path, sourceFromBytes(readFileSync(url)))
+  const files = extractIfArchive(path, byteSourceFromArray(readFileSync(url)))
   if (!files.ok) throw new Error(files.error)
   return files.value
 }
 
 const THREE = sample('datadir/b-three')
 const SOLO = sample('datadir/a-single')
-const memberFiles = (name: string): readonly DataFile[] =>
+const memberFiles = (name: string): readonly DataDirFile[] =>
   THREE.filter(({ path }) => path.includes(`${name}/`))
-const renamed = (files: readonly DataFile[], name: string): readonly DataFile[] =>
+const renamed = (files: readonly DataDirFile[], name: string): readonly DataDirFile[] =>
   files.map((file) => ({ ...file, path: file.path.replace(/^.*?(?=member\/)/, `${name}/`) }))
 
-function warnings(files: readonly DataFile[]): readonly DataDirWarning[] {
+function warnings(files: readonly DataDirFile[]): readonly DataDirWarning[] {
   const opened = openDataDirs(files)
   return (opened.ok ? opened.value.verdict?.warnings : null) ?? []
 }
@@ -51,7 +51,7 @@ it('warns about directories from different clusters, and about two copies of one
 })
 
 it('warns that a db copied from another cluster lists different voters than the WAL', () => {
-  const isDb = ({ path }: DataFile): boolean => path.endsWith('snap/db')
+  const isDb = ({ path }: DataDirFile): boolean => path.endsWith('snap/db')
   const mixed = [...memberFiles('m1').filter((file) => !isDb(file)), ...renamed(SOLO.filter(isDb), 'm1')]
   const at = memberFiles('m1')[0]?.path.replace(/member\/.*$/, 'member/snap/db') ?? ''
   const placed = mixed.map((file) => (isDb(file) ? { ...file, path: at } : file))
@@ -73,7 +73,7 @@ it('a db that missed promotions and removals is reported as stale rather than fo
       const member = decodeMember(value)
       if (member.ok) txn.put('members', decodeUtf8(key), encodeMember({ ...member.value, isLearner: true }))
     }
-    return createDataFile(file.path, txn.commit().bytes())
+    return createDataDirFile(file.path, txn.commit().bytes())
   })
   expect(warnings(old)[0]).toMatchObject({ kind: 'old-members', learners: ['m1', 'm2', 'm3'], removed: [] })
   const opened = openDataDirs(old)
@@ -95,7 +95,7 @@ it('a member that has committed its own removal does not boot, and is reported a
 
 it('warns about a member whose WAL is truncated or missing, since it may have acknowledged entries it no longer has', () => {
   const cut = THREE.map((file) =>
-    /m1\/.*\.wal$/.test(file.path) ? createDataFile(file.path, file.source.read(0, 2000)) : file,
+    /m1\/.*\.wal$/.test(file.path) ? createDataDirFile(file.path, file.source.read(0, 2000)) : file,
   )
   expect(warnings(cut)[0]).toEqual({ kind: 'log-cut', dirs: ['m1'] })
   const gone = THREE.filter(({ path }) => !/m1\/.*\.wal$/.test(path))
@@ -104,7 +104,7 @@ it('warns about a member whose WAL is truncated or missing, since it may have ac
 
 it('names the member that fails on a corrupt db, while the others keep serving', () => {
   const damaged = THREE.map((file) =>
-    file.path.endsWith('m2/member/snap/db') ? createDataFile(file.path, new Uint8Array(32_768)) : file,
+    file.path.endsWith('m2/member/snap/db') ? createDataDirFile(file.path, new Uint8Array(32_768)) : file,
   )
   const opened = openDataDirs(damaged)
   const verdict = opened.ok ? opened.value.verdict : null

@@ -4,7 +4,7 @@ import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
 import type { MinorVersion } from '../../model/releases/releases.ts'
 import { isVersionMismatchError } from '../server/start/read-boot-state.ts'
 import { V2_ENTRY_PANIC } from '../server/membership/incompatible-entry.ts'
-import type { ParsedMember } from './parsed-member.ts'
+import type { ParsedMemberDir } from './parsed-member.ts'
 import { hasCommittedSelfRemoval, membershipAtIndex } from './known-members.ts'
 import type { BootedState, BootOutcome, BootVerdict } from './verdict.ts'
 
@@ -12,8 +12,8 @@ import type { BootedState, BootOutcome, BootVerdict } from './verdict.ts'
  * Finds inconsistencies between or within data directories, including ones that do not prevent a boot. The most
  * important warning comes first.
  */
-export function collectDirWarnings(
-  all: readonly ParsedMember[],
+export function collectDataDirWarnings(
+  all: readonly ParsedMemberDir[],
   { problems, after, runningMembers, fatal }: BootVerdict,
   byRelease: Readonly<Record<MinorVersion, BootOutcome>>,
 ): readonly DataDirWarning[] {
@@ -58,13 +58,13 @@ export function collectDirWarnings(
 }
 
 /** Checks for a NOSPACE alarm after WAL replay, or in the db files if no member gets that far. */
-function hasNoSpaceAlarm(members: readonly ParsedMember[], after: BootedState | null): boolean {
+function hasNoSpaceAlarm(members: readonly ParsedMemberDir[], after: BootedState | null): boolean {
   const alarms = after?.alarms ?? members.flatMap(({ db }) => (db?.ok === true ? db.value.alarms : []))
   return alarms.some(({ alarm }) => alarm === 'NOSPACE')
 }
 
 /** Checks whether the db has applied entries beyond the end of the WAL, which means that the WAL has lost them. */
-function hasLostEntries({ dir, wal, db }: ParsedMember): boolean {
+function hasLostEntries({ dir, wal, db }: ParsedMemberDir): boolean {
   return (
     dir.isDataDir &&
     db?.ok === true &&
@@ -73,12 +73,12 @@ function hasLostEntries({ dir, wal, db }: ParsedMember): boolean {
 }
 
 /** Checks whether these members make up a majority of the voters. */
-export function hasVoterQuorum(members: readonly ParsedMember[], after: BootedState): boolean {
+export function hasVoterQuorum(members: readonly ParsedMemberDir[], after: BootedState): boolean {
   return 2 * countPresentVoters(members, after) > after.voters.length
 }
 
 /** Counts the voters whose data directories are among `members`. */
-function countPresentVoters(members: readonly ParsedMember[], { voters }: BootedState): number {
+function countPresentVoters(members: readonly ParsedMemberDir[], { voters }: BootedState): number {
   const here = new Set(members.map(({ wal }) => wal.metadata?.nodeId))
   return voters.filter((id) => here.has(id)).length
 }
@@ -91,7 +91,7 @@ function checkUpgradeTo37(byRelease: Readonly<Record<MinorVersion, BootOutcome>>
     : null
 }
 
-function checkRemoved(member: ParsedMember, after: BootedState | null): DataDirWarning | null {
+function checkRemoved(member: ParsedMemberDir, after: BootedState | null): DataDirWarning | null {
   const selfId = member.wal.metadata?.nodeId
   const isMissing = selfId !== undefined && after !== null && !after.members.includes(selfId)
   return isMissing || hasCommittedSelfRemoval(member) ? { kind: 'removed', dir: member.dir.name } : null
@@ -101,7 +101,7 @@ function checkRemoved(member: ParsedMember, after: BootedState | null): DataDirW
  * Compares the membership in the db with the membership in the WAL at the db's consistent index. A mismatch means the
  * files come from different clusters or different points in time.
  */
-function checkMembershipMismatch(member: ParsedMember): DataDirWarning | null {
+function checkMembershipMismatch(member: ParsedMemberDir): DataDirWarning | null {
   const { db, dir } = member
   if (db?.ok !== true) return null
   const { known, consistentIndex } = db.value
@@ -122,7 +122,7 @@ function checkMembershipMismatch(member: ParsedMember): DataDirWarning | null {
 }
 
 /** Compares KV hashes among dbs with the same current and compaction revisions. Hashes are not comparable otherwise. */
-function checkHashMismatch(members: readonly ParsedMember[]): DataDirWarning | null {
+function checkHashMismatch(members: readonly ParsedMemberDir[]): DataDirWarning | null {
   const byRevision = groupDirNames(members, ({ db }) =>
     db?.ok === true ? `${db.value.currentRevision} ${db.value.compactRevision}` : undefined,
   )
@@ -144,8 +144,8 @@ function sortedIdsKey(list: readonly { readonly id: Id64 }[]): string {
 
 /** Groups directory names by `keyOf`, skipping members for which it returns undefined. */
 function groupDirNames<K>(
-  members: readonly ParsedMember[],
-  keyOf: (member: ParsedMember) => K | undefined,
+  members: readonly ParsedMemberDir[],
+  keyOf: (member: ParsedMemberDir) => K | undefined,
 ): ReadonlyMap<K, readonly string[]> {
   const found = new Map<K, string[]>()
   for (const member of members) {

@@ -5,7 +5,7 @@ import { DiskFile } from './disk-file.ts'
  * The contents of a database file as of one commit. The bytes are generated lazily and deterministically, because the
  * file is written far more often than it is read.
  */
-export interface FileContent {
+export interface LazyDbFileContent {
   bytes(): Uint8Array
   readonly length: number
   /** Bytes that the commit wrote: the new pages, followed by the meta page. */
@@ -18,10 +18,10 @@ export interface FileContent {
  * An immutable, copy-on-write database file that changes only by whole commits. A crash before the fsync leaves the
  * last durable version, possibly with some of the new pages written.
  */
-export class ContentFile {
+export class CopyOnWriteDbFile {
   constructor(
-    readonly content: FileContent,
-    private readonly durable: FileContent | null,
+    readonly content: LazyDbFileContent,
+    private readonly durable: LazyDbFileContent | null,
   ) {}
 
   get length(): number {
@@ -45,18 +45,18 @@ export class ContentFile {
     return this.content.bytes()
   }
 
-  replacedBy(content: FileContent): ContentFile {
-    return new ContentFile(content, this.durable)
+  replacedBy(content: LazyDbFileContent): CopyOnWriteDbFile {
+    return new CopyOnWriteDbFile(content, this.durable)
   }
 
-  synced(): ContentFile {
-    return this.durable === this.content ? this : new ContentFile(this.content, this.content)
+  synced(): CopyOnWriteDbFile {
+    return this.durable === this.content ? this : new CopyOnWriteDbFile(this.content, this.content)
   }
 
-  afterCrash(surviving: number): ContentFile | DiskFile {
+  afterCrash(surviving: number): CopyOnWriteDbFile | DiskFile {
     const { durable } = this
     if (durable === this.content) return this
-    if (durable !== null && surviving === 0) return new ContentFile(durable, durable)
+    if (durable !== null && surviving === 0) return new CopyOnWriteDbFile(durable, durable)
     return diskFileFromBytes(this.content.tornImage(durable?.bytes() ?? EMPTY_BYTES, surviving))
   }
 
@@ -64,12 +64,12 @@ export class ContentFile {
    * Flips a bit in the current content and, if it has that offset, in the durable content too, so a crash does not undo
    * the corruption.
    */
-  withFlippedBit(offset: number, bit: number): ContentFile {
+  withFlippedBit(offset: number, bit: number): CopyOnWriteDbFile {
     const { content, durable } = this
     const flipped = new FlippedContent(content, offset, bit)
-    if (durable === content) return new ContentFile(flipped, flipped)
+    if (durable === content) return new CopyOnWriteDbFile(flipped, flipped)
     const isInDurable = durable !== null && offset < durable.length
-    return new ContentFile(flipped, isInDurable ? new FlippedContent(durable, offset, bit) : durable)
+    return new CopyOnWriteDbFile(flipped, isInDurable ? new FlippedContent(durable, offset, bit) : durable)
   }
 
   /** Converts to a plain byte file, which supports appends and truncation. */
@@ -78,9 +78,9 @@ export class ContentFile {
   }
 }
 
-class FlippedContent implements FileContent {
+class FlippedContent implements LazyDbFileContent {
   constructor(
-    private readonly content: FileContent,
+    private readonly content: LazyDbFileContent,
     private readonly offset: number,
     private readonly bit: number,
   ) {}

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { Disk, type FileContent } from './disk.ts'
+import { Disk, type LazyDbFileContent } from './disk.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 function withFile(text = 'first'): Disk {
@@ -95,7 +95,7 @@ test('a flipped bit affects only this disk and not its clones', () => {
 
 describe('a file that is replaced by whole commits', () => {
   /** Builds content whose commit writes the whole file from the start. */
-  const content = (text: string): FileContent => {
+  const content = (text: string): LazyDbFileContent => {
     const bytes = encodeUtf8(text)
     const tornImage = (before: Uint8Array, count: number): Uint8Array =>
       concatBytes([bytes.subarray(0, count), before.subarray(count)])

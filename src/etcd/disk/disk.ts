@@ -1,10 +1,10 @@
 import { assert, defined } from '../../base/assert.ts'
-import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
+import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { ContentFile, type FileContent } from './content-file.ts'
+import { CopyOnWriteDbFile, type LazyDbFileContent } from './content-file.ts'
 import { DiskFile } from './disk-file.ts'
 
-export type { FileContent } from './content-file.ts'
+export type { LazyDbFileContent } from './content-file.ts'
 
 export interface FileInfo {
   readonly path: string
@@ -17,7 +17,7 @@ export interface FileInfo {
 }
 
 /** The number of unsynced bytes of a file that happened to reach the disk before a crash. */
-export interface SurvivingBytes {
+export interface CrashSurvivingBytes {
   readonly path: string
   readonly bytes: number
 }
@@ -40,7 +40,7 @@ export class Disk implements FileSet {
   private names = new Map<string, number>()
   /** The directory entries that would survive a power loss. */
   private durableNames = new Map<string, number>()
-  private files = new Map<number, DiskFile | ContentFile>()
+  private files = new Map<number, DiskFile | CopyOnWriteDbFile>()
   private nextFile = 1
   /** True if the disk is full. Callers must check this before they grow a file. */
   full = false
@@ -83,17 +83,19 @@ export class Disk implements FileSet {
    * Replaces a file's whole content, creating the file if needed. A crash before the fsync restores the previous
    * content.
    */
-  replace(path: string, content: FileContent): void {
+  replace(path: string, content: LazyDbFileContent): void {
     if (!this.names.has(path)) this.create(path)
     this.update(path, (file) =>
-      file instanceof ContentFile ? file.replacedBy(content) : new ContentFile(content, durableContent(file)),
+      file instanceof CopyOnWriteDbFile
+        ? file.replacedBy(content)
+        : new CopyOnWriteDbFile(content, durableContent(file)),
     )
   }
 
   /** Returns the content last passed to `replace`, or null for a plain byte file. */
-  contentOf(path: string): FileContent | null {
+  contentOf(path: string): LazyDbFileContent | null {
     const file = this.file(path)
-    return file instanceof ContentFile ? file.content : null
+    return file instanceof CopyOnWriteDbFile ? file.content : null
   }
 
   /** Returns an immutable snapshot of a plain byte file, or null for a file written with `replace`. */
@@ -105,7 +107,7 @@ export class Disk implements FileSet {
   /** Returns how many bytes of the last `replace` are not yet fsynced, or 0 for a plain byte file. */
   unsyncedBytes(path: string): number {
     const file = this.file(path)
-    return file instanceof ContentFile ? file.unsyncedBytes : 0
+    return file instanceof CopyOnWriteDbFile ? file.unsyncedBytes : 0
   }
 
   /** Truncates the file to `length` bytes. */
@@ -119,7 +121,7 @@ export class Disk implements FileSet {
   }
 
   source(path: string): ByteSource {
-    return sourceFromBytes(this.read(path))
+    return byteSourceFromArray(this.read(path))
   }
 
   fileLength(path: string): number {
@@ -166,7 +168,7 @@ export class Disk implements FileSet {
     if (this.ignoresFsync) return
     const number = this.fileNumber(path)
     this.update(path, (file) =>
-      file instanceof ContentFile ? file.synced() : file.synced(Math.min(upTo, file.length)),
+      file instanceof CopyOnWriteDbFile ? file.synced() : file.synced(Math.min(upTo, file.length)),
     )
     for (const [name, other] of this.durableNames) if (other === number) this.durableNames.delete(name)
     this.durableNames.set(path, number)
@@ -184,7 +186,7 @@ export class Disk implements FileSet {
    * Simulates a power loss, which keeps only synced data. `surviving` lists unsynced bytes that reached the disk
    * anyway, as in a torn write.
    */
-  crash(surviving: readonly SurvivingBytes[] = []): CrashLoss {
+  crash(surviving: readonly CrashSurvivingBytes[] = []): CrashLoss {
     const before = new Map(
       [...this.names.values()].map((number) => [number, countedBytes(this.fileByNumber(number))]),
     )
@@ -211,15 +213,18 @@ export class Disk implements FileSet {
     return defined(this.names.get(path), 'a file of this name exists')
   }
 
-  private fileByNumber(number: number): DiskFile | ContentFile {
+  private fileByNumber(number: number): DiskFile | CopyOnWriteDbFile {
     return defined(this.files.get(number), 'every directory entry points to a file')
   }
 
-  private file(path: string): DiskFile | ContentFile {
+  private file(path: string): DiskFile | CopyOnWriteDbFile {
     return this.fileByNumber(this.fileNumber(path))
   }
 
-  private update(path: string, change: (file: DiskFile | ContentFile) => DiskFile | ContentFile): void {
+  private update(
+    path: string,
+    change: (file: DiskFile | CopyOnWriteDbFile) => DiskFile | CopyOnWriteDbFile,
+  ): void {
     const number = this.fileNumber(path)
     this.files.set(number, change(this.fileByNumber(number)))
   }
@@ -230,18 +235,18 @@ export class Disk implements FileSet {
   }
 }
 
-function asDiskFile(file: DiskFile | ContentFile): DiskFile {
-  return file instanceof ContentFile ? file.toDiskFile() : file
+function asDiskFile(file: DiskFile | CopyOnWriteDbFile): DiskFile {
+  return file instanceof CopyOnWriteDbFile ? file.toDiskFile() : file
 }
 
 /** Returns the durable part of a plain file, or null if none of it is synced. */
-function durableContent(file: DiskFile): FileContent | null {
+function durableContent(file: DiskFile): LazyDbFileContent | null {
   if (file.durableLength === 0) return null
   const bytes = file.read().subarray(0, file.durableLength)
   return new PlainContent(bytes)
 }
 
-class PlainContent implements FileContent {
+class PlainContent implements LazyDbFileContent {
   constructor(private readonly content: Uint8Array) {}
 
   get length(): number {
@@ -265,6 +270,6 @@ class PlainContent implements FileContent {
  * Returns the length of a plain file, or 0 for a database file, whose losses are not counted because they are
  * rewritten.
  */
-function countedBytes(file: DiskFile | ContentFile): number {
-  return file instanceof ContentFile ? 0 : file.length
+function countedBytes(file: DiskFile | CopyOnWriteDbFile): number {
+  return file instanceof CopyOnWriteDbFile ? 0 : file.length
 }

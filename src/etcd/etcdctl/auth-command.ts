@@ -1,9 +1,9 @@
 import { formatAuthConfirmation } from './auth-text.ts'
-import type { CommandSpec } from './command-spec.ts'
-import type { Invocation } from './invocation.ts'
-import { callOne, EXIT_ERROR, ExitError, type RunningCommand, type RpcReply } from './program.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
+import { callRpc, EXIT_ERROR, ExitError, type CommandCoroutine, type RpcReply } from './program.ts'
 
-export const AUTH_COMMAND: CommandSpec = {
+export const AUTH_COMMAND: EtcdctlCommandSpec = {
   use: 'auth <enable or disable>',
   short: 'Enable or disable authentication',
   group: 'Authentication commands',
@@ -14,13 +14,13 @@ export const AUTH_COMMAND: CommandSpec = {
   ],
 }
 
-function* authStatus(cmd: Invocation): RunningCommand {
+function* authStatus(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('auth status command does not accept any arguments')
   cmd.print(yield* cmd.send({ verb: 'auth-status' }))
   return 0
 }
 
-function* authDisable(cmd: Invocation): RunningCommand {
+function* authDisable(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('auth disable command does not accept any arguments')
   const request = { verb: 'auth-disable' } as const
   yield* cmd.send(request)
@@ -31,17 +31,17 @@ function* authDisable(cmd: Invocation): RunningCommand {
 const NO_ROOT_ROLE = 'etcdserver: root user does not have root role'
 
 /** Runs `auth enable`. The root user must exist; the root role is created and granted if it is missing. */
-function* authEnable(cmd: Invocation): RunningCommand {
+function* authEnable(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('auth enable command does not accept any arguments')
   cmd.checkClientConfig()
   const request = { verb: 'auth-enable' } as const
-  let reply: RpcReply = yield* callOne(cmd.buildCall(request))
+  let reply: RpcReply = yield* callRpc(cmd.buildCall(request))
   while (!reply.ok && reply.error === NO_ROOT_ROLE) {
-    reply = yield* callOne(cmd.buildCall({ verb: 'role-add', name: 'root' }))
+    reply = yield* callRpc(cmd.buildCall({ verb: 'role-add', name: 'root' }))
     if (reply.ok) {
-      reply = yield* callOne(cmd.buildCall({ verb: 'user-grant-role', name: 'root', role: 'root' }))
+      reply = yield* callRpc(cmd.buildCall({ verb: 'user-grant-role', name: 'root', role: 'root' }))
     }
-    if (reply.ok) reply = yield* callOne(cmd.buildCall(request))
+    if (reply.ok) reply = yield* callRpc(cmd.buildCall(request))
   }
   if (!reply.ok) throw new ExitError(EXIT_ERROR, reply.error)
   cmd.shell.out(`${formatAuthConfirmation(request)}\n`)

@@ -1,7 +1,7 @@
 import { equalBytes, decodeUtf8 } from '../../base/bytes.ts'
 import type { Permission } from '../../model/pb/authpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { prefixRangeEnd, spanRangeEnd } from '../../model/input/key-span.ts'
+import { prefixRangeEnd, rangeEndForKeyOption } from '../../model/input/key-span.ts'
 
 /** Returns etcdctl's confirmation message for a change to users, roles or auth, or '' for any other request. */
 export function formatAuthConfirmation(request: ClientRequest): string {
@@ -30,7 +30,7 @@ export function formatAuthConfirmation(request: ClientRequest): string {
       const { name, span } = request
       const key = request.key === '\0' ? '' : request.key
       if (span === undefined) return `Permission of key ${key} is revoked from role ${name}`
-      return `Permission of range ${formatKeyRange(key, spanRangeEnd(key, span))} is revoked from role ${name}`
+      return `Permission of range ${formatKeyRange(key, rangeEndForKeyOption(key, span))} is revoked from role ${name}`
     }
     default:
       return ''

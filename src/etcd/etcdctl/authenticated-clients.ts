@@ -1,14 +1,14 @@
 import { promptPassword } from './prompt-password.ts'
-import type { Invocation } from './invocation.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_BAD_CONNECTION,
   ExitError,
   type RpcCall,
-  type CommandEffect,
-  type RunningCommand,
+  type CommandIoRequest,
+  type CommandCoroutine,
   type RpcReply,
-  type EffectResult,
+  type CommandIoResult,
 } from './program.ts'
 
 interface Credentials {
@@ -16,7 +16,7 @@ interface Credentials {
   readonly password: string
 }
 
-type Step<T> = Generator<CommandEffect, T, EffectResult>
+type Step<T> = Generator<CommandIoRequest, T, CommandIoResult>
 /** The auth token that a client sends with its requests, or '' for none. */
 type Token = string
 
@@ -24,11 +24,11 @@ const NOT_ENABLED = 'etcdserver: authentication is not enabled'
 const STREAMS = ['snapshot', 'lease-keep-alive']
 
 /** Wraps a command so that every request it sends is authenticated as the `--user`. */
-export function* withAuthentication(cmd: Invocation, running: RunningCommand): RunningCommand {
+export function* withAuthentication(cmd: EtcdctlInvocation, running: CommandCoroutine): CommandCoroutine {
   const clients = new AuthenticatedClients(cmd)
   let next = running.next()
   while (next.done !== true) {
-    let resumed: EffectResult
+    let resumed: CommandIoResult
     try {
       resumed = yield* clients.perform(next.value)
     } catch (error) {
@@ -48,9 +48,9 @@ class AuthenticatedClients {
   private readonly tokens = new Map<string, Token>()
   private credentials: Credentials | null = null
 
-  constructor(private readonly cmd: Invocation) {}
+  constructor(private readonly cmd: EtcdctlInvocation) {}
 
-  *perform(effect: CommandEffect): Step<EffectResult> {
+  *perform(effect: CommandIoRequest): Step<CommandIoResult> {
     switch (effect.kind) {
       case 'connect':
         yield* this.token(effect.endpoints)
@@ -102,7 +102,7 @@ class AuthenticatedClients {
     if (name === '' || password === '') return ''
     const timeoutMicros = this.cmd.durationFlag('dial-timeout', '2s')
     const request = { verb: 'authenticate', name, password } as const
-    const reply = yield* callOne({ request, endpoints, timeoutMicros })
+    const reply = yield* callRpc({ request, endpoints, timeoutMicros })
     if (reply.ok) return reply.response.kind === 'authenticate' ? reply.response.token : ''
     if (reply.error === NOT_ENABLED) return ''
     throw new ExitError(EXIT_BAD_CONNECTION, reply.error)

@@ -6,12 +6,12 @@ import {
   minorVersionOf,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import type { Invocation } from './invocation.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { RunningCommand } from './program.ts'
+import type { CommandCoroutine } from './program.ts'
 
 /** The definition of an etcdctl or etcdutl command, modeled on `cobra.Command`. */
-export interface CommandSpec extends VersionRange {
+export interface EtcdctlCommandSpec extends VersionRange {
   /** The usage line as shown in the help. */
   readonly use: string
   readonly short: string
@@ -27,36 +27,36 @@ export interface CommandSpec extends VersionRange {
    * Runs the command. One that sends no requests returns its exit code directly. A command with neither `run` nor
    * `subcommands` is not implemented yet.
    */
-  readonly run?: (cmd: Invocation) => RunningCommand | number
+  readonly run?: (cmd: EtcdctlInvocation) => CommandCoroutine | number
   /** Subcommands in alphabetical order. */
-  readonly subcommands?: readonly CommandSpec[]
+  readonly subcommands?: readonly EtcdctlCommandSpec[]
   /** The heading under which newer releases list the command in the help. */
-  readonly group?: CommandGroup
+  readonly group?: EtcdctlHelpGroup
   /** Fields that change in later releases, keyed by the minor release that changes them. */
-  readonly overrides?: { readonly [R in MinorVersion]?: Partial<CommandSpec> }
+  readonly overrides?: { readonly [R in MinorVersion]?: Partial<EtcdctlCommandSpec> }
 }
 
 /** The headings of etcdctl's grouped help, in display order. */
-export const COMMAND_GROUPS = [
+export const ETCDCTL_HELP_GROUPS = [
   'Key-value commands',
   'Cluster maintenance commands',
   'Concurrency commands',
   'Authentication commands',
   'Utility commands',
 ] as const
-export type CommandGroup = (typeof COMMAND_GROUPS)[number]
+export type EtcdctlHelpGroup = (typeof ETCDCTL_HELP_GROUPS)[number]
 
 /** Resolves command specs for a release, keeping only the commands and flags that it has. */
 export function commandsForRelease(
-  commands: readonly CommandSpec[],
+  commands: readonly EtcdctlCommandSpec[],
   release: ReleaseName,
-): readonly CommandSpec[] {
+): readonly EtcdctlCommandSpec[] {
   return commands
     .filter((spec) => isInVersionRange(spec, release))
     .map((spec) => commandForRelease(spec, release))
 }
 
-function commandForRelease(first: CommandSpec, release: ReleaseName): CommandSpec {
+function commandForRelease(first: EtcdctlCommandSpec, release: ReleaseName): EtcdctlCommandSpec {
   const spec = MINOR_VERSIONS.slice(0, MINOR_VERSIONS.indexOf(minorVersionOf(release)) + 1).reduce(
     (known, one) => ({ ...known, ...first.overrides?.[one] }),
     first,
@@ -75,11 +75,11 @@ export function flagsForRelease(flags: readonly FlagSpec[], release: ReleaseName
 }
 
 /** Returns a command's full name without its arguments, such as `lease grant`. */
-export function commandPath({ use }: Pick<CommandSpec, 'use'>): string {
+export function fullCommandName({ use }: Pick<EtcdctlCommandSpec, 'use'>): string {
   return use.split(/ [<[({]/)[0] ?? use
 }
 
 /** Returns the last word of a command's full name, such as `grant` for `lease grant`. */
-export function commandName(spec: Pick<CommandSpec, 'use'>): string {
-  return commandPath(spec).split(' ').at(-1) ?? ''
+export function commandName(spec: Pick<EtcdctlCommandSpec, 'use'>): string {
+  return fullCommandName(spec).split(' ').at(-1) ?? ''
 }

@@ -1,23 +1,23 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { ApiResponse, RangeResponse } from '../../model/pb/rpcpb.ts'
-import type { ClientRequest, GetRequest, TxnRequest } from '../../model/input/client-request.ts'
+import type { ClientRequest, GetRequest, ClientTxnRequest } from '../../model/input/client-request.ts'
 import { isInVersionRange } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
-import { simulateExec } from './execute.ts'
-import { unwrapReply, type Invocation } from './invocation.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
+import { simulateLockExecCommand } from './execute.ts'
+import { unwrapRpcReply, type EtcdctlInvocation } from './invocation.ts'
 import {
-  callOne,
-  closeStream,
+  callRpc,
+  closeRpcStream,
   EXIT_ERROR,
   ExitError,
   InterruptedError,
-  waitForEvent,
-  openStream,
-  type CommandEffect,
-  type CommandEvent,
-  type RunningCommand,
-  type EffectResult,
+  waitForStreamOrStdin,
+  openRpcStream,
+  type CommandIoRequest,
+  type CommandWakeupEvent,
+  type CommandCoroutine,
+  type CommandIoResult,
 } from './program.ts'
 
 /**
@@ -25,7 +25,7 @@ import {
  * package.
  */
 
-export const LOCK_COMMAND: CommandSpec = {
+export const LOCK_COMMAND: EtcdctlCommandSpec = {
   use: 'lock <lockname> [exec-command arg1 arg2 ...]',
   short: 'Acquires a named lock',
   group: 'Concurrency commands',
@@ -33,7 +33,7 @@ export const LOCK_COMMAND: CommandSpec = {
   run: lock,
 }
 
-export const ELECT_COMMAND: CommandSpec = {
+export const ELECT_COMMAND: EtcdctlCommandSpec = {
   use: 'elect <election-name> [proposal]',
   short: 'Observes and participates in leader election',
   group: 'Concurrency commands',
@@ -45,7 +45,7 @@ const SECOND = 1_000_000
 const LOCK_TTL = 10
 const SESSION_TTL = 60
 
-type Step<T> = Generator<CommandEffect, T, EffectResult>
+type Step<T> = Generator<CommandIoRequest, T, CommandIoResult>
 
 /** A lease that is kept alive while the command runs, like `concurrency.Session`. */
 interface LeaseSession {
@@ -66,7 +66,7 @@ interface WaiterKey {
   readonly revision: number
 }
 
-function* lock(cmd: Invocation): RunningCommand {
+function* lock(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name, ...command] = cmd.args
   if (name === undefined) {
     return cmd.badArgs('lock takes a lock name argument and an optional command to execute')
@@ -89,7 +89,7 @@ function* lock(cmd: Invocation): RunningCommand {
       ['ETCD_LOCK_KEY', waiter.key],
       ['ETCD_LOCK_REV', String(waiter.revision)],
     ] as const
-    cmd.shell.out(simulateExec(command, new Map(variables)))
+    cmd.shell.out(simulateLockExecCommand(command, new Map(variables)))
     yield* leave()
     return 0
   }
@@ -99,7 +99,7 @@ function* lock(cmd: Invocation): RunningCommand {
   return yield* holdUntilInterrupted(session, leave, 'session expired')
 }
 
-function* elect(cmd: Invocation): RunningCommand {
+function* elect(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name = '', proposal, more] = cmd.args
   if (cmd.args.length === 0 || more !== undefined) {
     return cmd.badArgs('elect takes one election name argument and an optional proposal argument')
@@ -130,15 +130,15 @@ function* elect(cmd: Invocation): RunningCommand {
   return yield* holdUntilInterrupted(session, resign, 'elect: session expired')
 }
 
-function* sendRequest(cmd: Invocation, request: ClientRequest): Step<ApiResponse> {
-  return unwrapReply(yield* callOne(cmd.buildCallWithoutDeadline(request)))
+function* sendRequest(cmd: EtcdctlInvocation, request: ClientRequest): Step<ApiResponse> {
+  return unwrapRpcReply(yield* callRpc(cmd.buildCallWithoutDeadline(request)))
 }
 
-function* openSession(cmd: Invocation, ttl: number): Step<LeaseSession> {
+function* openSession(cmd: EtcdctlInvocation, ttl: number): Step<LeaseSession> {
   const granted = yield* sendRequest(cmd, { verb: 'lease-grant', ttl, id: '0' })
   if (granted.kind !== 'lease-grant') throw new ExitError(EXIT_ERROR, 'no lease')
   const { id: lease } = granted
-  const stream = yield* openStream(
+  const stream = yield* openRpcStream(
     cmd.buildCall({ verb: 'lease-keep-alive', id: idToHex(lease), once: false }),
   )
   return { lease, ttl: granted.ttl, stream, isLost: false }
@@ -156,10 +156,15 @@ const byCreateOrder = (prefix: string, sortOrder: 'ASCEND' | 'DESCEND'): GetRequ
 })
 
 /** Joins the wait queue by creating the session's key, unless it already exists. */
-function* enqueue(cmd: Invocation, { lease }: LeaseSession, name: string, value: string): Step<WaiterKey> {
+function* enqueue(
+  cmd: EtcdctlInvocation,
+  { lease }: LeaseSession,
+  name: string,
+  value: string,
+): Step<WaiterKey> {
   const prefix = `${name}/`
   const key = `${prefix}${idToHex(lease)}`
-  const request: TxnRequest = {
+  const request: ClientTxnRequest = {
     verb: 'txn',
     compare: [{ target: 'CREATE', key, result: 'EQUAL', value: '0' }],
     success: [{ verb: 'put', key, value, lease: idToHex(lease) }],
@@ -176,7 +181,7 @@ function* enqueue(cmd: Invocation, { lease }: LeaseSession, name: string, value:
  * it had to wait. Calls `leave` on Ctrl-C.
  */
 function* waitForPredecessors(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   session: LeaseSession,
   { prefix, revision }: WaiterKey,
   leave: () => Step<void>,
@@ -191,7 +196,7 @@ function* waitForPredecessors(
       if (last === undefined || before.kind !== 'range') return waited
       const watched = yield* watchFrom(cmd, decodeUtf8(last.key), before.header.revision)
       while (!isDeleted(yield* nextEvent(session, null)));
-      yield* closeStream(watched)
+      yield* closeRpcStream(watched)
     }
   } catch (error) {
     if (!(error instanceof InterruptedError)) throw error
@@ -200,9 +205,9 @@ function* waitForPredecessors(
   }
 }
 
-function* watchFrom(cmd: Invocation, key: string, revision: number, isPrefix = false): Step<number> {
+function* watchFrom(cmd: EtcdctlInvocation, key: string, revision: number, isPrefix = false): Step<number> {
   const span = isPrefix ? { span: { kind: 'prefix' } as const } : {}
-  return yield* openStream(
+  return yield* openRpcStream(
     cmd.buildCall({
       verb: 'watch',
       key,
@@ -215,7 +220,7 @@ function* watchFrom(cmd: Invocation, key: string, revision: number, isPrefix = f
   )
 }
 
-function isDeleted(event: CommandEvent): boolean {
+function isDeleted(event: CommandWakeupEvent): boolean {
   return (
     event.kind === 'item' &&
     event.response.kind === 'watch' &&
@@ -227,17 +232,17 @@ function isDeleted(event: CommandEvent): boolean {
  * Waits for the next event other than a lease keep-alive. If the lease is lost, exits with the error `lostMessage`, or
  * keeps waiting if that is null.
  */
-function* nextEvent(session: LeaseSession, lostMessage: string | null): Step<CommandEvent> {
+function* nextEvent(session: LeaseSession, lostMessage: string | null): Step<CommandWakeupEvent> {
   const { stream, ttl } = session
   for (;;) {
     if (session.isLost && lostMessage !== null) throw new ExitError(EXIT_ERROR, lostMessage)
-    const event = yield* waitForEvent(false, ttl * SECOND)
+    const event = yield* waitForStreamOrStdin(false, ttl * SECOND)
     if (event.kind === 'line' || (event.kind !== 'silence' && event.stream !== stream)) return event
     const isRenewed =
       event.kind === 'item' && event.response.kind === 'lease-keep-alive' && event.response.ttl > 0
     if (isRenewed || session.isLost) continue
     session.isLost = true
-    yield* closeStream(stream)
+    yield* closeRpcStream(stream)
   }
 }
 
@@ -246,7 +251,7 @@ function* holdUntilInterrupted(
   session: LeaseSession,
   leave: () => Step<void>,
   lostMessage: string,
-): RunningCommand {
+): CommandCoroutine {
   try {
     for (;;) yield* nextEvent(session, lostMessage)
   } catch (error) {
@@ -257,7 +262,7 @@ function* holdUntilInterrupted(
 }
 
 /** Prints the current leader and every later one (`elect --listen`). */
-function* observe(cmd: Invocation, session: LeaseSession, prefix: string): RunningCommand {
+function* observe(cmd: EtcdctlInvocation, session: LeaseSession, prefix: string): CommandCoroutine {
   const lostMessage = 'elect: observer lost'
   try {
     for (;;) {
@@ -277,7 +282,7 @@ function* observe(cmd: Invocation, session: LeaseSession, prefix: string): Runni
         gone = isDeleted(event)
         for (const response of putEventsToResponses(event)) cmd.print(response)
       }
-      yield* closeStream(watched)
+      yield* closeRpcStream(watched)
     }
   } catch (error) {
     if (!(error instanceof InterruptedError)) throw error
@@ -286,7 +291,7 @@ function* observe(cmd: Invocation, session: LeaseSession, prefix: string): Runni
 }
 
 function* waitForFirstPut(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   session: LeaseSession,
   prefix: string,
   revision: number,
@@ -295,14 +300,14 @@ function* waitForFirstPut(
   for (;;) {
     const [first] = putEventsToResponses(yield* nextEvent(session, 'elect: observer lost'))
     if (first === undefined) continue
-    yield* closeStream(watched)
+    yield* closeRpcStream(watched)
     const at = first.kvs[0]?.modRevision ?? revision
     return { ...first, header: { ...first.header, revision: at } }
   }
 }
 
 /** Converts each PUT event of a watch response to a range response. */
-function putEventsToResponses(event: CommandEvent): readonly RangeResponse[] {
+function putEventsToResponses(event: CommandWakeupEvent): readonly RangeResponse[] {
   if (event.kind !== 'item' || event.response.kind !== 'watch') return []
   const { header, events } = event.response
   return events

@@ -1,29 +1,29 @@
 import type { HashResponse, StatusResponse } from '../../model/pb/rpcpb.ts'
 import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
 import {
   JSON_NULL,
-  jsonArray,
-  jsonObject,
-  jsonString,
-  jsonBool,
-  omitEmptyString,
-  type GoJson,
+  encodeJsonArray,
+  encodeJsonObject,
+  encodeJsonString,
+  encodeJsonBool,
+  jsonStringOmitEmpty,
+  type GoJsonText,
 } from './go-json.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
-import { unwrapReply, buildMemberListRequest, type Invocation } from './invocation.ts'
+import { unwrapRpcReply, buildMemberListRequest, type EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { formatField, formatHashFields, formatStatusFields } from './print-fields.ts'
+import { formatFieldsOutputLine, formatHashFields, formatStatusFields } from './print-fields.ts'
 import { STATUS_TABLE_FORMATS, type EndpointTableFormat } from './print-simple.ts'
 import {
-  callAll,
-  callOne,
+  callRpcsInParallel,
+  callRpc,
   EXIT_ERROR,
   ExitError,
-  type CommandEffect,
-  type RunningCommand,
+  type CommandIoRequest,
+  type CommandCoroutine,
   type RpcReply,
-  type EffectResult,
+  type CommandIoResult,
 } from './program.ts'
 
 export const CLUSTER_FLAG: FlagSpec = {
@@ -38,7 +38,7 @@ const REVISION_FLAG: FlagSpec = {
   help: 'maximum revision to hash',
 }
 
-export const ENDPOINT_COMMAND: CommandSpec = {
+export const ENDPOINT_COMMAND: EtcdctlCommandSpec = {
   use: 'endpoint <subcommand>',
   short: 'Endpoint related commands',
   group: 'Cluster maintenance commands',
@@ -68,12 +68,12 @@ export const ENDPOINT_COMMAND: CommandSpec = {
 }
 
 /** Runs `endpoint status`, querying the endpoints one at a time. */
-function* endpointStatus(cmd: Invocation): RunningCommand {
+function* endpointStatus(cmd: EtcdctlInvocation): CommandCoroutine {
   const found: EndpointResponse<StatusResponse>[] = []
   let failed = false
   cmd.checkClientConfig()
   for (const endpoint of yield* resolveEndpoints(cmd)) {
-    const reply = yield* callOne(cmd.buildCall({ verb: 'status' }, [endpoint]))
+    const reply = yield* callRpc(cmd.buildCall({ verb: 'status' }, [endpoint]))
     if (reply.ok && reply.response.kind === 'status') found.push([endpoint, reply.response])
     else {
       failed = true
@@ -96,11 +96,11 @@ interface Health {
 const CHECKS_ALARMS: ByRelease<boolean> = { '3.4': false, '3.5': true }
 
 /** Runs `endpoint health`: a linearizable read, which needs a quorum, on all endpoints in parallel. */
-function* endpointHealth(cmd: Invocation): RunningCommand {
+function* endpointHealth(cmd: EtcdctlInvocation): CommandCoroutine {
   cmd.checkClientConfig()
   const checksAlarms = valueForRelease(CHECKS_ALARMS, cmd.shell.release)
   const endpoints = yield* resolveEndpoints(cmd)
-  const replies = yield* callAll(
+  const replies = yield* callRpcsInParallel(
     endpoints.map((endpoint) => ({
       ...cmd.buildCall({ verb: 'get', key: 'health', serializable: false }, [endpoint]),
       ownClient: true,
@@ -110,7 +110,7 @@ function* endpointHealth(cmd: Invocation): RunningCommand {
   const errors = replies.map(healthError)
   const healthy = endpoints.filter((_, i) => errors[i] === '')
   const alarms = checksAlarms
-    ? yield* callAll(healthy.map((endpoint) => cmd.buildCall({ verb: 'alarm-list' }, [endpoint])))
+    ? yield* callRpcsInParallel(healthy.map((endpoint) => cmd.buildCall({ verb: 'alarm-list' }, [endpoint])))
     : []
   const found = replies.map((reply, i): Health => {
     const endpoint = endpoints[i] ?? ''
@@ -141,13 +141,13 @@ function* endpointHealth(cmd: Invocation): RunningCommand {
       break
     case 'json':
       cmd.shell.out(
-        `${jsonArray(
+        `${encodeJsonArray(
           found.map(({ endpoint, health, took, error }) =>
-            jsonObject([
-              ['endpoint', jsonString(endpoint)],
-              ['health', jsonBool(health)],
-              ['took', jsonString(took)],
-              ['error', omitEmptyString(error)],
+            encodeJsonObject([
+              ['endpoint', encodeJsonString(endpoint)],
+              ['health', encodeJsonBool(health)],
+              ['took', encodeJsonString(took)],
+              ['error', jsonStringOmitEmpty(error)],
             ]),
           ),
         )}\n`,
@@ -156,7 +156,7 @@ function* endpointHealth(cmd: Invocation): RunningCommand {
     case 'fields':
       for (const { endpoint, health, took, error } of found) {
         cmd.shell.out(
-          `${formatField('Endpoint', jsonString(endpoint))}${formatField('Health', health)}${formatField('Took', took)}${formatField('Error', error)}\n`,
+          `${formatFieldsOutputLine('Endpoint', encodeJsonString(endpoint))}${formatFieldsOutputLine('Health', health)}${formatFieldsOutputLine('Took', took)}${formatFieldsOutputLine('Error', error)}\n`,
         )
       }
   }
@@ -194,12 +194,12 @@ const HASH_ROWS: ByRelease<EndpointTableFormat<HashResponse>> = {
   },
 }
 
-function* endpointHashKv(cmd: Invocation): RunningCommand {
+function* endpointHashKv(cmd: EtcdctlInvocation): CommandCoroutine {
   cmd.checkClientConfig()
   const found: EndpointResponse<HashResponse>[] = []
   let failure: string | null = null
   for (const endpoint of yield* resolveEndpoints(cmd)) {
-    const reply = yield* callOne(cmd.buildCall({ verb: 'hash-kv', revision: cmd.intFlag('rev') }, [endpoint]))
+    const reply = yield* callRpc(cmd.buildCall({ verb: 'hash-kv', revision: cmd.intFlag('rev') }, [endpoint]))
     if (reply.ok && reply.response.kind === 'hash-kv') found.push([endpoint, reply.response])
     else {
       failure = reply.ok ? '' : reply.error
@@ -216,12 +216,12 @@ type EndpointResponse<R> = readonly [endpoint: string, response: R]
 interface EndpointFormats<R> {
   readonly rows: ByRelease<EndpointTableFormat<R>>
   readonly jsonKey: string
-  readonly fields: (response: R, endpoint: string, form: Invocation['printContext']) => string
+  readonly fields: (response: R, endpoint: string, form: EtcdctlInvocation['printContext']) => string
 }
 
 /** Prints one response per endpoint in the format chosen with `--write-out`. */
 function printEndpoints<R extends StatusResponse | HashResponse>(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   found: readonly EndpointResponse<R>[],
   formats: EndpointFormats<R>,
 ): void {
@@ -234,8 +234,8 @@ function printEndpoints<R extends StatusResponse | HashResponse>(
       return cmd.printTable(columns, rows)
     case 'json': {
       const objects = found.map(([endpoint, response]) =>
-        jsonObject([
-          ['Endpoint', jsonString(endpoint)],
+        encodeJsonObject([
+          ['Endpoint', encodeJsonString(endpoint)],
           [formats.jsonKey, cmd.json(response)],
         ]),
       )
@@ -248,20 +248,20 @@ function printEndpoints<R extends StatusResponse | HashResponse>(
 }
 
 /** The output of `-w json` when no endpoint responded. */
-const EMPTY_RESULT_JSON: ByRelease<GoJson> = { '3.4': jsonArray([]), '3.6': JSON_NULL }
+const EMPTY_RESULT_JSON: ByRelease<GoJsonText> = { '3.4': encodeJsonArray([]), '3.6': JSON_NULL }
 
-function endpointsJson({ shell }: Invocation, objects: readonly GoJson[]): GoJson {
-  return objects.length === 0 ? valueForRelease(EMPTY_RESULT_JSON, shell.release) : jsonArray(objects)
+function endpointsJson({ shell }: EtcdctlInvocation, objects: readonly GoJsonText[]): GoJsonText {
+  return objects.length === 0 ? valueForRelease(EMPTY_RESULT_JSON, shell.release) : encodeJsonArray(objects)
 }
 
 /**
  * Fetches the member list for `--cluster`. An authentication failure here exits with the generic error code, unlike
  * elsewhere.
  */
-function* fetchMemberList(cmd: Invocation): Generator<CommandEffect, RpcReply, EffectResult> {
+function* fetchMemberList(cmd: EtcdctlInvocation): Generator<CommandIoRequest, RpcReply, CommandIoResult> {
   try {
     const call = cmd.buildCall(buildMemberListRequest(cmd))
-    return yield* callOne(
+    return yield* callRpc(
       getReleaseBehavior(cmd.shell.release).has('member-list-drops-credentials')
         ? { ...call, token: '' }
         : call,
@@ -273,13 +273,13 @@ function* fetchMemberList(cmd: Invocation): Generator<CommandEffect, RpcReply, E
 
 /** Returns the endpoints to query: those in `--endpoints`, or with `--cluster` the client URLs of all members. */
 export function* resolveEndpoints(
-  cmd: Invocation,
-): Generator<CommandEffect, readonly string[], EffectResult> {
+  cmd: EtcdctlInvocation,
+): Generator<CommandIoRequest, readonly string[], CommandIoResult> {
   if (!cmd.boolFlag('cluster')) return cmd.endpoints
   const reply = yield* fetchMemberList(cmd)
   if (!reply.ok) {
     throw new ExitError(EXIT_ERROR, `failed to fetch endpoints from etcd cluster member list: ${reply.error}`)
   }
-  const response = unwrapReply(reply)
+  const response = unwrapRpcReply(reply)
   return response.kind === 'member-list' ? response.members.flatMap(({ clientURLs }) => clientURLs) : []
 }

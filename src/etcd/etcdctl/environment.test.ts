@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { PageSession } from '../../sim/code-blocks/page-session.ts'
+import { DocsPageSession } from '../../sim/code-blocks/page-session.ts'
 
 test.each([
   ['3.5.37', 'ETCDCTL_ENDPOINTS', 85],
@@ -9,7 +9,7 @@ test.each([
   ['3.7.4', 'ETCDCTL_UNKNOWN', 94],
 ] as const)('etcdctl %s logs %s from line %i of its source', (release, variable, line) => {
   const text = `${variable}=localhost:2379 etcdctl --endpoints=localhost:2379 get foo`
-  const responses = new PageSession([{ text, runnable: true, before: null }], release).act({
+  const responses = new DocsPageSession([{ text, runnable: true, before: null }], release).act({
     action: 'run',
     block: 0,
   })

@@ -1,8 +1,8 @@
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import { getEtcdctl } from './etcdctl.ts'
 import { validateFlagValue } from './pflag.ts'
-import { runCommandLine } from './run-command-line.ts'
-import { EXIT_ERROR, type CommandShell, type RunningCommand, type EffectResult } from './program.ts'
+import { runEtcdCommandLine } from './run-command-line.ts'
+import { EXIT_ERROR, type CommandShell, type CommandCoroutine, type CommandIoResult } from './program.ts'
 
 /**
  * Whether a release recognizes `ETCDCTL_API`. Older releases use it to select the API; newer ones warn that it is
@@ -20,8 +20,8 @@ const SHADOWED =
  * them when it creates a client: an unknown variable is a warning, and one shadowed by a flag is fatal. `clock` returns
  * microseconds since 1970.
  */
-export function withEnvironment(variables: ReadonlyMap<string, string>, clock: () => number) {
-  return function* (argv: readonly string[], shell: CommandShell): RunningCommand {
+export function withEtcdctlEnvFlags(variables: ReadonlyMap<string, string>, clock: () => number) {
+  return function* (argv: readonly string[], shell: CommandShell): CommandCoroutine {
     const [tool = '', ...words] = argv
     const flags: string[] = []
     const unknown: string[] = []
@@ -35,7 +35,7 @@ export function withEnvironment(variables: ReadonlyMap<string, string>, clock: (
       else if (words.some((word) => word.split('=')[0] === `--${flag}`)) shadowed = name
       else if (validateFlagValue(spec, value) === null) flags.push(`--${flag}=${value}`)
     }
-    const running = runCommandLine([tool, ...flags, ...words], shell)
+    const running = runEtcdCommandLine([tool, ...flags, ...words], shell)
     let next = running.next()
     while (next.done !== true) {
       if (['connect', 'call', 'open'].includes(next.value.kind)) {
@@ -48,7 +48,7 @@ export function withEnvironment(variables: ReadonlyMap<string, string>, clock: (
         }
         for (const one of unknown.splice(0)) shell.err(lines.unknown(formatTimestamp(clock()), one))
       }
-      let resumed: EffectResult
+      let resumed: CommandIoResult
       try {
         resumed = yield next.value
       } catch (error) {

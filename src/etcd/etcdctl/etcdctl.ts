@@ -6,11 +6,11 @@ import {
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import { AUTH_COMMAND } from './auth-command.ts'
-import { commandsForRelease, flagsForRelease, type CommandSpec } from './command-spec.ts'
+import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
 import { ELECT_COMMAND, LOCK_COMMAND } from './concurrency-command.ts'
 import { ENDPOINT_COMMAND } from './endpoint-command.ts'
-import { formatFlagUsages, GROUPED_HELP } from './help-cobra.ts'
-import { sectionedHelp } from './help-sections.ts'
+import { formatFlagUsages, GROUPED_HELP_FORMAT } from './help-cobra.ts'
+import { sectionedHelpFormat } from './help-sections.ts'
 import { DEL_COMMAND, GET_COMMAND, PUT_COMMAND } from './kv-command.ts'
 import { LEASE_COMMAND } from './lease-command.ts'
 import {
@@ -25,7 +25,7 @@ import { MEMBER_COMMAND } from './member-command.ts'
 import type { FlagSpec } from './pflag.ts'
 import { ROLE_COMMAND } from './role-command.ts'
 import { SNAPSHOT_COMMAND } from './snapshot-command.ts'
-import type { HelpFormat, CliTool } from './tool.ts'
+import type { CliHelpFormat, CliTool } from './tool.ts'
 import { TXN_COMMAND } from './txn-command.ts'
 import { USER_COMMAND } from './user-command.ts'
 import { WATCH_COMMAND } from './watch-command.ts'
@@ -124,7 +124,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
  * etcdctl's commands in registration order. Names are listed separately so that a documentation page loads only the
  * commands it uses.
  */
-const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
+const COMMANDS: readonly (readonly [name: string, spec: EtcdctlCommandSpec])[] = [
   ['get', GET_COMMAND],
   ['put', PUT_COMMAND],
   ['del', DEL_COMMAND],
@@ -208,10 +208,10 @@ const COMMANDS: readonly (readonly [name: string, spec: CommandSpec])[] = [
   ['help', { use: 'help [command]', short: 'Help about any command', group: 'Utility commands' }],
 ]
 
-const HELP: ByRelease<() => HelpFormat> = {
-  '3.4': () => sectionedHelp('\t'),
-  '3.6': () => sectionedHelp('  '),
-  '3.7': () => GROUPED_HELP,
+const HELP: ByRelease<() => CliHelpFormat> = {
+  '3.4': () => sectionedHelpFormat('\t'),
+  '3.6': () => sectionedHelpFormat('  '),
+  '3.7': () => GROUPED_HELP_FORMAT,
 }
 
 export function getEtcdctl(name: ReleaseName): CliTool {

@@ -9,15 +9,15 @@ import {
   type ReleaseName,
   defaultPatchRelease,
 } from '../../model/releases/releases.ts'
-import { commandsForRelease, flagsForRelease, type CommandSpec } from './command-spec.ts'
+import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
-import { jsonNumber, jsonObject } from './go-json.ts'
-import { USAGE_ONLY_HELP } from './help-cobra.ts'
-import type { Invocation } from './invocation.ts'
+import { encodeJsonNumber, encodeJsonObject } from './go-json.ts'
+import { USAGE_ONLY_HELP_FORMAT } from './help-cobra.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { formatField } from './print-fields.ts'
+import { formatFieldsOutputLine } from './print-fields.ts'
 import { EXIT_BAD_ARGS, EXIT_ERROR, ExitError } from './program.ts'
-import { RESTORE_FLAGS, runSnapshotRestore, runSnapshotStatus } from './snapshot-files.ts'
+import { SNAPSHOT_RESTORE_FLAGS, runSnapshotRestore, runSnapshotStatus } from './snapshot-files.ts'
 import type { CliTool } from './tool.ts'
 
 /** The release that introduced etcdutl, the tool for data files that no server has open. */
@@ -47,7 +47,7 @@ const GLOBAL_FLAGS: readonly FlagSpec[] = [
   },
 ]
 
-const COMMANDS: readonly CommandSpec[] = [
+const COMMANDS: readonly EtcdctlCommandSpec[] = [
   { use: 'backup', short: '[legacy] offline backup of etcd directory', until: '3.5' },
   {
     use: 'check',
@@ -112,7 +112,7 @@ const COMMANDS: readonly CommandSpec[] = [
       {
         use: 'snapshot restore <filename> --data-dir {output dir} [options]',
         short: 'Restores an etcd member snapshot to an etcd directory',
-        flags: RESTORE_FLAGS.flatMap(adaptRestoreFlag),
+        flags: SNAPSHOT_RESTORE_FLAGS.flatMap(adaptRestoreFlag),
         run: runSnapshotRestore,
       },
       {
@@ -147,7 +147,7 @@ const TOOLS = MINOR_VERSIONS.map((release): CliTool | null =>
         release: defaultPatchRelease(release),
         commands: () => commandsForRelease(COMMANDS, release),
         globalFlags: flagsForRelease(GLOBAL_FLAGS, release),
-        help: USAGE_ONLY_HELP,
+        help: USAGE_ONLY_HELP_FORMAT,
         repeatsErrors: true,
       }
     : null,
@@ -160,7 +160,7 @@ export function getEtcdutl(name: ReleaseName): CliTool | null {
   return tool && { ...tool, release }
 }
 
-function defrag({ shell, flags }: Invocation): number {
+function defrag({ shell, flags }: EtcdctlInvocation): number {
   const dir = flags.get('data-dir') ?? ''
   const error = shell.files.defragment(dir)
   if (error === null) return 0
@@ -168,7 +168,7 @@ function defrag({ shell, flags }: Invocation): number {
 }
 
 /** Runs `etcdutl hashkv`. This modifies the file, so a backup's SHA-256 no longer matches afterward. */
-function hashKv(cmd: Invocation): number {
+function hashKv(cmd: EtcdctlInvocation): number {
   const { format } = cmd
   const found = cmd.shell.files.hashKv(cmd.args[0] ?? '', cmd.intFlag('rev'))
   if ('error' in found) throw new ExitError(EXIT_ERROR, found.error)
@@ -178,20 +178,20 @@ function hashKv(cmd: Invocation): number {
     ['HASH', 'HASH REVISION', 'COMPACT REVISION'],
     [String(hash), String(revision), String(compactRevision)],
     () =>
-      jsonObject([
-        ['hash', jsonNumber(hash)],
-        ['hashRevision', jsonNumber(revision)],
-        ['compactRevision', jsonNumber(compactRevision)],
+      encodeJsonObject([
+        ['hash', encodeJsonNumber(hash)],
+        ['hashRevision', encodeJsonNumber(revision)],
+        ['compactRevision', encodeJsonNumber(compactRevision)],
       ]),
     () =>
-      formatField('Hash', hash) +
-      formatField('Hash revision', revision) +
-      formatField('Compact revision', compactRevision),
+      formatFieldsOutputLine('Hash', hash) +
+      formatFieldsOutputLine('Hash revision', revision) +
+      formatFieldsOutputLine('Compact revision', compactRevision),
   )
   return 0
 }
 
-function migrate(cmd: Invocation): number {
+function migrate(cmd: EtcdctlInvocation): number {
   const target = cmd.stringFlag('target-version')
   const failBadArgs = (why: string): never => {
     throw new ExitError(EXIT_BAD_ARGS, why)
@@ -215,7 +215,7 @@ function migrate(cmd: Invocation): number {
   return 0
 }
 
-function version({ shell }: Invocation): number {
+function version({ shell }: EtcdctlInvocation): number {
   const { version: own, minor } = getReleaseBehavior(shell.release)
   shell.out(`etcdutl version: ${own}\nAPI version: ${minor}\n`)
   return 0

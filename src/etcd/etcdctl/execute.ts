@@ -3,7 +3,10 @@
  * DIFF(etcd): no other programs exist here. `echo` and `sh -c 'echo …'` print their arguments; any other command prints
  * the environment variables it would get.
  */
-export function simulateExec(command: readonly string[], variables: ReadonlyMap<string, string>): string {
+export function simulateLockExecCommand(
+  command: readonly string[],
+  variables: ReadonlyMap<string, string>,
+): string {
   const [program, option, script = ''] = command
   if (program === 'echo') return `${command.slice(1).join(' ')}\n`
   const words =

@@ -1,11 +1,11 @@
-import { commandName, type CommandSpec } from './command-spec.ts'
+import { commandName, type EtcdctlCommandSpec } from './command-spec.ts'
 import type { FlagSpec } from './pflag.ts'
 import type { CliTool } from './tool.ts'
 
-export interface FoundCommand {
+export interface ResolvedEtcdctlCommand {
   /** The matched command, or null for the root command. */
-  readonly spec: CommandSpec | null
-  readonly parent: CommandSpec | null
+  readonly spec: EtcdctlCommandSpec | null
+  readonly parent: EtcdctlCommandSpec | null
   /** The arguments that remain after removing the command name. */
   readonly rest: readonly string[]
   readonly unknown: string | null
@@ -17,28 +17,37 @@ export interface FoundCommand {
  * Resolves a command line to a command like cobra's `Find`: the first arguments that are not flags or flag values name
  * the command.
  */
-export function findCommand(tool: CliTool, argv: readonly string[]): FoundCommand {
+export function resolveEtcdctlCommand(tool: CliTool, argv: readonly string[]): ResolvedEtcdctlCommand {
   const first = nextPositionalIndex(argv, 0, tool.globalFlags)
-  const root: FoundCommand = { spec: null, parent: null, rest: argv, unknown: null, unknownTopic: null }
+  const root: ResolvedEtcdctlCommand = {
+    spec: null,
+    parent: null,
+    rest: argv,
+    unknown: null,
+    unknownTopic: null,
+  }
   const name = argv[first] ?? ''
   if (name === '') return root
-  const spec = matchCommand(tool.commands(name), name)
+  const spec = findCommandByPrefix(tool.commands(name), name)
   const rest = argv.filter((_, i) => i !== first)
   if (spec === null) return { ...root, unknown: name }
   if (commandName(spec) === 'help') {
-    const topic = findCommand(tool, rest)
+    const topic = resolveEtcdctlCommand(tool, rest)
     return { ...topic, rest: ['--help'], unknown: null, unknownTopic: topic.unknown }
   }
-  const found: FoundCommand = { ...root, spec, rest }
+  const found: ResolvedEtcdctlCommand = { ...root, spec, rest }
   if (spec.subcommands === undefined) return found
   const second = nextPositionalIndex(rest, first, [...tool.globalFlags, ...(spec.persistent ?? [])])
-  const sub = second < 0 ? null : matchCommand(spec.subcommands, rest[second] ?? '')
+  const sub = second < 0 ? null : findCommandByPrefix(spec.subcommands, rest[second] ?? '')
   if (sub === null) return found
   return { ...found, spec: sub, parent: spec, rest: rest.filter((_, i) => i !== second) }
 }
 
 /** Finds a command by exact name or unique prefix, or returns null. */
-export function matchCommand(commands: readonly CommandSpec[], word: string): CommandSpec | null {
+export function findCommandByPrefix(
+  commands: readonly EtcdctlCommandSpec[],
+  word: string,
+): EtcdctlCommandSpec | null {
   const candidates = commands.filter((spec) => commandName(spec).startsWith(word))
   const exact = candidates.find((spec) => commandName(spec) === word)
   return exact ?? (candidates.length === 1 ? (candidates[0] ?? null) : null)

@@ -1,6 +1,6 @@
-import { COMMAND_GROUPS, commandName, commandPath, type CommandSpec } from './command-spec.ts'
+import { ETCDCTL_HELP_GROUPS, commandName, fullCommandName, type EtcdctlCommandSpec } from './command-spec.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { HelpFormat, CliTool } from './tool.ts'
+import type { CliHelpFormat, CliTool } from './tool.ts'
 
 const OPTIONS_HINT =
   'Use "etcdctl options" for a list of global command-line options (applies to all commands).\n'
@@ -9,7 +9,7 @@ const OPTIONS_HINT =
  * The help format of etcdctl 3.7 and later: cobra's default, with global flags replaced by a pointer to
  * `etcdctl options`.
  */
-export const GROUPED_HELP: HelpFormat = {
+export const GROUPED_HELP_FORMAT: CliHelpFormat = {
   help(tool, spec, parent) {
     const description = (spec?.long ?? spec?.short ?? tool.short).replace(/\s+$/, '')
     return `${description}\n\n${usage({ ...tool, globalFlags: [] }, spec, parent)}${OPTIONS_HINT}`
@@ -18,19 +18,19 @@ export const GROUPED_HELP: HelpFormat = {
 }
 
 /** The help format of etcdutl, which prints only cobra's usage text. */
-export const USAGE_ONLY_HELP: HelpFormat = {
+export const USAGE_ONLY_HELP_FORMAT: CliHelpFormat = {
   help: usage,
   usage: (tool, spec, parent) => ({ out: '', err: usage(tool, spec, parent) }),
 }
 
 /** Returns the usage text that cobra prints for a command inside `etcdctl txn`. */
-export function formatTxnOpUsage(spec: Pick<CommandSpec, 'use' | 'flags'>): string {
-  return `Usage:\n   ${spec.use} [flags]\n\nFlags:\n${formatFlagUsages([...(spec.flags ?? []), helpFlag(commandPath(spec))])}\n`
+export function formatTxnOpUsage(spec: Pick<EtcdctlCommandSpec, 'use' | 'flags'>): string {
+  return `Usage:\n   ${spec.use} [flags]\n\nFlags:\n${formatFlagUsages([...(spec.flags ?? []), helpFlag(fullCommandName(spec))])}\n`
 }
 
 /** Renders cobra's usage template. */
-function usage(tool: CliTool, spec: CommandSpec | null, parent: CommandSpec | null): string {
-  const path = spec === null ? tool.name : `${tool.name} ${commandPath(spec)}`
+function usage(tool: CliTool, spec: EtcdctlCommandSpec | null, parent: EtcdctlCommandSpec | null): string {
+  const path = spec === null ? tool.name : `${tool.name} ${fullCommandName(spec)}`
   const subs = spec === null ? tool.commands() : spec.subcommands
   const own = [
     ...(spec?.flags ?? []),
@@ -53,17 +53,17 @@ function usage(tool: CliTool, spec: CommandSpec | null, parent: CommandSpec | nu
 const MIN_NAME_WIDTH = 11
 
 /** Formats the list of commands, under their group headings if they have any. */
-function formatCommandList(commands: readonly CommandSpec[]): readonly string[] {
+function formatCommandList(commands: readonly EtcdctlCommandSpec[]): readonly string[] {
   const width = Math.max(MIN_NAME_WIDTH, ...commands.map((spec) => commandName(spec).length))
   const inOrder = commands.toSorted((a, b) => (commandName(a) < commandName(b) ? -1 : 1))
-  return [undefined, ...COMMAND_GROUPS].flatMap((title) => {
+  return [undefined, ...ETCDCTL_HELP_GROUPS].flatMap((title) => {
     const own = inOrder.filter(({ group }) => group === title)
     const rows = own.map((spec) => `  ${commandName(spec).padEnd(width)} ${shortDescription(spec)}\n`)
     return own.length === 0 ? [] : [`${title ?? 'Available Commands:'}\n${rows.join('')}`]
   })
 }
 
-function shortDescription(spec: CommandSpec): string {
+function shortDescription(spec: EtcdctlCommandSpec): string {
   const { short, subcommands, group, example } = spec
   const isExplained = group !== undefined && subcommands !== undefined && example === undefined
   return isExplained ? `${short}. Use \`etcdctl ${commandName(spec)} --help\` to see subcommands` : short

@@ -1,18 +1,18 @@
 import { minorVersionOf } from '../../model/releases/releases.ts'
-import { commandName, commandPath, type CommandSpec } from './command-spec.ts'
+import { commandName, fullCommandName, type EtcdctlCommandSpec } from './command-spec.ts'
 import { formatFlagName, helpFlag, sortedFlags } from './help-cobra.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { HelpFormat, CliTool } from './tool.ts'
+import type { CliHelpFormat, CliTool } from './tool.ts'
 
 /**
  * Returns the help format of etcdctl 3.6 and earlier: titled sections, indented by a tab or two spaces, always on
  * stdout.
  */
-export function sectionedHelp(indent: '\t' | '  '): HelpFormat {
+export function sectionedHelpFormat(indent: '\t' | '  '): CliHelpFormat {
   const help = (
     tool: CliTool,
-    spec: CommandSpec | null,
-    parent: CommandSpec | null,
+    spec: EtcdctlCommandSpec | null,
+    parent: EtcdctlCommandSpec | null,
     withHelp = true,
   ): string => formatSections(indent, tool, spec, parent, withHelp)
   return {
@@ -24,12 +24,12 @@ export function sectionedHelp(indent: '\t' | '  '): HelpFormat {
 function formatSections(
   indent: string,
   tool: CliTool,
-  spec: CommandSpec | null,
-  parent: CommandSpec | null,
+  spec: EtcdctlCommandSpec | null,
+  parent: EtcdctlCommandSpec | null,
   withHelp: boolean,
 ): string {
   const { release, name, short } = tool
-  const path = spec === null ? name : commandPath(spec)
+  const path = spec === null ? name : fullCommandName(spec)
   const subs =
     spec === null
       ? leafCommandRows(tool.commands())
@@ -67,15 +67,15 @@ function indentLines(text: string, indent: string): string {
 
 type Rows = readonly (readonly [string, string])[]
 
-function subRows(subs: readonly CommandSpec[]): Rows {
+function subRows(subs: readonly EtcdctlCommandSpec[]): Rows {
   return subs.map((spec) => [commandName(spec), spec.short])
 }
 
 /** Lists all leaf commands alphabetically. */
-function leafCommandRows(commands: readonly CommandSpec[]): Rows {
+function leafCommandRows(commands: readonly EtcdctlCommandSpec[]): Rows {
   return commands
     .flatMap((spec) => spec.subcommands ?? [spec])
-    .map((spec) => [commandPath(spec), spec.short] as const)
+    .map((spec) => [fullCommandName(spec), spec.short] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1))
 }
 

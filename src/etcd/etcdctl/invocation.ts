@@ -4,31 +4,31 @@ import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import { parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
-import type { GoJson } from './go-json.ts'
+import type { GoJsonText } from './go-json.ts'
 import { isFlagTrue, type FlagValues } from './pflag.ts'
 import { formatResponseFields } from './print-fields.ts'
 import { formatResponseJson } from './print-json.ts'
-import type { PrintContext } from './print-context.ts'
+import type { EtcdctlPrintSettings } from './print-context.ts'
 import { DEFAULT_PRINT_OPTIONS, formatResponseSimple, type SimplePrintOptions } from './print-simple.ts'
-import { renderTable } from './table.ts'
+import { formatAsciiTable } from './table.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_BAD_ARGS,
   EXIT_BAD_CONNECTION,
   EXIT_BAD_FEATURE,
   ExitError,
-  NO_DEADLINE,
+  UNLIMITED_COMMAND_TIMEOUT,
   type RpcCall,
-  type CommandEffect,
+  type CommandIoRequest,
   type RpcReply,
-  type EffectResult,
+  type CommandIoResult,
   type CommandShell,
 } from './program.ts'
 
 export type OutputFormat = 'simple' | 'json' | 'fields' | 'table'
 
 /** A parsed etcdctl command line with its shell, and helpers to read flags, send requests and print responses. */
-export class Invocation {
+export class EtcdctlInvocation {
   constructor(
     readonly args: readonly string[],
     /** Number of `args` before `--`, or -1 if there is no `--`. */
@@ -70,7 +70,7 @@ export class Invocation {
     return this.boolFlag('hex')
   }
 
-  get printContext(): PrintContext {
+  get printContext(): EtcdctlPrintSettings {
     return { release: this.shell.release, hex: this.hex }
   }
 
@@ -96,7 +96,7 @@ export class Invocation {
   }
 
   /** Creates the client before the first request. etcdctl detects some usage errors only after this point. */
-  *connect(): Generator<CommandEffect, void, EffectResult> {
+  *connect(): Generator<CommandIoRequest, void, CommandIoResult> {
     this.checkClientConfig()
     yield { kind: 'connect', endpoints: this.endpoints }
   }
@@ -107,13 +107,13 @@ export class Invocation {
 
   /** Builds an RPC call with no client-side deadline. */
   buildCallWithoutDeadline(request: ClientRequest, endpoints = this.endpoints): RpcCall {
-    return { request, endpoints, timeoutMicros: NO_DEADLINE }
+    return { request, endpoints, timeoutMicros: UNLIMITED_COMMAND_TIMEOUT }
   }
 
   /** Sends a request and returns its response. Throws `ExitError` if it fails. */
-  *send(request: ClientRequest): Generator<CommandEffect, ApiResponse, EffectResult> {
+  *send(request: ClientRequest): Generator<CommandIoRequest, ApiResponse, CommandIoResult> {
     this.checkClientConfig()
-    return unwrapReply(yield* callOne(this.buildCall(request)))
+    return unwrapRpcReply(yield* callRpc(this.buildCall(request)))
   }
 
   /** Prints a response in the `--write-out` format. Most responses do not support `table`. */
@@ -132,12 +132,12 @@ export class Invocation {
     }
   }
 
-  json(response: ApiResponse): GoJson {
+  json(response: ApiResponse): GoJsonText {
     return formatResponseJson(response, this.printContext)
   }
 
   printTable(headers: readonly string[], rows: readonly (readonly string[])[]): void {
-    this.shell.out(renderTable(headers, rows, this.shell.release))
+    this.shell.out(formatAsciiTable(headers, rows, this.shell.release))
   }
 
   /** Prints a single row of values in the given output format. */
@@ -145,7 +145,7 @@ export class Invocation {
     format: OutputFormat,
     columns: readonly string[],
     cells: readonly string[],
-    json: () => GoJson,
+    json: () => GoJsonText,
     fields: () => string,
   ): void {
     switch (format) {
@@ -169,7 +169,7 @@ export class Invocation {
   }
 }
 
-export function unwrapReply(reply: RpcReply): ApiResponse {
+export function unwrapRpcReply(reply: RpcReply): ApiResponse {
   if (!reply.ok) throw new ExitError(1, reply.error)
   return reply.response
 }
@@ -182,7 +182,7 @@ export function clampToSafeInteger(value: bigint): number {
 /** Whether the member list request is linearizable by default, as it is since 3.5. */
 const LINEARIZABLE_MEMBER_LIST: ByRelease<boolean> = { '3.4': false, '3.5': true }
 
-export function buildMemberListRequest({ shell }: Invocation, serializable = false): ClientRequest {
+export function buildMemberListRequest({ shell }: EtcdctlInvocation, serializable = false): ClientRequest {
   const linearizable = !serializable && valueForRelease(LINEARIZABLE_MEMBER_LIST, shell.release)
   return { verb: 'member-list', ...(linearizable ? { linearizable: true } : {}) }
 }

@@ -1,21 +1,21 @@
 import type {
   DelRequest,
   GetRequest,
-  KeySpan,
+  KeyRangeOption,
   ClientPutRequest,
   SortTarget,
 } from '../../model/input/client-request.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, id64, ID_NONE, parseId64 } from '../../base/id64.ts'
-import { writePut } from '../../model/pb/etcdserverpb-kv.ts'
-import { putRequest } from '../../model/pb/etcdserverpb.ts'
+import { writePutRequestProto } from '../../model/pb/etcdserverpb-kv.ts'
+import { createPutRequest } from '../../model/pb/etcdserverpb.ts'
 import { encodeProto } from '../../model/pb/wire.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
 import { goQuote } from '../../base/go-quote.ts'
-import type { Invocation } from './invocation.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import {
   EXIT_BAD_FEATURE,
@@ -23,9 +23,9 @@ import {
   ExitError,
   readAllStdin,
   sleep,
-  type CommandEffect,
-  type RunningCommand,
-  type EffectResult,
+  type CommandIoRequest,
+  type CommandCoroutine,
+  type CommandIoResult,
 } from './program.ts'
 
 const boolFlag = (name: string, help: string): FlagSpec => ({ name, type: 'truth', help })
@@ -37,7 +37,7 @@ const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec 
   help,
 })
 
-export const PUT_COMMAND: CommandSpec = {
+export const PUT_COMMAND: EtcdctlCommandSpec = {
   use: 'put [options] <key> <value> (<value> can also be given from stdin)',
   short: 'Puts the given key into the store',
   long: `
@@ -68,7 +68,7 @@ will store the content of the file to <key>.`,
   run: put,
 }
 
-export const GET_COMMAND: CommandSpec = {
+export const GET_COMMAND: EtcdctlCommandSpec = {
   use: 'get [options] <key> [range_end]',
   short: 'Gets the key or a range of keys',
   group: 'Key-value commands',
@@ -92,7 +92,7 @@ export const GET_COMMAND: CommandSpec = {
   run: get,
 }
 
-export const DEL_COMMAND: CommandSpec = {
+export const DEL_COMMAND: EtcdctlCommandSpec = {
   use: 'del [options] <key> [range_end]',
   short: 'Removes the specified key or range of keys [key, range_end)',
   group: 'Key-value commands',
@@ -108,7 +108,7 @@ export const DEL_COMMAND: CommandSpec = {
 /** clientv3's default request size limit, used when `--max-request-bytes` is not set. */
 const DEFAULT_MAX_REQUEST_BYTES = 2 * 1024 * 1024
 
-function* put(cmd: Invocation): RunningCommand {
+function* put(cmd: EtcdctlInvocation): CommandCoroutine {
   const fromStdin = cmd.args.length === 1 && !cmd.boolFlag('ignore-value')
   const stdin = fromStdin ? yield* readAllStdin() : ''
   const request = parsePutRequest(cmd, stdin)
@@ -131,10 +131,11 @@ function encodedPutSize({ key, value, lease, prevKv, ignoreValue, ignoreLease }:
     ignoreValue: ignoreValue ?? false,
     ignoreLease: ignoreLease ?? false,
   }
-  return encodeProto(writePut, putRequest(encodeUtf8(key), encodeUtf8(value), fields)).length
+  return encodeProto(writePutRequestProto, createPutRequest(encodeUtf8(key), encodeUtf8(value), fields))
+    .length
 }
 
-function* get(cmd: Invocation): RunningCommand {
+function* get(cmd: EtcdctlInvocation): CommandCoroutine {
   const response = yield* cmd.send(parseGetRequest(cmd))
   if (cmd.boolFlag('count-only') && cmd.format !== 'fields') {
     cmd.badArgs('--count-only is only for `--write-out=fields`')
@@ -147,13 +148,13 @@ function* get(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function* del(cmd: Invocation): RunningCommand {
+function* del(cmd: EtcdctlInvocation): CommandCoroutine {
   cmd.print(yield* cmd.send(yield* parseDelRequest(cmd)))
   return 0
 }
 
 /** Parses the arguments of `put` into a request. `stdin` is the value if the arguments have none. */
-export function parsePutRequest(cmd: Invocation, stdin = ''): ClientPutRequest {
+export function parsePutRequest(cmd: EtcdctlInvocation, stdin = ''): ClientPutRequest {
   const { args } = cmd
   const [key] = args
   if (key === undefined) {
@@ -189,7 +190,7 @@ const TARGETS: Readonly<Record<string, SortTarget>> = {
   VERSION: 'VERSION',
 }
 
-export function parseGetRequest(cmd: Invocation): GetRequest {
+export function parseGetRequest(cmd: EtcdctlInvocation): GetRequest {
   const { args } = cmd
   const [first] = args
   if (first === undefined) {
@@ -234,7 +235,7 @@ export function parseGetRequest(cmd: Invocation): GetRequest {
 }
 
 /** Parses `--min-mod-rev` and `--max-mod-rev`, or their `create` counterparts, into range request filters. */
-function parseRevisionFilters(cmd: Invocation, what: 'Create' | 'Mod'): Partial<GetRequest> {
+function parseRevisionFilters(cmd: EtcdctlInvocation, what: 'Create' | 'Mod'): Partial<GetRequest> {
   const [min, max] = [`min-${what.toLowerCase()}-rev`, `max-${what.toLowerCase()}-rev`].map((name) =>
     cmd.intFlag(name),
   ) as [number, number]
@@ -268,7 +269,9 @@ const RANGE_DELETE_WARNING: ByRelease<RangeDeleteWarning | null> = {
   },
 }
 
-export function* parseDelRequest(cmd: Invocation): Generator<CommandEffect, DelRequest, EffectResult> {
+export function* parseDelRequest(
+  cmd: EtcdctlInvocation,
+): Generator<CommandIoRequest, DelRequest, CommandIoResult> {
   const { args } = cmd
   const [first] = args
   if (first === undefined || args.length > 2) {
@@ -289,7 +292,7 @@ export function* parseDelRequest(cmd: Invocation): Generator<CommandEffect, DelR
   }
 }
 
-function checkRangeFlags(cmd: Invocation): void {
+function checkRangeFlags(cmd: EtcdctlInvocation): void {
   if (cmd.boolFlag('prefix') && cmd.boolFlag('from-key')) {
     cmd.badArgs('`--prefix` and `--from-key` cannot be set at the same time, choose one')
   }
@@ -298,11 +301,11 @@ function checkRangeFlags(cmd: Invocation): void {
 /**
  * Returns the start key for a range. An empty key with `--prefix` or `--from-key` means all keys, which start at `\0`.
  */
-export function rangeStartKey(key: string, span: KeySpan | null): string {
+export function rangeStartKey(key: string, span: KeyRangeOption | null): string {
   return key === '' && (span?.kind === 'prefix' || span?.kind === 'from-key') ? '\0' : key
 }
 
-function parseKeySpan(cmd: Invocation): KeySpan | null {
+function parseKeySpan(cmd: EtcdctlInvocation): KeyRangeOption | null {
   const [key = '', end] = cmd.args
   const hasRangeFlag = cmd.boolFlag('prefix') || cmd.boolFlag('from-key')
   if (end !== undefined) {

@@ -1,16 +1,16 @@
 import { idToHex, id64, type Id64 } from '../../base/id64.ts'
-import type { CommandSpec } from './command-spec.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
-import { type Invocation, clampToSafeInteger } from './invocation.ts'
+import { type EtcdctlInvocation, clampToSafeInteger } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_BAD_CONNECTION,
   EXIT_ERROR,
   ExitError,
-  waitForEvent,
-  openStream,
-  type RunningCommand,
+  waitForStreamOrStdin,
+  openRpcStream,
+  type CommandCoroutine,
 } from './program.ts'
 
 const ONCE: FlagSpec = {
@@ -19,7 +19,7 @@ const ONCE: FlagSpec = {
   help: 'Resets the keep-alive time to its original value and exits immediately',
 }
 
-export const LEASE_COMMAND: CommandSpec = {
+export const LEASE_COMMAND: EtcdctlCommandSpec = {
   use: 'lease <subcommand>',
   short: 'Lease related commands',
   group: 'Key-value commands',
@@ -47,34 +47,34 @@ export const LEASE_COMMAND: CommandSpec = {
 
 const SECOND = 1_000_000
 
-function* leaseGrant(cmd: Invocation): RunningCommand {
+function* leaseGrant(cmd: EtcdctlInvocation): CommandCoroutine {
   const [text] = cmd.args
   if (text === undefined || cmd.args.length > 1) cmd.badArgs('lease grant command needs TTL argument')
   const ttl = parseGoInt(text ?? '', 10)
   if (typeof ttl !== 'bigint') return cmd.badArgs(`bad TTL (${ttl.error})`)
   cmd.checkClientConfig()
-  const reply = yield* callOne(cmd.buildCall({ verb: 'lease-grant', ttl: clampToSafeInteger(ttl), id: '0' }))
+  const reply = yield* callRpc(cmd.buildCall({ verb: 'lease-grant', ttl: clampToSafeInteger(ttl), id: '0' }))
   if (!reply.ok) throw new ExitError(EXIT_ERROR, `failed to grant lease (${reply.error})`)
   cmd.print(reply.response)
   return 0
 }
 
-function* leaseRevoke(cmd: Invocation): RunningCommand {
+function* leaseRevoke(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length !== 1) cmd.badArgs('lease revoke command needs 1 argument')
   const id = parseLeaseIdArg(cmd)
   cmd.checkClientConfig()
-  const reply = yield* callOne(cmd.buildCall({ verb: 'lease-revoke', id: idToHex(id) }))
+  const reply = yield* callRpc(cmd.buildCall({ verb: 'lease-revoke', id: idToHex(id) }))
   if (!reply.ok) throw new ExitError(EXIT_ERROR, `failed to revoke lease (${reply.error})`)
   cmd.print(reply.response, { subject: id })
   return 0
 }
 
-function* leaseTimeToLive(cmd: Invocation): RunningCommand {
+function* leaseTimeToLive(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length !== 1) cmd.badArgs('lease timetolive command needs lease ID as argument')
   const id = parseLeaseIdArg(cmd)
   const keys = cmd.boolFlag('keys')
   cmd.checkClientConfig()
-  const reply = yield* callOne(
+  const reply = yield* callRpc(
     cmd.buildCallWithoutDeadline({ verb: 'lease-timetolive', id: idToHex(id), keys }),
   )
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
@@ -82,24 +82,24 @@ function* leaseTimeToLive(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function* leaseList(cmd: Invocation): RunningCommand {
+function* leaseList(cmd: EtcdctlInvocation): CommandCoroutine {
   cmd.checkClientConfig()
-  const reply = yield* callOne(cmd.buildCallWithoutDeadline({ verb: 'lease-list' }))
+  const reply = yield* callRpc(cmd.buildCallWithoutDeadline({ verb: 'lease-list' }))
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
   cmd.print(reply.response)
   return 0
 }
 
-function* leaseKeepAlive(cmd: Invocation): RunningCommand {
+function* leaseKeepAlive(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length !== 1) cmd.badArgs('lease keep-alive command needs lease ID as argument')
   const id = parseLeaseIdArg(cmd)
   cmd.checkClientConfig()
   if (cmd.boolFlag('once')) return yield* keepAliveOnce(cmd, id)
-  yield* openStream(cmd.buildCall({ verb: 'lease-keep-alive', id: idToHex(id), once: false }))
+  yield* openRpcStream(cmd.buildCall({ verb: 'lease-keep-alive', id: idToHex(id), once: false }))
   // clientv3 gives up on a lease if no keep-alive response arrives in time.
   let timeout = cmd.durationFlag('dial-timeout', '2s') + SECOND
   for (;;) {
-    const event = yield* waitForEvent(false, timeout)
+    const event = yield* waitForStreamOrStdin(false, timeout)
     if (event.kind !== 'item' || event.response.kind !== 'lease-keep-alive' || event.response.ttl <= 0) break
     cmd.print(event.response)
     timeout = event.response.ttl * SECOND
@@ -109,8 +109,8 @@ function* leaseKeepAlive(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function* keepAliveOnce(cmd: Invocation, id: Id64): RunningCommand {
-  const reply = yield* callOne(
+function* keepAliveOnce(cmd: EtcdctlInvocation, id: Id64): CommandCoroutine {
+  const reply = yield* callRpc(
     cmd.buildCallWithoutDeadline({ verb: 'lease-keep-alive', id: idToHex(id), once: true }),
   )
   if (!reply.ok) throw new ExitError(EXIT_BAD_CONNECTION, reply.error)
@@ -121,7 +121,7 @@ function* keepAliveOnce(cmd: Invocation, id: Id64): RunningCommand {
   return 0
 }
 
-function parseLeaseIdArg(cmd: Invocation): Id64 {
+function parseLeaseIdArg(cmd: EtcdctlInvocation): Id64 {
   const id = parseGoInt(cmd.args[0] ?? '', 16)
   if (typeof id !== 'bigint') return cmd.badArgs(`bad lease ID arg (${id.error}), expecting ID in Hex`)
   return id64(id)

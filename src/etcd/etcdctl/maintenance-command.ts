@@ -2,22 +2,22 @@ import { idToHex, id64, ID_NONE } from '../../base/id64.ts'
 import type { AlarmMember } from '../../model/pb/rpcpb.ts'
 import type { DowngradeAction } from '../../model/input/client-request.ts'
 import { getReleaseBehavior, valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
-import { clampToSafeInteger, type Invocation } from './invocation.ts'
+import { clampToSafeInteger, type EtcdctlInvocation } from './invocation.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_BAD_ARGS,
   EXIT_BAD_CONNECTION,
   EXIT_BAD_FEATURE,
   EXIT_ERROR,
   ExitError,
-  type RunningCommand,
+  type CommandCoroutine,
 } from './program.ts'
 import { CLUSTER_FLAG, resolveEndpoints } from './endpoint-command.ts'
 
-export const COMPACTION_COMMAND: CommandSpec = {
+export const COMPACTION_COMMAND: EtcdctlCommandSpec = {
   use: 'compaction [options] <revision>',
   short: 'Compacts the event history in etcd',
   group: 'Key-value commands',
@@ -31,7 +31,7 @@ export const COMPACTION_COMMAND: CommandSpec = {
   run: compaction,
 }
 
-export const ALARM_COMMAND: CommandSpec = {
+export const ALARM_COMMAND: EtcdctlCommandSpec = {
   use: 'alarm <subcommand>',
   short: 'Alarm related commands',
   group: 'Cluster maintenance commands',
@@ -41,7 +41,7 @@ export const ALARM_COMMAND: CommandSpec = {
   ],
 }
 
-export const DEFRAG_COMMAND: CommandSpec = {
+export const DEFRAG_COMMAND: EtcdctlCommandSpec = {
   use: 'defrag',
   short: 'Defragments the storage of the etcd members with given endpoints',
   group: 'Cluster maintenance commands',
@@ -58,21 +58,21 @@ export const DEFRAG_COMMAND: CommandSpec = {
   run: defrag,
 }
 
-export const MOVE_LEADER_COMMAND: CommandSpec = {
+export const MOVE_LEADER_COMMAND: EtcdctlCommandSpec = {
   use: 'move-leader <transferee-member-id>',
   short: 'Transfers leadership to another etcd cluster member.',
   group: 'Cluster maintenance commands',
   run: moveLeader,
 }
 
-export const VERSION_COMMAND: CommandSpec = {
+export const VERSION_COMMAND: EtcdctlCommandSpec = {
   use: 'version',
   short: 'Prints the version of etcdctl',
   group: 'Utility commands',
   run: version,
 }
 
-export const DOWNGRADE_COMMAND: CommandSpec = {
+export const DOWNGRADE_COMMAND: EtcdctlCommandSpec = {
   use: 'downgrade <TARGET_VERSION>',
   short: 'Downgrade related commands',
   group: 'Cluster maintenance commands',
@@ -96,7 +96,7 @@ export const DOWNGRADE_COMMAND: CommandSpec = {
   ],
 }
 
-function* downgrade(cmd: Invocation, action: DowngradeAction): RunningCommand {
+function* downgrade(cmd: EtcdctlInvocation, action: DowngradeAction): CommandCoroutine {
   const [target] = cmd.args
   if (action !== 'cancel') {
     if (target === undefined) cmd.badArgs('TARGET_VERSION not provided')
@@ -108,7 +108,7 @@ function* downgrade(cmd: Invocation, action: DowngradeAction): RunningCommand {
   return 0
 }
 
-function* compaction(cmd: Invocation): RunningCommand {
+function* compaction(cmd: EtcdctlInvocation): CommandCoroutine {
   const [text] = cmd.args
   if (text === undefined || cmd.args.length > 1) return cmd.badArgs('compaction command needs 1 argument')
   const revision = parseGoInt(text, 10)
@@ -122,14 +122,14 @@ function* compaction(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function* alarmList(cmd: Invocation): RunningCommand {
+function* alarmList(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('alarm list command accepts no arguments')
   cmd.print(yield* cmd.send({ verb: 'alarm-list' }))
   return 0
 }
 
 /** Runs `alarm disarm`: lists the active alarms and then disarms each one, as clientv3 does. */
-function* alarmDisarm(cmd: Invocation): RunningCommand {
+function* alarmDisarm(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('alarm disarm command accepts no arguments')
   const list = yield* cmd.send({ verb: 'alarm-list' })
   const disarmed: AlarmMember[] = []
@@ -159,13 +159,13 @@ const DEFRAG_MESSAGES: ByRelease<DefragTexts> = {
   },
 }
 
-function* defrag(cmd: Invocation): RunningCommand {
+function* defrag(cmd: EtcdctlInvocation): CommandCoroutine {
   const dir = cmd.stringFlag('data-dir')
   if (dir !== '') return defragDir(cmd, dir)
   cmd.checkClientConfig()
   const failures: string[] = []
   for (const endpoint of yield* resolveEndpoints(cmd)) {
-    const reply = yield* callOne(cmd.buildCall({ verb: 'defragment' }, [endpoint]))
+    const reply = yield* callRpc(cmd.buildCall({ verb: 'defragment' }, [endpoint]))
     const { finished, failed } = valueForRelease(DEFRAG_MESSAGES, cmd.shell.release)
     const took = formatGoDuration(reply.tookMicros ?? 0)
     if (reply.ok) cmd.shell.out(`${finished(endpoint, took)}\n`)
@@ -184,7 +184,7 @@ const DATA_DIR_DEPRECATION: ByRelease<string> = {
 }
 
 /** Defragments a local data directory, such as one created by `snapshot restore`. */
-function defragDir({ shell }: Invocation, dir: string): number {
+function defragDir({ shell }: EtcdctlInvocation, dir: string): number {
   const deprecation = valueForRelease(DATA_DIR_DEPRECATION, shell.release)
   shell.err(deprecation)
   const error = shell.files.defragment(dir)
@@ -197,7 +197,7 @@ function defragDir({ shell }: Invocation, dir: string): number {
 }
 
 /** Runs `move-leader`: finds the leader among the endpoints and asks it to transfer leadership. */
-function* moveLeader(cmd: Invocation): RunningCommand {
+function* moveLeader(cmd: EtcdctlInvocation): CommandCoroutine {
   const [text] = cmd.args
   if (text === undefined || cmd.args.length > 1) return cmd.badArgs('move-leader command needs 1 argument')
   const target = parseGoInt(text, 16, 'ParseUint')
@@ -205,13 +205,13 @@ function* moveLeader(cmd: Invocation): RunningCommand {
   cmd.checkClientConfig()
   const { endpoints } = cmd
   for (const endpoint of endpoints) {
-    const reply = yield* callOne(cmd.buildCall({ verb: 'status' }, [endpoint]))
+    const reply = yield* callRpc(cmd.buildCall({ verb: 'status' }, [endpoint]))
     if (!reply.ok) throw new ExitError(EXIT_ERROR, reply.error)
     if (reply.response.kind !== 'status') continue
     const { header, leader } = reply.response
     if (header.memberId !== leader) continue
     const id = idToHex(id64(target))
-    const moved = yield* callOne(cmd.buildCall({ verb: 'move-leader', id }, [endpoint]))
+    const moved = yield* callRpc(cmd.buildCall({ verb: 'move-leader', id }, [endpoint]))
     if (!moved.ok) throw new ExitError(EXIT_ERROR, moved.error)
     switch (cmd.format) {
       case 'simple':
@@ -228,7 +228,7 @@ function* moveLeader(cmd: Invocation): RunningCommand {
   return cmd.badArgs(`no leader endpoint given at [${endpoints.join(' ')}]`)
 }
 
-function version(cmd: Invocation): number {
+function version(cmd: EtcdctlInvocation): number {
   const { version, minor } = getReleaseBehavior(cmd.shell.release)
   cmd.shell.out(`etcdctl version: ${version}\nAPI version: ${minor}\n`)
   return 0

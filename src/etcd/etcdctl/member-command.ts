@@ -1,8 +1,8 @@
 import { idToHex, id64 } from '../../base/id64.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-int.ts'
-import { buildMemberListRequest, type Invocation } from './invocation.ts'
+import { buildMemberListRequest, type EtcdctlInvocation } from './invocation.ts'
 import { validatePeerUrls } from './peer-urls.ts'
 import type { FlagSpec } from './pflag.ts'
 import { memberTableCells } from './print-simple.ts'
@@ -10,9 +10,9 @@ import {
   EXIT_BAD_FEATURE,
   EXIT_ERROR,
   ExitError,
-  type CommandEffect,
-  type RunningCommand,
-  type EffectResult,
+  type CommandIoRequest,
+  type CommandCoroutine,
+  type CommandIoResult,
   PanicError,
 } from './program.ts'
 
@@ -23,7 +23,7 @@ const PEER_URLS: FlagSpec = {
   help: 'comma separated peer URLs for the new member.',
 }
 
-export const MEMBER_COMMAND: CommandSpec = {
+export const MEMBER_COMMAND: EtcdctlCommandSpec = {
   use: 'member <subcommand>',
   short: 'Membership related commands',
   group: 'Cluster maintenance commands',
@@ -72,7 +72,7 @@ export const MEMBER_COMMAND: CommandSpec = {
   ],
 }
 
-function* memberAdd(cmd: Invocation): RunningCommand {
+function* memberAdd(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name, extra] = cmd.args
   if (name === undefined) return cmd.badArgs('member name not provided')
   if (extra !== undefined) {
@@ -85,20 +85,20 @@ function* memberAdd(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function* memberRemove(cmd: Invocation): RunningCommand {
+function* memberRemove(cmd: EtcdctlInvocation): CommandCoroutine {
   const id = parseMemberIdArg(cmd)
   cmd.print(yield* cmd.send({ verb: 'member-remove', id }), { subject: id })
   return 0
 }
 
-function* memberUpdate(cmd: Invocation): RunningCommand {
+function* memberUpdate(cmd: EtcdctlInvocation): CommandCoroutine {
   const id = parseMemberIdArg(cmd)
   const peerURLs = yield* parsePeerUrlsFlag(cmd)
   cmd.print(yield* cmd.send({ verb: 'member-update', id, peerURLs }), { subject: id })
   return 0
 }
 
-function* memberPromote(cmd: Invocation): RunningCommand {
+function* memberPromote(cmd: EtcdctlInvocation): CommandCoroutine {
   const id = parseMemberIdArg(cmd)
   const response = yield* cmd.send({ verb: 'member-promote', id })
   if (cmd.format !== 'simple' && getReleaseBehavior(cmd.shell.release).has('panics-at-promotion'))
@@ -109,7 +109,7 @@ function* memberPromote(cmd: Invocation): RunningCommand {
 
 const COLUMNS = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER']
 
-function* memberList(cmd: Invocation): RunningCommand {
+function* memberList(cmd: EtcdctlInvocation): CommandCoroutine {
   const consistency = cmd.flags.get('consistency') ?? 'l'
   if (consistency !== 'l' && consistency !== 's') {
     // etcdctl mistakenly reports the value of `get`'s consistency flag, which is still its default.
@@ -122,7 +122,7 @@ function* memberList(cmd: Invocation): RunningCommand {
   return 0
 }
 
-function parseMemberIdArg(cmd: Invocation): string {
+function parseMemberIdArg(cmd: EtcdctlInvocation): string {
   const [text] = cmd.args
   if (text === undefined || cmd.args.length > 1) return cmd.badArgs('member ID is not provided')
   const id = parseGoInt(text, 16, 'ParseUint')
@@ -130,7 +130,9 @@ function parseMemberIdArg(cmd: Invocation): string {
   return idToHex(id64(id))
 }
 
-function* parsePeerUrlsFlag(cmd: Invocation): Generator<CommandEffect, readonly string[], EffectResult> {
+function* parsePeerUrlsFlag(
+  cmd: EtcdctlInvocation,
+): Generator<CommandIoRequest, readonly string[], CommandIoResult> {
   const text = cmd.stringFlag('peer-urls')
   if (text === '') return cmd.badArgs('member peer urls not provided')
   yield* cmd.connect()

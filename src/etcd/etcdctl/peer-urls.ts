@@ -51,7 +51,7 @@ function parseGoUrl(url: string): GoUrl | { readonly error: string } {
 }
 
 /** Returns etcd's error for a `--name` that is not in `--initial-cluster`. */
-export function localNameNotFoundError(name: string): string {
+export function nameNotInInitialClusterError(name: string): string {
   return `couldn't find local name ${goQuote(name)} in the initial cluster configuration`
 }
 

@@ -48,7 +48,7 @@ export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[]):
       const name = word.slice(2, equals < 0 ? undefined : equals)
       if (name === '' || name.startsWith('-')) return fail(`bad flag syntax: ${word}`)
       const spec = specs.find((flag) => flag.name === name)
-      if (spec === undefined) return fail(name === 'help' ? HELP_REQUESTED : `unknown flag: --${name}`)
+      if (spec === undefined) return fail(name === 'help' ? HELP_REQUESTED_ERROR : `unknown flag: --${name}`)
       let value = equals < 0 ? null : word.slice(equals + 1)
       if (value === null && spec.type === 'truth') value = 'true'
       else if (value === null) {
@@ -69,7 +69,7 @@ export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[]):
 }
 
 /** The error that `parseFlags` returns for `--help` or `-h`. */
-export const HELP_REQUESTED = 'pflag: help requested'
+export const HELP_REQUESTED_ERROR = 'pflag: help requested'
 
 /** Parses a shorthand flag argument: `-w json`, `-wjson`, `-w=json`, or several boolean flags combined. */
 function parseShorthands(
@@ -83,7 +83,9 @@ function parseShorthands(
     const letter = rest.charAt(0)
     const spec = specs.find((flag) => flag.short === letter)
     if (spec === undefined) {
-      return letter === 'h' ? HELP_REQUESTED : `unknown shorthand flag: ${singleQuoted(letter)} in ${word}`
+      return letter === 'h'
+        ? HELP_REQUESTED_ERROR
+        : `unknown shorthand flag: ${singleQuoted(letter)} in ${word}`
     }
     let value: string
     let consumedNext = false

@@ -1,7 +1,7 @@
 import type { ReleaseName } from '../../model/releases/releases.ts'
 
 /** The settings that affect how etcdctl prints any response. */
-export interface PrintContext {
+export interface EtcdctlPrintSettings {
   /** The etcdctl release whose output to reproduce. */
   readonly release: ReleaseName
   /** True if `--hex` was given. */

@@ -4,7 +4,7 @@ import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { ApiResponse, HashResponse, ResponseHeader, StatusResponse } from '../../model/pb/rpcpb.ts'
 import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
 import { formatInt64 } from './go-int.ts'
-import type { PrintContext } from './print-context.ts'
+import type { EtcdctlPrintSettings } from './print-context.ts'
 
 /**
  * Whether a release uses the `-w fields` format of 3.6, where `--hex` also applies to IDs and a revision of 0 is
@@ -13,11 +13,11 @@ import type { PrintContext } from './print-context.ts'
 const USES_3_6_FIELDS: ByRelease<boolean> = { '3.4': false, '3.6': true }
 
 /** Formats a member or cluster ID. */
-function formatId(id: Id64, { release, hex }: PrintContext): string {
+function formatId(id: Id64, { release, hex }: EtcdctlPrintSettings): string {
   return hex && valueForRelease(USES_3_6_FIELDS, release) ? idToHex(id) : idToDecimal(id)
 }
 
-function formatLeaseId(id: Id64, { release, hex }: PrintContext): string {
+function formatLeaseId(id: Id64, { release, hex }: EtcdctlPrintSettings): string {
   return hex && valueForRelease(USES_3_6_FIELDS, release) ? id : formatInt64(id)
 }
 
@@ -25,7 +25,7 @@ function formatLeaseId(id: Id64, { release, hex }: PrintContext): string {
  * Formats a response for `-w fields`, one `"Name" : value` per line, or returns null if that is unsupported. The
  * endpoint commands have their own formatters.
  */
-export function formatResponseFields(response: ApiResponse, context: PrintContext): string | null {
+export function formatResponseFields(response: ApiResponse, context: EtcdctlPrintSettings): string | null {
   switch (response.kind) {
     case 'put':
       return (
@@ -36,19 +36,19 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
       return [
         header(response.header, context),
         ...response.kvs.map((kv) => kvFields('', kv, context)),
-        formatField('More', response.more),
-        formatField('Count', response.count),
+        formatFieldsOutputLine('More', response.more),
+        formatFieldsOutputLine('Count', response.count),
       ].join('')
     case 'delete-range':
       return [
         header(response.header, context),
-        formatField('Deleted', response.deleted),
+        formatFieldsOutputLine('Deleted', response.deleted),
         ...response.prevKvs.map((kv) => kvFields('Prev', kv, context)),
       ].join('')
     case 'txn':
       return [
         header(response.header, context),
-        formatField('Succeeded', response.succeeded),
+        formatFieldsOutputLine('Succeeded', response.succeeded),
         ...response.responses.map((op) =>
           op.kind === 'txn'
             ? '"Unknown" : "unexpected response"\n'
@@ -60,7 +60,7 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
         header(response.header, context),
         ...response.events.map(
           ({ type, kv, prevKv }) =>
-            formatField('Type', type) +
+            formatFieldsOutputLine('Type', type) +
             (prevKv === null ? '' : kvFields('Prev', prevKv, context)) +
             kvFields('', kv, context),
         ),
@@ -69,32 +69,32 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
     case 'lease-keep-alive':
       return (
         header(response.header, context) +
-        formatField('ID', formatLeaseId(response.id, context)) +
-        formatField('TTL', response.ttl)
+        formatFieldsOutputLine('ID', formatLeaseId(response.id, context)) +
+        formatFieldsOutputLine('TTL', response.ttl)
       )
     case 'lease-timetolive':
       return [
         header(response.header, context),
-        formatField('ID', formatLeaseId(response.id, context)),
-        formatField('TTL', response.ttl),
-        formatField('GrantedTTL', response.grantedTtl),
-        ...response.keys.map((key) => formatField('Key', goQuoteBytes(key))),
+        formatFieldsOutputLine('ID', formatLeaseId(response.id, context)),
+        formatFieldsOutputLine('TTL', response.ttl),
+        formatFieldsOutputLine('GrantedTTL', response.grantedTtl),
+        ...response.keys.map((key) => formatFieldsOutputLine('Key', goQuoteBytes(key))),
       ].join('')
     case 'lease-list':
       return (
         header(response.header, context) +
-        response.leases.map((id) => formatField('ID', formatLeaseId(id, context))).join('')
+        response.leases.map((id) => formatFieldsOutputLine('ID', formatLeaseId(id, context))).join('')
       )
     case 'member-list':
       return [
         header(response.header, context),
         ...response.members.map(({ id, name, peerURLs, clientURLs, isLearner }) =>
           [
-            formatField('ID', formatId(id, context)),
-            formatField('Name', goQuote(name)),
-            ...peerURLs.map((url) => formatField('PeerURL', goQuote(url))),
-            ...clientURLs.map((url) => formatField('ClientURL', goQuote(url))),
-            formatField('IsLearner', isLearner),
+            formatFieldsOutputLine('ID', formatId(id, context)),
+            formatFieldsOutputLine('Name', goQuote(name)),
+            ...peerURLs.map((url) => formatFieldsOutputLine('PeerURL', goQuote(url))),
+            ...clientURLs.map((url) => formatFieldsOutputLine('ClientURL', goQuote(url))),
+            formatFieldsOutputLine('IsLearner', isLearner),
             '\n',
           ].join(''),
         ),
@@ -104,7 +104,7 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
         header(response.header, context),
         ...response.alarms.map(
           ({ memberId, alarm }) =>
-            `${formatField('MemberID', formatId(memberId, context))}${formatField('AlarmType', alarm)}\n`,
+            `${formatFieldsOutputLine('MemberID', formatId(memberId, context))}${formatFieldsOutputLine('AlarmType', alarm)}\n`,
         ),
       ].join('')
     case 'status':
@@ -123,9 +123,9 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
         header(response.header, context),
         ...response.permissions.map(
           ({ permType, key, rangeEnd }) =>
-            formatField('PermType', ` ${permType}`) +
-            formatField('Key', goQuoteBytes(key)) +
-            formatField('RangeEnd', goQuoteBytes(rangeEnd)),
+            formatFieldsOutputLine('PermType', ` ${permType}`) +
+            formatFieldsOutputLine('Key', goQuoteBytes(key)) +
+            formatFieldsOutputLine('RangeEnd', goQuoteBytes(rangeEnd)),
         ),
       ].join('')
     // etcdctl has no `fields` output for these responses.
@@ -143,61 +143,77 @@ export function formatResponseFields(response: ApiResponse, context: PrintContex
   }
 }
 
-export function formatField(name: string, value: string | number | boolean): string {
+export function formatFieldsOutputLine(name: string, value: string | number | boolean): string {
   return `"${name}" : ${value}\n`
 }
 
-function header({ clusterId, memberId, revision, raftTerm }: ResponseHeader, context: PrintContext): string {
+function header(
+  { clusterId, memberId, revision, raftTerm }: ResponseHeader,
+  context: EtcdctlPrintSettings,
+): string {
   return [
-    formatField('ClusterID', formatId(clusterId, context)),
-    formatField('MemberID', formatId(memberId, context)),
+    formatFieldsOutputLine('ClusterID', formatId(clusterId, context)),
+    formatFieldsOutputLine('MemberID', formatId(memberId, context)),
     revision === 0 && valueForRelease(USES_3_6_FIELDS, context.release)
       ? ''
-      : formatField('Revision', revision),
-    formatField('RaftTerm', raftTerm),
+      : formatFieldsOutputLine('Revision', revision),
+    formatFieldsOutputLine('RaftTerm', raftTerm),
   ].join('')
 }
 
 /** Formats an endpoint's status for `-w fields`. Since 3.6 it includes more storage details and the downgrade state. */
-export function formatStatusFields(status: StatusResponse, endpoint: string, context: PrintContext): string {
+export function formatStatusFields(
+  status: StatusResponse,
+  endpoint: string,
+  context: EtcdctlPrintSettings,
+): string {
   const isNew = valueForRelease(USES_3_6_FIELDS, context.release)
   const { storageVersion, dbSizeInUse, dbSizeQuota, downgrade } = status
   return [
     header(status.header, context),
-    formatField('Version', goQuote(status.version)),
-    isNew ? formatField('StorageVersion', goQuote(storageVersion)) : '',
-    formatField('DBSize', status.dbSize),
-    isNew ? formatField('DBSizeInUse', dbSizeInUse) + formatField('DBSizeQuota', dbSizeQuota) : '',
-    formatField('Leader', idToDecimal(status.leader)),
-    formatField('IsLearner', status.isLearner),
-    formatField('RaftIndex', status.raftIndex),
-    getReleaseBehavior(context.release).has('prints-term-twice')
-      ? formatField('RaftTerm', status.raftTerm)
+    formatFieldsOutputLine('Version', goQuote(status.version)),
+    isNew ? formatFieldsOutputLine('StorageVersion', goQuote(storageVersion)) : '',
+    formatFieldsOutputLine('DBSize', status.dbSize),
+    isNew
+      ? formatFieldsOutputLine('DBSizeInUse', dbSizeInUse) +
+        formatFieldsOutputLine('DBSizeQuota', dbSizeQuota)
       : '',
-    formatField('RaftAppliedIndex', status.raftAppliedIndex),
-    formatField('Errors', `[${status.errors.join(' ')}]`),
-    formatField('Endpoint', goQuote(endpoint)),
-    isNew ? formatField('DowngradeTargetVersion', goQuote(downgrade?.targetVersion ?? '')) : '',
-    isNew ? formatField('DowngradeEnabled', downgrade?.enabled ?? false) : '',
+    formatFieldsOutputLine('Leader', idToDecimal(status.leader)),
+    formatFieldsOutputLine('IsLearner', status.isLearner),
+    formatFieldsOutputLine('RaftIndex', status.raftIndex),
+    getReleaseBehavior(context.release).has('prints-term-twice')
+      ? formatFieldsOutputLine('RaftTerm', status.raftTerm)
+      : '',
+    formatFieldsOutputLine('RaftAppliedIndex', status.raftAppliedIndex),
+    formatFieldsOutputLine('Errors', `[${status.errors.join(' ')}]`),
+    formatFieldsOutputLine('Endpoint', goQuote(endpoint)),
+    isNew ? formatFieldsOutputLine('DowngradeTargetVersion', goQuote(downgrade?.targetVersion ?? '')) : '',
+    isNew ? formatFieldsOutputLine('DowngradeEnabled', downgrade?.enabled ?? false) : '',
   ].join('')
 }
 
-export function formatHashFields(hash: HashResponse, endpoint: string, context: PrintContext): string {
+export function formatHashFields(
+  hash: HashResponse,
+  endpoint: string,
+  context: EtcdctlPrintSettings,
+): string {
   return [
     header(hash.header, context),
-    formatField('Endpoint', goQuote(endpoint)),
-    formatField('Hash', hash.hash),
-    valueForRelease(USES_3_6_FIELDS, context.release) ? formatField('HashRevision', hash.hashRevision) : '',
+    formatFieldsOutputLine('Endpoint', goQuote(endpoint)),
+    formatFieldsOutputLine('Hash', hash.hash),
+    valueForRelease(USES_3_6_FIELDS, context.release)
+      ? formatFieldsOutputLine('HashRevision', hash.hashRevision)
+      : '',
   ].join('')
 }
 
-function kvFields(prefix: string, kv: KeyValue, context: PrintContext): string {
+function kvFields(prefix: string, kv: KeyValue, context: EtcdctlPrintSettings): string {
   return [
-    formatField(`${prefix}Key`, goQuoteBytes(kv.key)),
-    formatField(`${prefix}CreateRevision`, kv.createRevision),
-    formatField(`${prefix}ModRevision`, kv.modRevision),
-    formatField(`${prefix}Version`, kv.version),
-    formatField(`${prefix}Value`, goQuoteBytes(kv.value)),
-    formatField(`${prefix}Lease`, formatLeaseId(kv.lease, context)),
+    formatFieldsOutputLine(`${prefix}Key`, goQuoteBytes(kv.key)),
+    formatFieldsOutputLine(`${prefix}CreateRevision`, kv.createRevision),
+    formatFieldsOutputLine(`${prefix}ModRevision`, kv.modRevision),
+    formatFieldsOutputLine(`${prefix}Version`, kv.version),
+    formatFieldsOutputLine(`${prefix}Value`, goQuoteBytes(kv.value)),
+    formatFieldsOutputLine(`${prefix}Lease`, formatLeaseId(kv.lease, context)),
   ].join('')
 }

@@ -16,22 +16,22 @@ import type {
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import {
   JSON_NULL,
-  jsonBytes,
-  jsonUint64,
-  jsonInt64,
-  jsonArray,
-  jsonNumber,
-  jsonObject,
-  jsonString,
-  jsonBool,
-  omitFalse,
-  omitEmptyBytes,
-  omitEmptyArray,
-  omitEmptyString,
-  omitZero,
-  type GoJson,
+  bytesToJsonBase64,
+  idToJsonUint64,
+  idToJsonInt64,
+  encodeJsonArray,
+  encodeJsonNumber,
+  encodeJsonObject,
+  encodeJsonString,
+  encodeJsonBool,
+  jsonBoolOmitEmpty,
+  jsonBytesOmitEmpty,
+  jsonArrayOmitEmpty,
+  jsonStringOmitEmpty,
+  jsonNumberOmitEmpty,
+  type GoJsonText,
 } from './go-json.ts'
-import type { PrintContext } from './print-context.ts'
+import type { EtcdctlPrintSettings } from './print-context.ts'
 
 /** The JSON field names of the per-operation responses inside a txn response, by release. */
 const OP_NAMES: ByRelease<Readonly<Record<OpResponse['kind'], string>>> = {
@@ -52,7 +52,7 @@ const OP_NAMES: ByRelease<Readonly<Record<OpResponse['kind'], string>>> = {
 /**
  * Formats a response as one line of JSON, like etcdctl's JSON printer. The endpoint commands have their own formatters.
  */
-export function formatResponseJson(response: ApiResponse, context: PrintContext): GoJson {
+export function formatResponseJson(response: ApiResponse, context: EtcdctlPrintSettings): GoJsonText {
   switch (response.kind) {
     case 'put':
     case 'range':
@@ -74,99 +74,105 @@ export function formatResponseJson(response: ApiResponse, context: PrintContext)
     case 'defragment':
     case 'move-leader':
     case 'auth-changed':
-      return jsonObject([['header', headerJson(response.header)]])
+      return encodeJsonObject([['header', headerJson(response.header)]])
     case 'lease-grant':
-      return jsonObject([
+      return encodeJsonObject([
         ...headerFields(response.header),
-        ['ID', jsonInt64(response.id)],
-        ['TTL', jsonNumber(response.ttl)],
-        ['Error', jsonString('')],
+        ['ID', idToJsonInt64(response.id)],
+        ['TTL', encodeJsonNumber(response.ttl)],
+        ['Error', encodeJsonString('')],
       ])
     case 'lease-keep-alive':
-      return jsonObject([
+      return encodeJsonObject([
         ...headerFields(response.header),
-        ['ID', jsonInt64(response.id)],
-        ['TTL', jsonNumber(response.ttl)],
+        ['ID', idToJsonInt64(response.id)],
+        ['TTL', encodeJsonNumber(response.ttl)],
       ])
     case 'lease-timetolive':
-      return jsonObject([
+      return encodeJsonObject([
         ...headerFields(response.header),
-        ['id', jsonInt64(response.id)],
-        ['ttl', jsonNumber(response.ttl)],
-        ['granted-ttl', jsonNumber(response.grantedTtl)],
-        ['keys', response.keys.length === 0 ? JSON_NULL : jsonArray(response.keys.map(jsonBytes))],
+        ['id', idToJsonInt64(response.id)],
+        ['ttl', encodeJsonNumber(response.ttl)],
+        ['granted-ttl', encodeJsonNumber(response.grantedTtl)],
+        [
+          'keys',
+          response.keys.length === 0 ? JSON_NULL : encodeJsonArray(response.keys.map(bytesToJsonBase64)),
+        ],
       ])
     case 'lease-list':
-      return jsonObject([
+      return encodeJsonObject([
         ...headerFields(response.header),
-        ['leases', jsonArray(response.leases.map((id) => jsonObject([['id', jsonInt64(id)]])))],
+        [
+          'leases',
+          encodeJsonArray(response.leases.map((id) => encodeJsonObject([['id', idToJsonInt64(id)]]))),
+        ],
       ])
     case 'hash-kv':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['hash', omitZero(response.hash)],
-        ['compact_revision', omitZero(response.compactRevision)],
-        ['hash_revision', omitZero(response.hashRevision)],
+        ['hash', jsonNumberOmitEmpty(response.hash)],
+        ['compact_revision', jsonNumberOmitEmpty(response.compactRevision)],
+        ['hash_revision', jsonNumberOmitEmpty(response.hashRevision)],
       ])
     case 'alarm':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', response.header.clusterId === ID_NONE ? null : headerJson(response.header)],
         [
           'alarms',
-          omitEmptyArray(
+          jsonArrayOmitEmpty(
             response.alarms.map(({ memberId, alarm }) =>
-              jsonObject([
-                ['memberID', memberId === ID_NONE ? null : jsonUint64(memberId)],
-                ['alarm', omitZero(ALARM_TYPES.indexOf(alarm))],
+              encodeJsonObject([
+                ['memberID', memberId === ID_NONE ? null : idToJsonUint64(memberId)],
+                ['alarm', jsonNumberOmitEmpty(ALARM_TYPES.indexOf(alarm))],
               ]),
             ),
           ),
         ],
       ])
     case 'authenticate':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['token', jsonString(response.token)],
+        ['token', encodeJsonString(response.token)],
       ])
     case 'user-list':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['users', omitEmptyArray(response.users.map(jsonString))],
+        ['users', jsonArrayOmitEmpty(response.users.map(encodeJsonString))],
       ])
     case 'role-list':
     case 'user-get':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['roles', omitEmptyArray(response.roles.map(jsonString))],
+        ['roles', jsonArrayOmitEmpty(response.roles.map(encodeJsonString))],
       ])
     case 'role-get':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['perm', omitEmptyArray(response.permissions.map(permissionJson))],
+        ['perm', jsonArrayOmitEmpty(response.permissions.map(permissionJson))],
       ])
     case 'auth-status':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['enabled', omitFalse(response.enabled)],
-        ['authRevision', omitZero(response.authRevision)],
+        ['enabled', jsonBoolOmitEmpty(response.enabled)],
+        ['authRevision', jsonNumberOmitEmpty(response.authRevision)],
       ])
     case 'downgrade':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', headerJson(response.header)],
-        ['version', omitEmptyString(response.version)],
+        ['version', jsonStringOmitEmpty(response.version)],
       ])
     case 'snapshot':
-      return jsonObject([])
+      return encodeJsonObject([])
     default:
       return assertNever(response)
   }
 }
 
-function permissionJson({ permType, key, rangeEnd }: Permission): GoJson {
-  return jsonObject([
-    ['permType', omitZero(PERMISSION_TYPES.indexOf(permType))],
-    ['key', omitEmptyBytes(key)],
-    ['range_end', omitEmptyBytes(rangeEnd)],
+function permissionJson({ permType, key, rangeEnd }: Permission): GoJsonText {
+  return encodeJsonObject([
+    ['permType', jsonNumberOmitEmpty(PERMISSION_TYPES.indexOf(permType))],
+    ['key', jsonBytesOmitEmpty(key)],
+    ['range_end', jsonBytesOmitEmpty(rangeEnd)],
   ])
 }
 
@@ -175,74 +181,74 @@ function headerFields({
   memberId,
   revision,
   raftTerm,
-}: ResponseHeader): [string, GoJson | null][] {
+}: ResponseHeader): [string, GoJsonText | null][] {
   return [
-    ['cluster_id', clusterId === ID_NONE ? null : jsonUint64(clusterId)],
-    ['member_id', memberId === ID_NONE ? null : jsonUint64(memberId)],
-    ['revision', omitZero(revision)],
-    ['raft_term', omitZero(raftTerm)],
+    ['cluster_id', clusterId === ID_NONE ? null : idToJsonUint64(clusterId)],
+    ['member_id', memberId === ID_NONE ? null : idToJsonUint64(memberId)],
+    ['revision', jsonNumberOmitEmpty(revision)],
+    ['raft_term', jsonNumberOmitEmpty(raftTerm)],
   ]
 }
 
-function headerJson(header: ResponseHeader): GoJson {
-  return jsonObject(headerFields(header))
+function headerJson(header: ResponseHeader): GoJsonText {
+  return encodeJsonObject(headerFields(header))
 }
 
-function opJson(response: OpResponse, context: PrintContext): GoJson {
+function opJson(response: OpResponse, context: EtcdctlPrintSettings): GoJsonText {
   const header = headerJson(response.header)
   switch (response.kind) {
     case 'put':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', header],
         ['prev_kv', response.prevKv === null ? null : kvJson(response.prevKv)],
       ])
     case 'range':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', header],
-        ['kvs', omitEmptyArray(response.kvs.map(kvJson))],
-        ['more', omitFalse(response.more)],
-        ['count', omitZero(response.count)],
+        ['kvs', jsonArrayOmitEmpty(response.kvs.map(kvJson))],
+        ['more', jsonBoolOmitEmpty(response.more)],
+        ['count', jsonNumberOmitEmpty(response.count)],
       ])
     case 'delete-range':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', header],
-        ['deleted', omitZero(response.deleted)],
-        ['prev_kvs', omitEmptyArray(response.prevKvs.map(kvJson))],
+        ['deleted', jsonNumberOmitEmpty(response.deleted)],
+        ['prev_kvs', jsonArrayOmitEmpty(response.prevKvs.map(kvJson))],
       ])
     case 'txn':
-      return jsonObject([
+      return encodeJsonObject([
         ['header', header],
-        ['succeeded', omitFalse(response.succeeded)],
-        ['responses', omitEmptyArray(response.responses.map((op) => opResponseJson(op, context)))],
+        ['succeeded', jsonBoolOmitEmpty(response.succeeded)],
+        ['responses', jsonArrayOmitEmpty(response.responses.map((op) => opResponseJson(op, context)))],
       ])
     default:
       return assertNever(response)
   }
 }
 
-function opResponseJson(response: OpResponse, context: PrintContext): GoJson {
+function opResponseJson(response: OpResponse, context: EtcdctlPrintSettings): GoJsonText {
   const name = valueForRelease(OP_NAMES, context.release)[response.kind]
-  return jsonObject([['Response', jsonObject([[name, opJson(response, context)]])]])
+  return encodeJsonObject([['Response', encodeJsonObject([[name, opJson(response, context)]])]])
 }
 
-function kvJson({ key, value, createRevision, modRevision, version, lease }: KeyValue): GoJson {
-  return jsonObject([
-    ['key', omitEmptyBytes(key)],
-    ['create_revision', omitZero(createRevision)],
-    ['mod_revision', omitZero(modRevision)],
-    ['version', omitZero(version)],
-    ['value', omitEmptyBytes(value)],
-    ['lease', lease === ID_NONE ? null : jsonInt64(lease)],
+function kvJson({ key, value, createRevision, modRevision, version, lease }: KeyValue): GoJsonText {
+  return encodeJsonObject([
+    ['key', jsonBytesOmitEmpty(key)],
+    ['create_revision', jsonNumberOmitEmpty(createRevision)],
+    ['mod_revision', jsonNumberOmitEmpty(modRevision)],
+    ['version', jsonNumberOmitEmpty(version)],
+    ['value', jsonBytesOmitEmpty(value)],
+    ['lease', lease === ID_NONE ? null : idToJsonInt64(lease)],
   ])
 }
 
-function memberJson({ id, name, peerURLs, clientURLs, isLearner }: Member): GoJson {
-  return jsonObject([
-    ['ID', jsonUint64(id)],
-    ['name', omitEmptyString(name)],
-    ['peerURLs', omitEmptyArray(peerURLs.map(jsonString))],
-    ['clientURLs', omitEmptyArray(clientURLs.map(jsonString))],
-    ['isLearner', omitFalse(isLearner)],
+function memberJson({ id, name, peerURLs, clientURLs, isLearner }: Member): GoJsonText {
+  return encodeJsonObject([
+    ['ID', idToJsonUint64(id)],
+    ['name', jsonStringOmitEmpty(name)],
+    ['peerURLs', jsonArrayOmitEmpty(peerURLs.map(encodeJsonString))],
+    ['clientURLs', jsonArrayOmitEmpty(clientURLs.map(encodeJsonString))],
+    ['isLearner', jsonBoolOmitEmpty(isLearner)],
   ])
 }
 
@@ -255,89 +261,92 @@ const HEX_MEMBERS: ByRelease<HexForm> = { '3.4': 'none', '3.5': 'list-URLS', '3.
 
 function membersJson(
   { kind, header, member, members }: MembersResponse,
-  { release, hex }: PrintContext,
-): GoJson {
+  { release, hex }: EtcdctlPrintSettings,
+): GoJsonText {
   const form = hex ? valueForRelease(HEX_MEMBERS, release) : 'none'
   if (form === 'none' || (form !== 'all' && kind !== 'member-list')) {
-    return jsonObject([
+    return encodeJsonObject([
       ['header', headerJson(header)],
       ['member', member === null ? null : memberJson(member)],
-      ['members', omitEmptyArray(members.map(memberJson))],
+      ['members', jsonArrayOmitEmpty(members.map(memberJson))],
     ])
   }
-  return jsonObject([
+  return encodeJsonObject([
     [
       'header',
-      jsonObject([
-        ['cluster_id', jsonString(idToHex(header.clusterId))],
-        ['member_id', jsonString(idToHex(header.memberId))],
-        ['revision', form === 'all' ? omitZero(header.revision) : null],
-        ['raft_term', form === 'all' ? omitZero(header.raftTerm) : jsonNumber(header.raftTerm)],
+      encodeJsonObject([
+        ['cluster_id', encodeJsonString(idToHex(header.clusterId))],
+        ['member_id', encodeJsonString(idToHex(header.memberId))],
+        ['revision', form === 'all' ? jsonNumberOmitEmpty(header.revision) : null],
+        [
+          'raft_term',
+          form === 'all' ? jsonNumberOmitEmpty(header.raftTerm) : encodeJsonNumber(header.raftTerm),
+        ],
       ]),
     ],
     ['member', kind === 'member-add' && member !== null ? hexMemberJson(member, form) : null],
-    ['members', jsonArray(members.map((one) => hexMemberJson(one, form)))],
+    ['members', encodeJsonArray(members.map((one) => hexMemberJson(one, form)))],
   ])
 }
 
-function hexMemberJson({ id, name, peerURLs, clientURLs, isLearner }: Member, form: HexForm): GoJson {
+function hexMemberJson({ id, name, peerURLs, clientURLs, isLearner }: Member, form: HexForm): GoJsonText {
   const omitsEmpty = form === 'all'
-  const urls = (list: readonly string[]): GoJson | null =>
-    list.length === 0 ? (omitsEmpty ? null : JSON_NULL) : jsonArray(list.map(jsonString))
-  return jsonObject([
-    ['ID', jsonString(idToHex(id))],
-    ['name', omitsEmpty ? omitEmptyString(name) : jsonString(name)],
+  const urls = (list: readonly string[]): GoJsonText | null =>
+    list.length === 0 ? (omitsEmpty ? null : JSON_NULL) : encodeJsonArray(list.map(encodeJsonString))
+  return encodeJsonObject([
+    ['ID', encodeJsonString(idToHex(id))],
+    ['name', omitsEmpty ? jsonStringOmitEmpty(name) : encodeJsonString(name)],
     ['peerURLs', urls(peerURLs)],
     [form === 'list-URLS' ? 'clientURLS' : 'clientURLs', urls(clientURLs)],
-    ['isLearner', omitsEmpty ? omitFalse(isLearner) : null],
+    ['isLearner', omitsEmpty ? jsonBoolOmitEmpty(isLearner) : null],
   ])
 }
 
-function statusJson(status: StatusResponse): GoJson {
-  return jsonObject([
+function statusJson(status: StatusResponse): GoJsonText {
+  return encodeJsonObject([
     ['header', headerJson(status.header)],
-    ['version', omitEmptyString(status.version)],
-    ['dbSize', omitZero(status.dbSize)],
-    ['leader', status.leader === ID_NONE ? null : jsonUint64(status.leader)],
-    ['raftIndex', omitZero(status.raftIndex)],
-    ['raftTerm', omitZero(status.raftTerm)],
-    ['raftAppliedIndex', omitZero(status.raftAppliedIndex)],
-    ['errors', omitEmptyArray(status.errors.map(jsonString))],
-    ['dbSizeInUse', omitZero(status.dbSizeInUse)],
-    ['isLearner', omitFalse(status.isLearner)],
-    ['storageVersion', omitEmptyString(status.storageVersion)],
-    ['dbSizeQuota', omitZero(status.dbSizeQuota)],
+    ['version', jsonStringOmitEmpty(status.version)],
+    ['dbSize', jsonNumberOmitEmpty(status.dbSize)],
+    ['leader', status.leader === ID_NONE ? null : idToJsonUint64(status.leader)],
+    ['raftIndex', jsonNumberOmitEmpty(status.raftIndex)],
+    ['raftTerm', jsonNumberOmitEmpty(status.raftTerm)],
+    ['raftAppliedIndex', jsonNumberOmitEmpty(status.raftAppliedIndex)],
+    ['errors', jsonArrayOmitEmpty(status.errors.map(encodeJsonString))],
+    ['dbSizeInUse', jsonNumberOmitEmpty(status.dbSizeInUse)],
+    ['isLearner', jsonBoolOmitEmpty(status.isLearner)],
+    ['storageVersion', jsonStringOmitEmpty(status.storageVersion)],
+    ['dbSizeQuota', jsonNumberOmitEmpty(status.dbSizeQuota)],
     ['downgradeInfo', status.downgrade === null ? null : downgradeJson(status.downgrade)],
   ])
 }
 
-function downgradeJson({ enabled, targetVersion }: DowngradeInfo): GoJson {
-  return jsonObject([
-    ['enabled', omitFalse(enabled)],
-    ['targetVersion', omitEmptyString(targetVersion)],
+function downgradeJson({ enabled, targetVersion }: DowngradeInfo): GoJsonText {
+  return encodeJsonObject([
+    ['enabled', jsonBoolOmitEmpty(enabled)],
+    ['targetVersion', jsonStringOmitEmpty(targetVersion)],
   ])
 }
 
 /** Whether a watch response includes `CancelReason` and prints empty `Events` as null, as it does since 3.7. */
 const HAS_CANCEL_REASON: ByRelease<boolean> = { '3.4': false, '3.7': true }
 
-function watchJson(response: WatchResponse, { release }: PrintContext): GoJson {
+function watchJson(response: WatchResponse, { release }: EtcdctlPrintSettings): GoJsonText {
   const hasCancelReason = valueForRelease(HAS_CANCEL_REASON, release)
   const eventsAreNull =
     response.events.length === 0 && (hasCancelReason || response.header.clusterId === ID_NONE)
   const events = response.events.map(({ type, kv, prevKv }) =>
-    jsonObject([
-      ['type', omitZero(type === 'PUT' ? 0 : 1)],
+    encodeJsonObject([
+      ['type', jsonNumberOmitEmpty(type === 'PUT' ? 0 : 1)],
       ['kv', kvJson(kv)],
       ['prev_kv', prevKv === null ? null : kvJson(prevKv)],
     ]),
   )
-  return jsonObject([
+  return encodeJsonObject([
     ['Header', headerJson(response.header)],
-    ['Events', eventsAreNull ? JSON_NULL : jsonArray(events)],
-    ['CompactRevision', jsonNumber(response.compactRevision)],
-    ['Canceled', jsonBool(response.canceled)],
-    ['Created', jsonBool(response.created)],
-    ['CancelReason', hasCancelReason ? jsonString(response.cancelReason) : null],
+    ['Events', eventsAreNull ? JSON_NULL : encodeJsonArray(events)],
+    ['CompactRevision', encodeJsonNumber(response.compactRevision)],
+    ['Canceled', encodeJsonBool(response.canceled)],
+    ['Created', encodeJsonBool(response.created)],
+    ['CancelReason', hasCancelReason ? encodeJsonString(response.cancelReason) : null],
   ])
 }

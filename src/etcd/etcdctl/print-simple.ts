@@ -10,9 +10,9 @@ import { valueForRelease, type ByRelease } from '../../model/releases/releases.t
 import { humanBytes } from '../../base/human-bytes.ts'
 import { formatPermissionLine } from './auth-text.ts'
 import { hexEscapeBytes } from './go-text.ts'
-import type { PrintContext } from './print-context.ts'
+import type { EtcdctlPrintSettings } from './print-context.ts'
 
-export interface SimplePrintOptions extends PrintContext {
+export interface SimplePrintOptions extends EtcdctlPrintSettings {
   readonly valueOnly: boolean
   /** True if `lease timetolive --keys` requested the attached keys. */
   readonly leaseKeys: boolean

@@ -12,7 +12,7 @@ export const EXIT_INTERRUPTED = 5
 export const EXIT_BAD_ARGS = 128
 
 /** The timeout, one hour, for commands that ignore `--command-timeout` and wait indefinitely. */
-export const NO_DEADLINE: SimMicros = 3_600_000_000
+export const UNLIMITED_COMMAND_TIMEOUT: SimMicros = 3_600_000_000
 
 export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 
@@ -37,7 +37,7 @@ export type RpcReply =
   | { readonly ok: false; readonly error: string; readonly tookMicros: SimMicros | null }
 
 /** An event delivered to a waiting command: a stream response, the end of a stream, a line of stdin or a timeout. */
-export type CommandEvent =
+export type CommandWakeupEvent =
   | { readonly kind: 'item'; readonly stream: number; readonly response: ApiResponse }
   | { readonly kind: 'end'; readonly stream: number; readonly error: string | null }
   /** A line of stdin, including its newline if it has one. `text` is null at end of input. */
@@ -53,7 +53,7 @@ export type CommandEvent =
  * - `sleep`: resumes after the delay.
  * - `close`: closes a stream.
  */
-export type CommandEffect =
+export type CommandIoRequest =
   | { readonly kind: 'call'; readonly calls: readonly RpcCall[] }
   | { readonly kind: 'open'; readonly call: RpcCall }
   /** Waits for an event. With `noEcho`, typed input is not displayed. */
@@ -68,15 +68,15 @@ export type CommandEffect =
   | { readonly kind: 'sleep'; readonly micros: SimMicros }
   | { readonly kind: 'close'; readonly stream: number }
 
-export type EffectResult =
+export type CommandIoResult =
   | { readonly kind: 'replies'; readonly replies: readonly RpcReply[] }
   | { readonly kind: 'opened'; readonly stream: number }
-  | { readonly kind: 'heard'; readonly event: CommandEvent }
+  | { readonly kind: 'heard'; readonly event: CommandWakeupEvent }
   /** The result of an effect that returns nothing. */
   | { readonly kind: 'done' }
 
 /** A running command: a generator that yields I/O effects and returns its exit code. */
-export type RunningCommand = Generator<CommandEffect, number, EffectResult>
+export type CommandCoroutine = Generator<CommandIoRequest, number, CommandIoResult>
 
 /** The information that `snapshot status` reports about a backup file. */
 export interface SnapshotStatus {
@@ -107,7 +107,7 @@ export interface SnapshotRestoreOptions {
   readonly skipHashCheck: boolean
 }
 
-export interface FileHashResult {
+export interface DbFileKvHash {
   readonly hash: number
   readonly revision: number
   readonly compactRevision: number
@@ -117,14 +117,14 @@ export interface FileHashResult {
  * The file system of the client's machine, as etcdctl and etcdutl use it. Errors are returned as the tools' own
  * messages.
  */
-export interface ClientFiles {
+export interface ClientFileSystem {
   status(path: string): SnapshotStatus | { readonly error: string }
   restore(plan: SnapshotRestoreOptions): string | null
   /**
    * Hashes a db file at `revision`, or at the latest if that is 0. This opens the file for writing, which changes its
    * bytes.
    */
-  hashKv(path: string, revision: number): FileHashResult | { readonly error: string }
+  hashKv(path: string, revision: number): DbFileKvHash | { readonly error: string }
   defragment(dir: string): string | null
   /**
    * Sets the storage version of a data directory's db, such as `3.6.0`. With `force`, migration failures are ignored.
@@ -141,53 +141,53 @@ export interface CommandShell {
   readonly release: ReleaseName
   readonly out: (text: string) => void
   readonly err: (text: string) => void
-  readonly files: ClientFiles
+  readonly files: ClientFileSystem
   /** The endpoints to use if `--endpoints` is not given. */
   readonly endpoints: readonly string[]
 }
 
-export function* callAll(
+export function* callRpcsInParallel(
   calls: readonly RpcCall[],
-): Generator<CommandEffect, readonly RpcReply[], EffectResult> {
+): Generator<CommandIoRequest, readonly RpcReply[], CommandIoResult> {
   const result = yield { kind: 'call', calls }
   return result.kind === 'replies' ? result.replies : []
 }
 
-export function* callOne(call: RpcCall): Generator<CommandEffect, RpcReply, EffectResult> {
-  const [reply] = yield* callAll([call])
+export function* callRpc(call: RpcCall): Generator<CommandIoRequest, RpcReply, CommandIoResult> {
+  const [reply] = yield* callRpcsInParallel([call])
   return reply ?? { ok: false, error: DEADLINE_EXCEEDED, tookMicros: 0 }
 }
 
-export function* openStream(call: RpcCall): Generator<CommandEffect, number, EffectResult> {
+export function* openRpcStream(call: RpcCall): Generator<CommandIoRequest, number, CommandIoResult> {
   const result = yield { kind: 'open', call }
   return result.kind === 'opened' ? result.stream : -1
 }
 
 /** Waits for the next stream event, or also for a line of input if `stdin` is set. A null `timeout` waits forever. */
-export function* waitForEvent(
+export function* waitForStreamOrStdin(
   stdin: boolean,
   timeout: SimMicros | null = null,
-): Generator<CommandEffect, CommandEvent, EffectResult> {
+): Generator<CommandIoRequest, CommandWakeupEvent, CommandIoResult> {
   const result = yield { kind: 'listen', stdin, timeout }
   return result.kind === 'heard' ? result.event : { kind: 'line', text: null }
 }
 
-export function* sleep(micros: SimMicros): Generator<CommandEffect, void, EffectResult> {
+export function* sleep(micros: SimMicros): Generator<CommandIoRequest, void, CommandIoResult> {
   yield { kind: 'sleep', micros }
 }
 
-export function* closeStream(stream: number): Generator<CommandEffect, void, EffectResult> {
+export function* closeRpcStream(stream: number): Generator<CommandIoRequest, void, CommandIoResult> {
   yield { kind: 'close', stream }
 }
 
 /** Reads a line from stdin, including its newline. Returns null at end of input. */
-export function* readStdinLine(): Generator<CommandEffect, string | null, EffectResult> {
-  const event = yield* waitForEvent(true)
+export function* readStdinLine(): Generator<CommandIoRequest, string | null, CommandIoResult> {
+  const event = yield* waitForStreamOrStdin(true)
   return event.kind === 'line' ? event.text : null
 }
 
 /** Reads stdin until end of input. */
-export function* readAllStdin(): Generator<CommandEffect, string, EffectResult> {
+export function* readAllStdin(): Generator<CommandIoRequest, string, CommandIoResult> {
   let text = ''
   for (let line = yield* readStdinLine(); line !== null; line = yield* readStdinLine()) text += line
   return text

@@ -1,10 +1,10 @@
-import type { CommandEffect, EffectResult, CommandShell } from './program.ts'
+import type { CommandIoRequest, CommandIoResult, CommandShell } from './program.ts'
 
 /** Prompts for a password without echoing it. Returns '' at end of input. */
 export function* promptPassword(
   shell: CommandShell,
   prompt: string,
-): Generator<CommandEffect, string, EffectResult> {
+): Generator<CommandIoRequest, string, CommandIoResult> {
   shell.out(prompt)
   const resumed = yield { kind: 'listen', stdin: true, timeout: null, noEcho: true }
   shell.out('\n')

@@ -1,10 +1,10 @@
 import { PERMISSION_TYPES } from '../../model/pb/authpb.ts'
-import type { KeySpan } from '../../model/input/client-request.ts'
-import { sendAuthRequest, runAuthChange, requireNameArg } from './auth-request.ts'
-import type { CommandSpec } from './command-spec.ts'
-import type { Invocation } from './invocation.ts'
+import type { KeyRangeOption } from '../../model/input/client-request.ts'
+import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { RunningCommand } from './program.ts'
+import type { CommandCoroutine } from './program.ts'
 
 const spanFlags = (action: 'grant' | 'revoke'): readonly FlagSpec[] => [
   {
@@ -15,7 +15,7 @@ const spanFlags = (action: 'grant' | 'revoke'): readonly FlagSpec[] => [
   { name: 'prefix', type: 'truth', help: `${action} a prefix permission` },
 ]
 
-export const ROLE_COMMAND: CommandSpec = {
+export const ROLE_COMMAND: EtcdctlCommandSpec = {
   use: 'role <subcommand>',
   short: 'Role related commands',
   group: 'Authentication commands',
@@ -39,34 +39,34 @@ export const ROLE_COMMAND: CommandSpec = {
   ],
 }
 
-function* roleAdd(cmd: Invocation): RunningCommand {
-  return yield* runAuthChange(cmd, { verb: 'role-add', name: requireNameArg(cmd, 'role add') })
+function* roleAdd(cmd: EtcdctlInvocation): CommandCoroutine {
+  return yield* runAuthChangeCommand(cmd, { verb: 'role-add', name: requireNameArg(cmd, 'role add') })
 }
 
-function* roleDelete(cmd: Invocation): RunningCommand {
-  return yield* runAuthChange(cmd, { verb: 'role-delete', name: requireNameArg(cmd, 'role delete') })
+function* roleDelete(cmd: EtcdctlInvocation): CommandCoroutine {
+  return yield* runAuthChangeCommand(cmd, { verb: 'role-delete', name: requireNameArg(cmd, 'role delete') })
 }
 
-function* roleGet(cmd: Invocation): RunningCommand {
+function* roleGet(cmd: EtcdctlInvocation): CommandCoroutine {
   const name = requireNameArg(cmd, 'role get')
   cmd.print(yield* sendAuthRequest(cmd, { verb: 'role-get', name }), { subject: name })
   return 0
 }
 
-function* roleList(cmd: Invocation): RunningCommand {
+function* roleList(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('role list command requires no arguments')
   cmd.print(yield* sendAuthRequest(cmd, { verb: 'role-list' }))
   return 0
 }
 
-function* roleGrantPermission(cmd: Invocation): RunningCommand {
+function* roleGrantPermission(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name = '', word = '', ...keys] = cmd.args
   if (keys.length === 0) {
     cmd.badArgs('role grant command requires role name, permission type, and key [endkey] as its argument')
   }
   const permission = PERMISSION_TYPES.find((known) => known === word.toUpperCase())
   if (permission === undefined) return cmd.badArgs(`invalid permission type: ${word}`)
-  return yield* runAuthChange(cmd, {
+  return yield* runAuthChangeCommand(cmd, {
     verb: 'role-grant-permission',
     name,
     permission,
@@ -74,12 +74,12 @@ function* roleGrantPermission(cmd: Invocation): RunningCommand {
   })
 }
 
-function* roleRevokePermission(cmd: Invocation): RunningCommand {
+function* roleRevokePermission(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name = '', ...keys] = cmd.args
   if (keys.length === 0) {
     cmd.badArgs('role revoke-permission command requires role name and key [endkey] as its argument')
   }
-  return yield* runAuthChange(cmd, {
+  return yield* runAuthChangeCommand(cmd, {
     verb: 'role-revoke-permission',
     name,
     ...parsePermissionRange(cmd, keys),
@@ -91,9 +91,9 @@ function* roleRevokePermission(cmd: Invocation): RunningCommand {
  * ignored.
  */
 function parsePermissionRange(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   [key = '', end]: readonly string[],
-): { readonly key: string; readonly span?: KeySpan } {
+): { readonly key: string; readonly span?: KeyRangeOption } {
   const [prefix, fromKey] = [cmd.boolFlag('prefix'), cmd.boolFlag('from-key')]
   if (prefix && fromKey && (key === '' || end === undefined)) {
     cmd.badArgs('--from-key and --prefix flags are mutually exclusive')

@@ -1,14 +1,14 @@
 import { withAuthentication } from './authenticated-clients.ts'
-import { commandName, commandPath, type CommandSpec } from './command-spec.ts'
-import { findCommand } from './find-command.ts'
-import { Invocation } from './invocation.ts'
-import { HELP_REQUESTED, parseFlags, type FlagValues } from './pflag.ts'
-import { EXIT_ERROR, ExitError, type RunningCommand, type CommandShell, PanicError } from './program.ts'
+import { commandName, fullCommandName, type EtcdctlCommandSpec } from './command-spec.ts'
+import { resolveEtcdctlCommand } from './find-command.ts'
+import { EtcdctlInvocation } from './invocation.ts'
+import { HELP_REQUESTED_ERROR, parseFlags, type FlagValues } from './pflag.ts'
+import { EXIT_ERROR, ExitError, type CommandCoroutine, type CommandShell, PanicError } from './program.ts'
 import type { CliTool } from './tool.ts'
 
 /** Parses and runs a command line of etcdctl or etcdutl, with the messages and exit codes of the tool's release. */
-export function* runTool(tool: CliTool, argv: readonly string[], shell: CommandShell): RunningCommand {
-  const found = findCommand(tool, argv)
+export function* runCliTool(tool: CliTool, argv: readonly string[], shell: CommandShell): CommandCoroutine {
+  const found = resolveEtcdctlCommand(tool, argv)
   const { spec, parent, rest } = found
   const printUsage = (withHelp = true): void => {
     const { out, err } = tool.help.usage(tool, spec, parent, withHelp)
@@ -29,7 +29,7 @@ export function* runTool(tool: CliTool, argv: readonly string[], shell: CommandS
   ]
   const parsed = parseFlags(rest, flags)
   const usageError = parsed.ok ? validateArgs(spec, parsed.args, parsed.flags) : parsed.error
-  if (usageError !== null && usageError !== HELP_REQUESTED) {
+  if (usageError !== null && usageError !== HELP_REQUESTED_ERROR) {
     shell.err(`Error: ${usageError}\n`)
     printUsage()
     shell.err(`\n${tool.repeatsErrors ? `Error: ${usageError}\n` : ''}`)
@@ -40,10 +40,10 @@ export function* runTool(tool: CliTool, argv: readonly string[], shell: CommandS
     return 0
   }
   if (spec.run === undefined || !parsed.ok) {
-    shell.err(`Error: ${tool.name} ${commandPath(spec)} is not there yet\n`)
+    shell.err(`Error: ${tool.name} ${fullCommandName(spec)} is not there yet\n`)
     return EXIT_ERROR
   }
-  const invocation = new Invocation(parsed.args, parsed.argsLenAtDash, parsed.flags, shell)
+  const invocation = new EtcdctlInvocation(parsed.args, parsed.argsLenAtDash, parsed.flags, shell)
   try {
     const running = spec.run(invocation)
     if (typeof running === 'number') return running
@@ -56,7 +56,11 @@ export function* runTool(tool: CliTool, argv: readonly string[], shell: CommandS
 }
 
 /** Performs cobra's own checks of the argument count and required flags. Returns the error message, or null. */
-function validateArgs(spec: CommandSpec | null, args: readonly string[], flags: FlagValues): string | null {
+function validateArgs(
+  spec: EtcdctlCommandSpec | null,
+  args: readonly string[],
+  flags: FlagValues,
+): string | null {
   const { exactArgs, flags: own = [] } = spec ?? {}
   if (exactArgs !== undefined && args.length !== exactArgs) {
     return `accepts ${exactArgs} arg(s), received ${args.length}`

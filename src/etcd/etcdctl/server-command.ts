@@ -13,14 +13,14 @@ import { validateFlagValue } from './pflag.ts'
 import { serverFlagType } from './server-flags.ts'
 
 /** The message and exit code of an etcd process that exits while parsing its flags, before it reads its disk. */
-export interface ServerExit {
+export interface ServerFlagParseExit {
   readonly text: string
   readonly exit: number
 }
 
 export type ParsedServerFlags =
   | { readonly ok: true; readonly flags: ReadonlyMap<string, string> }
-  | ({ readonly ok: false } & ServerExit)
+  | ({ readonly ok: false } & ServerFlagParseExit)
 
 /**
  * Parses the arguments of `etcd …` like Go's flag package, and merges in the ETCD_ environment variables. A variable

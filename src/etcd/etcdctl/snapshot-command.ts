@@ -1,10 +1,10 @@
 import { cleanPath } from '../../base/clean-path.ts'
 import { valueForRelease } from '../../model/releases/releases.ts'
-import type { CommandSpec } from './command-spec.ts'
-import type { Invocation } from './invocation.ts'
-import { callOne, EXIT_INTERRUPTED, ExitError, type RunningCommand } from './program.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
+import { callRpc, EXIT_INTERRUPTED, ExitError, type CommandCoroutine } from './program.ts'
 import {
-  RESTORE_FLAGS,
+  SNAPSHOT_RESTORE_FLAGS,
   runSnapshotRestore,
   runSnapshotStatus,
   SNAPSHOT_STATUS_HELP,
@@ -33,7 +33,7 @@ const EXAMPLES = {
   '3.7': { example: EXAMPLE },
 }
 
-export const SNAPSHOT_COMMAND: CommandSpec = {
+export const SNAPSHOT_COMMAND: EtcdctlCommandSpec = {
   use: 'snapshot <subcommand>',
   short: 'Manages etcd node snapshots',
   group: 'Cluster maintenance commands',
@@ -42,7 +42,7 @@ export const SNAPSHOT_COMMAND: CommandSpec = {
     {
       use: 'snapshot restore <filename> [options]',
       short: 'Restores an etcd member snapshot to an etcd directory',
-      flags: RESTORE_FLAGS,
+      flags: SNAPSHOT_RESTORE_FLAGS,
       overrides: { '3.5': { long: 'Moved to `etcdutl snapshot restore ...`' } },
       until: '3.5',
       run: (cmd) => runDeprecated(cmd, 'restore', runSnapshotRestore),
@@ -70,13 +70,17 @@ export const SNAPSHOT_COMMAND: CommandSpec = {
 }
 
 /** Runs a snapshot command that has moved to etcdutl. Since 3.5, etcdctl prints a deprecation notice first. */
-function runDeprecated(cmd: Invocation, name: string, run: (cmd: Invocation) => number): number {
+function runDeprecated(
+  cmd: EtcdctlInvocation,
+  name: string,
+  run: (cmd: EtcdctlInvocation) => number,
+): number {
   const hasEtcdutl = valueForRelease({ '3.4': false, '3.5': true }, cmd.shell.release)
   if (hasEtcdutl) cmd.shell.err(`Deprecated: Use \`etcdutl snapshot ${name}\` instead.\n\n`)
   return run(cmd)
 }
 
-function* snapshotSave(cmd: Invocation): RunningCommand {
+function* snapshotSave(cmd: EtcdctlInvocation): CommandCoroutine {
   const [path] = cmd.args
   if (path === undefined || cmd.args.length > 1) {
     const name = valueForRelease({ '3.4': '', '3.6': ' <filename>' }, cmd.shell.release)
@@ -105,7 +109,7 @@ function* snapshotSave(cmd: Invocation): RunningCommand {
   const call = cmd.flags.has('command-timeout')
     ? cmd.buildCall(request, endpoints)
     : cmd.buildCallWithoutDeadline(request, endpoints)
-  const reply = yield* callOne({ ...call, ownClient: true })
+  const reply = yield* callRpc({ ...call, ownClient: true })
   if (!reply.ok) throw new ExitError(EXIT_INTERRUPTED, reply.error)
   cmd.shell.out(`Snapshot saved at ${path}\n`)
   const version = reply.response.kind === 'snapshot' ? reply.response.version : ''

@@ -2,12 +2,12 @@ import { goQuote } from '../../base/go-quote.ts'
 import { idToHex, id64 } from '../../base/id64.ts'
 import { parseInitialCluster, validateUniquePeerUrls } from '../../model/recording/initial-cluster.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import { jsonNumber, jsonObject, jsonString, type GoJson } from './go-json.ts'
+import { encodeJsonNumber, encodeJsonObject, encodeJsonString, type GoJsonText } from './go-json.ts'
 import { humanBytes } from '../../base/human-bytes.ts'
-import type { Invocation } from './invocation.ts'
-import { validateAdvertisedPeerUrls, validatePeerUrls, localNameNotFoundError } from './peer-urls.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
+import { validateAdvertisedPeerUrls, validatePeerUrls, nameNotInInitialClusterError } from './peer-urls.ts'
 import type { FlagSpec } from './pflag.ts'
-import { formatField } from './print-fields.ts'
+import { formatFieldsOutputLine } from './print-fields.ts'
 import { EXIT_ERROR, ExitError, type SnapshotStatus } from './program.ts'
 
 /** Offline commands on a saved snapshot: part of etcdctl up to 3.5, and of etcdutl since 3.5. */
@@ -30,7 +30,7 @@ const MMAP_SIZE_FLAG: FlagSpec = {
   since: '3.5',
 }
 
-export const RESTORE_FLAGS: readonly FlagSpec[] = [
+export const SNAPSHOT_RESTORE_FLAGS: readonly FlagSpec[] = [
   {
     name: 'bump-revision',
     type: 'uint',
@@ -77,7 +77,7 @@ export const SNAPSHOT_STATUS_HELP =
 interface StatusFormat {
   readonly columns: readonly string[]
   readonly cells: (status: SnapshotStatus) => readonly string[]
-  readonly json: (status: SnapshotStatus) => readonly (readonly [string, GoJson])[]
+  readonly json: (status: SnapshotStatus) => readonly (readonly [string, GoJsonText])[]
   readonly fields: (status: SnapshotStatus) => string
 }
 
@@ -90,18 +90,18 @@ const cellsOf = ({ hash, revision, totalSize }: SnapshotStatus, keys: number): r
 const jsonOf = (
   { hash, revision, totalSize }: SnapshotStatus,
   keys: number,
-): readonly (readonly [string, GoJson])[] => [
-  ['hash', jsonNumber(hash)],
-  ['revision', jsonNumber(revision)],
-  ['totalKey', jsonNumber(keys)],
-  ['totalSize', jsonNumber(totalSize)],
+): readonly (readonly [string, GoJsonText])[] => [
+  ['hash', encodeJsonNumber(hash)],
+  ['revision', encodeJsonNumber(revision)],
+  ['totalKey', encodeJsonNumber(keys)],
+  ['totalSize', encodeJsonNumber(totalSize)],
 ]
 const fieldsOf = ({ hash, revision, totalSize }: SnapshotStatus, keys: number): string =>
   [
-    formatField('Hash', hash),
-    formatField('Revision', revision),
-    formatField('Keys', keys),
-    formatField('Size', totalSize),
+    formatFieldsOutputLine('Hash', hash),
+    formatFieldsOutputLine('Revision', revision),
+    formatFieldsOutputLine('Keys', keys),
+    formatFieldsOutputLine('Size', totalSize),
   ].join('')
 
 /** The output of `snapshot status` by release. Before 3.6, the key count is the number of rows in all buckets. */
@@ -115,15 +115,15 @@ const STATUS_FORMATS: ByRelease<StatusFormat> = {
   '3.6': {
     columns: ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', 'VERSION'],
     cells: (status) => [...cellsOf(status, status.keys), status.version],
-    json: (status) => [...jsonOf(status, status.keys), ['version', jsonString(status.version)]],
-    fields: (status) => fieldsOf(status, status.keys) + formatField('Version', status.version),
+    json: (status) => [...jsonOf(status, status.keys), ['version', encodeJsonString(status.version)]],
+    fields: (status) => fieldsOf(status, status.keys) + formatFieldsOutputLine('Version', status.version),
   },
 }
 
 /** Whether a missing file is reported before the output format is validated, by release. */
 const CHECKS_FILE_FIRST: ByRelease<boolean> = { '3.4': false, '3.5': true }
 
-export function runSnapshotStatus(cmd: Invocation): number {
+export function runSnapshotStatus(cmd: EtcdctlInvocation): number {
   const [path] = cmd.args
   if (path === undefined || cmd.args.length > 1) {
     return cmd.badArgs('snapshot status requires exactly one argument')
@@ -138,7 +138,7 @@ export function runSnapshotStatus(cmd: Invocation): number {
     format,
     columns,
     cells(status),
-    () => jsonObject(json(status)),
+    () => encodeJsonObject(json(status)),
     () => fields(status),
   )
   return 0
@@ -147,7 +147,7 @@ export function runSnapshotStatus(cmd: Invocation): number {
 const DIR_EXISTS_MESSAGE: ByRelease<string> = { '3.4': 'exists', '3.5': 'not empty or could not be read' }
 
 /** Runs `snapshot restore`, which creates a data directory from a backup file without contacting any server. */
-export function runSnapshotRestore(cmd: Invocation): number {
+export function runSnapshotRestore(cmd: EtcdctlInvocation): number {
   const [path] = cmd.args
   if (path === undefined || cmd.args.length > 1) {
     return cmd.badArgs('snapshot restore requires exactly one argument')
@@ -167,7 +167,7 @@ export function runSnapshotRestore(cmd: Invocation): number {
   if (badUrl !== null) fail(badUrl)
   const own = members.find((member) => member.name === name)
   if (own === undefined) {
-    return fail(localNameNotFoundError(name))
+    return fail(nameNotInInitialClusterError(name))
   }
   const mismatch = validateAdvertisedPeerUrls(name, own.peerURLs, advertised)
   if (mismatch !== null) fail(mismatch)

@@ -35,7 +35,7 @@ const TABLE_STYLES: ByRelease<TableStyle> = {
 }
 
 /** Renders a table like etcdctl's tablewriter, with centered headers and right-aligned cells. */
-export function renderTable(
+export function formatAsciiTable(
   headers: readonly string[],
   rows: readonly (readonly string[])[],
   release: ReleaseName,

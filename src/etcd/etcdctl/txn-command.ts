@@ -1,11 +1,11 @@
 import { idToHex, id64 } from '../../base/id64.ts'
 import type { TxnCompare, TxnOp } from '../../model/input/client-request.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
-import { commandsForRelease, commandName, type CommandSpec } from './command-spec.ts'
-import { matchCommand } from './find-command.ts'
+import { commandsForRelease, commandName, type EtcdctlCommandSpec } from './command-spec.ts'
+import { findCommandByPrefix } from './find-command.ts'
 import { parseGoInt } from './go-int.ts'
 import { goQuote } from '../../base/go-quote.ts'
-import { Invocation, unwrapReply } from './invocation.ts'
+import { EtcdctlInvocation, unwrapRpcReply } from './invocation.ts'
 import {
   DEL_COMMAND,
   parseDelRequest,
@@ -17,18 +17,18 @@ import {
 import { parseFlags } from './pflag.ts'
 import { formatTxnOpUsage } from './help-cobra.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_INVALID_INPUT,
   ExitError,
   readStdinLine,
-  type CommandEffect,
-  type RunningCommand,
-  type EffectResult,
+  type CommandIoRequest,
+  type CommandCoroutine,
+  type CommandIoResult,
   PanicError,
 } from './program.ts'
 import { argify, unquoteGoString } from './argify.ts'
 
-export const TXN_COMMAND: CommandSpec = {
+export const TXN_COMMAND: EtcdctlCommandSpec = {
   use: 'txn [options]',
   short: 'Txn processes all the requests in one transaction',
   group: 'Key-value commands',
@@ -67,7 +67,7 @@ Refer to https://github.com/etcd-io/etcd/blob/main/etcdctl/README.md#txn-options
  * Runs `txn`, which reads three sections from stdin, each ended by an empty line: compares, success requests and
  * failure requests.
  */
-function* txn(cmd: Invocation): RunningCommand {
+function* txn(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('txn command does not accept argument')
   yield* cmd.connect()
   const prompt = (words: string): void => {
@@ -82,7 +82,7 @@ function* txn(cmd: Invocation): RunningCommand {
   prompt('failure requests (get, put, del):')
   const failure = yield* readOps(cmd)
   const call = cmd.buildCallWithoutDeadline({ verb: 'txn', compare, success, failure })
-  cmd.print(unwrapReply(yield* callOne(call)))
+  cmd.print(unwrapRpcReply(yield* callRpc(call)))
   return 0
 }
 
@@ -90,14 +90,14 @@ function* txn(cmd: Invocation): RunningCommand {
  * Reads a trimmed line from stdin, or returns null for the empty line that ends a section. An unterminated line is an
  * EOF error.
  */
-function* readSectionLine(): Generator<CommandEffect, string | null, EffectResult> {
+function* readSectionLine(): Generator<CommandIoRequest, string | null, CommandIoResult> {
   const line = yield* readStdinLine()
   if (line?.endsWith('\n') !== true) throw new ExitError(EXIT_INVALID_INPUT, 'EOF')
   const text = line.trim()
   return text === '' ? null : text
 }
 
-function* readOps(cmd: Invocation): Generator<CommandEffect, readonly TxnOp[], EffectResult> {
+function* readOps(cmd: EtcdctlInvocation): Generator<CommandIoRequest, readonly TxnOp[], CommandIoResult> {
   const read: TxnOp[] = []
   for (let text = yield* readSectionLine(); text !== null; text = yield* readSectionLine()) {
     read.push(yield* parseOp(text, cmd))
@@ -124,7 +124,7 @@ const RESULTS: Readonly<Record<string, TxnCompare['result']>> = {
 }
 
 /** Parses a comparison such as `mod("key") > "0"`. Trailing text is ignored. */
-function parseCompare(text: string, { shell }: Invocation): TxnCompare {
+function parseCompare(text: string, { shell }: EtcdctlInvocation): TxnCompare {
   const bad = (why: string): never => {
     throw new ExitError(EXIT_INVALID_INPUT, why)
   }
@@ -159,11 +159,11 @@ function parseQuotedAt(text: string, from: number): { readonly text: string; rea
   return inner === null ? null : { text: inner, end: from + match[0].length }
 }
 
-function* parseOp(text: string, cmd: Invocation): Generator<CommandEffect, TxnOp, EffectResult> {
+function* parseOp(text: string, cmd: EtcdctlInvocation): Generator<CommandIoRequest, TxnOp, CommandIoResult> {
   const args = argify(text, cmd.shell.release)
   const [verb = '', ...rest] = args
   if (args.length < 2) throw new ExitError(EXIT_INVALID_INPUT, `invalid txn compare request: ${text}`)
-  const spec = matchCommand(
+  const spec = findCommandByPrefix(
     commandsForRelease([PUT_COMMAND, GET_COMMAND, DEL_COMMAND], cmd.shell.release),
     verb,
   )
@@ -173,7 +173,7 @@ function* parseOp(text: string, cmd: Invocation): Generator<CommandEffect, TxnOp
     if (spec !== null) cmd.shell.err(formatTxnOpUsage(spec))
     throw new ExitError(EXIT_INVALID_INPUT, `invalid txn request: ${text}`)
   }
-  const inner = new Invocation(parsed.args, parsed.argsLenAtDash, parsed.flags, cmd.shell)
+  const inner = new EtcdctlInvocation(parsed.args, parsed.argsLenAtDash, parsed.flags, cmd.shell)
   if (commandName(spec) === 'put') return parsePutRequest(inner)
   return commandName(spec) === 'get' ? parseGetRequest(inner) : yield* parseDelRequest(inner)
 }

@@ -3,7 +3,7 @@ import {
   stripExperimentalPrefix,
   parseGoBool,
 } from '../../model/recording/server-settings.ts'
-import { getReleaseBehavior, type Release } from '../../model/releases/releases.ts'
+import { getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
 import { serverFlagType } from './server-flags.ts'
 
 /**
@@ -105,10 +105,10 @@ export function validateFeatureGates(value: string): string | null {
  * Returns a one-sentence error if `--flag value` would change something that is not simulated, or null if the value is
  * the default. `times` are the cluster's settings in ms.
  */
-export function validateUnsupportedFlag(
+export function unsupportedFlagError(
   flag: string,
   value: string,
-  release: Release,
+  release: EtcdRelease,
   times: { readonly heartbeatMs: number; readonly electionMs: number },
 ): string | null {
   const name = stripExperimentalPrefix(flag)
@@ -123,7 +123,7 @@ export function validateUnsupportedFlag(
 
 function defaultValuesOf(
   name: string,
-  release: Release,
+  release: EtcdRelease,
   times: { readonly heartbeatMs: number; readonly electionMs: number },
 ): readonly string[] {
   if (name === 'heartbeat-interval') return [String(times.heartbeatMs)]
@@ -136,7 +136,7 @@ function defaultValuesOf(
  * Returns an error if `--feature-gates` changes a gate that is not simulated, or null. Only `InitialCorruptCheck` is
  * simulated.
  */
-export function validateUnsupportedGates(value: string): string | null {
+export function unsupportedFeatureGateError(value: string): string | null {
   for (const [gate, state] of parseFeatureGates(value)) {
     if (gate === 'InitialCorruptCheck' || ENABLED_GATES.includes(gate) === state) continue
     return `--feature-gates=${gate}=${String(state)} does nothing here: nothing in a lab changes by it`

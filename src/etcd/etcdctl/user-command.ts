@@ -1,9 +1,14 @@
 import { promptPassword } from './prompt-password.ts'
-import { sendAuthRequest, runAuthChange, requireNameArg } from './auth-request.ts'
-import type { CommandSpec } from './command-spec.ts'
-import type { Invocation } from './invocation.ts'
+import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
+import type { EtcdctlCommandSpec } from './command-spec.ts'
+import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
-import { readStdinLine, type CommandEffect, type RunningCommand, type EffectResult } from './program.ts'
+import {
+  readStdinLine,
+  type CommandIoRequest,
+  type CommandCoroutine,
+  type CommandIoResult,
+} from './program.ts'
 
 const INTERACTIVE: FlagSpec = {
   name: 'interactive',
@@ -12,7 +17,7 @@ const INTERACTIVE: FlagSpec = {
   help: 'If true, read password from stdin instead of interactive terminal',
 }
 
-export const USER_COMMAND: CommandSpec = {
+export const USER_COMMAND: EtcdctlCommandSpec = {
   use: 'user <subcommand>',
   short: 'User related commands',
   group: 'Authentication commands',
@@ -63,49 +68,49 @@ export const USER_COMMAND: CommandSpec = {
   ],
 }
 
-function* userAdd(cmd: Invocation): RunningCommand {
+function* userAdd(cmd: EtcdctlInvocation): CommandCoroutine {
   const word = requireNameArg(cmd, 'user add')
   if (cmd.boolFlag('no-password'))
-    return yield* runAuthChange(cmd, { verb: 'user-add', name: word, password: '', noPassword: true })
+    return yield* runAuthChangeCommand(cmd, { verb: 'user-add', name: word, password: '', noPassword: true })
   const flag = cmd.stringFlag('new-user-password')
-  if (flag !== '') return yield* runAuthChange(cmd, { verb: 'user-add', name: word, password: flag })
+  if (flag !== '') return yield* runAuthChangeCommand(cmd, { verb: 'user-add', name: word, password: flag })
   const colon = word.indexOf(':')
   if (colon === 0) cmd.badArgs('empty user name is not allowed')
   const name = colon < 0 ? word : word.slice(0, colon)
   const password = colon < 0 ? yield* readNewPassword(cmd, name) : word.slice(colon + 1)
-  return yield* runAuthChange(cmd, { verb: 'user-add', name, password })
+  return yield* runAuthChangeCommand(cmd, { verb: 'user-add', name, password })
 }
 
-function* userPasswd(cmd: Invocation): RunningCommand {
+function* userPasswd(cmd: EtcdctlInvocation): CommandCoroutine {
   const name = requireNameArg(cmd, 'user passwd')
   const password = yield* readNewPassword(cmd, name)
-  return yield* runAuthChange(cmd, { verb: 'user-passwd', name, password })
+  return yield* runAuthChangeCommand(cmd, { verb: 'user-passwd', name, password })
 }
 
-function* userDelete(cmd: Invocation): RunningCommand {
-  return yield* runAuthChange(cmd, { verb: 'user-delete', name: requireNameArg(cmd, 'user delete') })
+function* userDelete(cmd: EtcdctlInvocation): CommandCoroutine {
+  return yield* runAuthChangeCommand(cmd, { verb: 'user-delete', name: requireNameArg(cmd, 'user delete') })
 }
 
-function* userGrantRole(cmd: Invocation): RunningCommand {
+function* userGrantRole(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name = '', role = ''] = cmd.args
   if (cmd.args.length !== 2)
     cmd.badArgs('user grant command requires user name and role name as its argument')
-  return yield* runAuthChange(cmd, { verb: 'user-grant-role', name, role })
+  return yield* runAuthChangeCommand(cmd, { verb: 'user-grant-role', name, role })
 }
 
-function* userRevokeRole(cmd: Invocation): RunningCommand {
+function* userRevokeRole(cmd: EtcdctlInvocation): CommandCoroutine {
   const [name = '', role = ''] = cmd.args
   if (cmd.args.length !== 2) cmd.badArgs('user revoke-role requires user name and role name as its argument')
-  return yield* runAuthChange(cmd, { verb: 'user-revoke-role', name, role })
+  return yield* runAuthChangeCommand(cmd, { verb: 'user-revoke-role', name, role })
 }
 
-function* userList(cmd: Invocation): RunningCommand {
+function* userList(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.args.length > 0) cmd.badArgs('user list command requires no arguments')
   cmd.print(yield* sendAuthRequest(cmd, { verb: 'user-list' }))
   return 0
 }
 
-function* userGet(cmd: Invocation): RunningCommand {
+function* userGet(cmd: EtcdctlInvocation): CommandCoroutine {
   const name = requireNameArg(cmd, 'user get')
   const user = yield* sendAuthRequest(cmd, { verb: 'user-get', name })
   if (!cmd.boolFlag('detail')) {
@@ -121,7 +126,10 @@ function* userGet(cmd: Invocation): RunningCommand {
 }
 
 /** Prompts twice for a new password. With `--interactive=false`, reads one word from stdin instead. */
-function* readNewPassword(cmd: Invocation, name: string): Generator<CommandEffect, string, EffectResult> {
+function* readNewPassword(
+  cmd: EtcdctlInvocation,
+  name: string,
+): Generator<CommandIoRequest, string, CommandIoResult> {
   if (cmd.flags.has('interactive') && !cmd.boolFlag('interactive')) {
     const [word = ''] = ((yield* readStdinLine()) ?? '').trim().split(/\s+/)
     return word

@@ -1,6 +1,6 @@
-import type { KeySpan, WatchRequest } from '../../model/input/client-request.ts'
+import type { KeyRangeOption, WatchRequest } from '../../model/input/client-request.ts'
 import {
-  revisionHeader,
+  revisionOnlyResponseHeader,
   type ApiResponse,
   type WatchEvent,
   type WatchResponse,
@@ -8,26 +8,26 @@ import {
 import { valueForRelease } from '../../model/releases/releases.ts'
 import { argify } from './argify.ts'
 import { goQuoteBytes, goQuote } from '../../base/go-quote.ts'
-import { flagsForRelease, type CommandSpec } from './command-spec.ts'
-import { simulateExec } from './execute.ts'
-import { Invocation } from './invocation.ts'
+import { flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
+import { simulateLockExecCommand } from './execute.ts'
+import { EtcdctlInvocation } from './invocation.ts'
 import { rangeStartKey } from './kv-command.ts'
 import { parseFlags } from './pflag.ts'
 import { formatWatchCanceled } from './print-simple.ts'
 import {
-  callOne,
+  callRpc,
   EXIT_BAD_ARGS,
   EXIT_INTERRUPTED,
   EXIT_INVALID_INPUT,
   ExitError,
-  waitForEvent,
-  openStream,
-  type CommandEffect,
-  type RunningCommand,
-  type EffectResult,
+  waitForStreamOrStdin,
+  openRpcStream,
+  type CommandIoRequest,
+  type CommandCoroutine,
+  type CommandIoResult,
 } from './program.ts'
 
-export const WATCH_COMMAND: CommandSpec = {
+export const WATCH_COMMAND: EtcdctlCommandSpec = {
   use: 'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
   short: 'Watches events stream on keys or prefixes',
   group: 'Key-value commands',
@@ -52,12 +52,12 @@ interface OpenWatch {
   readonly command: readonly string[]
 }
 
-function* watch(cmd: Invocation): RunningCommand {
+function* watch(cmd: EtcdctlInvocation): CommandCoroutine {
   if (cmd.boolFlag('interactive')) return yield* watchInteractive(cmd)
   const { keys, command } = splitWatchArgs(cmd.args, cmd.argsLenAtDash)
   const watching = yield* openWatch(cmd, keys, command)
   for (;;) {
-    const event = yield* waitForEvent(false)
+    const event = yield* waitForStreamOrStdin(false)
     if (event.kind === 'item') printWatchResponse(cmd, event.response, [watching], event.stream)
     if (event.kind !== 'end') continue
     printStreamEnd(cmd, event.error)
@@ -66,11 +66,11 @@ function* watch(cmd: Invocation): RunningCommand {
 }
 
 /** Runs `watch --interactive`: each line of stdin opens another watch, and end of input exits. */
-function* watchInteractive(cmd: Invocation): RunningCommand {
+function* watchInteractive(cmd: EtcdctlInvocation): CommandCoroutine {
   yield* cmd.connect()
   const watching: OpenWatch[] = []
   for (;;) {
-    const event = yield* waitForEvent(true)
+    const event = yield* waitForStreamOrStdin(true)
     if (event.kind === 'item') printWatchResponse(cmd, event.response, watching, event.stream)
     if (event.kind === 'end') printStreamEnd(cmd, event.error)
     if (event.kind !== 'line') continue
@@ -94,20 +94,20 @@ function* watchInteractive(cmd: Invocation): RunningCommand {
  * Requests a progress notification and prints it for every open watch. The server sends none while a watch is unsynced.
  */
 function* requestProgress(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   watching: readonly OpenWatch[],
-): Generator<CommandEffect, void, EffectResult> {
+): Generator<CommandIoRequest, void, CommandIoResult> {
   if (watching.length === 0) return
-  const reply = yield* callOne(cmd.buildCall({ verb: 'watch-progress' }))
+  const reply = yield* callRpc(cmd.buildCall({ verb: 'watch-progress' }))
   if (!reply.ok || reply.response.kind !== 'watch' || reply.response.header.revision === 0) return
   for (const { stream } of watching) printWatchResponse(cmd, reply.response, [], stream)
 }
 
 /** Opens a watch from an interactive line of the form `watch [options] key [end] [-- command …]`. */
 function* openWatchFromLine(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   words: readonly string[],
-): Generator<CommandEffect, OpenWatch | null, EffectResult> {
+): Generator<CommandIoRequest, OpenWatch | null, CommandIoResult> {
   const [verb = '', ...rest] = words
   const reject = (why: string): null => {
     cmd.shell.err(`Invalid command ${words.join(' ')} (${why})\n`)
@@ -117,7 +117,7 @@ function* openWatchFromLine(
   if (rest.length === 0) return reject('command type or key is not provided')
   const parsed = parseFlags(rest, flagsForRelease(WATCH_COMMAND.flags ?? [], cmd.shell.release))
   if (!parsed.ok) throw new ExitError(EXIT_BAD_ARGS, parsed.error)
-  const inner = new Invocation(
+  const inner = new EtcdctlInvocation(
     parsed.args,
     parsed.argsLenAtDash,
     new Map([...cmd.flags, ...parsed.flags]),
@@ -147,19 +147,19 @@ function splitWatchArgs(
 }
 
 function* openWatch(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   keys: readonly string[],
   command: readonly string[],
-): Generator<CommandEffect, OpenWatch, EffectResult> {
+): Generator<CommandIoRequest, OpenWatch, CommandIoResult> {
   cmd.checkClientConfig()
-  const stream = yield* openStream(cmd.buildCall(buildWatchRequest(cmd, keys)))
+  const stream = yield* openRpcStream(cmd.buildCall(buildWatchRequest(cmd, keys)))
   return { stream, command }
 }
 
-function buildWatchRequest(cmd: Invocation, [key = '', end]: readonly string[]): WatchRequest {
+function buildWatchRequest(cmd: EtcdctlInvocation, [key = '', end]: readonly string[]): WatchRequest {
   const prefix = cmd.boolFlag('prefix')
   if (end !== undefined && prefix) cmd.badArgs('`range_end` and `--prefix` are mutually exclusive')
-  const span: KeySpan | null = prefix
+  const span: KeyRangeOption | null = prefix
     ? key === ''
       ? { kind: 'from-key' }
       : { kind: 'prefix' }
@@ -181,7 +181,7 @@ function buildWatchRequest(cmd: Invocation, [key = '', end]: readonly string[]):
 /** The response that clientv3 synthesizes for a watch that could not be created. */
 const CANCELED_RESPONSE: WatchResponse = {
   kind: 'watch',
-  header: revisionHeader(0),
+  header: revisionOnlyResponseHeader(0),
   created: false,
   canceled: true,
   compactRevision: 0,
@@ -190,7 +190,7 @@ const CANCELED_RESPONSE: WatchResponse = {
 }
 
 function printWatchResponse(
-  cmd: Invocation,
+  cmd: EtcdctlInvocation,
   response: ApiResponse,
   watching: readonly OpenWatch[],
   stream: number,
@@ -202,11 +202,12 @@ function printWatchResponse(
   cmd.print(created ? CANCELED_RESPONSE : response)
   const command = watching.find((one) => one.stream === stream)?.command ?? []
   if (command.length === 0) return
-  for (const event of events) cmd.shell.out(simulateExec(command, eventEnvironment(response, event)))
+  for (const event of events)
+    cmd.shell.out(simulateLockExecCommand(command, eventEnvironment(response, event)))
 }
 
 /** Prints the final response that clientv3 synthesizes when the server closes the stream with an error. */
-function printStreamEnd(cmd: Invocation, error: string | null): void {
+function printStreamEnd(cmd: EtcdctlInvocation, error: string | null): void {
   if (error !== null)
     printWatchResponse(cmd, { ...CANCELED_RESPONSE, created: true, cancelReason: error }, [], 0)
 }

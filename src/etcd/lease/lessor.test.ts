@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ID_NONE, id64, type Id64 } from '../../base/id64.ts'
-import { Lessor, remainingSeconds } from './lessor.ts'
+import { Lessor, leaseRemainingSeconds } from './lessor.ts'
 
 const SECOND = 1_000_000
 const [a, b] = [id64(0xa), id64(0xb)]
@@ -77,7 +77,7 @@ test('renewing a lease restores its full TTL', () => {
   lessor.promote(0, 0)
   expect(lessor.renew(a, 9 * SECOND)).toBe(10)
   const lease = lessor.lookup(a)
-  expect(lease === undefined ? null : remainingSeconds(lease, 10.5 * SECOND)).toBe(8)
+  expect(lease === undefined ? null : leaseRemainingSeconds(lease, 10.5 * SECOND)).toBe(8)
   expect(lessor.renew(id64(7), 0)).toBeNull()
 })
 

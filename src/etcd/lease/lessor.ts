@@ -199,7 +199,7 @@ export class Lessor {
 }
 
 /** Returns a lease's remaining TTL in whole seconds, as etcd reports it. */
-export function remainingSeconds(lease: Lease, now: Micros): number {
+export function leaseRemainingSeconds(lease: Lease, now: Micros): number {
   return lease.expiry === null ? lease.ttl : Math.trunc((lease.expiry - now) / 1_000_000)
 }
 

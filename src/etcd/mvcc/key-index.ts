@@ -6,7 +6,7 @@ import { compareRevisions, type Revision } from './revision.ts'
  * One generation of a key: its revisions from the put that created it to the tombstone that deleted it.
  * Invariant: revisions increase, and the last revision of a closed generation is the tombstone.
  */
-export interface Generation {
+export interface KeyGeneration {
   readonly created: Revision
   readonly revisions: AppendList<Revision>
   /** Number of leading revisions that compaction removed. They still count toward the key's version. */
@@ -25,7 +25,7 @@ export interface KeyVersion {
  * DIFF(etcd): the empty generation that etcd appends after a tombstone is represented as `open: null`.
  */
 export class KeyIndex {
-  static readonly EMPTY = new KeyIndex(AppendList.of<Generation>(), null)
+  static readonly EMPTY = new KeyIndex(AppendList.of<KeyGeneration>(), null)
 
   /**
    * Builds a key's index from its oldest row in the backend (etcd's `restore`). Its creation and earlier versions may
@@ -38,8 +38,8 @@ export class KeyIndex {
   }
 
   private constructor(
-    readonly closed: AppendList<Generation>,
-    readonly open: Generation | null,
+    readonly closed: AppendList<KeyGeneration>,
+    readonly open: KeyGeneration | null,
   ) {}
 
   put(revision: Revision): KeyIndex {
@@ -88,7 +88,7 @@ export class KeyIndex {
     if (this.open !== null) yield* this.open.revisions
   }
 
-  private generationAt(main: number): Generation | null {
+  private generationAt(main: number): KeyGeneration | null {
     const { open, closed } = this
     if (open !== null && open.created.main <= main) return open
     const begun = closed.partitionPoint((generation) => generation.created.main <= main)
@@ -104,12 +104,12 @@ export class KeyIndex {
   }
 }
 
-function lastRevision({ revisions }: Generation): Revision {
+function lastRevision({ revisions }: KeyGeneration): Revision {
   return revisions.at(revisions.length - 1)
 }
 
 /** Drops a generation's revisions before the newest one at or below `main`. */
-function trimGeneration(generation: Generation, main: number): Generation {
+function trimGeneration(generation: KeyGeneration, main: number): KeyGeneration {
   const { created, revisions, compacted } = generation
   const drop = Math.max(0, revisions.partitionPoint((revision) => revision.main <= main) - 1)
   if (drop === 0) return generation

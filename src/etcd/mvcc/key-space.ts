@@ -42,7 +42,7 @@ export interface WriteTxn {
 }
 
 /** The live key-values in a range, up to the limit, and their total count. */
-export interface RangeMatches {
+export interface KvsInRange {
   readonly kvs: readonly KeyValue[]
   readonly count: number
 }
@@ -58,7 +58,7 @@ export abstract class KeySpace {
   compactRev = -1
 
   /** Returns the key-values in a range that were live at revision `main`. */
-  protected abstract kvsAt(range: KeyRange, main: number, limit: number): RangeMatches
+  protected abstract kvsAt(range: KeyRange, main: number, limit: number): KvsInRange
   /** Stores a put at `revision`. Returns the previous key-value, or null if the key is new. */
   protected abstract putAt(
     key: Uint8Array,

@@ -2,7 +2,7 @@ import { encodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { encodeKeyValue, encodeTombstone } from '../../model/pb/mvccpb.ts'
 import { type Revision, revisionToBytes, revisionToString } from './revision.ts'
-import type { RevisionRow } from './row.ts'
+import type { MvccRevisionRow } from './row.ts'
 
 /**
  * A hash of the rows up to `revision`, excluding those compacted at `compactRevision`. Members compare it to detect
@@ -20,7 +20,7 @@ export interface KvHash {
  * exactly the compaction revision is always skipped, because only some releases keep it.
  */
 export function computeKvHash(
-  rows: Iterable<readonly [Revision, RevisionRow]>,
+  rows: Iterable<readonly [Revision, MvccRevisionRow]>,
   { revision, compactRevision }: Omit<KvHash, 'hash'>,
   keep: ReadonlySet<string>,
 ): KvHash {

@@ -3,15 +3,15 @@ import type { Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { KeyIndex } from './key-index.ts'
 import { keyText } from './key-range.ts'
-import { type RangeMatches, KeySpace, type MvccError } from './key-space.ts'
+import { type KvsInRange, KeySpace, type MvccError } from './key-space.ts'
 import { computeKvHash, type KvHash } from './kv-hash.ts'
 import { OrderedMap } from './ordered-map.ts'
 import { compareRevisions, type Revision, revisionToString } from './revision.ts'
-import type { RevisionRow } from './row.ts'
-import { type KeyRange, type KeyText, TreeIndex } from './tree-index.ts'
+import type { MvccRevisionRow } from './row.ts'
+import { type KeyRange, type MvccKeyString, TreeIndex } from './tree-index.ts'
 
 /** A row of the `key` bucket that compaction removed. */
-export interface DroppedRow {
+export interface CompactedRow {
   readonly revision: Revision
   readonly tombstone: boolean
 }
@@ -20,7 +20,7 @@ export interface DroppedRow {
 const MAX_STORED_HASHES = 10
 
 /** Compaction behavior that differs between etcd releases. */
-export interface CompactionBehavior {
+export interface ReleaseCompactionBehavior {
   /** True if a tombstone at exactly the compaction revision is kept until the next compaction. */
   readonly keepsLastTombstones: boolean
   /** True if the hash of the compacted range is stored and returned for HashKV requests at that revision. */
@@ -52,10 +52,10 @@ export class KvStore extends KeySpace {
   /** Hashes of the most recent compactions, in revision order. */
   hashes: readonly KvHash[] = []
   private compactions: readonly Compaction[] = []
-  private dropped: readonly DroppedRow[] = []
+  private dropped: readonly CompactedRow[] = []
   private index = TreeIndex.empty()
   private liveKeyCount = 0
-  private rows = new OrderedMap<Revision, RevisionRow>(compareRevisions)
+  private rows = new OrderedMap<Revision, MvccRevisionRow>(compareRevisions)
 
   /**
    * Rebuilds the store from a backend's rows in revision order (etcd's `restore`). `compactRev` is the last finished
@@ -63,7 +63,7 @@ export class KvStore extends KeySpace {
    * is gone, unless `ignoresScheduledRev` is set.
    */
   static restored(
-    rows: Iterable<readonly [Revision, RevisionRow]>,
+    rows: Iterable<readonly [Revision, MvccRevisionRow]>,
     compactRev: number,
     scheduled = compactRev,
     ignoresScheduledRev = false,
@@ -100,7 +100,7 @@ export class KvStore extends KeySpace {
   }
 
   /** Iterates over the changes in revisions `first` through `last`, in order. */
-  *changes(first: number, last = this.rev): Iterable<readonly [Revision, RevisionRow]> {
+  *changes(first: number, last = this.rev): Iterable<readonly [Revision, MvccRevisionRow]> {
     for (const entry of this.rows.entries({ main: first, sub: 0 })) {
       if (entry[0].main > last) return
       yield entry
@@ -108,7 +108,7 @@ export class KvStore extends KeySpace {
   }
 
   /** Compacts the store at `revision` in one go. Creates no new revision. */
-  compact(revision: number, behavior: CompactionBehavior = BEHAVIOR_3_4): MvccError | null {
+  compact(revision: number, behavior: ReleaseCompactionBehavior = BEHAVIOR_3_4): MvccError | null {
     const error = this.scheduleCompaction(revision)
     while (error === null && this.isCompacting) this.compactBatch(Infinity, behavior)
     return error
@@ -129,12 +129,12 @@ export class KvStore extends KeySpace {
    * Processes the next `limit` rows of the oldest pending compaction. Returns its revision if it finished, otherwise
    * null.
    */
-  compactBatch(limit = Infinity, behavior: CompactionBehavior = BEHAVIOR_3_4): number | null {
+  compactBatch(limit = Infinity, behavior: ReleaseCompactionBehavior = BEHAVIOR_3_4): number | null {
     const [compaction, ...later] = this.compactions
     if (compaction === undefined) return null
     const { revision } = compaction
     const keep = compaction.keep ?? this.beginCompaction(compaction, behavior)
-    const removed: DroppedRow[] = []
+    const removed: CompactedRow[] = []
     let seen = 0
     for (const [at, row] of this.rows.clone().entries(compaction.next)) {
       if (at.main > revision) break
@@ -160,7 +160,7 @@ export class KvStore extends KeySpace {
   /** Compacts the index and returns the revisions of the rows to keep. */
   private beginCompaction(
     { revision, isHashable }: Compaction,
-    behavior: CompactionBehavior,
+    behavior: ReleaseCompactionBehavior,
   ): ReadonlySet<string> {
     const { keepsLastTombstones, hashesCompactions } = behavior
     this.index.compact(revision, keepsLastTombstones)
@@ -181,7 +181,7 @@ export class KvStore extends KeySpace {
   }
 
   /** Returns and clears the rows compacted since the last call, for the backend to delete. */
-  takeDropped(): readonly DroppedRow[] {
+  takeDropped(): readonly CompactedRow[] {
     const { dropped } = this
     this.dropped = []
     return dropped
@@ -210,7 +210,7 @@ export class KvStore extends KeySpace {
    * Iterates over the key indexes in key order, starting at `from`. Includes keys that are deleted but not yet
    * compacted.
    */
-  keyIndexes(from: KeyText = ''): Iterable<[KeyText, KeyIndex]> {
+  keyIndexes(from: MvccKeyString = ''): Iterable<[MvccKeyString, KeyIndex]> {
     return this.index.entries(from)
   }
 
@@ -220,7 +220,7 @@ export class KvStore extends KeySpace {
   }
 
   /** Returns the change made at a revision, or undefined if there was none or it was compacted. */
-  rowAt(revision: Revision): RevisionRow | undefined {
+  rowAt(revision: Revision): MvccRevisionRow | undefined {
     return this.rows.get(revision)
   }
 
@@ -229,7 +229,7 @@ export class KvStore extends KeySpace {
     return this.liveKeyCount
   }
 
-  protected kvsAt(range: KeyRange, main: number, limit: number): RangeMatches {
+  protected kvsAt(range: KeyRange, main: number, limit: number): KvsInRange {
     const kvs: KeyValue[] = []
     let count = 0
     for (const [, { modified }] of this.index.range(range, main)) {
@@ -268,7 +268,7 @@ export class KvStore extends KeySpace {
     this.add(revision, { kind: 'delete', key, modRevision: revision.main })
   }
 
-  private add(revision: Revision, row: RevisionRow): void {
+  private add(revision: Revision, row: MvccRevisionRow): void {
     this.rows.set(revision, row)
   }
 }

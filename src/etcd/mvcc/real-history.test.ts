@@ -5,7 +5,7 @@ import type { Result } from '../../base/result.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { Compare, InternalRaftRequest, RequestOp } from '../../model/pb/etcdserverpb.ts'
 import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
-import { scanSegment } from '../wal/scan.ts'
+import { scanWalSegment } from '../wal/scan.ts'
 import type { WriteTxn } from './key-space.ts'
 import { KvStore } from './kv-store.ts'
 
@@ -53,7 +53,7 @@ function readRequests(name: string): Map<string, InternalRaftRequest[]> {
     const member = path.slice(0, path.indexOf('/'))
     const requests = members.get(member) ?? []
     members.set(member, requests)
-    for (const { record } of scanSegment(bytes, 0, true).records) {
+    for (const { record } of scanWalSegment(bytes, 0, true).records) {
       if (record.type !== 'entry') continue
       const entry = value(decodeEntry(record.data!))
       if (entry.type !== 'EntryNormal') continue

@@ -7,17 +7,17 @@ import { type Revision, revisionToString } from './revision.ts'
 /**
  * A key as a string with one UTF-16 code unit per byte, so that `<` matches etcd's byte order and it can be a Map key.
  */
-export type KeyText = string
+export type MvccKeyString = string
 
 /** The half-open key range [start, end). A null `end` means no upper bound. */
 export interface KeyRange {
-  readonly start: KeyText
-  readonly end: KeyText | null
+  readonly start: MvccKeyString
+  readonly end: MvccKeyString | null
 }
 
 /** The in-memory index from each key to its revisions, in key order (etcd's mvcc `treeIndex`). */
 export class TreeIndex {
-  private constructor(private readonly tree: OrderedMap<KeyText, KeyIndex>) {}
+  private constructor(private readonly tree: OrderedMap<MvccKeyString, KeyIndex>) {}
 
   static empty(): TreeIndex {
     return new TreeIndex(new OrderedMap(compareText))
@@ -32,11 +32,11 @@ export class TreeIndex {
     return this.tree.size
   }
 
-  put(key: KeyText, revision: Revision): void {
+  put(key: MvccKeyString, revision: Revision): void {
     this.tree.set(key, (this.tree.get(key) ?? KeyIndex.EMPTY).put(revision))
   }
 
-  tombstone(key: KeyText, revision: Revision): void {
+  tombstone(key: MvccKeyString, revision: Revision): void {
     this.tree.set(key, defined(this.tree.get(key), 'a deleted key is in the index').tombstone(revision))
   }
 
@@ -44,7 +44,7 @@ export class TreeIndex {
    * Adds a backend row to the index. Rows must come in revision order. A tombstone (null `kv`) for a key that is not
    * live is ignored.
    */
-  restore(key: KeyText, revision: Revision, kv: KeyValue | null): void {
+  restore(key: MvccKeyString, revision: Revision, kv: KeyValue | null): void {
     const known = this.tree.get(key)
     if (kv === null) {
       if (known !== undefined && known.open !== null) this.tree.set(key, known.tombstone(revision))
@@ -53,12 +53,12 @@ export class TreeIndex {
     } else this.tree.set(key, known.put(revision))
   }
 
-  get(key: KeyText, main: number): KeyVersion | null {
+  get(key: MvccKeyString, main: number): KeyVersion | null {
     return this.tree.get(key)?.get(main) ?? null
   }
 
   /** Iterates in order over the keys in the range that were live at revision `main`. */
-  *range(range: KeyRange, main: number): Iterable<readonly [KeyText, KeyVersion]> {
+  *range(range: KeyRange, main: number): Iterable<readonly [MvccKeyString, KeyVersion]> {
     for (const [key, index] of this.tree.entries(range.start)) {
       if (range.end !== null && key >= range.end) return
       const version = index.get(main)
@@ -88,11 +88,11 @@ export class TreeIndex {
     return rows
   }
 
-  entries(from?: KeyText): Iterable<[KeyText, KeyIndex]> {
+  entries(from?: MvccKeyString): Iterable<[MvccKeyString, KeyIndex]> {
     return this.tree.entries(from)
   }
 }
 
-function compareText(a: KeyText, b: KeyText): number {
+function compareText(a: MvccKeyString, b: MvccKeyString): number {
   return a < b ? -1 : a > b ? 1 : 0
 }

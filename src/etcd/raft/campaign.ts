@@ -2,7 +2,7 @@ import type { VoteRejectReason } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import { equalBytes, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, type Id64, ID_NONE } from '../../base/id64.ts'
-import { type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
 import { jointVoters } from './quorum/joint.ts'
 import type { Raft } from './raft.ts'
 import type { CampaignType } from './raft-event.ts'
@@ -62,13 +62,13 @@ export function campaign(r: Raft, type: CampaignType): void {
   const context = type === 'transfer' ? CAMPAIGN_TRANSFER : null
   for (const to of voters) {
     if (to === r.id) {
-      r.send(createMessage(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', { to, term }))
+      r.send(createRaftMessage(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', { to, term }))
       continue
     }
     r.journal.info(
       `${r.name} [logterm: ${last.term}, index: ${last.index}] sent ${request} request to ${idToHex(to)} at term ${r.term}`,
     )
-    r.send(createMessage(request, { to, term, index: last.index, logTerm: last.term, context }))
+    r.send(createRaftMessage(request, { to, term, index: last.index, logTerm: last.term, context }))
   }
 }
 
@@ -122,7 +122,7 @@ export function ignoreStaleVote(r: Raft, m: Message): void {
 export function rejectStalePreVote(r: Raft, m: Message): void {
   r.journal.info(`${describeVoter(r)} rejected ${describeRequest(m)} at term ${r.term}`)
   reportVote(r, m, 'lower-term', 0)
-  r.send(createMessage('MsgPreVoteResp', { to: m.from, term: r.term, reject: true }))
+  r.send(createRaftMessage('MsgPreVoteResp', { to: m.from, term: r.term, reject: true }))
 }
 
 /**
@@ -136,11 +136,11 @@ export function handleVoteRequest(r: Raft, m: Message): void {
   r.journal.info(`${describeVoter(r)} ${decision} at term ${r.term}`)
   reportVote(r, m, rejection, 0)
   if (rejection !== null) {
-    r.send(createMessage(response, { to: m.from, term: r.term, reject: true }))
+    r.send(createRaftMessage(response, { to: m.from, term: r.term, reject: true }))
     return
   }
   // Respond with the request's term, because a pre-candidate has not incremented its own yet.
-  r.send(createMessage(response, { to: m.from, term: m.term }))
+  r.send(createRaftMessage(response, { to: m.from, term: m.term }))
   if (m.type === 'MsgVote') {
     r.electionElapsed = 0
     r.vote = m.from

@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry } from '../../model/pb/raftpb.ts'
-import { EntrySeq } from './entry-seq.ts'
+import { ContiguousEntries } from './entry-seq.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
-/** An `EntrySeq` paired with the plain array that it must match. */
+/** An `ContiguousEntries` paired with the plain array that it must match. */
 interface SeqWithModel {
-  readonly seq: EntrySeq
+  readonly seq: ContiguousEntries
   model: Entry[]
   first: number
 }
@@ -23,7 +23,7 @@ it('behaves like an array, and clones are independent', () => {
   })
   fc.assert(
     fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
-      const pairs: SeqWithModel[] = [{ seq: EntrySeq.startingAt(1), model: [], first: 1 }]
+      const pairs: SeqWithModel[] = [{ seq: ContiguousEntries.startingAt(1), model: [], first: 1 }]
       actions.forEach(({ what, which, amount }, round) => {
         const pair = pairs[which % pairs.length]!
         const part = pair.model.length === 0 ? 0 : amount % (pair.model.length + 1)

@@ -10,7 +10,7 @@ const CHUNK_LENGTH = 256
  * Clones share chunk arrays, each reading only up to its own length. A clone that ends at the end of a shared array
  * pushes in place; any other copies that chunk first.
  */
-export class EntrySeq {
+export class ContiguousEntries {
   private constructor(
     private chunks: Entry[][],
     /** Offset of the first entry within the first chunk. */
@@ -19,12 +19,12 @@ export class EntrySeq {
     private count: number,
   ) {}
 
-  static startingAt(first: number): EntrySeq {
-    return new EntrySeq([], 0, first, 0)
+  static startingAt(first: number): ContiguousEntries {
+    return new ContiguousEntries([], 0, first, 0)
   }
 
-  clone(): EntrySeq {
-    return new EntrySeq(this.chunks.slice(), this.skip, this.firstIndex, this.count)
+  clone(): ContiguousEntries {
+    return new ContiguousEntries(this.chunks.slice(), this.skip, this.firstIndex, this.count)
   }
 
   /** Index of the first entry, or of the next one to be appended if the sequence is empty. */

@@ -1,5 +1,5 @@
 import { idToHex } from '../../base/id64.ts'
-import { type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
 import { restoreSnapshot } from './configuration.ts'
 import type { Raft } from './raft.ts'
 
@@ -11,14 +11,14 @@ import type { Raft } from './raft.ts'
  */
 export function handleAppendEntries(r: Raft, m: Message): void {
   if (m.index < r.log.committed) {
-    r.send(createMessage('MsgAppResp', { to: m.from, index: r.log.committed }))
+    r.send(createRaftMessage('MsgAppResp', { to: m.from, index: r.log.committed }))
     return
   }
   const prev = { term: m.logTerm, index: m.index }
   const checkPrev = !r.settings.off.logMatchingCheck
   const last = r.log.maybeAppend(prev, m.entries, m.commit, checkPrev)
   if (last !== null) {
-    r.send(createMessage('MsgAppResp', { to: m.from, index: last }))
+    r.send(createRaftMessage('MsgAppResp', { to: m.from, index: last }))
     return
   }
   const ownTerm = r.log.termOrZero(m.index)
@@ -31,7 +31,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
   const hint = r.log.findConflictByTerm(Math.min(m.index, r.log.lastIndex()), m.logTerm)
   r.journal.emit({ kind: 'append-refused', leader: m.from, prev, ownTerm, hint })
   r.send(
-    createMessage('MsgAppResp', {
+    createRaftMessage('MsgAppResp', {
       to: m.from,
       index: m.index,
       reject: true,
@@ -43,7 +43,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
 
 export function handleHeartbeat(r: Raft, m: Message): void {
   r.log.commitTo(m.commit)
-  r.send(createMessage('MsgHeartbeatResp', { to: m.from, context: m.context }))
+  r.send(createRaftMessage('MsgHeartbeatResp', { to: m.from, context: m.context }))
 }
 
 export function handleSnapshot(r: Raft, m: Message): void {
@@ -54,5 +54,7 @@ export function handleSnapshot(r: Raft, m: Message): void {
     `${r.name} [commit: ${r.log.committed}] ${restored ? 'restored' : 'ignored'} snapshot ` +
       `[index: ${index}, term: ${term}]`,
   )
-  r.send(createMessage('MsgAppResp', { to: m.from, index: restored ? r.log.lastIndex() : r.log.committed }))
+  r.send(
+    createRaftMessage('MsgAppResp', { to: m.from, index: restored ? r.log.lastIndex() : r.log.committed }),
+  )
 }

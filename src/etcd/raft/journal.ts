@@ -3,7 +3,7 @@ import { RAFT_LOG_LINE_FORMATS, type RaftLogLineFormat } from './log-format.ts'
 import type { LogLevel, RaftEvent } from './raft-event.ts'
 
 /** Buffers the events and log lines of one Raft node until the driver drains them. */
-export class RaftJournal {
+export class RaftEventBuffer {
   private events: RaftEvent[] = []
 
   constructor(
@@ -18,8 +18,8 @@ export class RaftJournal {
     readonly logFormat: RaftLogLineFormat = RAFT_LOG_LINE_FORMATS['3.7'],
   ) {}
 
-  clone(): RaftJournal {
-    const copy = new RaftJournal(
+  clone(): RaftEventBuffer {
+    const copy = new RaftEventBuffer(
       this.debugLines,
       this.toleratesViolations,
       this.reportsPanics,

@@ -1,5 +1,5 @@
 import { type Id64, ID_NONE } from '../../base/id64.ts'
-import { type HardState, type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { type HardState, type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import type { Ready, SoftState } from './ready.ts'
 
@@ -9,13 +9,13 @@ import type { Ready, SoftState } from './ready.ts'
 export const LOCAL_APPEND_THREAD = 'ffffffffffffffff' as Id64
 export const LOCAL_APPLY_THREAD = 'fffffffffffffffe' as Id64
 
-export interface ReadyContext {
+export interface MakeReadyOptions {
   readonly asyncStorageWrites: boolean
   readonly prevSoftState: SoftState
   readonly prevHardState: HardState
 }
 
-export function makeReady(r: Raft, context: ReadyContext): Ready {
+export function makeReady(r: Raft, context: MakeReadyOptions): Ready {
   const softState = r.softState()
   const hardState = r.hardState()
   const { prevSoftState, prevHardState, asyncStorageWrites } = context
@@ -43,7 +43,7 @@ export function makeReady(r: Raft, context: ReadyContext): Ready {
   return rd
 }
 
-export function hasReady(r: Raft, context: ReadyContext): boolean {
+export function hasReady(r: Raft, context: MakeReadyOptions): boolean {
   const hardState = r.hardState()
   return (
     !sameSoftState(r.softState(), context.prevSoftState) ||
@@ -76,7 +76,7 @@ function storageAppendMessage(r: Raft, rd: Ready): Message | null {
   if (isEmpty) return null
   // The storage acknowledgment goes after the other responses, one of which may be the leader's own MsgAppResp.
   const response = storageAppendResponse(r, rd)
-  return createMessage('MsgStorageAppend', {
+  return createRaftMessage('MsgStorageAppend', {
     to: LOCAL_APPEND_THREAD,
     from: r.id,
     entries: rd.entries,
@@ -94,7 +94,7 @@ function storageAppendResponse(r: Raft, rd: Ready): Message | null {
   const hasEntries = r.log.unstable.length > 0
   if (!hasEntries && rd.snapshot === null) return null
   const last = hasEntries ? r.log.last() : { term: 0, index: 0 }
-  return createMessage('MsgStorageAppendResp', {
+  return createRaftMessage('MsgStorageAppendResp', {
     to: r.id,
     from: LOCAL_APPEND_THREAD,
     term: r.term,
@@ -105,7 +105,7 @@ function storageAppendResponse(r: Raft, rd: Ready): Message | null {
 }
 
 function storageApplyMessage(r: Raft, rd: Ready): Message {
-  return createMessage('MsgStorageApply', {
+  return createRaftMessage('MsgStorageApply', {
     to: LOCAL_APPLY_THREAD,
     from: r.id,
     entries: rd.committedEntries,
@@ -117,7 +117,7 @@ function storageApplyMessage(r: Raft, rd: Ready): Message {
  * Builds the MsgStorageApplyResp. It has no term, because committed entries are applied regardless of who is leader.
  */
 function storageApplyResponse(r: Raft, rd: Ready): Message {
-  return createMessage('MsgStorageApplyResp', {
+  return createRaftMessage('MsgStorageApplyResp', {
     to: r.id,
     from: LOCAL_APPLY_THREAD,
     entries: rd.committedEntries,

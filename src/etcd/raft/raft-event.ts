@@ -1,8 +1,8 @@
 import type {
   ProposalDropReason,
-  LogPoint,
+  TermAndIndex,
   ProgressState,
-  Role,
+  RaftRole,
   VoteRejectReason,
 } from '../../model/pb/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
@@ -21,8 +21,8 @@ export type RaftEvent =
   | { readonly kind: 'timer-fired'; readonly term: number; readonly ticks: number }
   | {
       readonly kind: 'role'
-      readonly from: Role
-      readonly to: Role
+      readonly from: RaftRole
+      readonly to: RaftRole
       readonly term: number
       readonly lead: Id64 | null
     }
@@ -54,7 +54,7 @@ export type RaftEvent =
       readonly joint: boolean
       readonly quorum: number
       readonly voters: number
-      readonly last: LogPoint
+      readonly last: TermAndIndex
     }
   /**
    * The node decided on a vote request. `votedFor` is its previous vote in `term`. `leaseTicksLeft` is 0 unless the
@@ -67,8 +67,8 @@ export type RaftEvent =
       readonly pre: boolean
       readonly granted: boolean
       readonly reason: VoteRejectReason | null
-      readonly own: LogPoint
-      readonly theirs: LogPoint
+      readonly own: TermAndIndex
+      readonly theirs: TermAndIndex
       readonly votedFor: Id64 | null
       /** The voter's own term at the time of the decision. `leads` says whether it was that term's leader. */
       readonly ownTerm: number
@@ -129,9 +129,9 @@ export type RaftEvent =
   | {
       readonly kind: 'append-refused'
       readonly leader: Id64
-      readonly prev: LogPoint
+      readonly prev: TermAndIndex
       readonly ownTerm: number
-      readonly hint: LogPoint
+      readonly hint: TermAndIndex
     }
   | {
       readonly kind: 'progress'
@@ -155,7 +155,7 @@ export type RaftEvent =
       readonly to: number
       readonly term: number
       readonly leads: boolean
-      readonly runs: readonly LogPoint[]
+      readonly runs: readonly TermAndIndex[]
       readonly stored: readonly Id64[]
       readonly voters: number
     }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import { entrySize } from '../../model/pb/raftpb-codec.ts'
 import { entriesSize } from './entry-size.ts'
-import { RaftJournal } from './journal.ts'
+import { RaftEventBuffer } from './journal.ts'
 import { RaftLog } from './raft-log.ts'
 import { MemoryStorage } from './storage.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
@@ -11,7 +11,7 @@ import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
 function emptyLog(): RaftLog {
-  return RaftLog.open(new MemoryStorage(), new RaftJournal(false, false), Infinity, entrySize)
+  return RaftLog.open(new MemoryStorage(), new RaftEventBuffer(false, false), Infinity, entrySize)
 }
 
 /** A fake storage thread that queues in-progress writes and completes them in order. */
@@ -111,7 +111,7 @@ describe('a raft log', () => {
         fc.nat(120),
         fc.boolean(),
         (acts, page, allowUnstable) => {
-          const log = RaftLog.open(new MemoryStorage(), new RaftJournal(false, false), page, entrySize)
+          const log = RaftLog.open(new MemoryStorage(), new RaftEventBuffer(false, false), page, entrySize)
           const writer = new Writer()
           const given: number[] = []
           const waiting: (readonly Entry[])[] = []

@@ -1,8 +1,8 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
 import { entriesSize, type EntrySizeFn, limitSize } from './entry-size.ts'
-import type { RaftJournal } from './journal.ts'
+import type { RaftEventBuffer } from './journal.ts'
 import type { ErrCompacted, ErrUnavailable, MemoryStorage } from './storage.ts'
 import { UnstableLog } from './unstable.ts'
 
@@ -13,7 +13,7 @@ import { UnstableLog } from './unstable.ts'
 export class RaftLog {
   private constructor(
     readonly storage: MemoryStorage,
-    private readonly journal: RaftJournal,
+    private readonly journal: RaftEventBuffer,
     readonly unstable: UnstableLog,
     /** The highest index known to be stored on a quorum. */
     public committed: number,
@@ -28,7 +28,7 @@ export class RaftLog {
 
   static open(
     storage: MemoryStorage,
-    journal: RaftJournal,
+    journal: RaftEventBuffer,
     maxApplyingSize: number,
     sizeOf: EntrySizeFn,
   ): RaftLog {
@@ -37,7 +37,7 @@ export class RaftLog {
     return new RaftLog(storage, journal, unstable, before, before, before, maxApplyingSize, 0, false, sizeOf)
   }
 
-  clone(journal: RaftJournal): RaftLog {
+  clone(journal: RaftEventBuffer): RaftLog {
     const { committed, applyingIndex, appliedIndex, maxApplyingSize, applyingSize, applyingPaused } = this
     return new RaftLog(
       this.storage.clone(),
@@ -69,7 +69,7 @@ export class RaftLog {
     return this.unstable.lastIndex() ?? this.storage.lastIndex()
   }
 
-  last(): LogPoint {
+  last(): TermAndIndex {
     const index = this.lastIndex()
     const term = this.term(index)
     assert(typeof term === 'number', 'the term of the last entry is known')
@@ -91,7 +91,7 @@ export class RaftLog {
     return typeof term === 'number' ? term : 0
   }
 
-  matchTerm(point: LogPoint): boolean {
+  matchTerm(point: TermAndIndex): boolean {
     return this.term(point.index) === point.term
   }
 
@@ -99,7 +99,7 @@ export class RaftLog {
    * Checks whether a candidate's log is at least as up to date as this one: a higher last term, or the same term and at
    * least as long (Raft paper §5.4.1).
    */
-  isUpToDate(theirs: LogPoint): boolean {
+  isUpToDate(theirs: TermAndIndex): boolean {
     const own = this.last()
     return theirs.term > own.term || (theirs.term === own.term && theirs.index >= own.index)
   }
@@ -109,7 +109,7 @@ export class RaftLog {
    * does not contain `prev` (Raft paper §5.3). With `checkPrev` false, its term is not checked.
    */
   maybeAppend(
-    prev: LogPoint,
+    prev: TermAndIndex,
     entries: readonly Entry[],
     committed: number,
     checkPrev: boolean,
@@ -176,7 +176,7 @@ export class RaftLog {
    * Returns the last entry at or before `index` whose term is at most `term`. The two logs cannot match after it. Its
    * term is 0 if it is compacted or missing.
    */
-  findConflictByTerm(index: number, term: number): LogPoint {
+  findConflictByTerm(index: number, term: number): TermAndIndex {
     for (let at = index; at > 0; at--) {
       const own = this.term(at)
       if (typeof own !== 'number') return { term: 0, index: at }
@@ -263,7 +263,7 @@ export class RaftLog {
   /**
    * Advances the commit index to `at` if that is higher and the entry there has the given term. Returns whether it did.
    */
-  maybeCommit(at: LogPoint, ofThisTermOnly: boolean): boolean {
+  maybeCommit(at: TermAndIndex, ofThisTermOnly: boolean): boolean {
     if (at.index <= this.committed) return false
     const committable = ofThisTermOnly ? at.term !== 0 && this.matchTerm(at) : at.index <= this.lastIndex()
     if (committable) this.commitTo(at.index)

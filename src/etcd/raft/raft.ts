@@ -1,11 +1,11 @@
-import type { Role } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Rng } from '../../base/rng.ts'
 import type { Entry, HardState, Message } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftRelease } from './release.ts'
-import { RaftJournal } from './journal.ts'
+import { RaftEventBuffer } from './journal.ts'
 import { RAFT_LOG_LINE_FORMATS } from './log-format.ts'
 import { RaftLog } from './raft-log.ts'
 import type { ReadOnlyQueue } from './pending-reads.ts'
@@ -19,7 +19,7 @@ import { formatTrackerConfig } from './tracker/tracker-config.ts'
 type OutgoingMessage = { -readonly [K in keyof Message]: Message[K] }
 
 /** Flags for the Raft safety rules that are disabled on this node. Each flag is checked in exactly one place. */
-export interface DisabledRules {
+export interface DisabledRaftRules {
   readonly staleLogVoteCheck: boolean
   readonly commitOwnTerm: boolean
   readonly logMatchingCheck: boolean
@@ -40,7 +40,7 @@ export interface RaftSettings {
   readonly disableProposalForwarding: boolean
   readonly disableConfChangeValidation: boolean
   readonly stepDownOnRemoval: boolean
-  readonly off: DisabledRules
+  readonly off: DisabledRaftRules
 }
 
 /**
@@ -52,7 +52,7 @@ export class Raft {
   term = 0
   vote: Id64 = ID_NONE
   lead: Id64 = ID_NONE
-  role: Role = 'follower'
+  role: RaftRole = 'follower'
   isLearner = false
   leadTransferee: Id64 = ID_NONE
   /** No conf change may be proposed until this index is applied. */
@@ -76,7 +76,7 @@ export class Raft {
     readonly id: Id64,
     readonly settings: RaftSettings,
     readonly rng: Rng,
-    readonly journal: RaftJournal,
+    readonly journal: RaftEventBuffer,
     readonly log: RaftLog,
     public trk: ProgressTracker,
   ) {
@@ -93,7 +93,7 @@ export class Raft {
       'CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased',
     )
     const { debugLines, rulesOff, reportsPanics, release } = config
-    const journal = new RaftJournal(
+    const journal = new RaftEventBuffer(
       debugLines,
       rulesOff.length > 0,
       reportsPanics,

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64, type Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
-import { type Entry, type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { type Entry, type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 import type { RaftEvent } from './raft-event.ts'
 import { RawNode } from './raw-node.ts'
 import { EMPTY_CONF_STATE, MemoryStorage } from './storage.ts'
@@ -122,9 +122,9 @@ describe('three Raft nodes', () => {
   it('have the same state as their clones until one of them changes', () => {
     const node = clusterWithLeader().nodes[0]!
     const copy = node.clone()
-    expect(snapshotState(copy)).toEqual(snapshotState(node))
+    expect(deepSnapshotObject(copy)).toEqual(deepSnapshotObject(node))
     copy.tick()
-    expect(snapshotState(copy)).not.toEqual(snapshotState(node))
+    expect(deepSnapshotObject(copy)).not.toEqual(deepSnapshotObject(node))
   })
 
   it('drop proposals while there is no leader', () => {
@@ -247,7 +247,7 @@ describe('election events', () => {
   function voteEventFor(c: Cluster, fields: Partial<Message>): unknown {
     const voter = c.nodes[1]!
     voter.drainEvents()
-    voter.step(createMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, ...fields }))
+    voter.step(createRaftMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, ...fields }))
     return only(voter.drainEvents(), 'vote')[0]
   }
 
@@ -274,7 +274,7 @@ describe('election events', () => {
       reason: 'already-voted',
     })
     const withLeader = cluster()
-    withLeader.nodes[1]!.step(createMessage('MsgHeartbeat', { from: IDS[0]!, to: IDS[1]!, term: 5 }))
+    withLeader.nodes[1]!.step(createRaftMessage('MsgHeartbeat', { from: IDS[0]!, to: IDS[1]!, term: 5 }))
     expect(voteEventFor(withLeader, { term: 5, ...last })).toMatchObject({
       reason: 'has-leader',
       votedFor: null,
@@ -302,7 +302,7 @@ describe('election events', () => {
     ])
     c.nodes[2]!.drainEvents()
     c.nodes[2]!.step(
-      createMessage('MsgApp', { from: IDS[1]!, to: IDS[2]!, term: 2, logTerm: 2, index: 9, entries: [] }),
+      createRaftMessage('MsgApp', { from: IDS[1]!, to: IDS[2]!, term: 2, logTerm: 2, index: 9, entries: [] }),
     )
     expect(only(c.nodes[2]!.drainEvents(), 'append-refused')).toEqual([
       {
@@ -319,7 +319,9 @@ describe('election events', () => {
 describe('a disabled safety rule', () => {
   it('stale-log-vote-check: a candidate that lacks committed entries gets a vote', () => {
     const c = clusterWithLeader({ rulesOff: ['stale-log-vote-check'] })
-    c.nodes[1]!.step(createMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 0, index: 0 }))
+    c.nodes[1]!.step(
+      createRaftMessage('MsgVote', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 0, index: 0 }),
+    )
     expect(c.nodes[1]!.status().vote).toBe(IDS[2])
   })
 
@@ -345,7 +347,7 @@ describe('a disabled safety rule', () => {
     const c = clusterWithLeader({ rulesOff: ['log-matching-check'] })
     const entries = [{ type: 'EntryNormal', term: 9, index: 3, data: null } as const]
     c.nodes[1]!.step(
-      createMessage('MsgApp', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 8, index: 2, entries }),
+      createRaftMessage('MsgApp', { from: IDS[2]!, to: IDS[1]!, term: 9, logTerm: 8, index: 2, entries }),
     )
     expect(c.nodes[1]!.status()).toMatchObject({ lastIndex: 3, lastTerm: 9 })
   })

@@ -7,7 +7,7 @@ import {
   type Entry,
   type HardState,
   type Message,
-  createMessage,
+  createRaftMessage,
   type MessageType,
 } from '../../model/pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
@@ -19,14 +19,14 @@ import {
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
   makeReady,
-  type ReadyContext,
+  type MakeReadyOptions,
   stepsOnAdvance,
 } from './make-ready.ts'
 import { jointVoters } from './quorum/joint.ts'
 import { Raft } from './raft.ts'
 import type { RaftEvent } from './raft-event.ts'
 import type { Ready, SoftState } from './ready.ts'
-import { emitStateChanges } from './report.ts'
+import { emitRaftStateChanges } from './report.ts'
 import { becomeFollower } from './roles.ts'
 import { type RaftStatus, getRaftStatus } from './status.ts'
 import { step, tick } from './step.ts'
@@ -34,7 +34,7 @@ import type { MemoryStorage } from './storage.ts'
 
 export type { RaftConfig } from './config.ts'
 export type { Ready, ReadState, SoftState } from './ready.ts'
-export type { ProgressStatus, RaftStatus } from './status.ts'
+export type { PeerProgressStatus, RaftStatus } from './status.ts'
 
 /**
  * Null if raft accepted the proposal. `ErrProposalDropped` means no known leader, a transfer in progress or too much
@@ -113,20 +113,20 @@ export class RawNode {
 
   tick(): void {
     tick(this.raft)
-    emitStateChanges(this.raft)
+    emitRaftStateChanges(this.raft)
   }
 
   campaign(): void {
-    this.stepLocal(createMessage('MsgHup'))
+    this.stepLocal(createRaftMessage('MsgHup'))
   }
 
   propose(data: Uint8Array): ProposeResult {
     const entries = [{ type: 'EntryNormal', term: 0, index: 0, data } as const]
-    return this.stepLocal(createMessage('MsgProp', { from: this.raft.id, entries }))
+    return this.stepLocal(createRaftMessage('MsgProp', { from: this.raft.id, entries }))
   }
 
   proposeConfChange(change: ConfChange | ConfChangeV2): ProposeResult {
-    return this.stepLocal(createMessage('MsgProp', { entries: [confChangeToEntry(change)] }))
+    return this.stepLocal(createRaftMessage('MsgProp', { entries: [confChangeToEntry(change)] }))
   }
 
   /**
@@ -135,7 +135,7 @@ export class RawNode {
    */
   applyConfChange(change: ConfChange | ConfChangeV2): ConfState | null {
     const confState = applyConfChange(this.raft, asV2(change))
-    emitStateChanges(this.raft)
+    emitRaftStateChanges(this.raft)
     return confState
   }
 
@@ -154,24 +154,24 @@ export class RawNode {
    */
   readIndex(requestCtx: Uint8Array): void {
     const entries = [{ type: 'EntryNormal', term: 0, index: 0, data: requestCtx } as const]
-    this.stepLocal(createMessage('MsgReadIndex', { entries }))
+    this.stepLocal(createRaftMessage('MsgReadIndex', { entries }))
   }
 
   transferLeader(transferee: Id64): void {
-    this.stepLocal(createMessage('MsgTransferLeader', { from: transferee }))
+    this.stepLocal(createRaftMessage('MsgTransferLeader', { from: transferee }))
   }
 
   /** Makes a follower forget its leader, so that it can vote without waiting for the leader lease to expire. */
   forgetLeader(): void {
-    this.stepLocal(createMessage('MsgForgetLeader'))
+    this.stepLocal(createRaftMessage('MsgForgetLeader'))
   }
 
   reportUnreachable(id: Id64): void {
-    this.stepLocal(createMessage('MsgUnreachable', { from: id }))
+    this.stepLocal(createRaftMessage('MsgUnreachable', { from: id }))
   }
 
   reportSnapshot(id: Id64, ok: boolean): void {
-    this.stepLocal(createMessage('MsgSnapStatus', { from: id, reject: !ok }))
+    this.stepLocal(createRaftMessage('MsgSnapStatus', { from: id, reject: !ok }))
   }
 
   hasReady(): boolean {
@@ -207,7 +207,7 @@ export class RawNode {
     const steps = this.steps
     this.steps = []
     for (const m of steps) step(this.raft, m)
-    emitStateChanges(this.raft)
+    emitRaftStateChanges(this.raft)
   }
 
   status(): RaftStatus {
@@ -257,11 +257,11 @@ export class RawNode {
 
   private stepLocal(m: Message): ProposeResult {
     const result = step(this.raft, m)
-    emitStateChanges(this.raft)
+    emitRaftStateChanges(this.raft)
     return result
   }
 
-  private context(): ReadyContext {
+  private context(): MakeReadyOptions {
     const { asyncStorageWrites, prevSoftState, prevHardState } = this
     return { asyncStorageWrites, prevSoftState, prevHardState }
   }

@@ -1,5 +1,5 @@
 import { ID_NONE } from '../../base/id64.ts'
-import { type Message, createMessage } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import { readRequestContext } from './pending-reads.ts'
 import { bcastHeartbeatWithContext, committedEntryInCurrentTerm } from './replicate.ts'
@@ -45,7 +45,7 @@ function startRead(r: Raft, m: Message): void {
  * Records a heartbeat response for pending reads. A quorum of them proves that this node was still leader when the
  * reads arrived.
  */
-export function confirmReads(r: Raft, m: Message): void {
+export function handleReadIndexAck(r: Raft, m: Message): void {
   if (r.settings.readOnlyLeaseBased || m.context === null || m.context.length === 0) return
   for (const { req, index } of r.readOnly.recvAck(m.from, m.context, r.trk)) respondToReadIndex(r, req, index)
 }
@@ -56,5 +56,5 @@ function respondToReadIndex(r: Raft, req: Message, index: number): void {
     r.readStates.push({ index, requestCtx: readRequestContext(req) })
     return
   }
-  r.send(createMessage('MsgReadIndexResp', { to: req.from, index, entries: req.entries }))
+  r.send(createRaftMessage('MsgReadIndexResp', { to: req.from, index, entries: req.entries }))
 }

@@ -1,10 +1,10 @@
-import type { Role } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/pb/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { Entry, HardState, Message, Snapshot } from '../../model/pb/raftpb.ts'
 
 export interface SoftState {
   readonly lead: Id64
-  readonly role: Role
+  readonly role: RaftRole
 }
 
 /** The result of a ReadIndex request: the read identified by `requestCtx` may be served once `index` is applied. */

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import { type Entry, createMessage } from '../../model/pb/raftpb.ts'
+import { type Entry, createRaftMessage } from '../../model/pb/raftpb.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import type { Progress } from './tracker/progress.ts'
@@ -29,7 +29,7 @@ export function maybeSendAppend(r: Raft, to: Id64, sendIfEmpty: boolean): boolea
   if (typeof entries === 'string') return maybeSendSnapshot(r, to, pr)
 
   const { committed } = r.log
-  r.send(createMessage('MsgApp', { to, index: prevIndex, logTerm: prevTerm, entries, commit: committed }))
+  r.send(createRaftMessage('MsgApp', { to, index: prevIndex, logTerm: prevTerm, entries, commit: committed }))
   pr.sentEntries(entries.length, payloadsSize(entries))
   pr.setSentCommit(committed)
   return true
@@ -55,7 +55,7 @@ function maybeSendSnapshot(r: Raft, to: Id64, pr: Progress): boolean {
   )
   pr.becomeSnapshot(index)
   r.journal.debug(() => `${r.name} paused sending replication messages to ${idToHex(to)} [${pr.describe()}]`)
-  r.send(createMessage('MsgSnap', { to, snapshot }))
+  r.send(createRaftMessage('MsgSnap', { to, snapshot }))
   return true
 }
 
@@ -63,7 +63,7 @@ function maybeSendSnapshot(r: Raft, to: Id64, pr: Progress): boolean {
 function sendHeartbeat(r: Raft, to: Id64, context: Uint8Array | null): void {
   const pr = progressOf(r, to)
   const commit = Math.min(pr.match, r.log.committed)
-  r.send(createMessage('MsgHeartbeat', { to, commit, context }))
+  r.send(createRaftMessage('MsgHeartbeat', { to, commit, context }))
   pr.setSentCommit(commit)
 }
 
@@ -76,7 +76,7 @@ export function bcastHeartbeatWithContext(r: Raft, context: Uint8Array | null): 
 }
 
 export function sendTimeoutNow(r: Raft, to: Id64): void {
-  r.send(createMessage('MsgTimeoutNow', { to }))
+  r.send(createRaftMessage('MsgTimeoutNow', { to }))
 }
 
 /**
@@ -106,7 +106,7 @@ export function appendEntry(r: Raft, proposed: readonly Entry[]): boolean {
   }
   const entries = proposed.map(({ type, data }, i) => ({ type, term: r.term, index: last + 1 + i, data }))
   const index = r.log.append(entries, true)
-  r.send(createMessage('MsgAppResp', { to: r.id, index }))
+  r.send(createRaftMessage('MsgAppResp', { to: r.id, index }))
   return true
 }
 

@@ -1,4 +1,4 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
 
@@ -6,7 +6,7 @@ import type { Raft } from './raft.ts'
  * Emits events for any changes in the known leader, commit index, leadership transfer and follower progress since the
  * last call.
  */
-export function emitStateChanges(r: Raft): void {
+export function emitRaftStateChanges(r: Raft): void {
   if (r.lead !== r.reportedLead) {
     r.reportedLead = r.lead
     r.journal.emit({ kind: 'lead', lead: r.lead === ID_NONE ? null : r.lead, term: r.term })
@@ -41,8 +41,8 @@ function findReplicas(
   return { stored: voters.filter((id) => (trk.progress.get(id)?.match ?? 0) >= to), voters: voters.length }
 }
 
-function termRuns({ log }: Raft, from: number, to: number): readonly LogPoint[] {
-  const runs: LogPoint[] = []
+function termRuns({ log }: Raft, from: number, to: number): readonly TermAndIndex[] {
+  const runs: TermAndIndex[] = []
   for (let index = from; index <= to; index++) {
     const term = log.termOrZero(index)
     if (runs.at(-1)?.term !== term) runs.push({ index, term })

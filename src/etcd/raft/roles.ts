@@ -1,4 +1,4 @@
-import type { Role } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Entry, Message } from '../../model/pb/raftpb.ts'
@@ -78,7 +78,7 @@ function reset(r: Raft, term: number, by: Message | null): void {
   r.readOnly = createReadOnlyQueue(r.settings.release)
 }
 
-function changeRole(r: Raft, to: Role): void {
+function changeRole(r: Raft, to: RaftRole): void {
   const from = r.role
   r.role = to
   if (from === to) return

@@ -1,16 +1,16 @@
-import type { Role } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/pb/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
-import type { ProgressInfo } from './tracker/progress.ts'
+import type { RaftProgressInfo } from './tracker/progress.ts'
 
-export interface ProgressStatus extends ProgressInfo {
+export interface PeerProgressStatus extends RaftProgressInfo {
   readonly id: Id64
 }
 
 /** A point-in-time copy of a Raft node's state. */
 export interface RaftStatus {
   readonly id: Id64
-  readonly role: Role
+  readonly role: RaftRole
   readonly term: number
   readonly vote: Id64
   readonly lead: Id64
@@ -26,7 +26,7 @@ export interface RaftStatus {
   /** Votes in the current campaign, in order of arrival. */
   readonly votes: readonly (readonly [Id64, boolean])[]
   /** Progress of every member, sorted by ID. It is meaningful only on the leader. */
-  readonly progress: readonly ProgressStatus[]
+  readonly progress: readonly PeerProgressStatus[]
   readonly voters: readonly Id64[]
   readonly votersOutgoing: readonly Id64[]
   readonly learners: readonly Id64[]

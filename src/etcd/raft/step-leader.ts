@@ -4,7 +4,7 @@ import type { Entry, Message } from '../../model/pb/raftpb.ts'
 import { asV2, confChangeFromEntry, type AnyConfChange } from './confchange/conf-change-v2.ts'
 import { REJECTED_CONF_CHANGE_DATA } from './entry-size.ts'
 import type { Raft } from './raft.ts'
-import { confirmReads, handleReadIndex, releasePendingReadIndexMessages } from './read-index.ts'
+import { handleReadIndexAck, handleReadIndex, releasePendingReadIndexMessages } from './read-index.ts'
 import {
   appendEntry,
   bcastAppend,
@@ -53,7 +53,7 @@ function stepFromMember(r: Raft, m: Message, pr: Progress): void {
       pr.recentActive = true
       pr.msgAppFlowPaused = false
       if (pr.match < r.log.lastIndex() || pr.state === 'StateProbe') maybeSendAppend(r, m.from, true)
-      confirmReads(r, m)
+      handleReadIndexAck(r, m)
       return
     case 'MsgSnapStatus':
       handleSnapshotStatus(r, m, pr)

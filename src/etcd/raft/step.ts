@@ -1,5 +1,5 @@
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import { type Message, createMessage, type Snapshot } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage, type Snapshot } from '../../model/pb/raftpb.ts'
 import { handleVoteRequest, hup, ignoreStaleVote, ignoredInLease, rejectStalePreVote } from './campaign.ts'
 import { confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { payloadsSize } from './entry-size.ts'
@@ -82,7 +82,7 @@ function stepLowerTerm(r: Raft, m: Message): void {
   if ((checkQuorum || preVote) && (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')) {
     // The leader lease may cause this node's vote requests to be ignored, so respond to inform the stale leader of the
     // higher term.
-    r.send(createMessage('MsgAppResp', { to: m.from }))
+    r.send(createRaftMessage('MsgAppResp', { to: m.from }))
   } else if (m.type === 'MsgPreVote') {
     rejectStalePreVote(r, m)
   } else if (m.type === 'MsgStorageAppendResp') {
@@ -122,7 +122,7 @@ function appliedTo(r: Raft, index: number, size: number): void {
   r.log.appliedTo(applied, size)
   if (!r.trk.config.autoLeave || applied < r.pendingConfIndex || r.role !== 'leader') return
   const config = r.describeConfig()
-  const error = step(r, createMessage('MsgProp', { entries: [confChangeToEntry(null)] }))
+  const error = step(r, createRaftMessage('MsgProp', { entries: [confChangeToEntry(null)] }))
   if (error === null) {
     r.journal.info(`initiating automatic transition out of joint configuration ${config}`)
   } else {
@@ -143,7 +143,7 @@ function tickElection(r: Raft): void {
   if (!r.promotable() || !r.pastElectionTimeout()) return
   r.journal.emit({ kind: 'timer-fired', term: r.term, ticks: r.electionElapsed })
   r.electionElapsed = 0
-  step(r, createMessage('MsgHup', { from: r.id }))
+  step(r, createRaftMessage('MsgHup', { from: r.id }))
 }
 
 function tickHeartbeat(r: Raft): void {
@@ -151,13 +151,13 @@ function tickHeartbeat(r: Raft): void {
   r.electionElapsed++
   if (r.electionElapsed >= r.settings.electionTimeout) {
     r.electionElapsed = 0
-    if (r.settings.checkQuorum) step(r, createMessage('MsgCheckQuorum', { from: r.id }))
+    if (r.settings.checkQuorum) step(r, createRaftMessage('MsgCheckQuorum', { from: r.id }))
     // Abort a leadership transfer that has not finished within an election timeout.
     if (r.role === 'leader') r.abortLeaderTransfer()
   }
   if (r.role !== 'leader') return
   if (r.heartbeatElapsed >= r.settings.heartbeatTimeout) {
     r.heartbeatElapsed = 0
-    step(r, createMessage('MsgBeat', { from: r.id }))
+    step(r, createRaftMessage('MsgBeat', { from: r.id }))
   }
 }

@@ -7,7 +7,7 @@ import {
   type Snapshot,
 } from '../../model/pb/raftpb.ts'
 import { entrySize } from '../../model/pb/raftpb-codec.ts'
-import { EntrySeq } from './entry-seq.ts'
+import { ContiguousEntries } from './entry-seq.ts'
 import { limitSize } from './entry-size.ts'
 
 /** The error for an index that has already been compacted. */
@@ -39,7 +39,7 @@ export class MemoryStorage {
   private state: HardState = EMPTY_HARD_STATE
   private stored: Snapshot = EMPTY_SNAPSHOT
   private compactedTerm = 0
-  private log = EntrySeq.startingAt(1)
+  private log = ContiguousEntries.startingAt(1)
   /** A snapshot of the currently applied state, which a leader sends instead of the stored one. Null if none is set. */
   private toSend: Snapshot | null = null
 
@@ -125,7 +125,7 @@ export class MemoryStorage {
     if (this.stored.metadata.index >= index) return 'ErrSnapOutOfDate'
     this.stored = snapshot
     this.compactedTerm = term
-    this.log = EntrySeq.startingAt(index + 1)
+    this.log = ContiguousEntries.startingAt(index + 1)
     return null
   }
 

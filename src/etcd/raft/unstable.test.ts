@@ -1,8 +1,8 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
-import { RaftJournal } from './journal.ts'
+import { RaftEventBuffer } from './journal.ts'
 import { EMPTY_CONF_STATE } from './storage.ts'
 import { UnstableLog } from './unstable.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
@@ -52,7 +52,7 @@ function append(model: Model, entries: readonly Entry[]): void {
 }
 
 /** Marks the model's entries up to `at` as stable, unless that entry was overwritten. */
-function stable(model: Model, at: LogPoint): void {
+function stable(model: Model, at: TermAndIndex): void {
   if (!model.entries.some(({ index, term }) => index === at.index && term === at.term)) return
   model.entries = model.entries.filter(({ index }) => index > at.index)
   model.offset = at.index + 1
@@ -62,7 +62,7 @@ function stable(model: Model, at: LogPoint): void {
 it('the unstable log matches an array model under any mix of appends, writes and snapshots', () => {
   fc.assert(
     fc.property(actions, (list) => {
-      let unstable = UnstableLog.startingAt(new RaftJournal(false, false), 5)
+      let unstable = UnstableLog.startingAt(new RaftEventBuffer(false, false), 5)
       const model: Model = {
         entries: [],
         offset: 5,
@@ -70,7 +70,7 @@ it('the unstable log matches an array model under any mix of appends, writes and
         snapshot: null,
         snapshotInProgress: false,
       }
-      const writes: LogPoint[] = []
+      const writes: TermAndIndex[] = []
       list.forEach(({ what, back, count }, i) => {
         const term = i + 1
         const end = model.offset + model.entries.length
@@ -102,7 +102,7 @@ it('the unstable log matches an array model under any mix of appends, writes and
           model.snapshot = snapshot
           model.snapshotInProgress = false
           unstable.restore(snapshot)
-        } else unstable = unstable.clone(new RaftJournal(false, false))
+        } else unstable = unstable.clone(new RaftEventBuffer(false, false))
         expect([unstable.offset, unstable.length]).toEqual([model.offset, model.entries.length])
         expect(unstable.slice(unstable.offset, unstable.offset + unstable.length)).toEqual(model.entries)
         expect(unstable.nextSnapshot()).toBe(model.snapshotInProgress ? null : model.snapshot)
@@ -114,7 +114,7 @@ it('the unstable log matches an array model under any mix of appends, writes and
 })
 
 it('stableTo ignores a write whose term does not match the entry', () => {
-  const unstable = UnstableLog.startingAt(new RaftJournal(false, false), 1)
+  const unstable = UnstableLog.startingAt(new RaftEventBuffer(false, false), 1)
   unstable.truncateAndAppend([entry(1, 2), entry(2, 2)])
   for (const term of [1, 3]) unstable.stableTo({ term, index: 2 })
   expect(unstable.length).toBe(2)
@@ -123,7 +123,7 @@ it('stableTo ignores a write whose term does not match the entry', () => {
 })
 
 it('a completed write of an older snapshot does not mark a newer one as stable', () => {
-  const unstable = UnstableLog.startingAt(new RaftJournal(false, false), 1)
+  const unstable = UnstableLog.startingAt(new RaftEventBuffer(false, false), 1)
   unstable.restore(snapshotAt(4, 2))
   unstable.acceptInProgress()
   unstable.restore(snapshotAt(9, 3))

@@ -1,8 +1,8 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
-import { EntrySeq } from './entry-seq.ts'
-import type { RaftJournal } from './journal.ts'
+import { ContiguousEntries } from './entry-seq.ts'
+import type { RaftEventBuffer } from './journal.ts'
 
 /**
  * The part of a Raft log that is not yet in stable storage: an optional snapshot, then entries from `offset` on.
@@ -11,18 +11,18 @@ import type { RaftJournal } from './journal.ts'
  */
 export class UnstableLog {
   private constructor(
-    private readonly journal: RaftJournal,
+    private readonly journal: RaftEventBuffer,
     private pending: Snapshot | null,
-    private entries: EntrySeq,
+    private entries: ContiguousEntries,
     private inProgress: number,
     private snapshotInProgress: boolean,
   ) {}
 
-  static startingAt(journal: RaftJournal, offset: number): UnstableLog {
-    return new UnstableLog(journal, null, EntrySeq.startingAt(offset), offset, false)
+  static startingAt(journal: RaftEventBuffer, offset: number): UnstableLog {
+    return new UnstableLog(journal, null, ContiguousEntries.startingAt(offset), offset, false)
   }
 
-  clone(journal: RaftJournal): UnstableLog {
+  clone(journal: RaftEventBuffer): UnstableLog {
     return new UnstableLog(
       journal,
       this.pending,
@@ -86,7 +86,7 @@ export class UnstableLog {
   }
 
   /** Marks the entries up to `last` as persisted. Does nothing if that entry was overwritten in the meantime. */
-  stableTo(last: LogPoint): void {
+  stableTo(last: TermAndIndex): void {
     const term = this.term(last.index)
     if (term === null) {
       this.journal.info(`entry at index ${last.index} missing from unstable log; ignoring`)
@@ -114,7 +114,7 @@ export class UnstableLog {
   }
 
   restore(snapshot: Snapshot): void {
-    this.entries = EntrySeq.startingAt(snapshot.metadata.index + 1)
+    this.entries = ContiguousEntries.startingAt(snapshot.metadata.index + 1)
     this.inProgress = this.entries.first
     this.pending = snapshot
     this.snapshotInProgress = false
@@ -128,7 +128,7 @@ export class UnstableLog {
     if (from !== this.entries.end) {
       if (from <= this.entries.first) {
         this.journal.info(`replace the unstable entries from index ${from}`)
-        this.entries = EntrySeq.startingAt(from)
+        this.entries = ContiguousEntries.startingAt(from)
         this.inProgress = from
       } else {
         assert(from < this.entries.end, 'no gap between the unstable entries and the new ones')

@@ -1,5 +1,5 @@
 import type { InternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
-import { revisionHeader, type ApiResponse } from '../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader, type ApiResponse } from '../../model/pb/rpcpb.ts'
 import { applyRequest } from './apply-request.ts'
 import { finishAutoCompaction } from './storage/auto-compactor.ts'
 import { scheduleCompactionBatch } from './storage/compaction.ts'
@@ -7,13 +7,13 @@ import { scheduleLeaseExpiryCheck } from './rpc/lease-clock.ts'
 import type { ActiveAlarms } from './rpc/alarms.ts'
 import { afterAuthApplied } from './rpc/auth.ts'
 import { RPC_ERRORS } from './rpc/errors.ts'
-import { headerFactory } from './rpc/header.ts'
+import { responseHeaderFactory } from './rpc/header.ts'
 import { fitsQuota } from './rpc/quota.ts'
 import { raiseNoSpaceAlarm } from './rpc/raise-no-space.ts'
 import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
 import { notifyWatchers } from './rpc/watch-notifications.ts'
 import { errorResponse, okResponse, type ServerHost } from './server-host.ts'
-import { alarmRaisedLine } from './server-log.ts'
+import { alarmRaisedLogLine } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
 
 /**
@@ -68,7 +68,7 @@ function emitAlarmChanges(server: ServerState, before: ActiveAlarms, host: Serve
   for (const one of alarms) {
     if (before.includes(one)) continue
     emit(true, one)
-    host.log(alarmRaisedLine(one))
+    host.log(alarmRaisedLogLine(one))
   }
   for (const one of before) if (!alarms.includes(one)) emit(false, one)
 }
@@ -93,12 +93,12 @@ function applyWithSideEffects(
   const { lessor, alarms, auth } = api
   const isAwaited = server.pending.has(request.header.id)
   const changed = { kv, lessor, alarms, auth, etcd: server.options.etcd, isAwaited }
-  const result = applyRequest(changed, request, headerFactory(server), host.now)
+  const result = applyRequest(changed, request, responseHeaderFactory(server), host.now)
   api.alarms = changed.alarms
   api.auth = changed.auth
   if (typeof result === 'string') return result
   if (result.kind === 'alarm' && !server.options.etcd.alarmsHaveHeader) {
-    return { ...result, header: revisionHeader(0) }
+    return { ...result, header: revisionOnlyResponseHeader(0) }
   }
   if (request.compaction !== undefined) {
     // Persist the scheduled compaction revision before deleting any rows.

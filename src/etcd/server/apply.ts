@@ -4,7 +4,7 @@ import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { DowngradeInfoSetRequest, InternalRaftRequest, V2Request } from '../../model/pb/etcdserverpb.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
-import { decodeAttributes } from '../../model/pb/membership.ts'
+import { decodeMemberAttributes } from '../../model/pb/membership.ts'
 import type { ConfChange, Entry } from '../../model/pb/raftpb.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
 import type { MemberChangeError } from '../../model/events/member-change-error.ts'
@@ -17,12 +17,12 @@ import { onLeaderNoOpApplied } from './leadership.ts'
 import { buildMemberChangeResponse, rejectMemberChange } from './membership/member-requests.ts'
 import { onMembershipChanged } from './membership/members-changed.ts'
 import { classifyMemberChange } from './membership/membership.ts'
-import { isAlarmListEntry, classifyPayload, memberIdFromV2Path } from './payload.ts'
+import { isAlarmListEntry, classifyEntryPayload, memberIdFromV2Path } from './payload.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
-import { mayChangeClusterVersion, MONITOR_VERSION_MICROS } from './publish.ts'
+import { mayChangeClusterVersion, VERSION_MONITOR_INTERVAL_MICROS } from './publish.ts'
 import { buildDowngradeResponse } from './rpc/downgrade.ts'
 import { okResponse, type ServerHost } from './server-host.ts'
-import { initialClusterVersionLine, attributesPublishedLine } from './server-log.ts'
+import { initialClusterVersionLogLine, attributesPublishedLogLine } from './server-log.ts'
 import { startServingClients } from './rpc/early-requests.ts'
 import type { ServerState } from './server-state.ts'
 import { updateStorageVersion } from './storage/storage-version.ts'
@@ -114,7 +114,7 @@ function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: Se
   assert(payload.ok, 'a committed entry decodes')
   const fatal = fatalErrorForEntry(server.options.etcd, payload.value, isNew)
   if (fatal !== null) server.exitFatally(fatal, host)
-  if (server.exited) return classifyPayload(payload.value)
+  if (server.exited) return classifyEntryPayload(payload.value)
   switch (payload.value.kind) {
     case 'empty':
       onLeaderNoOpApplied(server, host)
@@ -126,7 +126,7 @@ function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: Se
       applyV3Request(server, payload.value.request, isNew, entry.index, host)
       break
   }
-  return classifyPayload(payload.value)
+  return classifyEntryPayload(payload.value)
 }
 
 function applyV3Request(
@@ -168,7 +168,7 @@ function applyV2(server: ServerState, request: V2Request, isNew: boolean, host: 
   if (dropsV2Puts || (!isNew && members === 'backend')) return
   if (request.path === '/0/version') setClusterVersion(server, request.val, host)
   else if (request.path.endsWith('/attributes')) {
-    const { name, clientURLs } = decodeAttributes(request.val)
+    const { name, clientURLs } = decodeMemberAttributes(request.val)
     setAttributes(server, memberIdFromV2Path(request.path), name, clientURLs, host)
   }
   completeClusterProposal(server, request.id, host)
@@ -176,7 +176,7 @@ function applyV2(server: ServerState, request: V2Request, isNew: boolean, host: 
 
 function setClusterVersion(server: ServerState, version: string, host: ServerHost): void {
   const { clusterVersion: before } = server
-  if (before === null) host.log(initialClusterVersionLine(version, server.options.clusterId))
+  if (before === null) host.log(initialClusterVersionLogLine(version, server.options.clusterId))
   server.clusterVersion = version
   server.backend.markDirty(host)
   updateStorageVersion(server, host)
@@ -193,7 +193,7 @@ function setDowngrade(
 ): void {
   server.downgrade = { enabled, target: ver }
   server.backend.markDirty(host)
-  if (server.isLeader) host.setTimer(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
+  if (server.isLeader) host.setTimer(host.now + VERSION_MONITOR_INTERVAL_MICROS, 'monitor-versions')
 }
 
 function setAttributes(
@@ -217,7 +217,7 @@ function completeClusterProposal(server: ServerState, id: Id64, host: ServerHost
   if (pending.kind !== 'publish') return
   const { name, clientURLs, clusterId } = server.options
   host.log(
-    attributesPublishedLine(
+    attributesPublishedLogLine(
       name,
       clientURLs,
       clusterId,

@@ -1,5 +1,5 @@
 import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest } from '../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import { defined } from '../../base/assert.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
@@ -7,9 +7,9 @@ import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
 import { submitProposal } from './propose.ts'
 import { CORRUPTION_CHECK_READ } from './rpc/read-queue.ts'
-import type { PeerHash, ServerHost } from './server-host.ts'
-import { infoLine, warnLine, type ServerLogLine } from './server-log-line.ts'
-import { logLines } from './server-log.ts'
+import type { PeerKvHash, ServerHost } from './server-host.ts'
+import { infoLogLine, warnLogLine, type ServerLogLine } from './server-log-line.ts'
+import { writeServerLogLines } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
 
 /** etcd's corruption checker, which compares KV hashes between members. It is disabled unless a flag enables it. */
@@ -23,7 +23,7 @@ export function runInitialCorruptionCheck(server: ServerState, host: ServerHost)
   const self = idToHex(server.options.id)
   const timeout = formatGoDuration(serverRequestTimeout(server.options.config))
   host.log(
-    infoLine(
+    infoLogLine(
       `${self} starting initial corruption check with timeout ${timeout}...`,
       'starting initial corruption check',
       [
@@ -37,7 +37,7 @@ export function runInitialCorruptionCheck(server: ServerState, host: ServerHost)
   if (mismatched.some(({ compactRevision }) => compactRevision === own.compactRevision))
     return `discovery failed: ${self} found data inconsistency with peers`
   host.log(
-    infoLine(
+    infoLogLine(
       `${self} succeeded on initial corruption checking: no corruption`,
       'initial corruption checking passed; no corruption',
       [['local-member-id', self]],
@@ -49,7 +49,7 @@ export function runInitialCorruptionCheck(server: ServerState, host: ServerHost)
 /**
  * Builds the log line for a peer with a different hash. Hashes with different compaction revisions are not comparable.
  */
-function hashMismatchLine(self: string, own: KvHash, peer: PeerHash): ServerLogLine {
+function hashMismatchLine(self: string, own: KvHash, peer: PeerKvHash): ServerLogLine {
   const id = idToHex(peer.id)
   const fields = [
     ['local-member-id', self],
@@ -62,14 +62,14 @@ function hashMismatchLine(self: string, own: KvHash, peer: PeerHash): ServerLogL
     ['remote-peer-hash', peer.hash],
   ] as const
   if (peer.compactRevision !== own.compactRevision)
-    return warnLine(
+    return warnLogLine(
       `${self} cannot check hash of peer(${id}): peer has a different compact revision ${peer.compactRevision} (revision:${own.revision})`,
       'found different compact revision values from remote peer',
       fields,
     )
   const plain = `${self}'s hash ${own.hash} != ${id}'s hash ${peer.hash} (revision ${own.revision}, peer revision ${peer.newestRevision}, compact revision ${own.compactRevision})`
   return {
-    ...warnLine(plain, 'found different hash values from remote peer', fields),
+    ...warnLogLine(plain, 'found different hash values from remote peer', fields),
     level: 'ERROR',
     jsonLevel: 'WARN',
   }
@@ -80,7 +80,7 @@ export function schedulePeriodicCorruptionCheck(server: ServerState, host: Serve
   if (config.checkMicros === 0) return
   const interval = formatGoDuration(config.checkMicros)
   host.log(
-    infoLine(`enabled corruption checking with ${interval} interval`, 'enabled corruption checking', [
+    infoLogLine(`enabled corruption checking with ${interval} interval`, 'enabled corruption checking', [
       ['local-member-id', idToHex(id)],
       ['interval', interval],
     ]),
@@ -107,7 +107,7 @@ export function abortCorruptionCheck(server: ServerState, error: string, host: S
   server.reads.cancel(CORRUPTION_CHECK_READ.request)
   // 3.4 logs this only at debug level.
   if (server.options.etcd.logs !== 'plain')
-    host.log(warnLine('', 'failed to check hash KV', [['error', error]]))
+    host.log(warnLogLine('', 'failed to check hash KV', [['error', error]]))
 }
 
 /**
@@ -122,12 +122,12 @@ export function finishCorruptionCheck(server: ServerState, host: ServerHost): vo
   const now = server.kv.hashAt()
   const corrupt = peers.filter((peer) => {
     const lines = findMismatches(peer, own, now)
-    logLines(host, lines)
+    writeServerLogLines(host, lines)
     return lines.length > 0
   })
   if (corrupt[0] !== undefined) raiseCorruptAlarm(server, corrupt[0].id, host)
   host.log(
-    infoLine('finished peer corruption check', 'finished peer corruption check', [
+    infoLogLine('finished peer corruption check', 'finished peer corruption check', [
       ['number-of-peers-checked', peers.length],
     ]),
   )
@@ -137,13 +137,13 @@ export function finishCorruptionCheck(server: ServerState, host: ServerHost): vo
  * Returns a warning for each inconsistency with a peer. `own` is the leader's hash when it asked, and `now` its hash
  * after the read.
  */
-function findMismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine[] {
+function findMismatches(peer: PeerKvHash, own: KvHash, now: KvHash): ServerLogLine[] {
   const id = idToHex(peer.id)
   const ahead = (what: string, leader: number, follower: number): ServerLogLine[] => {
     if (follower <= leader) return []
     const field = what.replace(' ', '-')
     return [
-      warnLine(
+      warnLogLine(
         `${what} ${follower} from member ${id}, expected at most ${leader}`,
         `${what} from follower must be less than or equal to leader's`,
         [
@@ -161,7 +161,7 @@ function findMismatches(peer: PeerHash, own: KvHash, now: KvHash): ServerLogLine
   if (peer.compactRevision !== own.compactRevision || peer.hash === own.hash) return lines
   return [
     ...lines,
-    warnLine(
+    warnLogLine(
       `hash ${peer.hash} at revision ${own.revision} from member ${id}, expected hash ${own.hash}`,
       'same compact revision then hashes must match',
       [
@@ -180,6 +180,6 @@ function raiseCorruptAlarm(server: ServerState, corruptMember: Id64, host: Serve
   const memberId = server.options.etcd.identifiesCorruptMember ? corruptMember : ID_NONE
   const id = server.nextId()
   const alarm = { action: 'ACTIVATE', memberId, alarm: 'CORRUPT' } as const
-  const data = encodeInternalRaftRequest(internalRaftRequest(id, { alarm }))
+  const data = encodeInternalRaftRequest(createInternalRaftRequest(id, { alarm }))
   submitProposal(server, { id, data }, { kind: 'corrupt' }, host)
 }

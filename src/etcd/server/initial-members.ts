@@ -1,5 +1,10 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import { clusterId, encodeMember, memberId, type Member } from '../../model/pb/membership.ts'
+import {
+  computeClusterId,
+  encodeMember,
+  computeInitialMemberId,
+  type Member,
+} from '../../model/pb/membership.ts'
 import { encodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
@@ -18,7 +23,7 @@ export function membersFromInitialCluster(
   configured: readonly InitialMember[],
   token: string,
 ): readonly Member[] {
-  return configured.map((one) => toMember(one, memberId(one.peerURLs, token))).toSorted(byId)
+  return configured.map((one) => toMember(one, computeInitialMemberId(one.peerURLs, token))).toSorted(byId)
 }
 
 function toMember({ name, peerURLs }: InitialMember, id: Id64): Member {
@@ -43,7 +48,7 @@ export function clusterIdOf(config: ClusterConfig): Id64 {
   const known = CLUSTER_IDS.get(config)
   if (known !== undefined) return known
   const ids = config.initialCluster.map((_, i) => initialMemberId(config, i))
-  const id = getDataDirs(config)?.clusterId ?? clusterId(ids)
+  const id = getDataDirs(config)?.clusterId ?? computeClusterId(ids)
   CLUSTER_IDS.set(config, id)
   return id
 }
@@ -56,5 +61,5 @@ const CLUSTER_IDS = new WeakMap<ClusterConfig, Id64>()
  */
 export function initialMemberId(config: ClusterConfig, i: number): Id64 {
   const known = getDataDirs(config)?.members[i]?.id
-  return known ?? memberId(config.initialCluster[i]?.peerURLs ?? [], config.token)
+  return known ?? computeInitialMemberId(config.initialCluster[i]?.peerURLs ?? [], config.token)
 }

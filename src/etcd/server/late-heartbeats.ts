@@ -1,6 +1,6 @@
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { ServerHost } from './server-host.ts'
-import { lateHeartbeatLines, logLines } from './server-log.ts'
+import { lateHeartbeatLogLines, writeServerLogLines } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
 
 /**
@@ -18,6 +18,6 @@ export function detectLateHeartbeats(
     if (type !== 'MsgHeartbeat') continue
     const late = host.now - (heartbeats.get(to) ?? host.now) - 2 * interval
     heartbeats.set(to, host.now)
-    if (late > 0) logLines(host, lateHeartbeatLines(to, interval, late))
+    if (late > 0) writeServerLogLines(host, lateHeartbeatLogLines(to, interval, late))
   }
 }

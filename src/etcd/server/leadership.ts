@@ -3,11 +3,11 @@ import type { Ready } from '../raft/raw-node.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
 import { setLessorPrimary } from './rpc/lease-clock.ts'
 import { flushQueuedProposals } from './propose.ts'
-import { scheduleVersionCheck, MONITOR_VERSION_MICROS } from './publish.ts'
+import { scheduleVersionCheck, VERSION_MONITOR_INTERVAL_MICROS } from './publish.ts'
 import { retryReadIndex, restartReadIndex } from './rpc/read-index.ts'
 import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
 import { completeLeaderMoves } from './rpc/move-leader.ts'
-import { updateNoLeaderTimer } from './rpc/watch-notifications.ts'
+import { updateWatchNoLeaderTimer } from './rpc/watch-notifications.ts'
 import type { ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
 
@@ -54,13 +54,13 @@ export function updateLeaderAndCommit(
   server.lead = softState.lead
   host.event({ kind: 'believed', lead: server.lead })
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
-  updateNoLeaderTimer(server, host)
+  updateWatchNoLeaderTimer(server, host)
   if (server.lead !== ID_NONE) completeLeaderMoves(server, host)
 }
 
 /** Starts or stops the work that the server does only while it considers itself the leader. */
 function updateLeaderDuties(server: ServerState, host: ServerHost): void {
-  if (server.isLeader) return host.setTimer(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
+  if (server.isLeader) return host.setTimer(host.now + VERSION_MONITOR_INTERVAL_MICROS, 'monitor-versions')
   setLessorPrimary(server, false, host)
   host.clearTimer('monitor-versions')
 }

@@ -2,17 +2,27 @@ import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { describe, expect, it } from 'vitest'
 import { idToHex, parseId64, type Id64 } from '../../base/id64.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
-import { memberId } from '../../model/pb/membership.ts'
+import { computeInitialMemberId } from '../../model/pb/membership.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { Disk } from '../disk/disk.ts'
 import { Wal } from '../wal/wal.ts'
 import { bootRaftNode } from './start/boot.ts'
 import { clusterIdOf, initialMembers, bootstrapEntries } from './initial-members.ts'
-import { deleteRangeRequest, internalRaftRequest, putRequest } from '../../model/pb/etcdserverpb.ts'
+import {
+  createDeleteRangeRequest,
+  createInternalRaftRequest,
+  createPutRequest,
+} from '../../model/pb/etcdserverpb.ts'
 import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
-import { summarizeEntry, encodeRequestId, decodeRequestId, extractRequestId, encodeV2Put } from './payload.ts'
-import { ReadQueue } from './rpc/read-queue.ts'
+import {
+  summarizeEntryPayload,
+  encodeRequestId,
+  decodeRequestId,
+  extractRequestId,
+  encodeV2Put,
+} from './payload.ts'
+import { LinearizableReadQueue } from './rpc/read-queue.ts'
 import { RequestIdGenerator } from './request-ids.ts'
 import { Rng } from '../../base/rng.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
@@ -20,28 +30,33 @@ import { getReleaseBehavior } from '../../model/releases/releases.ts'
 const id = (hex: string): Id64 => parseId64(hex) as Id64
 const entry = (data: Uint8Array | null): Entry => ({ type: 'EntryNormal', term: 2, index: 9, data })
 const putBytes = (of: Id64, value: string): Uint8Array =>
-  encodeInternalRaftRequest(internalRaftRequest(of, { put: putRequest(encodeUtf8('a'), encodeUtf8(value)) }))
+  encodeInternalRaftRequest(
+    createInternalRaftRequest(of, { put: createPutRequest(encodeUtf8('a'), encodeUtf8(value)) }),
+  )
 const name = (of: Id64): string => `<${idToHex(of)}>`
 
 describe("an entry's description", () => {
   it('identifies puts, deletes, no-ops, member attributes and cluster versions', () => {
-    const put = summarizeEntry(entry(putBytes(id('1'), 'é')), name)
+    const put = summarizeEntryPayload(entry(putBytes(id('1'), 'é')), name)
     expect([put.kind, put.key, put.value, put.index, put.term]).toEqual(['put', 'a', 'é', 9, 2])
-    const deleteRange = deleteRangeRequest(encodeUtf8('a'))
-    const bytes = encodeInternalRaftRequest(internalRaftRequest(id('1'), { deleteRange }))
-    const del = summarizeEntry(entry(bytes), name)
+    const deleteRange = createDeleteRangeRequest(encodeUtf8('a'))
+    const bytes = encodeInternalRaftRequest(createInternalRaftRequest(id('1'), { deleteRange }))
+    const del = summarizeEntryPayload(entry(bytes), name)
     expect([del.kind, del.key]).toEqual(['delete', 'a'])
-    expect(summarizeEntry(entry(null), name).kind).toBe('no-op')
-    const attributes = summarizeEntry(entry(encodeV2Put(id('1'), '/0/members/a1/attributes', '{}')), name)
+    expect(summarizeEntryPayload(entry(null), name).kind).toBe('no-op')
+    const attributes = summarizeEntryPayload(
+      entry(encodeV2Put(id('1'), '/0/members/a1/attributes', '{}')),
+      name,
+    )
     expect([attributes.kind, attributes.subject]).toEqual(['attributes', '<a1>'])
-    const version = summarizeEntry(entry(encodeV2Put(id('1'), '/0/version', '3.4.0')), name)
+    const version = summarizeEntryPayload(entry(encodeV2Put(id('1'), '/0/version', '3.4.0')), name)
     expect([version.kind, version.subject]).toEqual(['version', '3.4.0'])
-    expect(summarizeEntry(entry(Uint8Array.of(255, 255)), name).kind).toBe('other')
+    expect(summarizeEntryPayload(entry(Uint8Array.of(255, 255)), name).kind).toBe('other')
   })
 
   it('names the initial member that a bootstrap entry adds', () => {
-    const facts = bootstrapEntries(initialMembers(defaultConfig(3))).map((added) =>
-      summarizeEntry(added, name),
+    const facts = bootstrapEntries(initialMembers(defaultClusterConfig(3))).map((added) =>
+      summarizeEntryPayload(added, name),
     )
     expect(facts.map(({ kind }) => kind)).toEqual(['conf-change', 'conf-change', 'conf-change'])
     expect(facts.map(({ subject }) => subject).sort()).toEqual(['n1', 'n2', 'n3'])
@@ -63,7 +78,7 @@ it('request IDs combine the member ID, the start time and a counter, as in etcd'
 })
 
 it('reads that arrive during a ReadIndex round share the next round', () => {
-  const reads = new ReadQueue()
+  const reads = new LinearizableReadQueue()
   const read = (request: number) =>
     ({ request, what: { verb: 'get', key: 'a', serializable: false }, via: null, token: null }) as const
   reads.current = { contexts: [id('1')], reads: [read(1)] }
@@ -78,10 +93,10 @@ it('reads that arrive during a ReadIndex round share the next round', () => {
 })
 
 describe('booting a member', () => {
-  const config = defaultConfig(3)
+  const config = defaultClusterConfig(3)
   const [member] = config.initialCluster
   const options = {
-    id: memberId(member?.peerURLs ?? [], config.token),
+    id: computeInitialMemberId(member?.peerURLs ?? [], config.token),
     clusterId: clusterIdOf(config),
     initialMembers: initialMembers(config),
     name: 'n1',

@@ -1,7 +1,7 @@
 import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
 import { idToBigint, idToHex, id64, ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
 import type { AuthRequest } from '../../model/pb/auth-request.ts'
-import { type InternalRaftRequest, putV2, type TxnRequest } from '../../model/pb/etcdserverpb.ts'
+import { type InternalRaftRequest, createV2PutRequest, type TxnRequest } from '../../model/pb/etcdserverpb.ts'
 import { decodeEntryPayload, encodeV2Request, type EntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../../model/pb/raftpb-codec.ts'
@@ -10,7 +10,7 @@ import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 
 export function encodeV2Put(id: Id64, path: string, value: string): Uint8Array {
-  return encodeV2Request(putV2(id, path, value))
+  return encodeV2Request(createV2PutRequest(id, path, value))
 }
 
 /** Encodes a request ID as 8 big-endian bytes, for use as a ReadIndex context. */
@@ -37,7 +37,7 @@ export function extractRequestId(data: Uint8Array | null, type: Entry['type'] = 
 }
 
 /** Summarizes a log entry for the trace: its kind, key, value and subject. `nameOf` resolves a member ID to a name. */
-export function summarizeEntry(entry: Entry, nameOf: (id: Id64) => string): EntrySummary {
+export function summarizeEntryPayload(entry: Entry, nameOf: (id: Id64) => string): EntrySummary {
   const { index, term } = entry
   const bytes = entrySize(entry)
   const summary = (
@@ -55,7 +55,7 @@ export function summarizeEntry(entry: Entry, nameOf: (id: Id64) => string): Entr
   if (entry.type !== 'EntryNormal') return summary('conf-change', describeMemberChange(entry, nameOf))
   const payload = decodeEntryPayload(entry.data)
   if (!payload.ok) return summary('other')
-  const kind = classifyPayload(payload.value)
+  const kind = classifyEntryPayload(payload.value)
   if (payload.value.kind === 'empty') return summary(kind)
   if (payload.value.kind === 'v2') {
     const { path, val } = payload.value.request
@@ -114,7 +114,7 @@ function writtenKeys({ success, failure }: TxnRequest): readonly string[] {
   })
 }
 
-export function classifyPayload(payload: EntryPayload): EntryKind {
+export function classifyEntryPayload(payload: EntryPayload): EntryKind {
   switch (payload.kind) {
     case 'empty':
       return 'no-op'

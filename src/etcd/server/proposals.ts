@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfChange } from '../../model/pb/raftpb.ts'
-import type { MemberRequest } from '../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
 
 /** A proposal whose result this member is waiting for, tracked by request ID. */
 export type PendingProposal =
@@ -8,7 +8,7 @@ export type PendingProposal =
   | {
       readonly kind: 'client'
       readonly request: number
-      readonly member: MemberRequest | null
+      readonly member: MembershipRequest | null
       readonly via: Id64 | null
     }
   /** A NOSPACE alarm. The client request that triggered it fails once the alarm is applied. */

@@ -1,20 +1,20 @@
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
-import { type InternalRaftRequest, internalRaftRequest } from '../../model/pb/etcdserverpb.ts'
-import { encodeAttributes } from '../../model/pb/membership.ts'
+import { type InternalRaftRequest, createInternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
+import { encodeMemberAttributes } from '../../model/pb/membership.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
-import { clusterVersionOf, minorNumberOf, type Release } from '../../model/releases/releases.ts'
+import { clusterVersionOf, minorNumberOf, type EtcdRelease } from '../../model/releases/releases.ts'
 import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'
 import type { ServerState } from './server-state.ts'
 import { encodeV2Put } from './payload.ts'
 import type { PendingProposal } from './proposals.ts'
 import { proposeOrQueue } from './propose.ts'
 import { buildDowngradeProposal } from './rpc/downgrade.ts'
-import type { PeerReleases, ServerHost } from './server-host.ts'
+import type { PeerVersionRange, ServerHost } from './server-host.ts'
 
 /** Interval at which the leader checks the members' versions and updates the cluster version. */
 
-export const MONITOR_VERSION_MICROS = 5_000_000
+export const VERSION_MONITOR_INTERVAL_MICROS = 5_000_000
 
 /** Proposes this member's name and client URLs to the cluster, retrying after each timeout until they are applied. */
 export function publishAttributes(server: ServerState, host: ServerHost): void {
@@ -25,12 +25,16 @@ export function publishAttributes(server: ServerState, host: ServerHost): void {
   const data =
     etcd.members === 'backend'
       ? encodeV3Request(id, { clusterMemberAttrSet: { memberId, name, clientURLs } })
-      : encodeV2Put(id, `/0/members/${idToHex(memberId)}/attributes`, encodeAttributes(name, clientURLs))
+      : encodeV2Put(
+          id,
+          `/0/members/${idToHex(memberId)}/attributes`,
+          encodeMemberAttributes(name, clientURLs),
+        )
   proposeOrQueue(server, { id, data }, host)
 }
 
 function encodeV3Request(id: Id64, body: Partial<InternalRaftRequest>): Uint8Array {
-  return encodeInternalRaftRequest(internalRaftRequest(id, body))
+  return encodeInternalRaftRequest(createInternalRaftRequest(id, body))
 }
 
 /**
@@ -52,17 +56,17 @@ export function monitorVersions(server: ServerState, host: ServerHost): void {
     proposeOrQueue(server, { id, data }, host)
   }
   const target = downgradeTarget(server)
-  const isAtTarget = (release: Release): boolean => clusterVersionOf(release) === target
+  const isAtTarget = (release: EtcdRelease): boolean => clusterVersionOf(release) === target
   if (peers !== null && isAtTarget(peers.oldest) && isAtTarget(peers.newest)) {
     const [id, data] = buildDowngradeProposal(server, { enabled: false, ver: '' })
     server.pending.set(id, { kind: 'version' })
     proposeOrQueue(server, { id, data }, host)
   }
-  host.setTimer(host.now + MONITOR_VERSION_MICROS, 'monitor-versions')
+  host.setTimer(host.now + VERSION_MONITOR_INTERVAL_MICROS, 'monitor-versions')
 }
 
 /** Returns the cluster version to propose, or null if it should not change. */
-function decideClusterVersion(server: ServerState, peers: PeerReleases | null): string | null {
+function decideClusterVersion(server: ServerState, peers: PeerVersionRange | null): string | null {
   const { clusterVersion: known } = server
   const target = downgradeTarget(server)
   // Do not change the version while any member is unreachable.
@@ -82,7 +86,7 @@ export function scheduleVersionCheck(server: ServerState, host: ServerHost): voi
   if (!server.isLeader || !mayChangeClusterVersion(server)) return
   host.clearTimer('monitor-versions')
   host.setTimer(
-    host.now + (host.queryPeerVersions()?.micros ?? MONITOR_VERSION_MICROS / 5),
+    host.now + (host.queryPeerVersions()?.micros ?? VERSION_MONITOR_INTERVAL_MICROS / 5),
     'monitor-versions',
   )
 }

@@ -11,7 +11,7 @@ import { processMessages } from './process-messages.ts'
 import { serveConfirmedReads, handleReadState } from './rpc/read-index.ts'
 import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
 import { isActiveLeasePrimary } from './rpc/active-primary.ts'
-import { hardStateToPersist, isRuleDisabled } from './rules-off.ts'
+import { hardStateToPersist, isSafetyRuleDisabled } from './rules-off.ts'
 import type { ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
 import {
@@ -139,7 +139,7 @@ function finishReady(server: ServerState, ready: Ready, host: ServerHost): void 
 
 /** Checks whether messages may be sent before the fsync. A leader can replicate in parallel with its own disk write. */
 function sendsBeforeSync({ isLeader, options }: ServerState): boolean {
-  return isLeader || isRuleDisabled(options.config, 'fsync-before-answer')
+  return isLeader || isSafetyRuleDisabled(options.config, 'fsync-before-answer')
 }
 
 function send(server: ServerState, ready: Ready, host: ServerHost): void {

@@ -2,19 +2,19 @@ import type { Id64 } from '../../base/id64.ts'
 import type { ApiResponse, ResponseHeader } from '../../model/pb/rpcpb.ts'
 import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { DiskEvent } from '../../model/events/disks.ts'
 import type { KeySpaceEvent } from '../../model/events/key-space.ts'
-import type { TraceKind, TraceEventOf, TraceEventHeader } from '../../model/events/trace.ts'
-import type { FileContent } from '../disk/disk.ts'
+import type { TraceEventKind, TraceEventOf, TraceEventHeader } from '../../model/events/trace.ts'
+import type { LazyDbFileContent } from '../disk/disk.ts'
 import type { KvHash } from '../mvcc/kv-hash.ts'
 import type { ServerLogLine } from './server-log-line.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
 import type { MemberChange } from './membership/membership.ts'
 
 /** The timers that a server can set on its host. At most one of each kind is pending. */
-export type ServerTimer =
+export type ServerTimerKind =
   | 'publish'
   | 'early-request'
   | 'monitor-versions'
@@ -37,7 +37,7 @@ export type ServerTimer =
   | 'corruption-check-late'
 
 /** A peer's KV hash at a requested revision. */
-export interface PeerHash extends KvHash {
+export interface PeerKvHash extends KvHash {
   readonly id: Id64
   /** The peer's own current revision. */
   readonly newestRevision: number
@@ -47,10 +47,10 @@ export interface PeerHash extends KvHash {
  * The result of asking all members for their versions: the oldest and newest release, including this member's, and the
  * time it took.
  */
-export interface PeerReleases {
+export interface PeerVersionRange {
   readonly micros: SimMicros
-  readonly oldest: Release
-  readonly newest: Release
+  readonly oldest: EtcdRelease
+  readonly newest: EtcdRelease
 }
 
 /** A client request as a member receives it. `request` is its number within the whole simulation run, starting at 1. */
@@ -87,12 +87,12 @@ export function okResponse(
 }
 
 /** A trace event as a server emits it. The host adds the timestamp, the member and the fields in `Others`. */
-type Unstamped<K extends TraceKind, Others extends string = never> = K extends TraceKind
+type Unstamped<K extends TraceEventKind, Others extends string = never> = K extends TraceEventKind
   ? Omit<TraceEventOf<K>, keyof TraceEventHeader | 'member' | Others>
   : never
 
 /** Trace events that originate in the server rather than in raft. */
-export type ServerEvent =
+export type ServerTraceEvent =
   | Unstamped<
       Exclude<
         (DiskEvent | KeySpaceEvent)['kind'],
@@ -108,13 +108,13 @@ export type ServerEvent =
       readonly connected: readonly Id64[]
       readonly missing: readonly Id64[]
     })
-  | AppliedEvent
+  | EntryAppliedEvent
 
 /**
  * An effect of applying an entry that is identical on all members. Each emits it with the entry's index and term, and
  * the host keeps only one.
  */
-export type AppliedEvent = { readonly index: number; readonly term: number } & (
+export type EntryAppliedEvent = { readonly index: number; readonly term: number } & (
   | Unstamped<'compacted', 'auto'>
   | (Unstamped<'alarm', 'subject'> & { readonly subject: Id64 })
 )
@@ -127,12 +127,12 @@ export interface ServerHost {
   readonly now: SimMicros
   /** Reports raft's events, in order. */
   raft(events: readonly RaftEvent[]): void
-  event(event: ServerEvent): void
+  event(event: ServerTraceEvent): void
   /** Writes a line to the server's log. */
   log(line: ServerLogLine): void
   send(messages: readonly Message[]): void
-  /** Sends a MsgSnap together with the db file. The host later reports the outcome through `reportSnapshot`. */
-  sendSnapshot(message: Message, db: FileContent): void
+  /** Sends a MsgSnap together with the db file. The host later reports the outcome through `reportSnapshotDelivery`. */
+  sendSnapshot(message: Message, db: LazyDbFileContent): void
   /** Terminates the process with a fatal error message. The host makes no further calls to it. */
   exitFatally(text: string): void
   /** The current duration of an fsync, in simulated microseconds. */
@@ -140,14 +140,14 @@ export interface ServerHost {
   /** Starts an fsync. The host calls `handleFsyncDone` when it completes. */
   beginSync(): void
   respond(request: number, respond: ServerResponse): void
-  setTimer(at: SimMicros, timer: ServerTimer): void
-  clearTimer(timer: ServerTimer): void
+  setTimer(at: SimMicros, timer: ServerTimerKind): void
+  clearTimer(timer: ServerTimerKind): void
   /** Asks all peers for their versions. Returns null if any of them is unreachable. */
-  queryPeerVersions(): PeerReleases | null
+  queryPeerVersions(): PeerVersionRange | null
   /**
    * Returns the reachable peers' KV hashes at a revision, omitting peers that have not reached it or have compacted it.
    */
-  peerHashes(revision: number): readonly PeerHash[]
+  peerHashes(revision: number): readonly PeerKvHash[]
   /** Returns the response header that a peer would use now, or null if it is not running. */
   peerHeader(id: Id64): ResponseHeader | null
   /** Returns the time since which a peer has been reachable in both directions, or null if it is not. */

@@ -1,5 +1,5 @@
 import type { LogLevel } from '../raft/raft-event.ts'
-import type { LogValue } from '../../model/events/log-fields.ts'
+import type { LogFieldValue } from '../../model/events/log-fields.ts'
 import type { ByRelease } from '../../model/releases/releases.ts'
 
 /**
@@ -13,21 +13,24 @@ export interface ServerLogLine {
   readonly plain: string
   /** The JSON message, optionally by release. Null means that the release does not log this line. */
   readonly msg: string | null | ByRelease<string | null>
-  readonly fields: readonly (readonly [name: string, value: LogValue | typeof LOCAL_MEMBER_ID])[]
+  readonly fields: readonly (readonly [
+    name: string,
+    value: LogFieldValue | typeof LOCAL_MEMBER_ID_PLACEHOLDER,
+  ])[]
 }
 
 /** Placeholder field value for the ID of the member that logs the line. */
-export const LOCAL_MEMBER_ID = null
+export const LOCAL_MEMBER_ID_PLACEHOLDER = null
 
 /** Returns the `cluster-id` and `local-member-id` fields that most log lines carry. */
-export function clusterFields(cluster: string): ServerLogLine['fields'] {
+export function clusterIdLogFields(cluster: string): ServerLogLine['fields'] {
   return [
     ['cluster-id', cluster],
-    ['local-member-id', LOCAL_MEMBER_ID],
+    ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
   ]
 }
 
-export function infoLine(
+export function infoLogLine(
   plain: string,
   msg: ServerLogLine['msg'],
   fields: ServerLogLine['fields'] = [],
@@ -35,7 +38,7 @@ export function infoLine(
   return { level: 'INFO', plain, msg, fields }
 }
 
-export function warnLine(
+export function warnLogLine(
   plain: string,
   msg: ServerLogLine['msg'],
   fields: ServerLogLine['fields'] = [],
@@ -44,6 +47,6 @@ export function warnLine(
 }
 
 /** Builds the last log line of a process that exits with a fatal error, which is the same in both formats. */
-export function fatalLine(text: string): ServerLogLine {
+export function fatalLogLine(text: string): ServerLogLine {
   return { level: 'ERROR', plain: text, msg: text, fields: [] }
 }

@@ -6,43 +6,49 @@ import type { SimMicros } from '../../model/position.ts'
 import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'
 import type { MemberChange } from './membership/membership.ts'
 import type { ServerHost } from './server-host.ts'
-import { clusterFields, infoLine, LOCAL_MEMBER_ID, type ServerLogLine, warnLine } from './server-log-line.ts'
+import {
+  clusterIdLogFields,
+  infoLogLine,
+  LOCAL_MEMBER_ID_PLACEHOLDER,
+  type ServerLogLine,
+  warnLogLine,
+} from './server-log-line.ts'
 
-export function logLines(host: ServerHost, lines: readonly ServerLogLine[]): void {
+export function writeServerLogLines(host: ServerHost, lines: readonly ServerLogLine[]): void {
   for (const line of lines) host.log(line)
 }
 
 /**
  * Builds the "starting" or "restarting member" log line. `commit` is the WAL's commit index, or null on a first start.
  */
-export function memberStartingLine(id: Id64, cluster: Id64, commit: number | null): ServerLogLine {
+export function memberStartingLogLine(id: Id64, cluster: Id64, commit: number | null): ServerLogLine {
   const who = `member ${idToHex(id)} in cluster ${idToHex(cluster)}`
   if (commit === null) {
     const fields: ServerLogLine['fields'] = [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['cluster-id', idToHex(cluster)],
     ]
-    return infoLine(`etcdserver: starting ${who}`, 'starting local member', fields)
+    return infoLogLine(`etcdserver: starting ${who}`, 'starting local member', fields)
   }
-  return infoLine(`etcdserver: restarting ${who} at commit index ${commit}`, 'restarting local member', [
-    ...clusterFields(idToHex(cluster)),
+  return infoLogLine(`etcdserver: restarting ${who} at commit index ${commit}`, 'restarting local member', [
+    ...clusterIdLogFields(idToHex(cluster)),
     ['commit-index', commit],
   ])
 }
 
 /** Builds the log line for publishing the member's attributes. `timeout` is the retry timeout as a Go duration. */
-export function attributesPublishedLine(
+export function attributesPublishedLogLine(
   name: string,
   clientURLs: readonly string[],
   cluster: Id64,
   timeout: string,
 ): ServerLogLine {
   const attributes = `{Name:${name} ClientURLs:[${clientURLs.join(' ')}]}`
-  return infoLine(
+  return infoLogLine(
     `etcdserver: published ${attributes} to cluster ${idToHex(cluster)}`,
     'published local member to cluster through raft',
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['local-member-attributes', attributes],
       ['cluster-id', idToHex(cluster)],
       ['publish-timeout', timeout],
@@ -54,17 +60,17 @@ export function attributesPublishedLine(
  * Builds the log line for setting the initial cluster version. etcd prints only the major and minor parts of a version
  * such as `3.4.0`.
  */
-export function initialClusterVersionLine(version: string, cluster: Id64): ServerLogLine {
+export function initialClusterVersionLogLine(version: string, cluster: Id64): ServerLogLine {
   const [major = '', minor = ''] = version.split('.')
-  return infoLine(
+  return infoLogLine(
     `etcdserver/membership: set the initial cluster version to ${major}.${minor}`,
     'set initial cluster version',
-    [...clusterFields(idToHex(cluster)), ['cluster-version', `${major}.${minor}`]],
+    [...clusterIdLogFields(idToHex(cluster)), ['cluster-version', `${major}.${minor}`]],
   )
 }
 
 /** Builds the log line for a membership change. `member` is the state after the change, or before it for a removal. */
-export function memberChangedLine(
+export function memberChangedLogLine(
   { kind, id }: MemberChange,
   member: Member | undefined,
   cluster: Id64,
@@ -73,7 +79,7 @@ export function memberChangedLine(
   const [who, where] = [`member ${idToHex(id)}`, `cluster ${idToHex(cluster)}`]
   const at = `[${urls.join(' ')}]`
   const about = (peer: string, addresses: string): ServerLogLine['fields'] => [
-    ...clusterFields(idToHex(cluster)),
+    ...clusterIdLogFields(idToHex(cluster)),
     [`${peer}-id`, idToHex(id)],
     [addresses, urls],
     [`${peer}-is-learner`, member?.isLearner ?? false],
@@ -81,26 +87,26 @@ export function memberChangedLine(
   switch (kind) {
     case 'added':
     case 'learner-added':
-      return infoLine(
+      return infoLogLine(
         `etcdserver/membership: added ${who} ${at} to ${where}`,
         'added member',
         about('added-peer', 'added-peer-peer-urls'),
       )
     case 'removed':
-      return infoLine(
+      return infoLogLine(
         `etcdserver/membership: removed ${who} from ${where}`,
         'removed member',
         about('removed-remote-peer', 'removed-remote-peer-urls'),
       )
     case 'updated':
-      return infoLine(
+      return infoLogLine(
         `etcdserver/membership: updated ${who} ${at} in ${where}`,
         'updated member',
         about('updated-remote-peer', 'updated-remote-peer-urls'),
       )
     case 'promoted':
-      return infoLine(`etcdserver/membership: promote ${who} in ${where}`, 'promote member', [
-        ...clusterFields(idToHex(cluster)),
+      return infoLogLine(`etcdserver/membership: promote ${who} in ${where}`, 'promote member', [
+        ...clusterIdLogFields(idToHex(cluster)),
         ['promoted-member-id', idToHex(id)],
       ])
   }
@@ -110,28 +116,32 @@ export function memberChangedLine(
  * Builds the warning logged when the strict reconfiguration check rejects a member add. `error` is the message that the
  * client gets.
  */
-export function rejectedAddLine(reason: ReconfigRejection, member: Member, error: string): ServerLogLine {
+export function memberAddRejectedLogLine(
+  reason: ReconfigRejection,
+  member: Member,
+  error: string,
+): ServerLogLine {
   const { id, peerURLs, isLearner } = member
   const memberText = `{ID:${idToHex(id)} RaftAttributes:{PeerURLs:[${peerURLs.join(' ')}] IsLearner:${String(isLearner)}} Attributes:{Name: ClientURLs:[]}}`
   const [plain, why] = ADD_REJECTION_TEXTS[reason]
-  return warnLine(
+  return warnLogLine(
     `etcdserver: ${plain}, rejecting member add ${memberText}`,
     `rejecting member add request; ${why}`,
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['requested-member-add', memberText],
       ['error', error],
     ],
   )
 }
 
-export function rejectedRemovalLine(reason: ReconfigRejection, id: Id64, error: string): ServerLogLine {
+export function removalRejectedLogLine(reason: ReconfigRejection, id: Id64, error: string): ServerLogLine {
   const [plain, why] = REMOVE_REJECTION_TEXTS[reason]
-  return warnLine(
+  return warnLogLine(
     `etcdserver: ${plain}, rejecting remove member ${idToHex(id)}`,
     `rejecting member remove request; ${why}`,
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['requested-member-remove-id', idToHex(id)],
       ['error', error],
     ],
@@ -156,22 +166,25 @@ const REMOVE_REJECTION_TEXTS = {
   ],
 } as const
 
-export function compactionFinishedLine(revision: number): ServerLogLine {
-  return infoLine(`mvcc: finished scheduled compaction at ${revision}`, 'finished scheduled compaction', [
+export function compactionFinishedLogLine(revision: number): ServerLogLine {
+  return infoLogLine(`mvcc: finished scheduled compaction at ${revision}`, 'finished scheduled compaction', [
     ['compact-revision', revision],
   ])
 }
 
-export const DEFRAG_LINES = {
-  begun: infoLine(
+export const DEFRAG_LOG_LINES = {
+  begun: infoLogLine(
     'etcdserver/api/v3rpc: starting to defragment the storage backend...',
     'starting defragment',
   ),
-  done: infoLine('etcdserver/api/v3rpc: finished defragmenting the storage backend', 'finished defragment'),
+  done: infoLogLine(
+    'etcdserver/api/v3rpc: finished defragmenting the storage backend',
+    'finished defragment',
+  ),
 } as const
 
-export function resumedCompactionLine(revision: number): ServerLogLine {
-  return infoLine(`mvcc: resume scheduled compaction at ${revision}`, 'resume scheduled compaction', [
+export function compactionResumedLogLine(revision: number): ServerLogLine {
+  return infoLogLine(`mvcc: resume scheduled compaction at ${revision}`, 'resume scheduled compaction', [
     ['scheduled-compact-revision', revision],
   ])
 }
@@ -179,7 +192,7 @@ export function resumedCompactionLine(revision: number): ServerLogLine {
 /** The error with which a member exits on learning that it was removed. */
 export const MEMBER_REMOVED_ERROR = 'the member has been permanently removed from the cluster'
 
-export const MEMBER_REMOVED_LINES: readonly ServerLogLine[] = [
+export const MEMBER_REMOVED_LOG_LINES: readonly ServerLogLine[] = [
   {
     level: 'ERROR',
     jsonLevel: 'WARN',
@@ -197,10 +210,14 @@ export const MEMBER_REMOVED_LINES: readonly ServerLogLine[] = [
 ]
 
 /** Builds the leader's warnings about a late heartbeat. `late` is the delay beyond two heartbeat intervals. */
-export function lateHeartbeatLines(to: Id64, interval: SimMicros, late: SimMicros): readonly ServerLogLine[] {
+export function lateHeartbeatLogLines(
+  to: Id64,
+  interval: SimMicros,
+  late: SimMicros,
+): readonly ServerLogLine[] {
   const [beat, twice, over] = [interval, 2 * interval, late].map(formatGoDuration)
   return [
-    warnLine(
+    warnLogLine(
       `etcdserver: failed to send out heartbeat on time (exceeded the ${beat} timeout for ${over}, to ${idToHex(to)})`,
       'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
       [
@@ -210,12 +227,12 @@ export function lateHeartbeatLines(to: Id64, interval: SimMicros, late: SimMicro
         ['exceeded-duration', over ?? ''],
       ],
     ),
-    warnLine('etcdserver: server is likely overloaded', null),
+    warnLogLine('etcdserver: server is likely overloaded', null),
   ]
 }
 
-export function alarmRaisedLine({ memberId, alarm }: AlarmMember): ServerLogLine {
-  return warnLine(
+export function alarmRaisedLogLine({ memberId, alarm }: AlarmMember): ServerLogLine {
+  return warnLogLine(
     `etcdserver: alarm ${alarm} raised by peer ${idToHex(memberId)}`,
     { '3.4': 'alarm raised', '3.6': null },
     [
@@ -231,16 +248,16 @@ const STREAM = 'stream Message'
 function streamFields(peer: string): ServerLogLine['fields'] {
   return [
     ['stream-reader-type', STREAM],
-    ['local-member-id', LOCAL_MEMBER_ID],
+    ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
     ['remote-peer-id', peer],
   ]
 }
 
-export function peerActiveLines(peer: Id64): readonly ServerLogLine[] {
+export function peerActiveLogLines(peer: Id64): readonly ServerLogLine[] {
   const id = idToHex(peer)
   return [
-    infoLine(`rafthttp: peer ${id} became active`, 'peer became active', [['peer-id', id]]),
-    infoLine(
+    infoLogLine(`rafthttp: peer ${id} became active`, 'peer became active', [['peer-id', id]]),
+    infoLogLine(
       `rafthttp: established a TCP streaming connection with peer ${id} (stream Message reader)`,
       'established TCP streaming connection with remote peer',
       streamFields(id),
@@ -248,10 +265,10 @@ export function peerActiveLines(peer: Id64): readonly ServerLogLine[] {
   ]
 }
 
-export function peerInactiveLines(peer: Id64): readonly ServerLogLine[] {
+export function peerInactiveLogLines(peer: Id64): readonly ServerLogLine[] {
   const id = idToHex(peer)
   return [
-    warnLine(
+    warnLogLine(
       `rafthttp: lost the TCP streaming connection with peer ${id} (stream Message reader)`,
       'lost TCP streaming connection with remote peer',
       streamFields(id),
@@ -267,13 +284,13 @@ export function peerInactiveLines(peer: Id64): readonly ServerLogLine[] {
 }
 
 /** Builds the transport's log lines for adding, updating or removing a peer. */
-export function peerChangeLines(kind: MemberChange['kind'], peer: Id64): readonly ServerLogLine[] {
+export function peerChangeLogLines(kind: MemberChange['kind'], peer: Id64): readonly ServerLogLine[] {
   const id = idToHex(peer)
   const line = (plain: string, done: string): ServerLogLine =>
-    infoLine(`rafthttp: ${plain}`, `${done} remote peer`, [['remote-peer-id', id]])
+    infoLogLine(`rafthttp: ${plain}`, `${done} remote peer`, [['remote-peer-id', id]])
   const last = (done: string, field: string): ServerLogLine =>
-    infoLine(`rafthttp: ${done} peer ${id}`, `${done} remote peer`, [
-      ['local-member-id', LOCAL_MEMBER_ID],
+    infoLogLine(`rafthttp: ${done} peer ${id}`, `${done} remote peer`, [
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       [field, id],
     ])
   switch (kind) {
@@ -298,13 +315,13 @@ export function peerChangeLines(kind: MemberChange['kind'], peer: Id64): readonl
 }
 
 /** Builds the log lines for members recovered from the store at startup or from a snapshot. */
-export function recoveredMemberLines(members: readonly Member[], cluster: Id64): readonly ServerLogLine[] {
+export function recoveredMemberLogLines(members: readonly Member[], cluster: Id64): readonly ServerLogLine[] {
   return members.map(({ id, peerURLs, isLearner }) =>
-    infoLine(
+    infoLogLine(
       `etcdserver/membership: added member ${idToHex(id)} [${peerURLs.join(' ')}] to cluster ${idToHex(cluster)} from store`,
       'recovered/added member from store',
       [
-        ...clusterFields(idToHex(cluster)),
+        ...clusterIdLogFields(idToHex(cluster)),
         ['recovered-remote-peer-id', idToHex(id)],
         ['recovered-remote-peer-urls', peerURLs],
         ['recovered-remote-peer-is-learner', isLearner],
@@ -317,31 +334,34 @@ export function recoveredMemberLines(members: readonly Member[], cluster: Id64):
  * Builds the line that a removed member logs when a peer rejects its connection. Newer releases log only the reason for
  * stopping.
  */
-export function dialFailedAfterRemovalLine(peer: Id64): ServerLogLine {
+export function dialFailedAfterRemovalLogLine(peer: Id64): ServerLogLine {
   const plain = `rafthttp: failed to dial ${idToHex(peer)} on stream Message (${MEMBER_REMOVED_ERROR})`
   return { level: 'ERROR', plain, msg: null, fields: [] }
 }
 
 /** Builds the line that a member logs when a removed peer tries to connect. */
-export function rejectedStreamLine(peer: Id64): ServerLogLine {
-  return warnLine(
+export function removedPeerRejectedLogLine(peer: Id64): ServerLogLine {
+  return warnLogLine(
     `rafthttp: rejected the stream from peer ${idToHex(peer)} since it was removed`,
     'rejected stream from remote peer because it was removed',
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
-      ['remote-peer-id-stream-handler', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
+      ['remote-peer-id-stream-handler', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['remote-peer-id-from', idToHex(peer)],
     ],
   )
 }
 
 /** Builds the line that a member logs on receiving a message from another cluster. */
-export function clusterIdMismatchLine(peer: MemberIdentity, own: MemberIdentity): ServerLogLine {
-  return warnLine(
+export function clusterIdMismatchLogLine(
+  peer: LoggedMemberIdentity,
+  own: LoggedMemberIdentity,
+): ServerLogLine {
+  return warnLogLine(
     `rafthttp: request cluster ID mismatch (got ${idToHex(peer.cluster)} want ${idToHex(own.cluster)})`,
     'request cluster ID mismatch',
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['local-member-cluster-id', idToHex(own.cluster)],
       ['local-member-server-version', own.version],
       ['local-member-server-minimum-cluster-version', MIN_CLUSTER_VERSION],
@@ -354,15 +374,18 @@ export function clusterIdMismatchLine(peer: MemberIdentity, own: MemberIdentity)
 }
 
 /** Builds the line that a sender logs when its message is ignored because of a cluster ID mismatch. */
-export function requestIgnoredLine(peer: MemberIdentity, own: MemberIdentity): ServerLogLine {
+export function ignoredByOtherClusterLogLine(
+  peer: LoggedMemberIdentity,
+  own: LoggedMemberIdentity,
+): ServerLogLine {
   const [theirs, ours] = [idToHex(peer.cluster), idToHex(own.cluster)]
-  return warnLine(
+  return warnLogLine(
     `rafthttp: request sent was ignored (cluster ID mismatch: peer[${idToHex(peer.id)}]=${theirs}, local=${ours})`,
     'request sent was ignored by remote peer due to cluster ID mismatch',
     [
       ['remote-peer-id', idToHex(peer.id)],
       ['remote-peer-cluster-id', theirs],
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['local-member-cluster-id', ours],
       ['error', 'cluster ID mismatch'],
     ],
@@ -370,31 +393,31 @@ export function requestIgnoredLine(peer: MemberIdentity, own: MemberIdentity): S
 }
 
 /** A member's ID, cluster ID and version, as logged for a cluster ID mismatch. */
-export interface MemberIdentity {
+export interface LoggedMemberIdentity {
   readonly id: Id64
   readonly cluster: Id64
   readonly version: string
 }
 
-export function rejectedPromotionLine(id: Id64, error: string): ServerLogLine {
-  return warnLine(
+export function promotionRejectedLogLine(id: Id64, error: string): ServerLogLine {
+  return warnLogLine(
     `etcdserver: not enough started members, rejecting promote member ${idToHex(id)}`,
     'rejecting member promote request; not enough healthy members',
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['requested-member-remove-id', idToHex(id)],
       ['error', error],
     ],
   )
 }
 
-export function leaderTransferLine(self: Id64, to: Id64): ServerLogLine {
+export function leaderTransferLogLine(self: Id64, to: Id64): ServerLogLine {
   const [from, target] = [idToHex(self), idToHex(to)]
-  return infoLine(
+  return infoLogLine(
     `etcdserver: ${from} starts leadership transfer from ${from} to ${target}`,
     'leadership transfer starting',
     [
-      ['local-member-id', LOCAL_MEMBER_ID],
+      ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
       ['current-leader-member-id', from],
       ['transferee-member-id', target],
     ],
@@ -405,7 +428,7 @@ export function leaderTransferLine(self: Id64, to: Id64): ServerLogLine {
  * Builds the log lines of the leader's auto-compactor. `retention` is the configured value, such as `10h0m0s` or
  * `5 revisions`.
  */
-export function compactorLines(mode: 'periodic' | 'revision', revision: number, retention: string) {
+export function autoCompactorLogLines(mode: 'periodic' | 'revision', revision: number, retention: string) {
   const kept: ServerLogLine['fields'][number] =
     mode === 'periodic'
       ? ['compact-period', retention]
@@ -414,20 +437,20 @@ export function compactorLines(mode: 'periodic' | 'revision', revision: number, 
   const of = (what: string): string => `${what} auto ${mode} compaction`
   return {
     begun: () =>
-      infoLine(
+      infoLogLine(
         `compactor: Starting auto-compaction at revision ${revision} (retention: ${retention})`,
         of('starting'),
         fields,
       ),
     done: () =>
-      infoLine(`compactor: Finished auto-compaction at revision ${revision}`, of('completed'), fields),
+      infoLogLine(`compactor: Finished auto-compaction at revision ${revision}`, of('completed'), fields),
     failed: (error: string, again: string): readonly ServerLogLine[] => [
-      warnLine(`compactor: Failed auto-compaction at revision ${revision} (${error})`, of('failed'), [
+      warnLogLine(`compactor: Failed auto-compaction at revision ${revision} (${error})`, of('failed'), [
         ...fields,
         ['retry-interval', again],
         ['error', error],
       ]),
-      { ...infoLine(`compactor: Retry after ${again}`, ''), msg: null },
+      { ...infoLogLine(`compactor: Retry after ${again}`, ''), msg: null },
     ],
   }
 }

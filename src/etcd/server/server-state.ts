@@ -11,18 +11,18 @@ import type { KvStore } from '../mvcc/kv-store.ts'
 import type { RawNode, Ready } from '../raft/raw-node.ts'
 import { EMPTY_CONF_STATE } from '../raft/storage.ts'
 import type { Wal } from '../wal/wal.ts'
-import { ApiState } from './rpc/api-state.ts'
+import { ClientApiState } from './rpc/api-state.ts'
 import type { Backend } from './storage/backend.ts'
-import type { BackendState } from './storage/backend-changes.ts'
-import type { ClusterRows } from './storage/cluster-rows.ts'
+import type { BackendStateToCommit } from './storage/backend-changes.ts'
+import type { BackendClusterMetadata } from './storage/cluster-rows.ts'
 import { INITIAL_COMPACTOR_STATE } from './storage/compactor-state.ts'
 import { Membership } from './membership/membership.ts'
 import { PeerStatus } from './peer-status.ts'
 import type { PendingProposal, Proposal } from './proposals.ts'
-import { ReadQueue } from './rpc/read-queue.ts'
+import { LinearizableReadQueue } from './rpc/read-queue.ts'
 import type { RequestIdGenerator } from './request-ids.ts'
-import type { PeerHash, ServerHost } from './server-host.ts'
-import { initialSnapshotState } from './storage/snapshot-state.ts'
+import type { PeerKvHash, ServerHost } from './server-host.ts'
+import { initialSnapshotBookkeeping } from './storage/snapshot-state.ts'
 
 /** The identity and configuration with which an etcd server process starts. */
 export interface ServerOptions {
@@ -86,18 +86,18 @@ export class ServerState {
   /** The storage version recorded in the backend, such as `3.6.0`, or null if there is none. */
   storageVersion: string | null = null
   /** The state of the most recent downgrade, or null if there has never been one. */
-  downgrade: ClusterRows['downgrade'] = null
-  api: ApiState
+  downgrade: BackendClusterMetadata['downgrade'] = null
+  api: ClientApiState
 
   pending = new Map<Id64, PendingProposal>()
   queuedProposals: readonly Proposal[] = []
-  reads = new ReadQueue()
+  reads = new LinearizableReadQueue()
   peers = new PeerStatus()
   /** The time of the last heartbeat to each peer since this member became leader. */
   readonly heartbeats = new Map<Id64, SimMicros>()
   compactor = INITIAL_COMPACTOR_STATE
   /** The hashes collected by a corruption check that is waiting for its linearizable read, or null. */
-  corruptionCheck: { readonly own: KvHash; readonly peers: readonly PeerHash[] } | null = null
+  corruptionCheck: { readonly own: KvHash; readonly peers: readonly PeerKvHash[] } | null = null
 
   constructor(
     readonly options: ServerOptions,
@@ -107,9 +107,9 @@ export class ServerState {
     readonly backend: Backend,
     public kv: KvStore,
     readonly ids: RequestIdGenerator,
-    public snapshots = initialSnapshotState(0),
+    public snapshots = initialSnapshotBookkeeping(0),
   ) {
-    this.api = new ApiState(options.config.electionMs)
+    this.api = new ClientApiState(options.config.electionMs)
   }
 
   /** Returns a copy of this process that uses `disk`, which must be a clone of its current disk. */
@@ -156,7 +156,7 @@ export class ServerState {
   }
 
   /** The state that the backend persists. */
-  get backendState(): BackendState {
+  get backendState(): BackendStateToCommit {
     const { kv, membership, clusterVersion, consistentIndex, appliedTerm, confState, storageVersion } = this
     const { etcd } = this.options
     const { alarms, lessor, auth } = this.api

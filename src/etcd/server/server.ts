@@ -2,11 +2,11 @@ import type { Id64 } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { Disk, FileContent } from '../disk/disk.ts'
+import type { Disk, LazyDbFileContent } from '../disk/disk.ts'
 import type { RawNode } from '../raft/raw-node.ts'
 import { EMPTY_SNAPSHOT } from '../raft/storage.ts'
 import { startAutoCompactor } from './storage/auto-compactor.ts'
-import { Backend, DB_PATH, EMPTY_COMMITTED_STATE } from './storage/backend.ts'
+import { Backend, DB_PATH, EMPTY_COMMITTED_BACKEND_STATE } from './storage/backend.ts'
 import { bootRaftNode } from './start/boot.ts'
 import type { RecoveredState } from './start/recover.ts'
 import { runInitialCorruptionCheck, schedulePeriodicCorruptionCheck } from './corruption.ts'
@@ -16,13 +16,18 @@ import { publishAttributes } from './publish.ts'
 import { completeWalSync, runReadyLoop } from './ready-loop.ts'
 import { RequestIdGenerator } from './request-ids.ts'
 import { startLeaderTransfer } from './rpc/move-leader.ts'
-import { queueIfStarting } from './rpc/early-requests.ts'
+import { queueRequestIfStarting } from './rpc/early-requests.ts'
 import { serveRequest } from './rpc/serve.ts'
-import type { ServerHost, ServerRequest, ServerTimer } from './server-host.ts'
-import { peerActiveLines, peerInactiveLines, logLines, memberStartingLine } from './server-log.ts'
+import type { ServerHost, ServerRequest, ServerTimerKind } from './server-host.ts'
+import {
+  peerActiveLogLines,
+  peerInactiveLogLines,
+  writeServerLogLines,
+  memberStartingLogLine,
+} from './server-log.ts'
 import { type ServerOptions, ServerState } from './server-state.ts'
-import { saveReceivedDb, purgeFiles, finishSnapshotSend } from './storage/snapshots.ts'
-import { initialSnapshotState } from './storage/snapshot-state.ts'
+import { saveReceivedDb, purgeSnapAndWalFiles, finishSnapshotSend } from './storage/snapshots.ts'
+import { initialSnapshotBookkeeping } from './storage/snapshot-state.ts'
 import { installRecoveredState, logRecoveredMembers } from './storage/install-state.ts'
 import { runTimerTask } from './timers.ts'
 
@@ -53,7 +58,7 @@ export function startServer(
   const at = { index, term, confState: node.storage.confState }
   const ids = RequestIdGenerator.startingAt(options.id, wallMillis)
   const isNew = !disk.has(DB_PATH) || disk.fileLength(DB_PATH) === 0
-  const file = new Backend(disk, backend.db, EMPTY_COMMITTED_STATE, now)
+  const file = new Backend(disk, backend.db, EMPTY_COMMITTED_BACKEND_STATE, now)
   const server = new ServerState(
     options,
     disk,
@@ -62,7 +67,7 @@ export function startServer(
     file,
     backend.kv,
     ids,
-    initialSnapshotState(at.index),
+    initialSnapshotBookkeeping(at.index),
   )
   installRecoveredState(server, backend, known, at)
   server.backend.open(isNew, server.backendState)
@@ -73,11 +78,11 @@ export function startServer(
  * Runs a started server's first steps: applies committed entries, publishes the member's attributes, starts the
  * background tasks and purges old files.
  */
-export function runServer(server: ServerState, restart: boolean, host: ServerHost): void {
+export function runServerStartupTasks(server: ServerState, restart: boolean, host: ServerHost): void {
   const { id, clusterId, config } = server.options
   const problem = restart && config.checksAtStart ? runInitialCorruptionCheck(server, host) : null
   if (problem !== null) return server.exitFatally(problem, host)
-  host.log(memberStartingLine(id, clusterId, restart ? server.node.committed : null))
+  host.log(memberStartingLogLine(id, clusterId, restart ? server.node.committed : null))
   logRecoveredMembers(server, host)
   scheduleStorageVersionUpdate(server, host)
   resumeCompaction(server, host)
@@ -86,7 +91,7 @@ export function runServer(server: ServerState, restart: boolean, host: ServerHos
   startAutoCompactor(server, host)
   schedulePeriodicCorruptionCheck(server, host)
   runReadyLoop(server, host)
-  purgeFiles(server, host)
+  purgeSnapAndWalFiles(server, host)
 }
 
 /** Delivers a tick to the Ready loop. A tick waits while an fsync is in progress, and further ticks are dropped. */
@@ -97,27 +102,37 @@ export function tickServer(server: ServerState, host: ServerHost): void {
 
 /** Handles a Raft message from a peer. */
 export function receiveMessage(server: ServerState, m: Message, host: ServerHost): void {
-  if (server.peers.activate(m.from)) logLines(host, peerActiveLines(m.from))
+  if (server.peers.activate(m.from)) writeServerLogLines(host, peerActiveLogLines(m.from))
   server.node.step(m)
   runReadyLoop(server, host)
 }
 
 /** Handles a MsgSnap and the leader's db file that came with it. Returns false if the db could not be saved. */
-export function receiveSnapshot(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
+export function receiveSnapshot(
+  server: ServerState,
+  m: Message,
+  db: LazyDbFileContent,
+  host: ServerHost,
+): boolean {
   if (!saveReceivedDb(server, m, db, host)) return false
   receiveMessage(server, m, host)
   return true
 }
 
 /** Reports whether a snapshot that this member sent has arrived. */
-export function reportSnapshot(server: ServerState, to: Id64, arrived: boolean, host: ServerHost): void {
+export function reportSnapshotDelivery(
+  server: ServerState,
+  to: Id64,
+  arrived: boolean,
+  host: ServerHost,
+): void {
   finishSnapshotSend(server, to, arrived, host)
   runReadyLoop(server, host)
 }
 
 /** Reports that a message could not be delivered to a peer. */
 export function reportUnreachable(server: ServerState, id: Id64, host: ServerHost): void {
-  if (server.peers.deactivate(id)) logLines(host, peerInactiveLines(id))
+  if (server.peers.deactivate(id)) writeServerLogLines(host, peerInactiveLogLines(id))
   server.node.reportUnreachable(id)
   runReadyLoop(server, host)
 }
@@ -130,7 +145,7 @@ export function handleFsyncDone(server: ServerState, host: ServerHost): void {
 }
 
 /** Handles a timer that the server set. */
-export function handleServerTimer(server: ServerState, timer: ServerTimer, host: ServerHost): void {
+export function handleServerTimer(server: ServerState, timer: ServerTimerKind, host: ServerHost): void {
   runTimerTask(server, timer, host)
   serveUnblockedRequests(server, host)
   runReadyLoop(server, host)
@@ -138,7 +153,7 @@ export function handleServerTimer(server: ServerState, timer: ServerTimer, host:
 
 /** Handles a client request that reaches this member. */
 export function handleClientRequest(server: ServerState, incoming: ServerRequest, host: ServerHost): void {
-  if (queueIfStarting(server, incoming)) return
+  if (queueRequestIfStarting(server, incoming)) return
   serveRequest(server, incoming, host)
   runReadyLoop(server, host)
 }

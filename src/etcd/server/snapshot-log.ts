@@ -1,50 +1,55 @@
 import { humanBytes } from '../../base/human-bytes.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import { infoLine, LOCAL_MEMBER_ID, type ServerLogLine, warnLine } from './server-log-line.ts'
+import {
+  infoLogLine,
+  LOCAL_MEMBER_ID_PLACEHOLDER,
+  type ServerLogLine,
+  warnLogLine,
+} from './server-log-line.ts'
 
 /** The log lines for taking, sending, receiving and applying a snapshot. Sizes are in bytes. */
-export const SNAPSHOT_LINES = {
+export const SNAPSHOT_LOG_LINES = {
   taken: (applied: number, last: number, count: number) =>
-    infoLine(
+    infoLogLine(
       `etcdserver: start to snapshot (applied: ${applied}, lastsnap: ${last})`,
       'triggering snapshot',
       [
-        ['local-member-id', LOCAL_MEMBER_ID],
+        ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
         ['local-member-applied-index', applied],
         ['local-member-snapshot-index', last],
         ['local-member-snapshot-count', count],
       ],
     ),
   saved: (index: number) =>
-    infoLine(
+    infoLogLine(
       `etcdserver: saved snapshot at index ${index}`,
       { '3.4': 'saved snapshot', '3.6': 'saved snapshot to disk' },
       [['snapshot-index', index]],
     ),
   compacted: (index: number) =>
-    infoLine(`etcdserver: compacted raft log at ${index}`, { '3.4': 'compacted Raft logs', '3.6': null }, [
+    infoLogLine(`etcdserver: compacted raft log at ${index}`, { '3.4': 'compacted Raft logs', '3.6': null }, [
       ['compact-index', index],
     ]),
   sending: (index: number, to: Id64, size: number) =>
-    infoLine(
+    infoLogLine(
       `rafthttp: start to send database snapshot [index: ${index}, to ${idToHex(to)}, size ${humanBytes(size)}]...`,
       'sending database snapshot',
       [...sent(index, to), ...sizeFields('bytes', 'size', size)],
     ),
   sent: (index: number, to: Id64) =>
-    infoLine(
+    infoLogLine(
       `rafthttp: database snapshot [index: ${index}, to: ${idToHex(to)}] sent out successfully`,
       'sent database snapshot',
       sent(index, to),
     ),
   notSent: (index: number, to: Id64) =>
-    warnLine(
+    warnLogLine(
       `rafthttp: database snapshot [index: ${index}, to: ${idToHex(to)}] failed to be sent out (unexpected EOF)`,
       'failed to send database snapshot',
       [...sent(index, to), ['error', 'unexpected EOF']],
     ),
   receiving: (index: number, from: Id64, size: number) =>
-    infoLine(
+    infoLogLine(
       `rafthttp: receiving database snapshot [index: ${index}, from: ${idToHex(from)}, raft message size: ${humanBytes(size)}]`,
       'receiving database snapshot',
       [
@@ -53,7 +58,7 @@ export const SNAPSHOT_LINES = {
       ],
     ),
   received: (index: number, from: Id64, size: number, db: number) =>
-    infoLine(
+    infoLogLine(
       `rafthttp: successfully received and saved database snapshot [index: ${index}, from: ${idToHex(from)}, raft message size: ${humanBytes(size)}, db size: ${humanBytes(db)}]`,
       'received and saved database snapshot',
       [
@@ -62,26 +67,26 @@ export const SNAPSHOT_LINES = {
       ],
     ),
   dbSaved: (db: number) =>
-    infoLine(
+    infoLogLine(
       `snap: saved database snapshot to disk [total bytes: ${db}]`,
       'saved database snapshot to disk',
       sizeFields('bytes', 'size', db),
     ),
   /** `snapshot` is the index of the member's previous snapshot, and `applied` its applied index. */
   applying: (snapshot: number, applied: number, index: number, term: number) =>
-    infoLine(
+    infoLogLine(
       `etcdserver: applying snapshot at index ${applied}...`,
       'applying snapshot',
       applying(snapshot, applied, index, term),
     ),
   restored: (index: number) =>
-    infoLine(
+    infoLogLine(
       `etcdserver: raft applied incoming snapshot at index ${index}`,
       'applied incoming Raft snapshot',
       [['snapshot-index', index]],
     ),
   finished: (index: number, term: number) =>
-    infoLine(
+    infoLogLine(
       `etcdserver: finished applying incoming snapshot at index ${index}`,
       'applied snapshot',
       applying(index, index, index, term),
@@ -99,7 +104,7 @@ function sent(index: number, to: Id64): Fields {
 
 function incomingFields(index: number, from: Id64): Fields {
   return [
-    ['local-member-id', LOCAL_MEMBER_ID],
+    ['local-member-id', LOCAL_MEMBER_ID_PLACEHOLDER],
     ['remote-snapshot-sender-id', idToHex(from)],
     ['incoming-snapshot-index', index],
   ]
@@ -122,8 +127,8 @@ function sizeFields(bytes: string, size: string, value: number): Fields {
 }
 
 /** Builds the log line for a purged file. The path uses etcd's default data directory, `<name>.etcd`. */
-export function filePurgedLine(name: string, path: string): ServerLogLine {
-  return infoLine(`pkg/fileutil: purged file ${name}.etcd/${path} successfully`, 'purged', [
+export function filePurgedLogLine(name: string, path: string): ServerLogLine {
+  return infoLogLine(`pkg/fileutil: purged file ${name}.etcd/${path} successfully`, 'purged', [
     ['path', `${name}.etcd/${path}`],
   ])
 }

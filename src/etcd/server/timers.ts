@@ -3,7 +3,7 @@ import { DB_PATH } from './storage/backend.ts'
 import { runCompactionBatch } from './storage/compaction.ts'
 import { endDefrag } from './storage/defrag.ts'
 import { beginCorruptionCheck, abortCorruptionCheck } from './corruption.ts'
-import { serveNextEarlyRequest } from './rpc/early-requests.ts'
+import { serveNextStartupRequest } from './rpc/early-requests.ts'
 import { revokeExpiredLeases } from './rpc/lease-expiry.ts'
 import { updateStorageVersion } from './storage/storage-version.ts'
 import { diskFullError } from './storage/no-space.ts'
@@ -16,21 +16,21 @@ import {
   closeRequireLeaderWatches,
   sendProgressNotifications,
 } from './rpc/watch-notifications.ts'
-import type { ServerHost, ServerTimer } from './server-host.ts'
-import { logLines, MEMBER_REMOVED_LINES } from './server-log.ts'
+import type { ServerHost, ServerTimerKind } from './server-host.ts'
+import { writeServerLogLines, MEMBER_REMOVED_LOG_LINES } from './server-log.ts'
 import type { ServerState } from './server-state.ts'
-import { purgeFiles, finishSnapshotWrite } from './storage/snapshots.ts'
+import { purgeSnapAndWalFiles, finishSnapshotWrite } from './storage/snapshots.ts'
 
 /** Runs the task for a server timer that has fired. */
-export function runTimerTask(server: ServerState, timer: ServerTimer, host: ServerHost): void {
+export function runTimerTask(server: ServerState, timer: ServerTimerKind, host: ServerHost): void {
   switch (timer) {
     case 'stop':
-      return logLines(host, MEMBER_REMOVED_LINES)
+      return writeServerLogLines(host, MEMBER_REMOVED_LOG_LINES)
     case 'publish':
       dropPendingProposals(server, 'publish')
       return publishAttributes(server, host)
     case 'early-request':
-      return serveNextEarlyRequest(server, host)
+      return serveNextStartupRequest(server, host)
     case 'monitor-versions':
       return monitorVersions(server, host)
     case 'mark-layout':
@@ -44,7 +44,7 @@ export function runTimerTask(server: ServerState, timer: ServerTimer, host: Serv
     case 'snapshot-written':
       return finishSnapshotWrite(server, host)
     case 'purge':
-      return purgeFiles(server, host)
+      return purgeSnapAndWalFiles(server, host)
     case 'watch-sync':
       return syncWatchers(server, host)
     case 'auto-compact':

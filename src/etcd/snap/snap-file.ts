@@ -4,7 +4,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { decodeSnapshot, encodeSnapshot } from '../../model/pb/raftpb-codec.ts'
 import type { Snapshot } from '../../model/pb/raftpb.ts'
-import { decodeProto, encodeProto, type WireReader, type FieldWriter } from '../../model/pb/wire.ts'
+import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from '../../model/pb/wire.ts'
 
 interface SnapFile {
   readonly crc: number
@@ -28,7 +28,7 @@ export function encodeSnapFile(snapshot: Snapshot): Uint8Array {
 }
 
 /** Returns the CRC stored in a `.snap` file without verifying it, or 0 if there is none. */
-export function readStoredCrc(bytes: Uint8Array): number {
+export function readSnapFileCrc(bytes: Uint8Array): number {
   const file = decodeProto(readFile, bytes)
   return file.ok ? file.value.crc : 0
 }
@@ -54,11 +54,11 @@ export function decodeSnapFile(bytes: Uint8Array): Result<Snapshot> {
   return snapshot.ok ? ok(snapshot.value) : snapshot
 }
 
-function writeFile(out: FieldWriter, file: SnapFile): void {
+function writeFile(out: ProtoFieldWriter, file: SnapFile): void {
   out.number(1, file.crc).bytes(2, file.data)
 }
 
-function readFile(fields: WireReader): SnapFile {
+function readFile(fields: ProtoWireReader): SnapFile {
   let crc = 0
   let data: Uint8Array = EMPTY_BYTES
   while (fields.next()) {

@@ -5,7 +5,7 @@ const BUFFER_BYTES = 128 * 1024
  * Models the buffering of etcd's `ioutil.PageWriter`: bytes wait in a 128 KiB buffer until a flush, or leave in whole
  * pages when it overflows. It only counts bytes; the data is already on the simulated disk.
  */
-export class PageBuffer {
+export class WalPageBuffer {
   private buffered = 0
 
   constructor(private offset: number) {}
@@ -38,8 +38,8 @@ export class PageBuffer {
     this.buffered = 0
   }
 
-  clone(): PageBuffer {
-    const copy = new PageBuffer(this.offset)
+  clone(): WalPageBuffer {
+    const copy = new WalPageBuffer(this.offset)
     copy.buffered = this.buffered
     return copy
   }

@@ -2,11 +2,11 @@ import { NumericColumn } from '../../base/numeric-column.ts'
 import { equalBytes, EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState } from '../../model/pb/raftpb.ts'
-import { selectSegmentChain, type WalSegment } from './segments.ts'
-import type { WalLog } from './wal-log.ts'
+import { selectWalSegmentsFromIndex, type WalSegment } from './segments.ts'
+import type { WalRecordIndex } from './wal-log.ts'
 
 /** The snapshot position from which to read a WAL. Entries up to its index are skipped. */
-export interface WalStart {
+export interface WalStartSnapshot {
   readonly index: number
   readonly term: number
 }
@@ -30,8 +30,8 @@ export interface WalContents {
 }
 
 /** Reads a WAL from a snapshot position on, like etcd's `ReadAll` in write mode. */
-export function readWalContents(log: WalLog, start: WalStart): Result<WalContents, WalError> {
-  const chain = selectSegmentChain(log.segments, start.index)
+export function readWalContents(log: WalRecordIndex, start: WalStartSnapshot): Result<WalContents, WalError> {
+  const chain = selectWalSegmentsFromIndex(log.segments, start.index)
   const [first] = chain
   if (first === undefined) return err({ at: 'open', error: 'wal: file not found' })
   const firstRow = log.files.find(({ path }) => path === first.path)?.firstRow ?? log.length
@@ -42,7 +42,7 @@ export function readWalContents(log: WalLog, start: WalStart): Result<WalContent
   return ok({ chain, metadata, hardState: log.hardState ?? EMPTY_HARD_STATE, rows, lastIndex })
 }
 
-export function readEntriesAt(log: WalLog, rows: NumericColumn): readonly Entry[] {
+export function readWalEntriesAtRows(log: WalRecordIndex, rows: NumericColumn): readonly Entry[] {
   const entries: Entry[] = []
   for (let i = 0; i < rows.length; i++) {
     const entry = log.entry(rows.at(i))
@@ -57,8 +57,8 @@ class RecordReader {
   lastIndex = 0
 
   constructor(
-    private readonly log: WalLog,
-    private readonly start: WalStart,
+    private readonly log: WalRecordIndex,
+    private readonly start: WalStartSnapshot,
   ) {}
 
   /** Reads the records from `firstRow` on. Returns the first error, or undefined on success. */

@@ -25,10 +25,10 @@ import {
 } from '../../model/pb/walpb.ts'
 import type { Result } from '../../base/result.ts'
 import { Disk } from '../disk/disk.ts'
-import { listSegments } from './segments.ts'
-import { encodeFrame } from './frame.ts'
-import { scanSegment, type SegmentScan } from './scan.ts'
-import { parseSegmentPath } from './segment-name.ts'
+import { listWalSegments } from './segments.ts'
+import { encodeWalFrame } from './frame.ts'
+import { scanWalSegment, type WalSegmentScan } from './scan.ts'
+import { parseWalSegmentPath } from './segment-name.ts'
 import { Wal } from './wal.ts'
 
 /** WALs from a real etcd 3.4.23. Decoding and re-encoding them must give identical bytes. */
@@ -39,7 +39,7 @@ interface RealSegment {
   readonly path: string
   /** The segment's bytes, without the zeros after the last record. */
   readonly bytes: Uint8Array
-  readonly scan: SegmentScan
+  readonly scan: WalSegmentScan
 }
 
 const known = new Map<string, Map<string, RealSegment[]>>()
@@ -57,9 +57,9 @@ function unpackedLogs(name: string): Map<string, RealSegment[]> {
   for (const [fullPath, bytes] of files) {
     const member = fullPath.slice(0, fullPath.indexOf('/'))
     const path = fullPath.slice(member.length + 1)
-    if (parseSegmentPath(path) === null) continue
+    if (parseWalSegmentPath(path) === null) continue
     const before = logs.get(member) ?? []
-    const scan = scanSegment(bytes, before.at(-1)?.scan.crc ?? 0, true)
+    const scan = scanWalSegment(bytes, before.at(-1)?.scan.crc ?? 0, true)
     logs.set(member, [...before, { path, bytes: bytes.slice(0, scan.validBytes), scan }])
   }
   return logs
@@ -99,7 +99,7 @@ test.each(NAMES)('%s: every record re-encodes to the same bytes', (name) => {
   for (const segments of realLogs(name).values()) {
     for (const { bytes, scan } of segments) {
       for (const { offset, bytes: size, record } of scan.records) {
-        const again = encodeFrame({ ...record, data: reencodeRecord(record) })
+        const again = encodeWalFrame({ ...record, data: reencodeRecord(record) })
         expect(equalBytes(again, bytes.subarray(offset, offset + size))).toBe(true)
       }
     }
@@ -148,12 +148,12 @@ test.each(NAMES)('%s: replaying the saves produces identical segments, cut at th
       if (wal.save(state, entries).mustSync) wal.sync()
       entries = []
     }
-    expect(listSegments(disk).map(({ path }) => path)).toEqual(segments.map(({ path }) => path))
+    expect(listWalSegments(disk).map(({ path }) => path)).toEqual(segments.map(({ path }) => path))
     for (const { path, bytes } of segments) expect(equalBytes(disk.read(path), bytes)).toBe(true)
   }
 })
 
 /** Counts the header records (CRC, metadata and possibly state) at the start of a non-initial segment. */
-function headLength({ records }: SegmentScan): number {
+function headLength({ records }: WalSegmentScan): number {
   return records[2]?.record.type === 'state' ? 3 : 2
 }

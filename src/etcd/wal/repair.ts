@@ -1,5 +1,5 @@
 import type { Disk } from '../disk/disk.ts'
-import type { WalLog } from './wal-log.ts'
+import type { WalRecordIndex } from './wal-log.ts'
 
 /**
  * The result of repairing a torn WAL tail: `path` was shortened by `lostBytes`, and `<path>.broken` keeps the original.
@@ -13,7 +13,7 @@ export interface WalRepair {
  * Truncates the last segment after its last valid record. If the tail was torn, syncs the file and keeps the original
  * as `.broken`; otherwise returns null.
  */
-export function repairTail(disk: Disk, path: string, log: WalLog): WalRepair | null {
+export function repairWalTail(disk: Disk, path: string, log: WalRecordIndex): WalRepair | null {
   const validBytes = log.files.at(-1)?.validBytes ?? 0
   const bytes = disk.read(path)
   const lostBytes = bytes.length - validBytes

@@ -1,12 +1,12 @@
 import { assert } from '../../base/assert.ts'
-import { type ByteSource, sourceFromBytes } from '../../base/byte-source.ts'
+import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { decodeWalRecord, type WalRecord } from '../../model/pb/walpb.ts'
-import { decodeFrameSize, isFrameTooLarge, FRAME_LENGTH_BYTES } from './frame.ts'
+import { decodeWalFrameSize, isWalFrameTooLarge, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
 
 const SECTOR_BYTES = 512
 
-export interface ScannedRecord {
+export interface ScannedWalRecord {
   /** File offset of the record's length field. */
   readonly offset: number
   /** Size of the frame in bytes, including the length field and padding. */
@@ -14,16 +14,16 @@ export interface ScannedRecord {
   readonly record: WalRecord
 }
 
-export type SegmentEnd =
+export type WalSegmentEndStatus =
   /** The scan reached the end of the file or a zero length field. */
   | { readonly kind: 'clean' }
   /** The last write only partly reached the disk. etcd repairs this in the last segment. */
   | { readonly kind: 'torn' }
   | { readonly kind: 'corrupt'; readonly error: string }
 
-export interface SegmentScan {
-  readonly records: readonly ScannedRecord[]
-  readonly end: SegmentEnd
+export interface WalSegmentScan {
+  readonly records: readonly ScannedWalRecord[]
+  readonly end: WalSegmentEndStatus
   /** File offset of the end of the last valid record. */
   readonly validBytes: number
   /** The running CRC after the last valid record. */
@@ -35,23 +35,29 @@ export interface SegmentScan {
  * there, or 0 if it is unknown. A bad record counts as a torn write only in the last segment, and only if one of its
  * sectors is all zeros.
  */
-export function scanSegment(bytes: Uint8Array, crc: number, isLast: boolean, from = 0): SegmentScan {
-  const records: ScannedRecord[] = []
-  const ended = walkSegment(sourceFromBytes(bytes), crc, isLast, (record) => records.push(record), from)
+export function scanWalSegment(bytes: Uint8Array, crc: number, isLast: boolean, from = 0): WalSegmentScan {
+  const records: ScannedWalRecord[] = []
+  const ended = visitWalSegmentRecords(
+    byteSourceFromArray(bytes),
+    crc,
+    isLast,
+    (record) => records.push(record),
+    from,
+  )
   return { ...ended, records }
 }
 
 /**
- * Like `scanSegment`, but reads the file in chunks and calls `visit` for each valid record. The callback may keep the
+ * Like `scanWalSegment`, but reads the file in chunks and calls `visit` for each valid record. The callback may keep the
  * record's data.
  */
-export function walkSegment(
+export function visitWalSegmentRecords(
   source: ByteSource,
   crc: number,
   isLast: boolean,
-  visit: (record: ScannedRecord) => void,
+  visit: (record: ScannedWalRecord) => void,
   from = 0,
-): Omit<SegmentScan, 'records'> {
+): Omit<WalSegmentScan, 'records'> {
   let running = crc
   let offset = from
   let base = from
@@ -90,19 +96,22 @@ function readFrame(
   size: number,
   running: number,
   isLast: boolean,
-): Frame | SegmentEnd | number {
+): Frame | WalSegmentEndStatus | number {
   if (offset === size) return { kind: 'clean' }
-  if (offset + FRAME_LENGTH_BYTES > size) return { kind: 'torn' }
+  if (offset + WAL_LENGTH_FIELD_BYTES > size) return { kind: 'torn' }
   const at = offset - base
-  if (at + FRAME_LENGTH_BYTES > bytes.length) return FRAME_LENGTH_BYTES
-  const frame = decodeFrameSize(new DataView(bytes.buffer, bytes.byteOffset + at, FRAME_LENGTH_BYTES), 0)
+  if (at + WAL_LENGTH_FIELD_BYTES > bytes.length) return WAL_LENGTH_FIELD_BYTES
+  const frame = decodeWalFrameSize(
+    new DataView(bytes.buffer, bytes.byteOffset + at, WAL_LENGTH_FIELD_BYTES),
+    0,
+  )
   if (frame === null) return { kind: 'clean' }
-  if (isFrameTooLarge(frame)) return { kind: 'corrupt', error: 'wal: max entry size limit exceeded' }
-  const frameBytes = FRAME_LENGTH_BYTES + frame.recordBytes + frame.padBytes
+  if (isWalFrameTooLarge(frame)) return { kind: 'corrupt', error: 'wal: max entry size limit exceeded' }
+  const frameBytes = WAL_LENGTH_FIELD_BYTES + frame.recordBytes + frame.padBytes
   if (offset + frameBytes > size) return { kind: 'torn' }
   if (at + frameBytes > bytes.length) return frameBytes
-  const start = at + FRAME_LENGTH_BYTES
-  const bad = (error: string): SegmentEnd =>
+  const start = at + WAL_LENGTH_FIELD_BYTES
+  const bad = (error: string): WalSegmentEndStatus =>
     isLast && hasZeroSector(bytes, base, start, at + frameBytes)
       ? { kind: 'torn' }
       : { kind: 'corrupt', error }

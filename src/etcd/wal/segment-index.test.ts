@@ -6,8 +6,8 @@ import { id64 } from '../../base/id64.ts'
 import { encodeWalMetadata } from '../../model/pb/walpb.ts'
 import { Disk } from '../disk/disk.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
-import { scanSegment } from './scan.ts'
-import { indexSegment } from './segment-index.ts'
+import { scanWalSegment } from './scan.ts'
+import { indexWalSegment } from './segment-index.ts'
 import { Wal } from './wal.ts'
 
 const METADATA = encodeWalMetadata({ nodeId: id64(1), clusterId: id64(2) })
@@ -27,34 +27,34 @@ const file = (disk: Disk, wal: Wal): DiskFile => defined(disk.plainFile(wal.tail
 
 test('reindexing a grown segment reuses the known records and equals a fresh index', () => {
   const { disk, wal, appendEntry } = walWithEntries(200)
-  const first = indexSegment(file(disk, wal), 0, true, null)
+  const first = indexWalSegment(file(disk, wal), 0, true, null)
   for (let i = 201; i <= 230; i++) appendEntry(i)
-  const second = indexSegment(file(disk, wal), 0, true, first)
+  const second = indexWalSegment(file(disk, wal), 0, true, first)
   expect(second.records[0]).toBe(first.records[0])
-  expect(second).toEqual(indexSegment(file(disk, wal), 0, true, null))
+  expect(second).toEqual(indexWalSegment(file(disk, wal), 0, true, null))
   expect(second.records.at(-1)).toMatchObject({ type: 'entry', index: 230, term: 3 })
-  expect(second.records.length).toBe(scanSegment(disk.read(wal.tailPath()), 0, true).records.length)
+  expect(second.records.length).toBe(scanWalSegment(disk.read(wal.tailPath()), 0, true).records.length)
 })
 
 test('reindexing detects bit rot in known records, but not in an undamaged clone', () => {
   const { disk, wal } = walWithEntries(200)
-  const first = indexSegment(file(disk, wal), 0, true, null)
+  const first = indexWalSegment(file(disk, wal), 0, true, null)
   const record = defined(first.records[100], 'a record in the middle')
   const clone = disk.clone()
   disk.flipBit(wal.tailPath(), record.offset + 30, 3)
-  const after = indexSegment(file(disk, wal), 0, true, first)
+  const after = indexWalSegment(file(disk, wal), 0, true, first)
   expect(after.end).toEqual({ kind: 'corrupt', error: 'walpb: crc mismatch' })
   expect(after.validBytes).toBe(record.offset)
   expect(after.records.length).toBe(100)
-  expect(indexSegment(file(clone, wal), 0, true, after)).toEqual(first)
+  expect(indexWalSegment(file(clone, wal), 0, true, after)).toEqual(first)
 })
 
 test('reindexing an earlier version of a segment drops the later records', () => {
   const { disk, wal, appendEntry } = walWithEntries(50)
   const before = disk.clone()
   appendEntry(51)
-  const longer = indexSegment(file(disk, wal), 0, true, null)
-  const shorter = indexSegment(file(before, wal), 0, true, longer)
+  const longer = indexWalSegment(file(disk, wal), 0, true, null)
+  const shorter = indexWalSegment(file(before, wal), 0, true, longer)
   expect(shorter.records.length).toBe(longer.records.length - 1)
-  expect(shorter).toEqual(indexSegment(file(before, wal), 0, true, null))
+  expect(shorter).toEqual(indexWalSegment(file(before, wal), 0, true, null))
 })

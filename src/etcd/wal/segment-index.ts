@@ -2,10 +2,10 @@ import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
 import type { WalRecordType } from '../../model/pb/walpb.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
-import { type SegmentEnd, type ScannedRecord, scanSegment } from './scan.ts'
+import { type WalSegmentEndStatus, type ScannedWalRecord, scanWalSegment } from './scan.ts'
 
 /** The location and type of a WAL record, without its data. */
-export interface IndexedRecord {
+export interface IndexedWalRecord {
   /** File offset of the record's length field. */
   readonly offset: number
   /** Size of the frame in bytes, including the length field and padding. */
@@ -18,12 +18,12 @@ export interface IndexedRecord {
   readonly term: number
 }
 
-export interface SegmentIndex {
+export interface WalSegmentRecordIndex {
   readonly file: DiskFile
   /** The running CRC before the segment. */
   readonly initialCrc: number
-  readonly records: readonly IndexedRecord[]
-  readonly end: SegmentEnd
+  readonly records: readonly IndexedWalRecord[]
+  readonly end: WalSegmentEndStatus
   readonly validBytes: number
   /** The running CRC after the last valid record. */
   readonly crc: number
@@ -33,33 +33,36 @@ export interface SegmentIndex {
  * Indexes all records of a WAL segment. `previous` is an index of another version of it; their shared prefix is not
  * rescanned, so a growing log costs only what was appended.
  */
-export function indexSegment(
+export function indexWalSegment(
   file: DiskFile,
   initialCrc: number,
   isLast: boolean,
-  previous: SegmentIndex | null,
-): SegmentIndex {
+  previous: WalSegmentRecordIndex | null,
+): WalSegmentRecordIndex {
   const kept = previous?.initialCrc === initialCrc ? reusableRecords(previous, file) : []
   const last = kept.at(-1)
   const from = last === undefined ? 0 : last.offset + last.bytes
-  const scan = scanSegment(file.read(), last?.crc ?? initialCrc, isLast, from)
+  const scan = scanWalSegment(file.read(), last?.crc ?? initialCrc, isLast, from)
   const records = scan.records.length === 0 ? kept : [...kept, ...scan.records.map(toIndexedRecord)]
   return { file, initialCrc, records, end: scan.end, validBytes: scan.validBytes, crc: scan.crc }
 }
 
 /** Returns the indexed records that lie entirely within the prefix that both files share. */
-function reusableRecords({ file, records }: SegmentIndex, other: DiskFile): readonly IndexedRecord[] {
+function reusableRecords(
+  { file, records }: WalSegmentRecordIndex,
+  other: DiskFile,
+): readonly IndexedWalRecord[] {
   const shared = file.sharedPrefixLength(other)
   let kept = records.length
   while (kept > 0 && endOf(records[kept - 1]) > shared) kept--
   return kept === records.length ? records : records.slice(0, kept)
 }
 
-function endOf(record: IndexedRecord | undefined): number {
+function endOf(record: IndexedWalRecord | undefined): number {
   return record === undefined ? 0 : record.offset + record.bytes
 }
 
-function toIndexedRecord({ offset, bytes, record }: ScannedRecord): IndexedRecord {
+function toIndexedRecord({ offset, bytes, record }: ScannedWalRecord): IndexedWalRecord {
   const { type, crc } = record
   const entry = type === 'entry' ? decodeEntry(record.data ?? EMPTY_BYTES) : null
   const { index, term } = entry?.ok === true ? entry.value : { index: 0, term: 0 }

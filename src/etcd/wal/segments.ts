@@ -1,5 +1,5 @@
 import type { FileSet } from '../../base/file-set.ts'
-import { parseSegmentPath, WAL_DIR } from './segment-name.ts'
+import { parseWalSegmentPath, WAL_DIR } from './segment-name.ts'
 
 export interface WalSegment {
   readonly path: string
@@ -12,9 +12,9 @@ export interface WalSegment {
 }
 
 /** Lists all WAL segments, sorted by name. */
-export function listSegments(files: FileSet): readonly WalSegment[] {
+export function listWalSegments(files: FileSet): readonly WalSegment[] {
   return files.paths().flatMap((path) => {
-    const parsed = parseSegmentPath(path)
+    const parsed = parseWalSegmentPath(path)
     return parsed === null ? [] : [{ path, name: path.slice(WAL_DIR.length + 1), ...parsed }]
   })
 }
@@ -23,14 +23,14 @@ export function listSegments(files: FileSet): readonly WalSegment[] {
  * Returns the WAL segments needed to read the entries after `index`. The result is empty if there are none or one is
  * missing.
  */
-export function findSegmentChain(files: FileSet, index: number): readonly WalSegment[] {
-  return selectSegmentChain(listSegments(files), index)
+export function findWalSegmentsFromIndex(files: FileSet, index: number): readonly WalSegment[] {
+  return selectWalSegmentsFromIndex(listWalSegments(files), index)
 }
 
 /**
  * Selects from sorted segments those needed to read the entries after `index`. The result is empty if one is missing.
  */
-export function selectSegmentChain(all: readonly WalSegment[], index: number): readonly WalSegment[] {
+export function selectWalSegmentsFromIndex(all: readonly WalSegment[], index: number): readonly WalSegment[] {
   const first = all.findLastIndex((segment) => segment.index <= index)
   if (first < 0) return []
   const chain = all.slice(first)

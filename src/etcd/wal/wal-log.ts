@@ -16,9 +16,9 @@ import {
   type WalRecordType,
   type WalSnapshot,
 } from '../../model/pb/walpb.ts'
-import { FRAME_LENGTH_BYTES } from './frame.ts'
-import { type SegmentEnd, type ScannedRecord, walkSegment } from './scan.ts'
-import { listSegments, type WalSegment } from './segments.ts'
+import { WAL_LENGTH_FIELD_BYTES } from './frame.ts'
+import { type WalSegmentEndStatus, type ScannedWalRecord, visitWalSegmentRecords } from './scan.ts'
+import { listWalSegments, type WalSegment } from './segments.ts'
 
 export interface WalFile extends WalSegment {
   readonly size: number
@@ -40,10 +40,10 @@ export interface WalProblem {
  * A read-only index of a member's WAL: all valid records up to the first torn or corrupt one, numbered from 0 across
  * segments. It keeps about 40 bytes per record in memory, and reads record data on demand.
  */
-export class WalLog {
+export class WalRecordIndex {
   readonly files: WalFile[] = []
   /** How the scan of the last segment that was read ended. */
-  end: SegmentEnd = { kind: 'clean' }
+  end: WalSegmentEndStatus = { kind: 'clean' }
   /** The running CRC after the last valid record. */
   crc = 0
   /** The location of a torn write in the last segment, which etcd truncates, or null. */
@@ -74,14 +74,14 @@ export class WalLog {
    */
   constructor(
     files: FileSet,
-    readonly segments: readonly WalSegment[] = listSegments(files),
+    readonly segments: readonly WalSegment[] = listWalSegments(files),
     private readonly kindOf: (entry: Entry) => string = () => '',
   ) {
     for (const [i, segment] of segments.entries()) {
       const source = files.source(segment.path)
       const isLast = i === segments.length - 1
       const firstRow = this.length
-      const scan = walkSegment(source, this.crc, isLast, (record) => this.addRecord(record))
+      const scan = visitWalSegmentRecords(source, this.crc, isLast, (record) => this.addRecord(record))
       const { end, validBytes } = scan
       this.end = end
       this.crc = scan.crc
@@ -166,10 +166,10 @@ export class WalLog {
 
   record(row: number): WalRecord | null {
     const frame = this.frame(row)
-    if (frame.length < FRAME_LENGTH_BYTES) return null
+    if (frame.length < WAL_LENGTH_FIELD_BYTES) return null
     const view = new DataView(frame.buffer, frame.byteOffset, frame.length)
     const record = decodeWalRecord(
-      frame.subarray(FRAME_LENGTH_BYTES, FRAME_LENGTH_BYTES + view.getUint32(0, true)),
+      frame.subarray(WAL_LENGTH_FIELD_BYTES, WAL_LENGTH_FIELD_BYTES + view.getUint32(0, true)),
     )
     return record.ok ? record.value : null
   }
@@ -181,7 +181,7 @@ export class WalLog {
     return entry.ok ? entry.value : null
   }
 
-  private addRecord({ offset, bytes, record }: ScannedRecord): void {
+  private addRecord({ offset, bytes, record }: ScannedWalRecord): void {
     const row = this.length
     const { type } = record
     const data = record.data ?? EMPTY_BYTES

@@ -5,8 +5,8 @@ import type { Entry, HardState } from '../../model/pb/raftpb.ts'
 import { encodeWalMetadata } from '../../model/pb/walpb.ts'
 import { Disk } from '../disk/disk.ts'
 import { purgeOldFiles } from '../disk/purge.ts'
-import { listSegments } from './segments.ts'
-import { WalLog } from './wal-log.ts'
+import { listWalSegments } from './segments.ts'
+import { WalRecordIndex } from './wal-log.ts'
 import { validSnapshotEntries } from './valid-snapshots.ts'
 import { type OpenedWal, Wal } from './wal.ts'
 
@@ -24,7 +24,7 @@ const state = (term: number, commit: number, vote = ID_NONE): HardState => ({ te
 const isSegment = (path: string): boolean => path.endsWith('.wal')
 
 function segmentNames(disk: Disk): string[] {
-  return listSegments(disk).map(({ path }) => path.slice('member/wal/'.length))
+  return listWalSegments(disk).map(({ path }) => path.slice('member/wal/'.length))
 }
 
 function reopened(disk: Disk, segmentBytes?: number): OpenedWal {
@@ -172,7 +172,7 @@ test('a power loss at any byte, even during a segment cut, loses no synced entry
     wal.sync()
     synced = 2 * i
   }
-  expect(listSegments(disk).length).toBeGreaterThan(3)
+  expect(listWalSegments(disk).length).toBeGreaterThan(3)
   expect(tried).toBeGreaterThan(2500)
 })
 
@@ -297,7 +297,7 @@ describe('cutting a segment', () => {
     expect(opened.ok && opened.value.entries.map(({ index }) => index)).toEqual(
       Array.from({ length: 40 }, (_, i) => 91 + i),
     )
-    expect(validSnapshotEntries(new WalLog(disk))).toEqual({
+    expect(validSnapshotEntries(new WalRecordIndex(disk))).toEqual({
       ok: true,
       value: [{ index: 90, term: 1, confState: null }],
     })
@@ -306,7 +306,7 @@ describe('cutting a segment', () => {
   test('releaseLockTo keeps the last segment that starts before the index', () => {
     const { wal, disk } = cutLog(60)
     wal.releaseLockTo(29)
-    const [first, second] = listSegments(disk)
+    const [first, second] = listWalSegments(disk)
     expect([wal.isLocked(first!.path), wal.isLocked(second!.path)]).toEqual([true, true])
     wal.releaseLockTo(30)
     expect([wal.isLocked(first!.path), wal.isLocked(second!.path)]).toEqual([false, true])
@@ -322,9 +322,9 @@ describe('cutting a segment', () => {
 
   test('a missing or corrupt segment fails the open', () => {
     const { disk, wal } = cutLog(90)
-    expect(listSegments(disk).length).toBeGreaterThan(3)
+    expect(listWalSegments(disk).length).toBeGreaterThan(3)
     const missing = disk.clone()
-    missing.remove(listSegments(disk)[1]!.path)
+    missing.remove(listWalSegments(disk)[1]!.path)
     expect(Wal.open(missing)).toEqual({ ok: false, error: { at: 'open', error: 'wal: file not found' } })
     const tail = disk.read(wal.tailPath()).slice()
     tail[10]! ^= 1

@@ -5,16 +5,22 @@ import { encodeEntry, encodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { EMPTY_HARD_STATE, type ConfState, type Entry, type HardState } from '../../model/pb/raftpb.ts'
 import { encodeWalSnapshot, type WalRecordType } from '../../model/pb/walpb.ts'
 import type { Disk } from '../disk/disk.ts'
-import { encodeFrame, FRAME_LENGTH_BYTES } from './frame.ts'
+import { encodeWalFrame, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
 import { closeFilePipeline, preallocateSegment, takePreallocatedSegment } from './file-pipeline.ts'
-import { PageBuffer } from './page-buffer.ts'
-import { readEntriesAt, readWalContents, type WalContents, type WalError, type WalStart } from './read-all.ts'
-import { type WalRepair, repairTail } from './repair.ts'
-import { segmentPath, WAL_DIR } from './segment-name.ts'
-import { findSegmentChain, type WalSegment } from './segments.ts'
-import { WalLog } from './wal-log.ts'
+import { WalPageBuffer } from './page-buffer.ts'
+import {
+  readWalEntriesAtRows,
+  readWalContents,
+  type WalContents,
+  type WalError,
+  type WalStartSnapshot,
+} from './read-all.ts'
+import { type WalRepair, repairWalTail } from './repair.ts'
+import { walSegmentPath, WAL_DIR } from './segment-name.ts'
+import { findWalSegmentsFromIndex, type WalSegment } from './segments.ts'
+import { WalRecordIndex } from './wal-log.ts'
 
-export const DEFAULT_SEGMENT_BYTES = 64_000_000
+export const DEFAULT_WAL_SEGMENT_BYTES = 64_000_000
 
 export interface WalSaveResult {
   /** Bytes written by this save, including the header records of a new segment. */
@@ -38,7 +44,7 @@ export interface OpenedWal {
 }
 
 const EMPTY = new Uint8Array(0)
-const FROM_THE_START: WalStart = { index: 0, term: 0 }
+const FROM_THE_START: WalStartSnapshot = { index: 0, term: 0 }
 
 /**
  * A member's write-ahead log. Writes go to the disk's page cache and become durable only on `sync`.
@@ -50,7 +56,7 @@ export class Wal {
   private state = EMPTY_HARD_STATE
   /** Path of the previous segment while the cut is not yet synced, otherwise null. */
   private unsyncedPrevious: string | null = null
-  private pages = new PageBuffer(0)
+  private pages = new WalPageBuffer(0)
   /** The locked segments in order, ending with the tail. Earlier segments may be purged. */
   private locks: readonly WalSegment[]
   /** Number of files taken from the file pipeline, which determines the next one's name. */
@@ -66,7 +72,7 @@ export class Wal {
   }
 
   /** Creates and syncs a new WAL that starts with a CRC record, the metadata and an empty snapshot record. */
-  static create(disk: Disk, metadata: Uint8Array, segmentBytes = DEFAULT_SEGMENT_BYTES): Wal {
+  static create(disk: Disk, metadata: Uint8Array, segmentBytes = DEFAULT_WAL_SEGMENT_BYTES): Wal {
     const wal = new Wal(disk, metadata, segmentBytes, segmentAt(0, 0))
     disk.create(wal.tail.path)
     disk.allocate(wal.tail.path, segmentBytes)
@@ -84,19 +90,19 @@ export class Wal {
    */
   static open(
     disk: Disk,
-    start: WalStart = FROM_THE_START,
-    segmentBytes = DEFAULT_SEGMENT_BYTES,
+    start: WalStartSnapshot = FROM_THE_START,
+    segmentBytes = DEFAULT_WAL_SEGMENT_BYTES,
   ): Result<OpenedWal, WalError> {
-    const log = new WalLog(disk, findSegmentChain(disk, start.index))
+    const log = new WalRecordIndex(disk, findWalSegmentsFromIndex(disk, start.index))
     const read = readWalContents(log, start)
     return read.ok ? ok(Wal.resume(disk, log, read.value, segmentBytes)) : read
   }
 
   /** Opens a WAL that has already been read for appending, and repairs a torn tail. */
-  static resume(disk: Disk, log: WalLog, contents: WalContents, segmentBytes: number): OpenedWal {
+  static resume(disk: Disk, log: WalRecordIndex, contents: WalContents, segmentBytes: number): OpenedWal {
     const { metadata, hardState, chain, rows } = contents
     const tail = defined(chain.at(-1), 'a WAL that was read has a segment')
-    const repaired = repairTail(disk, tail.path, log)
+    const repaired = repairWalTail(disk, tail.path, log)
     disk.allocate(tail.path, segmentBytes)
     preallocateSegment(disk, 0, segmentBytes)
     const wal = new Wal(disk, metadata ?? EMPTY, segmentBytes, tail)
@@ -104,8 +110,8 @@ export class Wal {
     wal.crc = log.crc
     wal.lastIndex = contents.lastIndex
     wal.state = hardState
-    wal.pages = new PageBuffer(disk.fileLength(tail.path))
-    return { wal, metadata, hardState, entries: readEntriesAt(log, rows), repaired }
+    wal.pages = new WalPageBuffer(disk.fileLength(tail.path))
+    return { wal, metadata, hardState, entries: readWalEntriesAtRows(log, rows), repaired }
   }
 
   /** Returns a copy of this WAL that uses `disk`, which must be a clone of its current disk. */
@@ -189,7 +195,10 @@ export class Wal {
 
   /** Returns the total bytes written to all segments. */
   bytes(): number {
-    return findSegmentChain(this.disk, 0).reduce((sum, { path }) => sum + this.disk.fileLength(path), 0)
+    return findWalSegmentsFromIndex(this.disk, 0).reduce(
+      (sum, { path }) => sum + this.disk.fileLength(path),
+      0,
+    )
   }
 
   private writeState(state: HardState): number {
@@ -199,10 +208,10 @@ export class Wal {
 
   private write(type: WalRecordType, data: Uint8Array | null): number {
     this.crc = crc32c(data ?? EMPTY, this.crc)
-    const frame = encodeFrame({ type, crc: this.crc, data })
+    const frame = encodeWalFrame({ type, crc: this.crc, data })
     this.disk.append(this.tail.path, frame)
-    this.pages.write(FRAME_LENGTH_BYTES)
-    this.pages.write(frame.length - FRAME_LENGTH_BYTES)
+    this.pages.write(WAL_LENGTH_FIELD_BYTES)
+    this.pages.write(frame.length - WAL_LENGTH_FIELD_BYTES)
     return frame.length
   }
 
@@ -218,7 +227,7 @@ export class Wal {
     this.tail = segmentAt(seq + 1, index)
     takePreallocatedSegment(this.disk, this.cuts++, this.tail.path, this.segmentBytes)
     this.locks = [...this.locks, this.tail]
-    this.pages = new PageBuffer(0)
+    this.pages = new WalPageBuffer(0)
     let bytes = this.write('crc', null) + this.write('metadata', this.metadata)
     if (!isEmpty(this.state)) bytes += this.writeState(this.state)
     this.pages.flush()
@@ -227,7 +236,7 @@ export class Wal {
 }
 
 function segmentAt(seq: number, index: number): WalSegment {
-  const path = segmentPath(seq, index)
+  const path = walSegmentPath(seq, index)
   return { path, name: path.slice(WAL_DIR.length + 1), seq, index }
 }
 

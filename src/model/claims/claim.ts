@@ -1,7 +1,7 @@
-import type { LogPoint, ProgressState } from '../pb/raft-state.ts'
+import type { TermAndIndex, ProgressState } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { ProposalDrop } from '../events/clients.ts'
+import type { DroppedProposal } from '../events/clients.ts'
 import type { CaptionedEventKind } from '../events/event-specs.ts'
 import type { TraceEventOf } from '../events/trace.ts'
 
@@ -10,28 +10,28 @@ import type { TraceEventOf } from '../events/trace.ts'
  * `i18n/why`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
  * compiler requires both.
  */
-export type Claim = ClaimedEvent | StateFact
+export type Claim = EventClaim | ClusterStateClaim
 
-export type ClaimOf<K extends Claim['kind']> = Extract<Claim, { readonly kind: K }>
+export type ClaimOfKind<K extends Claim['kind']> = Extract<Claim, { readonly kind: K }>
 
 /**
  * Kinds of events that have a caption and so count as claims. Invariant violations are excluded, because a checker
  * reports them.
  */
-export type ClaimedKind = Exclude<CaptionedEventKind, 'violation'>
-export type ClaimedEvent = TraceEventOf<ClaimedKind>
+export type ClaimEventKind = Exclude<CaptionedEventKind, 'violation'>
+export type EventClaim = TraceEventOf<ClaimEventKind>
 
 /**
  * A claim about cluster state rather than an event. It holds at the displayed time, or right after the event being
  * explained.
  */
-export type StateFact =
-  | EntryStatus
-  | IdleStatus
+export type ClusterStateClaim =
+  | EntryReplicationStatus
+  | IdleClusterStatus
   | PeerProgress
   | VoterTally
-  | WriteStatus
-  | ({ readonly kind: 'dropped-write' } & ProposalDrop)
+  | UnansweredWriteStatus
+  | ({ readonly kind: 'dropped-write' } & DroppedProposal)
   | WriteOutcome
   /**
    * The voters' match indexes as known to the leader, highest first. The one at `position` sets the commit index, `to`.
@@ -82,12 +82,12 @@ export type StateFact =
       readonly lost: boolean
     }
 
-export type StateFactKind = StateFact['kind']
+export type ClusterStateClaimKind = ClusterStateClaim['kind']
 
 /** The replication and commit status of one log entry across the cluster. */
-export interface EntryStatus extends LogPoint {
+export interface EntryReplicationStatus extends TermAndIndex {
   readonly kind: 'entry'
-  readonly fate: EntryFate
+  readonly fate: EntryCommitStatus
   /**
    * Voters that have the entry on disk, in member order. Includes stopped members, because a disk outlives its process.
    */
@@ -134,7 +134,7 @@ export interface JointHalfTally {
  * - `rivalled`: a later leader lacks it.
  * - `leaderless`: no current leader has it.
  */
-export type EntryFate =
+export type EntryCommitStatus =
   | 'committed'
   | 'struck'
   | 'lost'
@@ -146,7 +146,7 @@ export type EntryFate =
   | 'leaderless'
 
 /** The cluster's status while there is no event to narrate: which member is leader, or why there is none. */
-export type IdleStatus = { readonly kind: 'calm' } & (
+export type IdleClusterStatus = { readonly kind: 'calm' } & (
   | {
       readonly state: 'no-quorum'
       readonly running: number
@@ -221,7 +221,7 @@ export interface VoterTally {
  * The status of a write when its client stopped waiting. While it is uncommitted, `members` lists the logs that contain
  * it.
  */
-export interface WriteStatus extends LogPoint {
+export interface UnansweredWriteStatus extends TermAndIndex {
   readonly kind: 'write'
   readonly request: number
   readonly status: 'nowhere' | 'uncommitted' | 'committed'
@@ -229,7 +229,7 @@ export interface WriteStatus extends LogPoint {
 }
 
 /** The eventual outcome of a client's write: committed at `revision`, or replaced by another committed entry. */
-export interface WriteOutcome extends LogPoint {
+export interface WriteOutcome extends TermAndIndex {
   readonly kind: 'came'
   readonly request: number
   readonly outcome: 'committed' | 'struck'

@@ -4,7 +4,7 @@ import type { Name } from '../name.ts'
  * Lines in the engine's source where key decisions are made. Each gives the file under `src/etcd`, the start of the
  * enclosing function and the start of the line. The full text is extracted from the source at build time.
  */
-export const DECISION_SITES = {
+export const DECISION_SOURCE_LINES = {
   'up-to-date': { file: 'raft/raft-log.ts', from: 'isUpToDate(', line: 'return theirs.term' },
   'vote-check-off': {
     file: 'raft/campaign.ts',
@@ -79,18 +79,18 @@ export const DECISION_SITES = {
   Record<string, { readonly file: string; readonly from: string; readonly line: string }>
 >
 
-export type DecisionSite = keyof typeof DECISION_SITES
+export type DecisionSourceLineId = keyof typeof DECISION_SOURCE_LINES
 
 /**
  * The value of a variable in a displayed source line: a number, boolean, member name or identifier, or null for none.
  */
-export type CodeValue = number | boolean | Name | null
+export type SourceVariableValue = number | boolean | Name | null
 
 /** The source line that made a decision, with the values its variables had in this run. */
-export interface CodeDecision {
-  readonly site: DecisionSite
+export interface SourceLineDecision {
+  readonly site: DecisionSourceLineId
   /** Values keyed by variable or call expression, as spelled in the source line. */
-  readonly values: Readonly<Record<string, CodeValue>>
+  readonly values: Readonly<Record<string, SourceVariableValue>>
   /** The value that the line evaluated to in this run. */
-  readonly result: CodeValue
+  readonly result: SourceVariableValue
 }

@@ -2,7 +2,7 @@ import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
 /** One sample of a leader-failover experiment, which runs the same leader crash under many seeds. */
-export interface Outage {
+export interface FailoverSample {
   readonly seed: number
   /** Time from the crash until another member became leader. */
   readonly micros: SimMicros
@@ -17,18 +17,18 @@ export interface Outage {
  * The user-adjustable settings of the failover experiment: minimum election timeout and network round trip (both in
  * ms), and PreVote.
  */
-export interface OutageSettings {
+export interface FailoverSettings {
   readonly electionMs: number
   readonly roundTripMs: number
   readonly preVote: boolean
 }
 
 /** Converts failover settings to the setting overrides that a story accepts. */
-export function outageSettingsToOverrides({
+export function failoverSettingsToOverrides({
   electionMs,
   roundTripMs,
   preVote,
-}: OutageSettings): Readonly<Record<string, string>> {
+}: FailoverSettings): Readonly<Record<string, string>> {
   return {
     electionMs: String(electionMs),
     latencyMs: String(Math.round(roundTripMs / 2)),

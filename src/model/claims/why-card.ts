@@ -1,24 +1,24 @@
 import type { ClusterConfig, SafetyRule } from '../recording/config.ts'
 import { ETCD_BUGS, bugsInRelease, type EtcdBug } from '../releases/bugs.ts'
-import type { Claim, VoterTally, StateFact } from './claim.ts'
+import type { Claim, VoterTally, ClusterStateClaim } from './claim.ts'
 
 /** The explanation shown when the user asks "why?". It consists only of claims, so all of it can be verified. */
 export interface WhyCardData {
   /** The claim being explained. The card's question and reason are rendered from it. */
   readonly subject: Claim
   /** Related facts, including later outcomes, which are labeled as such. */
-  readonly relatedFacts: readonly StateFact[]
+  readonly relatedFacts: readonly ClusterStateClaim[]
   /**
    * The voter tallies, if a quorum decided the outcome: one per half of a joint configuration that needed a majority.
    */
   readonly counts: readonly VoterTally[]
-  readonly rule: CitedRule
+  readonly rule: WhyCardRuleId
 }
 
 /**
  * The ID of a general rule that a why-card cites. `tests/support/claims/rules.ts` verifies each rule against every run.
  */
-export type CitedRule = keyof typeof CITED_RULES
+export type WhyCardRuleId = keyof typeof WHY_CARD_RULES
 
 interface RuleReferences {
   /** Section of the Raft paper; `thesis` is the section of Ongaro's thesis. */
@@ -45,7 +45,7 @@ const DURABILITY_RULES = [
 ] as const
 
 /** All rules that why-cards can cite, with references to the Raft paper, the thesis and etcd. */
-export const CITED_RULES = {
+export const WHY_CARD_RULES = {
   'one-vote': {
     needs: ['fsync-before-answer', 'persist-vote', 'stale-log-vote-check'],
     raft: '§5.2, §5.4.1',
@@ -133,15 +133,18 @@ export const CITED_RULES = {
 } as const satisfies Readonly<Record<string, RuleReferences>>
 
 /** Returns the etcd issue numbers of the bugs in the configured release that can break `rule`. */
-export function findBugsBreakingRule(rule: CitedRule, { release }: ClusterConfig): readonly number[] {
-  const { invariants = [] }: RuleReferences = CITED_RULES[rule]
+export function findBugsBreakingRule(rule: WhyCardRuleId, { release }: ClusterConfig): readonly number[] {
+  const { invariants = [] }: RuleReferences = WHY_CARD_RULES[rule]
   return [...bugsInRelease(release)]
     .map((name): EtcdBug => ETCD_BUGS[name])
     .flatMap(({ violates, issue }) => (issue !== null && invariants.includes(violates) ? [issue] : []))
 }
 
 /** Returns the safety rules that `rule` depends on but that are disabled in `config`. */
-export function findDisabledPrerequisites(rule: CitedRule, config: ClusterConfig): readonly SafetyRule[] {
-  const { needs = [] }: RuleReferences = CITED_RULES[rule]
+export function findDisabledPrerequisiteRules(
+  rule: WhyCardRuleId,
+  config: ClusterConfig,
+): readonly SafetyRule[] {
+  const { needs = [] }: RuleReferences = WHY_CARD_RULES[rule]
   return needs.filter((one) => config.rulesOff.includes(one))
 }

@@ -7,7 +7,7 @@ import type { Name } from '../input/input.ts'
  * The initial disk contents of a run that starts from imported data dirs. `ClusterConfig.dataDirs` stores them as one
  * string: a protobuf message, deflated and base64url-encoded.
  */
-export interface DataDirs {
+export interface ImportedDataDirs {
   readonly clusterId: Id64
   /** Log index of the last membership change that `initialCluster` already reflects. */
   readonly confChangeIndex: number
@@ -26,10 +26,10 @@ export interface DataDirMember {
   /** Whether the member has never started, so that its first process joins the cluster. */
   readonly unstarted: boolean
   /** The member's files. If empty, its data dir was not imported and it is not started. */
-  readonly files: readonly DataDirFile[]
+  readonly files: readonly DataDirFileBytes[]
 }
 
-export interface DataDirFile {
+export interface DataDirFileBytes {
   /** Path relative to the data dir: `member/wal/…` or `member/snap/…`. */
   readonly path: string
   readonly bytes: Uint8Array
@@ -38,15 +38,15 @@ export interface DataDirFile {
 /**
  * Returns the parsed data dirs of a config, or null if the run starts with empty disks. Call `validateDataDirs` first.
  */
-export function getDataDirs(config: ClusterConfig): DataDirs | null {
+export function getDataDirs(config: ClusterConfig): ImportedDataDirs | null {
   if (config.dataDirs === undefined) return null
   return defined(PARSED.get(config), 'the data dirs of a recording were parsed when it was read')
 }
 
 /** Caches the parsed data dirs of a config. Only `parse-data-dirs.ts` should call this. */
-export function cacheDataDirs(config: ClusterConfig, dirs: DataDirs): void {
+export function cacheDataDirs(config: ClusterConfig, dirs: ImportedDataDirs): void {
   PARSED.set(config, dirs)
 }
 
 /** Parsed data dirs per (immutable) config, so that starting a run does not need the lazily loaded parser. */
-const PARSED = new WeakMap<ClusterConfig, DataDirs>()
+const PARSED = new WeakMap<ClusterConfig, ImportedDataDirs>()

@@ -12,7 +12,7 @@ export type DataDirWarning =
   /** Only `here` of the voters' data dirs are present, too few to elect a leader. */
   | { readonly kind: 'no-quorum'; readonly here: number; readonly voters: number }
   /** The directories belong to different clusters. */
-  | { readonly kind: 'other-cluster'; readonly clusters: readonly ClusterDirs[] }
+  | { readonly kind: 'other-cluster'; readonly clusters: readonly DataDirsOfCluster[] }
   /** Several directories belong to the same member. */
   | { readonly kind: 'same-member'; readonly dirs: readonly string[] }
   /** The directory belongs to a member that was removed from the cluster. */
@@ -41,7 +41,7 @@ export type DataDirWarning =
   /** etcd 3.7 crashes on `entry`. It skips that entry once 3.6 has written a snapshot. */
   | { readonly kind: 'snapshot-before-3.7'; readonly entry: number }
 
-export interface ClusterDirs {
+export interface DataDirsOfCluster {
   readonly cluster: string
   readonly dirs: readonly string[]
 }

@@ -1,12 +1,12 @@
 import { fromBase64url } from '../../base/base64url.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { err, type Result } from '../../base/result.ts'
-import { decodeProto, type WireReader } from '../pb/wire.ts'
+import { decodeProto, type ProtoWireReader } from '../pb/wire.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 import {
-  type DataDirFile,
+  type DataDirFileBytes,
   type DataDirMember,
-  type DataDirs,
+  type ImportedDataDirs,
   cacheDataDirs,
   MEMBERSHIP_STATUSES,
 } from './data-dirs.ts'
@@ -18,8 +18,8 @@ export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024
 
 const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
 
-/** Parses and validates the output of `printDataDirs` for the given member names, using bounded memory. */
-export function parseDataDirs(text: string, names: readonly Name[]): Result<DataDirs> {
+/** Parses and validates the output of `encodeDataDirs` for the given member names, using bounded memory. */
+export function parseDataDirs(text: string, names: readonly Name[]): Result<ImportedDataDirs> {
   const bytes = fromBase64url(text)
   const message = bytes === null ? 'broken' : inflateBounded(bytes, MAX_DATA_DIRS_BYTES + METADATA_BYTES)
   if (typeof message === 'string') return err(DAMAGED_MESSAGE)
@@ -41,7 +41,7 @@ const METADATA_BYTES = 1024 * 1024
 const FILE_PATH = /^member\/(wal|snap)\/[\w.-]{1,100}$/
 const MAX_FILES = 1000
 
-function areValidFiles(files: readonly DataDirFile[]): boolean {
+function areValidFiles(files: readonly DataDirFileBytes[]): boolean {
   return (
     files.length <= MAX_FILES &&
     files.every(({ path }) => FILE_PATH.test(path)) &&
@@ -58,7 +58,7 @@ export function validateDataDirs(config: ClusterConfig): string | null {
   return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
 }
 
-function readDirs(fields: WireReader): DataDirs {
+function readDirs(fields: ProtoWireReader): ImportedDataDirs {
   const dirs = {
     clusterId: ID_NONE,
     confChangeIndex: 0,
@@ -75,14 +75,14 @@ function readDirs(fields: WireReader): DataDirs {
   return dirs
 }
 
-function readMember(fields: WireReader): DataDirMember {
+function readMember(fields: ProtoWireReader): DataDirMember {
   let [name, id, membership, unstarted]: [Name, Id64, DataDirMember['membership'], boolean] = [
     '',
     ID_NONE,
     'voter',
     false,
   ]
-  const files: DataDirFile[] = []
+  const files: DataDirFileBytes[] = []
   while (fields.next()) {
     if (fields.field === 1) name = fields.string()
     else if (fields.field === 2) id = fields.id()
@@ -94,7 +94,7 @@ function readMember(fields: WireReader): DataDirMember {
   return { name, id, membership, unstarted, files }
 }
 
-function readFile(fields: WireReader): DataDirFile {
+function readFile(fields: ProtoWireReader): DataDirFileBytes {
   let path = ''
   let bytes: Uint8Array = new Uint8Array(0)
   while (fields.next()) {

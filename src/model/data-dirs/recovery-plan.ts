@@ -30,12 +30,12 @@ export interface RecoveryStep {
 }
 
 /** Consecutive recovery steps that run on the same machine. */
-export interface MachineSteps {
+export interface MachineRecoverySteps {
   readonly on: Name
   readonly steps: readonly RecoveryStep[]
 }
 
-export function groupStepsByMachine({ steps }: RecoveryPlan): readonly MachineSteps[] {
+export function groupRecoveryStepsByMachine({ steps }: RecoveryPlan): readonly MachineRecoverySteps[] {
   const blocks: { on: Name; steps: RecoveryStep[] }[] = []
   for (const step of steps) {
     const last = blocks.at(-1)

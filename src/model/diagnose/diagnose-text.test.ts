@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
-import { reportedMemberName, summarizeCluster, type Diagnosis } from './diagnosis.ts'
-import { diagnoseText } from './diagnose-text.ts'
+import { diagnosedMemberName, summarizeDiagnosedCluster, type PastedTextDiagnosis } from './diagnosis.ts'
+import { diagnosePastedText } from './diagnose-text.ts'
 import { KNOWN_ERROR_IDS, matchKnownError } from './known-errors.ts'
-import { getLanguage } from '../../web/i18n/translator.ts'
+import { getLanguagePack } from '../../web/i18n/translator.ts'
 
 /** etcdctl output captured from three real servers of each release: all up, one killed, and two killed. */
 const FIXTURES_DIR = new URL('../../../tests/fixtures/pasted/', import.meta.url)
@@ -16,8 +16,8 @@ const SESSIONS = readdirSync(FIXTURES_DIR).map((file) => {
   return [file.replace('.json', ''), texts] as const
 })
 
-function read(text: string): Diagnosis {
-  const diagnosis = diagnoseText(text)
+function read(text: string): PastedTextDiagnosis {
+  const diagnosis = diagnosePastedText(text)
   if (!diagnosis.ok) throw new Error(diagnosis.error)
   return diagnosis.value
 }
@@ -25,7 +25,7 @@ function read(text: string): Diagnosis {
 test.each(SESSIONS)('every output format of etcdctl %s describes the same cluster', (release, texts) => {
   for (const [name, text] of Object.entries(texts)) {
     const diagnosis = read(text)
-    const { voters, up, leader, releases } = summarizeCluster(diagnosis)
+    const { voters, up, leader, releases } = summarizeDiagnosedCluster(diagnosis)
     expect([voters, up], name).toEqual([3, name.includes('noleader') ? 1 : name.includes('down') ? 2 : 3])
     if (!name.startsWith('status')) continue
     expect(releases, name).toEqual([release])
@@ -38,8 +38,12 @@ test('merges endpoint status and member list into names, addresses and the leade
   const [, texts = {}] = SESSIONS.at(-1) ?? []
   for (const form of ['simple', 'table', 'json', 'fields']) {
     const diagnosis = read(`${texts['status table']}\n${texts[`members ${form}`]}`)
-    expect(diagnosis.members.map(reportedMemberName).toSorted(), form).toEqual(['infra1', 'infra2', 'infra3'])
-    expect(summarizeCluster(diagnosis).leader?.name).toBe('infra3')
+    expect(diagnosis.members.map(diagnosedMemberName).toSorted(), form).toEqual([
+      'infra1',
+      'infra2',
+      'infra3',
+    ])
+    expect(summarizeDiagnosedCluster(diagnosis).leader?.name).toBe('infra3')
   }
 })
 
@@ -71,10 +75,10 @@ test.each([
 test('when two members report being leader, the higher term wins and the other is not counted as up', () => {
   const status = (index: number, leads: boolean, term: number): string =>
     `10.0.0.${index}:2379, 8e9e05c5216469${index}d, 3.5.33, 25 kB, ${leads}, false, ${term}, 9300, 9300, `
-  const { leader, deposed, up } = summarizeCluster(
+  const { leader, deposed, up } = summarizeDiagnosedCluster(
     read([status(1, true, 4), status(2, true, 5), status(3, false, 5)].join('\n')),
   )
-  expect([leader?.endpoint, deposed.map(reportedMemberName), up]).toEqual([
+  expect([leader?.endpoint, deposed.map(diagnosedMemberName), up]).toEqual([
     '10.0.0.2:2379',
     ['10.0.0.1:2379'],
     2,
@@ -114,29 +118,29 @@ test("finds status responses nested in another tool's report", () => {
 
 test('rejects unrecognized, empty and truncated input', () => {
   const [, texts = {}] = SESSIONS[0] ?? []
-  expect(diagnoseText('hello')).toEqual({ ok: false, error: 'unknown' })
-  expect(diagnoseText(' \n')).toEqual({ ok: false, error: 'unknown' })
-  expect(diagnoseText((texts['status json'] ?? '').slice(0, 150))).toEqual({ ok: false, error: 'cut' })
+  expect(diagnosePastedText('hello')).toEqual({ ok: false, error: 'unknown' })
+  expect(diagnosePastedText(' \n')).toEqual({ ok: false, error: 'unknown' })
+  expect(diagnosePastedText((texts['status json'] ?? '').slice(0, 150))).toEqual({ ok: false, error: 'cut' })
 })
 
 test('every known error has text in each language, and a specific pattern wins over a general one', () => {
   for (const id of KNOWN_ERROR_IDS)
-    for (const lang of LANGS) expect(getLanguage(lang).catalogs.diagnosis[`says-${id}`]).not.toBe('')
+    for (const lang of LANGS) expect(getLanguagePack(lang).catalogs.diagnosis[`says-${id}`]).not.toBe('')
   expect(matchKnownError('etcdserver: request timed out, possibly due to previous leader failure')).toBe(
     'elections',
   )
 })
 
 test('a self-reported leader is stale if another member has applied a higher term', () => {
-  const { leader, deposed, knowsLeader } = summarizeCluster(
+  const { leader, deposed, knowsLeader } = summarizeDiagnosedCluster(
     read(`10.0.0.1:2379, 8e9e05c52164691d, 3.5.33, 25 kB, true, false, 4, 90, 90,
 10.0.0.2:2379, 8e9e05c52164692d, 3.5.33, 25 kB, false, false, 5, 93, 93, `),
   )
-  expect([leader, deposed.map(reportedMemberName), knowsLeader]).toEqual([null, ['10.0.0.1:2379'], false])
+  expect([leader, deposed.map(diagnosedMemberName), knowsLeader]).toEqual([null, ['10.0.0.1:2379'], false])
 })
 
 const knownErrorIdsIn = (text: string): readonly string[] => {
-  const pasted = diagnoseText(text)
+  const pasted = diagnosePastedText(text)
   return pasted.ok ? pasted.value.knownErrors.map(({ id }) => id) : []
 }
 
@@ -166,9 +170,9 @@ describe('does not infer more than the input shows', () => {
     deposed: number
     errorIds: readonly string[]
   } {
-    const pasted = diagnoseText(lines.join('\n'))
+    const pasted = diagnosePastedText(lines.join('\n'))
     if (!pasted.ok) throw new Error(pasted.error)
-    const { up, voters, deposed } = summarizeCluster(pasted.value)
+    const { up, voters, deposed } = summarizeDiagnosedCluster(pasted.value)
     return { up, voters, deposed: deposed.length, errorIds: pasted.value.knownErrors.map(({ id }) => id) }
   }
   const unhealthyLines = (why: string): readonly string[] =>

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/big-json.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parseMetricSample, membersFromMetrics } from './metric-samples.ts'
-import type { Diagnosis, ReportedMember, KnownErrorMatch } from './diagnosis.ts'
+import type { PastedTextDiagnosis, DiagnosedMember, KnownErrorMatch } from './diagnosis.ts'
 import { type EtcdctlRow, splitEtcdctlOutput } from './split-etcdctl-output.ts'
 import { pickTimestampParser, parseLogTimestamp } from './log-timestamp.ts'
 import { KNOWN_ERROR_IDS, type KnownErrorId, matchKnownError } from './known-errors.ts'
@@ -17,7 +17,7 @@ export type DiagnosisError = 'unknown' | 'cut' | 'tooLong'
  * Diagnoses pasted text: any mix of `endpoint status`, `endpoint health` and `member list` output, log lines, errors
  * and alert names.
  */
-export function diagnoseText(text: string): Result<Diagnosis, DiagnosisError> {
+export function diagnosePastedText(text: string): Result<PastedTextDiagnosis, DiagnosisError> {
   if (text.length > MAX_TEXT_LENGTH) return err('tooLong')
   const builder = new DiagnosisBuilder()
   const { rows, documents, lines } = splitEtcdctlOutput(text)
@@ -35,7 +35,7 @@ export function diagnoseText(text: string): Result<Diagnosis, DiagnosisError> {
   return ok({ members, knownErrors })
 }
 
-const UNKNOWN: ReportedMember = {
+const UNKNOWN: DiagnosedMember = {
   id: null,
   cluster: null,
   name: null,
@@ -62,7 +62,7 @@ const RETRIES = /^retrying of unary invoker failed/
 const HAS_ANSWERED = /Active Alarm|etcdserver: (?!no leader|request timed out|server stopped)/
 
 class DiagnosisBuilder {
-  members: readonly ReportedMember[] = []
+  members: readonly DiagnosedMember[] = []
   /** Distinct hashes, keyed by what was hashed: `revision 100`, plus the compact revision if reported. */
   private readonly hashes = new Map<string, Set<string>>()
   private readonly matched = new Map<KnownErrorId, { line: string; times: number; at: number | null }>()
@@ -295,8 +295,8 @@ class DiagnosisBuilder {
   }
 
   /** Merges new information into the member with the same ID or endpoint, or adds a new member. */
-  member(update: Partial<ReportedMember>): void {
-    const isSameMember = (one: ReportedMember): boolean =>
+  member(update: Partial<DiagnosedMember>): void {
+    const isSameMember = (one: DiagnosedMember): boolean =>
       (update.id != null && update.id === one.id) ||
       (update.endpoint != null &&
         (update.endpoint === one.endpoint ||

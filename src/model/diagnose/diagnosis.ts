@@ -2,7 +2,7 @@ import { quorumSize } from '../../base/quorum.ts'
 import type { KnownErrorId } from './known-errors.ts'
 
 /** The state of one member according to the pasted text. A null field means that the text does not say. */
-export interface ReportedMember {
+export interface DiagnosedMember {
   /** The member ID in hex, as etcd prints it. */
   readonly id: string | null
   /** The ID of the member's cluster, in decimal. */
@@ -34,21 +34,21 @@ export interface KnownErrorMatch {
 }
 
 /** The members and known errors recognized in text that the user pasted. */
-export interface Diagnosis {
-  readonly members: readonly ReportedMember[]
+export interface PastedTextDiagnosis {
+  readonly members: readonly DiagnosedMember[]
   /** The known errors found, most urgent first. */
   readonly knownErrors: readonly KnownErrorMatch[]
 }
 
 /** The cluster's health, derived from the reported members alone. */
-export interface ClusterSummary {
+export interface DiagnosedClusterHealth {
   readonly voters: number
   readonly quorum: number
   /** The number of voters that respond. */
   readonly up: number
-  readonly leader: ReportedMember | null
+  readonly leader: DiagnosedMember | null
   /** Stale leaders: members that report being leader in an older term and have not heard of the newer one. */
-  readonly deposed: readonly ReportedMember[]
+  readonly deposed: readonly DiagnosedMember[]
   /** Whether the text shows which member is leader, or that there is none. */
   readonly knowsLeader: boolean
   /** Whether the text covers a single member and does not show the cluster size. */
@@ -59,7 +59,7 @@ export interface ClusterSummary {
   readonly releases: readonly string[]
 }
 
-export function summarizeCluster({ members }: Diagnosis): ClusterSummary {
+export function summarizeDiagnosedCluster({ members }: PastedTextDiagnosis): DiagnosedClusterHealth {
   const voters = members.filter(({ learner }) => !learner)
   const furthest = Math.max(...members.map(({ index }) => index ?? 0))
   const leading = members.filter(({ leads }) => leads === true)
@@ -88,7 +88,7 @@ export function summarizeCluster({ members }: Diagnosis): ClusterSummary {
 }
 
 /** Returns a display name for a member: its name, or else its endpoint, peer URL or ID. */
-export function reportedMemberName({ name, endpoint, id, peerUrls }: ReportedMember): string {
+export function diagnosedMemberName({ name, endpoint, id, peerUrls }: DiagnosedMember): string {
   return name ?? endpoint ?? peerUrls[0] ?? id ?? '?'
 }
 

@@ -1,4 +1,4 @@
-import type { ReportedMember } from './diagnosis.ts'
+import type { DiagnosedMember } from './diagnosis.ts'
 
 /** One sample from a member's `/metrics`. Samples are treated as data, even if their names look like error messages. */
 
@@ -20,7 +20,7 @@ export function parseMetricSample(line: string): MetricSample | null {
  * Groups metric samples into members by their `instance` label. Without that label, a repeated series starts the next
  * member.
  */
-export function membersFromMetrics(samples: readonly MetricSample[]): readonly Partial<ReportedMember>[] {
+export function membersFromMetrics(samples: readonly MetricSample[]): readonly Partial<DiagnosedMember>[] {
   const members: { readonly instance: string | null; readonly series: Map<string, MetricSample> }[] = []
   for (const sample of samples) {
     if (!sample.name.startsWith('etcd_')) continue

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import { LabRunner } from '../../sim/script/lab-runner.ts'
-import { Player } from '../../sim/cluster/player.ts'
+import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { parseLabScript } from '../script/lab-script.ts'
-import { diagnoseText } from './diagnose-text.ts'
-import { reproduceCluster } from './reproduction.ts'
+import { diagnosePastedText } from './diagnose-text.ts'
+import { reproduceDiagnosedCluster } from './reproduction.ts'
 
 const PASTED = `etcd-0:2379, 8e9e05c52164694d, 3.5.33, 25 kB, false, false, 4, 9300, 9300,
 etcd-1:2379, 91bc3c398fb3c146, 3.5.33, 25 kB, true, false, 4, 9300, 9300,
@@ -13,10 +13,10 @@ etcd-3:2379, aa8b46bffb766e18, 3.5.33, 25 kB, false, false, 4, 9300, 9300,
 Failed to get the status of endpoint etcd-4:2379 (context deadline exceeded)`
 
 test('the simulated cluster starts in the state of the pasted one', () => {
-  const diagnosis = diagnoseText(PASTED)
-  const reproduction = diagnosis.ok ? reproduceCluster(diagnosis.value) : null
+  const diagnosis = diagnosePastedText(PASTED)
+  const reproduction = diagnosis.ok ? reproduceDiagnosedCluster(diagnosis.value) : null
   if (reproduction === null) throw new Error('the cluster can be reproduced')
-  const player = Player.start(reproduction.recording)
+  const player = RecordingPlayer.start(reproduction.recording)
   player.runTo(reproduction.at)
   const { sim } = player
   const leader = sim.leader()
@@ -39,12 +39,12 @@ test('the simulated cluster starts in the state of the pasted one', () => {
 test('a reproduced NOSPACE cluster rejects writes until space is freed and the alarm is disarmed', () => {
   const alarm = 'memberID:10501334649042878790 alarm:NOSPACE '
   const diagnosis =
-    diagnoseText(`etcd-0:2379, 8e9e05c52164694d, 3.5.33, 2.1 GB, false, false, 4, 9290, 9290, ${alarm}
+    diagnosePastedText(`etcd-0:2379, 8e9e05c52164694d, 3.5.33, 2.1 GB, false, false, 4, 9290, 9290, ${alarm}
 etcd-1:2379, 91bc3c398fb3c146, 3.5.33, 2.1 GB, true, false, 4, 9300, 9300, ${alarm}
 etcd-2:2379, fd422379fda50e48, 3.5.33, 2.1 GB, false, false, 4, 9300, 9300, ${alarm}`)
-  const reproduction = diagnosis.ok ? reproduceCluster(diagnosis.value) : null
+  const reproduction = diagnosis.ok ? reproduceDiagnosedCluster(diagnosis.value) : null
   if (reproduction === null) throw new Error('the cluster can be reproduced')
-  const player = Player.start(reproduction.recording)
+  const player = RecordingPlayer.start(reproduction.recording)
   player.runTo(reproduction.at)
   const alarms = player.sim.leader()?.server?.api.alarms
   expect(alarms?.[0]?.alarm).toBe('NOSPACE')
@@ -52,7 +52,7 @@ etcd-2:2379, fd422379fda50e48, 3.5.33, 2.1 GB, false, false, 4, 9300, 9300, ${al
   expect(applied('etcd-1') - applied('etcd-0')).toBeGreaterThanOrEqual(10)
 
   player.runTo({ at: reproduction.at.at + 3_000_000, seq: 0 })
-  const runner = new LabRunner(player.sim)
+  const runner = new LabScriptRunner(player.sim)
   const lines = [
     'put a 1',
     'get load -w fields',

@@ -1,6 +1,6 @@
-import { BACKGROUND_CLIENT } from '../input/client-name.ts'
+import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
 import type { ClientRequest } from '../input/client-request.ts'
-import { defaultConfig, type ConfiguredMember } from '../recording/config.ts'
+import { defaultClusterConfig, type ConfiguredMember } from '../recording/config.ts'
 import type { Input, Name } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../recording/recording.ts'
@@ -9,11 +9,11 @@ import {
   MINOR_VERSIONS,
   DEFAULT_RELEASE,
   parseRelease,
-  type Release,
+  type EtcdRelease,
   defaultPatchRelease,
 } from '../releases/releases.ts'
-import { isMemberName, validateConfig } from '../recording/settings.ts'
-import { summarizeCluster, type Diagnosis, type ReportedMember } from './diagnosis.ts'
+import { isValidMemberName, validateClusterConfig } from '../recording/settings.ts'
+import { summarizeDiagnosedCluster, type PastedTextDiagnosis, type DiagnosedMember } from './diagnosis.ts'
 
 /** A recording that reproduces the state of a diagnosed cluster, and the position at which that state is reached. */
 export interface ClusterReproduction {
@@ -40,19 +40,19 @@ const LARGE_VALUE = 'x'.repeat(12_000)
  * members are down, lagging members lag and then catch up, and the db is full if the NOSPACE alarm is active. Learners
  * are omitted. Returns null if there are no voters, or more than the simulator supports.
  */
-export function reproduceCluster(diagnosis: Diagnosis): ClusterReproduction | null {
-  const { leader, behind } = summarizeCluster(diagnosis)
+export function reproduceDiagnosedCluster(diagnosis: PastedTextDiagnosis): ClusterReproduction | null {
+  const { leader, behind } = summarizeDiagnosedCluster(diagnosis)
   const voters = diagnosis.members.filter(({ learner }) => !learner)
   if (voters.length === 0 || voters.length > MAX_MEMBERS) return null
   const names = pickMemberNames(voters)
-  const nameOf = (member: ReportedMember): Name => names[voters.indexOf(member)] ?? ''
+  const nameOf = (member: DiagnosedMember): Name => names[voters.indexOf(member)] ?? ''
   const known = voters.flatMap(({ version }) => closestRelease(version) ?? [])
   const base = known.toSorted(compareReleases)[0] ?? DEFAULT_RELEASE
   const initialCluster = voters.map((member, i) => toConfiguredMember(member, names[i] ?? '', i))
   const isFull = diagnosis.knownErrors.some(({ id, line }) => id === 'no-space' && NO_SPACE.test(line))
   const quota = isFull ? { quotaBytes: SMALL_QUOTA } : {}
-  const config = { ...defaultConfig(1, base), initialCluster, workload: 1, ...quota }
-  if (validateConfig(config) !== null) return null
+  const config = { ...defaultClusterConfig(1, base), initialCluster, workload: 1, ...quota }
+  if (validateClusterConfig(config) !== null) return null
 
   const inputs: RecordedInput[] = []
   let at = ELECTION_WAIT
@@ -69,8 +69,8 @@ export function reproduceCluster(diagnosis: Diagnosis): ClusterReproduction | nu
   const first = leader === null ? voters.find((member) => !silent.includes(member)) : leader
   if (first !== undefined && voters.includes(first))
     act({ kind: 'transfer', member: nameOf(first) }, SETTLE_WAIT)
-  const sendRequest = (request: ClientRequest, member: ReportedMember): void =>
-    act({ kind: 'client', client: BACKGROUND_CLIENT, request, to: [nameOf(member)] }, PUT_INTERVAL)
+  const sendRequest = (request: ClientRequest, member: DiagnosedMember): void =>
+    act({ kind: 'client', client: WORKLOAD_CLIENT_NAME, request, to: [nameOf(member)] }, PUT_INTERVAL)
   if (isFull && first !== undefined) {
     for (let i = 0; i * LARGE_VALUE.length < SMALL_QUOTA; i++)
       sendRequest({ verb: 'put', key: 'load', value: LARGE_VALUE }, first)
@@ -99,7 +99,7 @@ export function reproduceCluster(diagnosis: Diagnosis): ClusterReproduction | nu
   return { recording: { version: RECORDING_VERSION, seed: 1, config, inputs }, at: shown }
 }
 
-function closestRelease(version: string | null | undefined): Release | null {
+function closestRelease(version: string | null | undefined): EtcdRelease | null {
   const known = parseRelease(version ?? '')
   if (known.ok) return known.value
   // The patch release is newer than any we know, so fall back to the default patch of its minor release.
@@ -111,18 +111,18 @@ function closestRelease(version: string | null | undefined): Release | null {
  * Picks a name for each member: its reported name, or else the first label of its host name, or else `m1`, `m2` and so
  * on.
  */
-function pickMemberNames(members: readonly ReportedMember[]): readonly Name[] {
+function pickMemberNames(members: readonly DiagnosedMember[]): readonly Name[] {
   const names: Name[] = []
   for (const [i, { name, endpoint }] of members.entries()) {
     const host = /^[a-z][\w-]*/i.exec(endpoint ?? '')?.[0] ?? ''
     const free = [name ?? '', host === 'localhost' ? '' : host, `m${i + 1}`, `member-${i + 1}`]
-    names.push(free.find((one) => isMemberName(one) && !names.includes(one)) ?? `member-${i + 1}`)
+    names.push(free.find((one) => isValidMemberName(one) && !names.includes(one)) ?? `member-${i + 1}`)
   }
   return names
 }
 
 function toConfiguredMember(
-  { peerUrls, clientUrls, endpoint }: ReportedMember,
+  { peerUrls, clientUrls, endpoint }: DiagnosedMember,
   name: Name,
   i: number,
 ): ConfiguredMember {

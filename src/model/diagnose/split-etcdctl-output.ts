@@ -4,7 +4,7 @@ import { type Json, parseBigJson } from '../../base/big-json.ts'
 export type EtcdctlRow = ReadonlyMap<string, string>
 
 /** Pasted text split into etcdctl rows (table or fields format), JSON documents and the remaining lines. */
-export interface SplitOutput {
+export interface EtcdctlOutputParts {
   readonly rows: readonly EtcdctlRow[]
   readonly documents: readonly Json[]
   /** Lines that belong to neither a row nor a JSON document. */
@@ -14,7 +14,7 @@ export interface SplitOutput {
 /** For long input, read only the start, where tables are likely, and the end, where a log's latest lines are. */
 const [FIRST_LINES, LAST_LINES] = [5000, 45_000]
 
-export function splitEtcdctlOutput(text: string): SplitOutput {
+export function splitEtcdctlOutput(text: string): EtcdctlOutputParts {
   const rows: EtcdctlRow[] = []
   const documents: Json[] = []
   const lines: string[] = []

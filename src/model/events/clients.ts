@@ -2,7 +2,7 @@ import type { ProposalDropReason } from '../pb/raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 
 /**
  * The outcome of a client request. `lost` means that the connection broke first; after `lost` or `timeout`, the client
@@ -11,7 +11,7 @@ import type { EventSpecTable } from './event-spec.ts'
 export type ReplyStatus = 'ok' | 'error' | 'timeout' | 'lost' | 'unavailable'
 
 /** The member that dropped a client's proposal, and the reason. */
-export interface ProposalDrop {
+export interface DroppedProposal {
   readonly request: number
   readonly member: Name
   readonly why: ProposalDropReason
@@ -32,7 +32,7 @@ export type ClientEvent =
    * A write was dropped before reaching any log, because `member` was transferring leadership to `to`, knew no leader,
    * or was removed. The client is not notified.
    */
-  | ({ readonly kind: 'proposal-dropped'; readonly client: Name } & ProposalDrop)
+  | ({ readonly kind: 'proposal-dropped'; readonly client: Name } & DroppedProposal)
   | {
       readonly kind: 'read-index'
       readonly member: Name
@@ -135,4 +135,4 @@ export const CLIENT_EVENT_SPECS = {
     display: 'captioned',
     priority: 'other',
   },
-} satisfies EventSpecTable<ClientEvent>
+} satisfies TraceEventSpecTable<ClientEvent>

@@ -1,6 +1,6 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 
 /** Size of the backend db file in bytes: `total` includes free pages, and `inUse` excludes them. */
 export interface DbSize {
@@ -129,4 +129,4 @@ export const DISK_EVENT_SPECS = {
   'wal-cut': { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
   purged: { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
   defragmented: { hashed: null, display: 'captioned', priority: 'change', why: { scene: 'still-as-large' } },
-} satisfies EventSpecTable<DiskEvent>
+} satisfies TraceEventSpecTable<DiskEvent>

@@ -1,16 +1,16 @@
-import type { Role, VoteRejectReason } from '../pb/raft-state.ts'
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { RaftRole, VoteRejectReason } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { MessageType } from '../pb/raftpb.ts'
 import type { Name } from '../name.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 
 export type ElectionEvent =
   | { readonly kind: 'timer-fired'; readonly member: Name; readonly term: number; readonly ticks: number }
   | {
       readonly kind: 'role'
       readonly member: Name
-      readonly from: Role
-      readonly to: Role
+      readonly from: RaftRole
+      readonly to: RaftRole
       readonly term: number
       readonly lead: Name | null
     }
@@ -40,7 +40,7 @@ export type ElectionEvent =
       readonly joint: boolean
       readonly quorum: number
       readonly voters: number
-      readonly last: LogPoint
+      readonly last: TermAndIndex
     }
   | {
       readonly kind: 'vote'
@@ -50,8 +50,8 @@ export type ElectionEvent =
       readonly pre: boolean
       readonly granted: boolean
       readonly reason: VoteRejectReason | null
-      readonly own: LogPoint
-      readonly theirs: LogPoint
+      readonly own: TermAndIndex
+      readonly theirs: TermAndIndex
       readonly votedFor: Name | null
       /** The voter's own term when it responded; `leads` says whether it is leader in that term. */
       readonly ownTerm: number
@@ -103,7 +103,7 @@ const SCENE_BY_VOTE_REJECTION: Readonly<Record<VoteRejectReason, string | null>>
   'in-lease': 'one-bad-link',
 }
 
-const stepsDown = ({ from, to }: { readonly from: Role; readonly to: Role }): boolean =>
+const stepsDown = ({ from, to }: { readonly from: RaftRole; readonly to: RaftRole }): boolean =>
   from === 'leader' && to === 'follower'
 
 /** Specs of election events: terms, votes and leadership changes. */
@@ -139,4 +139,4 @@ export const ELECTION_EVENT_SPECS = {
   },
   'quorum-lost': { hashed: null, display: 'captioned', priority: 'election', why: { scene: null } },
   transfer: { hashed: null, display: 'captioned', priority: 'election' },
-} satisfies EventSpecTable<ElectionEvent>
+} satisfies TraceEventSpecTable<ElectionEvent>

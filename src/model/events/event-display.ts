@@ -1,10 +1,10 @@
-import { getEventSpec, type ExplainableEventKind, type NotableEventKind } from './event-specs.ts'
+import { getTraceEventSpec, type ExplainableEventKind, type TimelineMarkerEventKind } from './event-specs.ts'
 import type { CaptionPriority } from './event-spec.ts'
 import type { TraceEvent, TraceEventOf } from './trace.ts'
 
 /** Returns the priority of an event's caption during playback, or null if it has none. */
 export function getCaptionPriority(event: TraceEvent): CaptionPriority | null {
-  const spec = getEventSpec(event)
+  const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn') return null
   return typeof spec.priority === 'function' ? spec.priority(event) : spec.priority
 }
@@ -17,44 +17,44 @@ export function hasCaption(event: TraceEvent): boolean {
 /**
  * Returns whether an event gets its own timeline marker. Requests from clients and the user appear as inputs instead.
  */
-export function isNotableEvent(event: TraceEvent): event is TraceEventOf<NotableEventKind> {
-  const spec = getEventSpec(event)
+export function hasTimelineMarker(event: TraceEvent): event is TraceEventOf<TimelineMarkerEventKind> {
+  const spec = getTraceEventSpec(event)
   return spec.display === 'notable' && (spec.mark.when === undefined || spec.mark.when(event))
 }
 
 /** Returns whether an event appears in the event log. */
 export function isInEventLog(event: TraceEvent): boolean {
-  const { isListed } = getEventSpec(event)
+  const { isListed } = getTraceEventSpec(event)
   return isListed === undefined || isListed(event)
 }
 
 /** Returns whether an event has a why-card, which `explainEvent` builds. */
 export function hasWhyCard(event: TraceEvent): event is TraceEventOf<ExplainableEventKind> {
-  const spec = getEventSpec(event)
+  const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn' || spec.why === undefined) return false
   return spec.why.when === undefined || spec.why.when(event)
 }
 
 /** Returns the ID of the scene that demonstrates the rule behind an event, for its why-card. Null if there is none. */
-export function findDemoScene(event: TraceEvent): string | null {
-  const spec = getEventSpec(event)
+export function findDemoSceneForEvent(event: TraceEvent): string | null {
+  const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn' || spec.why === undefined || !hasWhyCard(event)) return null
   const { scene } = spec.why
   return typeof scene === 'function' ? scene(event) : scene
 }
 
 /** Returns whether an event is the send, receipt or drop of a message. */
-export function isMessageEvent(event: TraceEvent): boolean {
+export function isNetworkMessageEvent(event: TraceEvent): boolean {
   return event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped'
 }
 
 /** Granularities for stepping through a run: to the next caption, the next event, or the next message event. */
-export const STEP_UNITS = ['caption', 'event', 'message'] as const
-export type StepUnit = (typeof STEP_UNITS)[number]
+export const PLAYBACK_STEP_UNITS = ['caption', 'event', 'message'] as const
+export type PlaybackStepUnit = (typeof PLAYBACK_STEP_UNITS)[number]
 
 /** For each step unit, the predicate for events that end a step. */
-export const STEP_END_PREDICATES: Readonly<Record<StepUnit, (event: TraceEvent) => boolean>> = {
+export const PLAYBACK_STEP_PREDICATES: Readonly<Record<PlaybackStepUnit, (event: TraceEvent) => boolean>> = {
   caption: hasCaption,
   event: isInEventLog,
-  message: isMessageEvent,
+  message: isNetworkMessageEvent,
 }

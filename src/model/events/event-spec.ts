@@ -19,10 +19,10 @@ export type CaptionPriority = (typeof CAPTION_PRIORITIES)[number]
  * How one kind of trace event is hashed and presented. Its text lives in `i18n/say`, and its checker in
  * `tests/support/claims`.
  */
-export type EventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E> | NotableEventSpec<E>
+export type TraceEventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E> | NotableEventSpec<E>
 
-export type EventSpecTable<Events extends { readonly kind: string }> = {
-  readonly [K in Events['kind']]: EventSpec<Extract<Events, { readonly kind: K }>>
+export type TraceEventSpecTable<Events extends { readonly kind: string }> = {
+  readonly [K in Events['kind']]: TraceEventSpec<Extract<Events, { readonly kind: K }>>
 }
 
 /** Spec of an event that appears on the stage and in panels but has no caption. */

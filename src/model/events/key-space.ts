@@ -1,6 +1,6 @@
 import type { AlarmType } from '../pb/etcdserverpb.ts'
 import type { Name } from '../name.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 
 export type KeySpaceEvent =
   /**
@@ -71,4 +71,4 @@ export const KEY_SPACE_EVENT_SPECS = {
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'no-space' },
     mark: { icon: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },
   },
-} satisfies EventSpecTable<KeySpaceEvent>
+} satisfies TraceEventSpecTable<KeySpaceEvent>

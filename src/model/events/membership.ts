@@ -1,6 +1,6 @@
-import type { MemberRequest } from '../input/client-request.ts'
+import type { MembershipRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 import type { MemberChangeError } from './member-change-error.ts'
 
 export type MemberChangeKind = 'added' | 'learner-added' | 'removed' | 'promoted' | 'updated'
@@ -38,7 +38,7 @@ export type MembershipEvent =
       readonly kind: 'member-refused'
       readonly member: Name
       readonly request: number
-      readonly what: MemberRequest
+      readonly what: MembershipRequest
       readonly subject: Name
       readonly reason: MemberChangeError
       readonly index: number
@@ -97,4 +97,4 @@ export const MEMBERSHIP_EVENT_SPECS = {
     priority: 'refusal',
     why: { scene: ({ reason }) => SCENE_BY_ERROR[reason] },
   },
-} satisfies EventSpecTable<MembershipEvent>
+} satisfies TraceEventSpecTable<MembershipEvent>

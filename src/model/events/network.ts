@@ -1,6 +1,6 @@
 import type { Name } from '../name.ts'
-import type { EventSpecTable } from './event-spec.ts'
-import type { DropReason, FlightType, MessageSentEvent } from './sent-event.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
+import type { MessageDropReason, FlightMessageType, MessageSentEvent } from './sent-event.ts'
 
 export type NetworkEvent =
   | { readonly kind: 'partitioned'; readonly groups: readonly (readonly Name[])[] }
@@ -18,7 +18,7 @@ export type NetworkEvent =
       readonly kind: 'received'
       readonly msg: number
       readonly sent: number
-      readonly type: FlightType
+      readonly type: FlightMessageType
       readonly from: Name
       readonly to: Name
     }
@@ -26,14 +26,14 @@ export type NetworkEvent =
       readonly kind: 'dropped'
       readonly msg: number
       readonly sent: number
-      readonly type: FlightType
+      readonly type: FlightMessageType
       readonly from: Name
       readonly to: Name
-      readonly why: DropReason
+      readonly why: MessageDropReason
     }
 
 /** Filters heartbeats out of the event log, which they would flood. */
-const isNotHeartbeat = ({ type }: { readonly type: FlightType }): boolean =>
+const isNotHeartbeat = ({ type }: { readonly type: FlightMessageType }): boolean =>
   type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp'
 
 /**
@@ -71,4 +71,4 @@ export const NETWORK_EVENT_SPECS = {
     priority: ({ why }) => (why === 'reader' || why === 'stranger' ? 'action' : null),
     isListed: isNotHeartbeat,
   },
-} satisfies EventSpecTable<NetworkEvent>
+} satisfies TraceEventSpecTable<NetworkEvent>

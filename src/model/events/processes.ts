@@ -1,16 +1,16 @@
-import type { Role } from '../pb/raft-state.ts'
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { RaftRole } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { Release } from '../releases/releases.ts'
+import type { EtcdRelease } from '../releases/releases.ts'
 import { classifyFatalError } from './fatal-error.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 import type { DbSize } from './disks.ts'
 
 /**
  * Why a process exited: it was `removed` from the cluster, hit a `fatal` error, or was shut down on request (`clean`).
  */
-export type StopReason = 'removed' | 'fatal' | 'clean'
+export type ProcessStopReason = 'removed' | 'fatal' | 'clean'
 
 /**
  * A repair made at startup: truncating the WAL's torn tail (`log`) or setting aside a broken snapshot file
@@ -18,32 +18,37 @@ export type StopReason = 'removed' | 'fatal' | 'clean'
  */
 export type StartupRepair = 'log' | 'snapshot'
 
-export type ProcessEvent =
+export type ProcessLifecycleEvent =
   | {
       readonly kind: 'started'
       readonly member: Name
       readonly restart: boolean
       readonly term: number
-      readonly last: LogPoint
+      readonly last: TermAndIndex
       readonly commit: number
       /** Repairs that the process made to its data dir at startup. */
       readonly repairs: readonly StartupRepair[]
       /** The etcd release of this process if it differs from the cluster's initial release, otherwise null. */
-      readonly release: Release | null
+      readonly release: EtcdRelease | null
       readonly db: DbSize
       readonly quotaBytes: number
     }
   | {
       readonly kind: 'crashed'
       readonly member: Name
-      readonly role: Role
+      readonly role: RaftRole
       readonly lostEntries: number
       readonly lostBytes: number
       /** The total number of bytes that the member's files lost in the crash. Part of the trace hash. */
       readonly shrankBy: number
     }
   /** A process exited without losing data. `text` is its last log line, or '' after a clean exit. */
-  | { readonly kind: 'stopped'; readonly member: Name; readonly why: StopReason; readonly text: string }
+  | {
+      readonly kind: 'stopped'
+      readonly member: Name
+      readonly why: ProcessStopReason
+      readonly text: string
+    }
   /** A process that is shutting down waits for clients with open watch or keep-alive streams, at most until `until`. */
   | {
       readonly kind: 'closing'
@@ -81,4 +86,4 @@ export const PROCESS_EVENT_SPECS = {
   closing: { hashed: null, display: 'captioned', priority: 'action' },
   paused: { hashed: ['member'], display: 'captioned', priority: 'action' },
   resumed: { hashed: ['member'], display: 'captioned', priority: 'action' },
-} satisfies EventSpecTable<ProcessEvent>
+} satisfies TraceEventSpecTable<ProcessLifecycleEvent>

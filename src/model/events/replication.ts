@@ -1,8 +1,8 @@
 import type { ProgressState } from '../pb/raft-state.ts'
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { EntrySummary, EntryKind } from './entry-summary.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 
 export type ReplicationEvent =
   | {
@@ -31,9 +31,9 @@ export type ReplicationEvent =
       readonly kind: 'append-refused'
       readonly member: Name
       readonly leader: Name
-      readonly prev: LogPoint
+      readonly prev: TermAndIndex
       readonly ownTerm: number
-      readonly hint: LogPoint
+      readonly hint: TermAndIndex
     }
   | {
       readonly kind: 'progress'
@@ -61,7 +61,7 @@ export type ReplicationEvent =
       readonly to: number
       readonly term: number
       readonly leads: boolean
-      readonly runs: readonly LogPoint[]
+      readonly runs: readonly TermAndIndex[]
       readonly stored: readonly Name[]
       readonly voters: number
     }
@@ -119,4 +119,4 @@ export const REPLICATION_EVENT_SPECS = {
     why: { when: ({ leads }) => leads, scene: 'on-three-disks' },
   },
   applied: { hashed: ['member', 'index', 'term', 'revision'], display: 'drawn' },
-} satisfies EventSpecTable<ReplicationEvent>
+} satisfies TraceEventSpecTable<ReplicationEvent>

@@ -1,9 +1,9 @@
 import type { Input } from '../input/input.ts'
 import type { Name } from '../name.ts'
-import type { EventSpecTable } from './event-spec.ts'
+import type { TraceEventSpecTable } from './event-spec.ts'
 import type { LogFields } from './log-fields.ts'
 
-export type RunEvent =
+export type RunLevelEvent =
   | { readonly kind: 'input'; readonly input: Input }
   | {
       readonly kind: 'log-line'
@@ -31,4 +31,4 @@ export const RUN_EVENT_SPECS = {
   },
   'log-line': { hashed: null, display: 'drawn', isListed: () => false },
   violation: { hashed: null, display: 'captioned', priority: 'violation' },
-} satisfies EventSpecTable<RunEvent>
+} satisfies TraceEventSpecTable<RunLevelEvent>

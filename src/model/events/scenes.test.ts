@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
-import { Player } from '../../sim/cluster/player.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { TraceEvent, TraceEventData } from './trace.ts'
-import { pageNameToSource } from '../story/source.ts'
-import { findDemoScene } from './event-display.ts'
+import { pageNameToStoryRef } from '../story/source.ts'
+import { findDemoSceneForEvent } from './event-display.ts'
 
 const sceneOf = (facts: TraceEventData) => {
   const event: TraceEvent = { id: 10, at: 5_000_000, seq: 1, cause: -1, ...facts }
-  return findDemoScene(event)
+  return findDemoSceneForEvent(event)
 }
 
 test('a fatal exit links to the stale-disk scene only if a stale disk caused it', () => {
@@ -21,7 +21,7 @@ test('a fatal exit links to the stale-disk scene only if a stale disk caused it'
 
 test('every scene linked from a why-card contains an event that links back to it', () => {
   const scenes = [...readGuide('en').cards.keys()].filter(
-    (name) => pageNameToSource(name).kind === 'scene' && !/^(bug|rule)/.test(name),
+    (name) => pageNameToStoryRef(name).kind === 'scene' && !/^(bug|rule)/.test(name),
   )
   const shown = new Map<string, ReadonlySet<string>>(scenes.map((id) => [id, linkedScenes(id)] as const))
   const wanted = new Set([...shown.values()].flatMap((targets) => [...targets]))
@@ -35,9 +35,9 @@ function linkedScenes(name: string): ReadonlySet<string> {
   const events = runs.flatMap(({ recording }, run) => {
     const last = steps.findLast((stop) => stop.run === run)
     if (last === undefined) return []
-    const player = Player.start(recording)
+    const player = RecordingPlayer.start(recording)
     player.runTo(last.pos)
     return player.sim.trace.since(player.sim.trace.firstRetainedId)
   })
-  return new Set(events.flatMap((event) => findDemoScene(event) ?? []))
+  return new Set(events.flatMap((event) => findDemoSceneForEvent(event) ?? []))
 }

@@ -6,10 +6,10 @@ import type { SimMicros } from '../position.ts'
  * Why a message was dropped: a `cut` link, random `loss`, a receiver that is `down`, the user (`reader`), or a receiver
  * in another cluster (`stranger`).
  */
-export type DropReason = 'cut' | 'loss' | 'down' | 'reader' | 'stranger'
+export type MessageDropReason = 'cut' | 'loss' | 'down' | 'reader' | 'stranger'
 
 /** The type of an in-flight message: a Raft message between members, or a client request or reply. */
-export type FlightType = MessageType | 'ClientRequest' | 'ClientReply'
+export type FlightMessageType = MessageType | 'ClientRequest' | 'ClientReply'
 
 /** The event emitted when a message is sent. */
 export interface MessageSentEvent {
@@ -19,7 +19,7 @@ export interface MessageSentEvent {
    * it.
    */
   readonly msg: number
-  readonly type: FlightType
+  readonly type: FlightMessageType
   readonly from: Name
   readonly to: Name
   readonly term: number
@@ -39,7 +39,7 @@ export interface MessageSentEvent {
    * -1.
    */
   readonly diesAt: SimMicros
-  readonly why: DropReason | null
+  readonly why: MessageDropReason | null
   /** The number of the client request that the message carries or responds to, or 0 for none. */
   readonly request: number
 }

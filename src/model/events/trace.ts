@@ -1,5 +1,5 @@
 import type { SimMicros } from '../position.ts'
-import type { RunEvent } from './run-events.ts'
+import type { RunLevelEvent } from './run-events.ts'
 import type { ClientEvent } from './clients.ts'
 import type { DiskEvent } from './disks.ts'
 import type { ElectionEvent } from './elections.ts'
@@ -7,13 +7,13 @@ import type { KeySpaceEvent } from './key-space.ts'
 import type { ReplicationEvent } from './replication.ts'
 import type { MembershipEvent } from './membership.ts'
 import type { NetworkEvent } from './network.ts'
-import type { ProcessEvent } from './processes.ts'
+import type { ProcessLifecycleEvent } from './processes.ts'
 
 export type { ReplyStatus } from './clients.ts'
 export type { DbSize } from './disks.ts'
 export type { EntrySummary, EntryKind } from './entry-summary.ts'
 export type { MemberChangeKind } from './membership.ts'
-export type { StartupRepair, StopReason } from './processes.ts'
+export type { StartupRepair, ProcessStopReason } from './processes.ts'
 
 /**
  * One event in a run's trace. The event log, captions, why-cards, animation, checkers and the trace hash all consume
@@ -32,7 +32,7 @@ export interface TraceEventHeader {
 }
 
 export type TraceEventData =
-  | ProcessEvent
+  | ProcessLifecycleEvent
   | NetworkEvent
   | ElectionEvent
   | ReplicationEvent
@@ -40,7 +40,7 @@ export type TraceEventData =
   | KeySpaceEvent
   | MembershipEvent
   | ClientEvent
-  | RunEvent
+  | RunLevelEvent
 
-export type TraceKind = TraceEventData['kind']
-export type TraceEventOf<K extends TraceKind> = Extract<TraceEvent, { readonly kind: K }>
+export type TraceEventKind = TraceEventData['kind']
+export type TraceEventOf<K extends TraceEventKind> = Extract<TraceEvent, { readonly kind: K }>

@@ -1,16 +1,20 @@
 import { clusterVoterSets, memberVoterSets } from '../protocol/view/voter-sets.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
-import type { EntryFate, EntryStatus, JointHalfTally } from '../claims/claim.ts'
+import type { EntryCommitStatus, EntryReplicationStatus, JointHalfTally } from '../claims/claim.ts'
 import type { Name } from '../input/input.ts'
-import { findLostRange, findCommittedRange } from './write-outcomes.ts'
-import { termAt } from './term-at.ts'
+import { findLostEntryRange, findCommittedEntryRange } from './write-outcomes.ts'
+import { termAtIndex } from './term-at-index.ts'
 
 /** Returns the current replication and commit status of an entry, or null if no member has it. */
-export function getEntryStatus(world: World, index: number, term: number): EntryStatus | null {
+export function getEntryReplicationStatus(
+  world: World,
+  index: number,
+  term: number,
+): EntryReplicationStatus | null {
   const { committed } = world.cluster
-  const having = world.members.filter((member) => termAt(member, index) === term)
+  const having = world.members.filter((member) => termAtIndex(member, index) === term)
   if (having.length === 0) return null
-  const settled = findCommittedRange(committed, index)
+  const settled = findCommittedEntryRange(committed, index)
   // A member whose log starts after the entry has it in a snapshot.
   const covers = (member: MemberView): boolean => settled?.term === term && index < member.firstIndex
   const knowing = world.members.filter((member) => having.includes(member) || covers(member))
@@ -19,7 +23,7 @@ export function getEntryStatus(world: World, index: number, term: number): Entry
     .sort((a, b) => b.term - a.term)
   const leader = leaders.find((member) => having.includes(member)) ?? null
   // While the entry is uncommitted, use the voter configuration that its leader knows.
-  const isOpen = settled === null && findLostRange(committed, index, term) === null
+  const isOpen = settled === null && findLostEntryRange(committed, index, term) === null
   const own = isOpen && leader !== null ? memberVoterSets(leader, world) : null
   const deciding =
     own === null || own.some(({ isIncomplete }) => isIncomplete === true) ? clusterVoterSets(world) : own
@@ -59,9 +63,9 @@ export function getEntryStatus(world: World, index: number, term: number): Entry
     joint: now === undefined || old === undefined ? null : { now, old },
   }
 
-  function fateOf(): readonly [EntryFate, EntryStatus['other']] {
+  function fateOf(): readonly [EntryCommitStatus, EntryReplicationStatus['other']] {
     if (settled?.term === term) return ['committed', null]
-    const lost = findLostRange(committed, index, term)
+    const lost = findLostEntryRange(committed, index, term)
     if (lost !== null) return ['lost', lost.by]
     if (settled !== null) return ['struck', { leader: settled.leader, term: settled.term }]
     const [top] = leaders

@@ -1,21 +1,21 @@
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { World } from '../protocol/view/world.ts'
-import type { WhyCardData, CitedRule } from '../claims/why-card.ts'
-import type { Claim, VoterTally, StateFact, WriteOutcome } from '../claims/claim.ts'
+import type { WhyCardData, WhyCardRuleId } from '../claims/why-card.ts'
+import type { Claim, VoterTally, ClusterStateClaim, WriteOutcome } from '../claims/claim.ts'
 import type { ClusterConfig } from '../recording/config.ts'
-import type { TraceEvent, TraceKind, TraceEventOf } from '../events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../events/trace.ts'
 
 /**
  * The input for explaining an event: the state of the run right after it, plus later outcomes. It does not depend on
  * the playhead.
  */
-export interface ExplainContext {
+export interface WhyCardInputs {
   readonly world: World
   readonly config: ClusterConfig
   /** All events up to and including the step of the event being explained. */
   readonly past: PastEvents
   /** Returns the log entry that a leader had appended for a client request by then, or null if none had. */
-  entryOf(request: number): LogPoint | null
+  entryOf(request: number): TermAndIndex | null
   /** Returns the eventual outcome of a client's write, however much later, or null if it has none. */
   outcomeOf(request: number): WriteOutcome | null
 }
@@ -29,8 +29,8 @@ export interface PastEvents {
 /** Creates a why-card. Related facts and tallies are optional, and null facts are dropped. */
 export function createWhyCard(
   subject: Claim,
-  rule: CitedRule,
-  more: readonly (StateFact | null)[] = [],
+  rule: WhyCardRuleId,
+  more: readonly (ClusterStateClaim | null)[] = [],
   counts: readonly VoterTally[] = [],
 ): WhyCardData {
   return { subject, rule, relatedFacts: more.filter((fact) => fact !== null), counts }
@@ -40,7 +40,7 @@ export function createWhyCard(
  * Returns the latest event of a kind that satisfies `predicate`, searching back to event ID `from`. Null if there is
  * none.
  */
-export function findLastEvent<K extends TraceKind>(
+export function findLastEvent<K extends TraceEventKind>(
   past: PastEvents,
   kind: K,
   predicate: (event: TraceEventOf<K>) => boolean,
@@ -55,7 +55,7 @@ export function findLastEvent<K extends TraceKind>(
 
 /** Returns the other events emitted in the same simulation step as the given one. */
 export function eventsInSameStep(
-  { past }: ExplainContext,
+  { past }: WhyCardInputs,
   { id, at, seq }: TraceEvent,
 ): readonly TraceEvent[] {
   const events: TraceEvent[] = []

@@ -1,34 +1,37 @@
 import type { WhyCardData } from '../claims/why-card.ts'
-import type { StateFact, WriteStatus } from '../claims/claim.ts'
+import type { ClusterStateClaim, UnansweredWriteStatus } from '../claims/claim.ts'
 import type { TraceEventOf } from '../events/trace.ts'
-import { createWhyCard, findLastEvent, type ExplainContext } from './explain-context.ts'
-import { findLostRange, findCommittedRange } from './write-outcomes.ts'
-import { termAt } from './term-at.ts'
+import { createWhyCard, findLastEvent, type WhyCardInputs } from './explain-context.ts'
+import { findLostEntryRange, findCommittedEntryRange } from './write-outcomes.ts'
+import { termAtIndex } from './term-at-index.ts'
 
 type Done = TraceEventOf<'client-done'>
 
 /** Builds the why-card for a client request that failed or got no response. */
-export function explainFailedRequest(event: Done, context: ExplainContext): WhyCardData {
+export function explainFailedRequest(event: Done, context: WhyCardInputs): WhyCardData {
   if (event.status === 'error' || event.status === 'unavailable')
     return createWhyCard(event, 'an-error', [writtenAnyway(event, context), droppedFact(event, context)])
   return createWhyCard(event, 'no-answer', [waitedFact(event, context), ...writeFacts(event, context)])
 }
 
 /** Returns the outcome of a write that was applied despite its error, as happens to a put that exceeds the quota. */
-function writtenAnyway({ request }: Done, context: ExplainContext): StateFact | null {
+function writtenAnyway({ request }: Done, context: WhyCardInputs): ClusterStateClaim | null {
   const outcome = context.outcomeOf(request)
   return outcome === null || outcome.revision === 0 ? null : outcome
 }
 
 /** Returns a fact about the member that dropped the write before it reached any log, if one did. */
-function droppedFact({ request }: Pick<Done, 'request'>, { past }: ExplainContext): StateFact | null {
+function droppedFact({ request }: Pick<Done, 'request'>, { past }: WhyCardInputs): ClusterStateClaim | null {
   const event = findLastEvent(past, 'proposal-dropped', (one) => one.request === request)
   return event === null
     ? null
     : { kind: 'dropped-write', request, member: event.member, why: event.why, to: event.to }
 }
 
-function waitedFact({ request, client, status, at }: Done, { past }: ExplainContext): StateFact | null {
+function waitedFact(
+  { request, client, status, at }: Done,
+  { past }: WhyCardInputs,
+): ClusterStateClaim | null {
   // After a lost connection, the client may have been waiting on a different member than it first contacted.
   if (status === 'lost') return null
   const sent = findLastEvent(past, 'client-sent', (event) => event.request === request)
@@ -36,7 +39,7 @@ function waitedFact({ request, client, status, at }: Done, { past }: ExplainCont
 }
 
 /** For a write that reached no log, returns whether its member forwarded it and whether that message was lost. */
-function forwardedFact(request: number, { past }: ExplainContext): StateFact | null {
+function forwardedFact(request: number, { past }: WhyCardInputs): ClusterStateClaim | null {
   const last = findLastEvent(past, 'proposed', (one) => one.request === request)
   if (last === null || last.outcome === 'appended') return null
   const sent = findLastEvent(
@@ -73,7 +76,7 @@ const NON_WRITE_VERBS: ReadonlySet<string> = new Set([
 ])
 
 /** Returns the status of a write when its client stopped waiting, and its eventual outcome. */
-function writeFacts({ request, what }: Done, context: ExplainContext): readonly (StateFact | null)[] {
+function writeFacts({ request, what }: Done, context: WhyCardInputs): readonly (ClusterStateClaim | null)[] {
   if (NON_WRITE_VERBS.has(what.verb)) return []
   const { world } = context
   const entry = context.entryOf(request)
@@ -85,14 +88,14 @@ function writeFacts({ request, what }: Done, context: ExplainContext): readonly 
       outcome,
     ]
   const { index, term } = entry
-  const isCommitted = findCommittedRange(world.cluster.committed, index)?.term === term
+  const isCommitted = findCommittedEntryRange(world.cluster.committed, index)?.term === term
   // The entry was committed and then lost to another leader, so the logs do not show which members still have its
   // effect.
-  if (!isCommitted && findLostRange(world.cluster.committed, index, term) !== null) return [outcome]
+  if (!isCommitted && findLostEntryRange(world.cluster.committed, index, term) !== null) return [outcome]
   const members = isCommitted
     ? []
-    : world.members.filter((one) => termAt(one, index) === term).map(({ name }) => name)
-  const status: WriteStatus['status'] = isCommitted
+    : world.members.filter((one) => termAtIndex(one, index) === term).map(({ name }) => name)
+  const status: UnansweredWriteStatus['status'] = isCommitted
     ? 'committed'
     : members.length === 0
       ? 'nowhere'

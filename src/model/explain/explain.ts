@@ -1,33 +1,33 @@
 import type { MemberView } from '../protocol/view/world.ts'
-import type { WhyCardData, CitedRule } from '../claims/why-card.ts'
-import type { StateFact, PeerProgress } from '../claims/claim.ts'
+import type { WhyCardData, WhyCardRuleId } from '../claims/why-card.ts'
+import type { ClusterStateClaim, PeerProgress } from '../claims/claim.ts'
 import { classifyFatalError } from '../events/fatal-error.ts'
 import { hasWhyCard } from '../events/event-display.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
-import { isMemberRequest } from '../input/client-request.ts'
+import { isMembershipRequest } from '../input/client-request.ts'
 import {
   createWhyCard,
   findLastEvent,
   eventsInSameStep,
-  type ExplainContext,
+  type WhyCardInputs,
   type PastEvents,
 } from './explain-context.ts'
 import { isBlockedOnFsync } from './idle-status.ts'
 import { explainFailedRequest } from './explain-failed-request.ts'
 import {
   tallyElectionVotes,
-  tallyConnectedVoters,
-  tallyEntryHolders,
-  tallyMatchIndexes,
+  tallyVotersForRejectedReconfig,
+  tallyVotersWithEntry,
+  tallyAcksAtCommit,
   tallyRunningVoters,
 } from './voter-tallies.ts'
-import { getEntryStatus } from './entry-status.ts'
+import { getEntryReplicationStatus } from './entry-status.ts'
 
 /**
  * Builds the why-card for an event from the state of the run and later outcomes. Returns null if there is nothing to
  * explain.
  */
-export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCardData | null {
+export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCardData | null {
   if (!hasWhyCard(event)) return null
   switch (event.kind) {
     case 'vote':
@@ -84,7 +84,7 @@ export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCar
     case 'campaign':
       return createWhyCard(event, 'told-to-campaign')
     case 'progress':
-      return explainProgress(event.member, event.peer, context)
+      return explainPeerProgress(event.member, event.peer, context)
     case 'proposed':
       return createWhyCard(event, 'leader-appends')
     case 'client-done':
@@ -93,26 +93,26 @@ export function explainEvent(event: TraceEvent, context: ExplainContext): WhyCar
 }
 
 /** Builds the why-card for an entry's commit status, or returns null if no member has the entry. */
-export function explainEntry(
+export function explainEntryCommitStatus(
   index: number,
   term: number,
-  { world }: Pick<ExplainContext, 'world'>,
+  { world }: Pick<WhyCardInputs, 'world'>,
 ): WhyCardData | null {
-  const status = getEntryStatus(world, index, term)
+  const status = getEntryReplicationStatus(world, index, term)
   if (status === null) return null
   return createWhyCard(
     status,
     status.fate === 'old-term' ? 'own-term' : 'commit',
     [],
-    tallyEntryHolders(status, world),
+    tallyVotersWithEntry(status, world),
   )
 }
 
 /** Builds the why-card for a leader's replication progress to a peer, or returns null if it is no longer leader. */
-export function explainProgress(
+export function explainPeerProgress(
   member: string,
   peer: string,
-  { world, config }: Pick<ExplainContext, 'world' | 'config'>,
+  { world, config }: Pick<WhyCardInputs, 'world' | 'config'>,
 ): WhyCardData | null {
   const leader = world.members.find(({ name }) => name === member)
   const known = leader?.progress?.find((one) => one.peer === peer)
@@ -162,7 +162,7 @@ const RULE_BY_VOTE_REJECTION = {
   'in-lease': 'leaders-lease',
 } as const
 
-function explainVote(event: TraceEventOf<'vote'>, context: ExplainContext): WhyCardData {
+function explainVote(event: TraceEventOf<'vote'>, context: WhyCardInputs): WhyCardData {
   if (event.reason === null) return createWhyCard(event, event.pre ? 'pre-vote' : 'one-vote')
   const termIncreased = eventsInSameStep(context, event).some(
     (other) => other.kind === 'term' && other.member === event.member,
@@ -177,14 +177,14 @@ function explainVote(event: TraceEventOf<'vote'>, context: ExplainContext): WhyC
 }
 
 /** Returns a fact if the member is a stale leader, whose clients may have moved to the new leader long ago. */
-function staleLeaderFact(member: string, context: ExplainContext): StateFact | null {
+function staleLeaderFact(member: string, context: WhyCardInputs): ClusterStateClaim | null {
   const { members, cluster } = context.world
   const [own, leader] = [findLiveMember(member, context), members.find(({ name }) => name === cluster.leader)]
   if (own?.believesItLeads !== true || leader === undefined || leader === own) return null
   return { kind: 'replaced', member, by: leader.name, term: leader.term }
 }
 
-function clockSpeedFact(member: string, { past }: ExplainContext): StateFact | null {
+function clockSpeedFact(member: string, { past }: WhyCardInputs): ClusterStateClaim | null {
   const set = findLastEvent(
     past,
     'input',
@@ -198,12 +198,12 @@ function clockSpeedFact(member: string, { past }: ExplainContext): StateFact | n
 /**
  * Returns the member unless its process is down. A process that exited in this step has no timers or waits to explain.
  */
-function findLiveMember(member: string, { world }: ExplainContext): MemberView | undefined {
+function findLiveMember(member: string, { world }: WhyCardInputs): MemberView | undefined {
   return world.members.find(({ name, status }) => name === member && status !== 'down')
 }
 
-function explainCommit(event: TraceEventOf<'committed'>, context: ExplainContext): WhyCardData {
-  const counts = tallyMatchIndexes(event, context)
+function explainCommit(event: TraceEventOf<'committed'>, context: WhyCardInputs): WhyCardData {
+  const counts = tallyAcksAtCommit(event, context)
   const [count, half] = counts
   const leader = context.world.members.find(({ name }) => name === event.member)
   if (count === undefined || half !== undefined || leader === undefined)
@@ -213,12 +213,18 @@ function explainCommit(event: TraceEventOf<'committed'>, context: ExplainContext
     .map(({ name }) => (name === event.member ? leader.durable : (known.get(name) ?? 0)))
     .sort((a, b) => b - a)
   const to = logs[count.quorum - 1] ?? 0
-  const reached: StateFact = { kind: 'reached', leader: event.member, logs, position: count.quorum, to }
+  const reached: ClusterStateClaim = {
+    kind: 'reached',
+    leader: event.member,
+    logs,
+    position: count.quorum,
+    to,
+  }
   return createWhyCard(event, 'commit', [to >= event.to ? reached : null], counts)
 }
 
 /** Explains a step-down. If the leader lost its quorum in the same step, that is the reason. */
-function explainStepDown(event: TraceEventOf<'role'>, context: ExplainContext): WhyCardData {
+function explainStepDown(event: TraceEventOf<'role'>, context: WhyCardInputs): WhyCardData {
   const lost = eventsInSameStep(context, event).find(
     (other) => other.kind === 'quorum-lost' && other.member === event.member,
   )
@@ -228,7 +234,7 @@ function explainStepDown(event: TraceEventOf<'role'>, context: ExplainContext): 
 }
 
 /** Returns the entries that a member appended in its last term as leader and that are still uncommitted. */
-function uncommittedEntriesFact(member: string, { world }: ExplainContext): StateFact | null {
+function uncommittedEntriesFact(member: string, { world }: WhyCardInputs): ClusterStateClaim | null {
   const own = world.members.find(({ name }) => name === member)
   if (own === undefined) return null
   const { last, runs, commit } = own
@@ -241,21 +247,21 @@ function uncommittedEntriesFact(member: string, { world }: ExplainContext): Stat
 /** Returns the outcomes of the first two client writes among the truncated entries. */
 function truncatedWriteOutcomes(
   { entries }: TraceEventOf<'truncated'>,
-  context: ExplainContext,
-): readonly (StateFact | null)[] {
+  context: WhyCardInputs,
+): readonly (ClusterStateClaim | null)[] {
   const requests = entries.flatMap((entry) => (entry.asked === undefined ? [] : [entry.asked.request]))
   return requests.slice(0, 2).map((request) => context.outcomeOf(request))
 }
 
 function readWaitsFact(
   { member, index }: TraceEventOf<'read-index'>,
-  context: ExplainContext,
-): StateFact | null {
+  context: WhyCardInputs,
+): ClusterStateClaim | null {
   const applied = findLiveMember(member, context)?.applied ?? index
   return applied >= index ? null : { kind: 'read-waits', member, applied }
 }
 
-function transferFact({ input }: TraceEventOf<'input'>, { world }: ExplainContext): StateFact | null {
+function transferFact({ input }: TraceEventOf<'input'>, { world }: WhyCardInputs): ClusterStateClaim | null {
   if (input.kind !== 'transfer') return null
   const leader = world.members.find(({ name }) => name === world.cluster.leader)
   const match = leader?.progress?.find(({ peer }) => peer === input.member)?.match
@@ -269,11 +275,12 @@ function transferFact({ input }: TraceEventOf<'input'>, { world }: ExplainContex
  * itself.
  */
 export function findEventToExplain(event: TraceEvent, past: PastEvents): TraceEvent {
-  if (event.kind !== 'client-done' || event.status !== 'error' || !isMemberRequest(event.what)) return event
+  if (event.kind !== 'client-done' || event.status !== 'error' || !isMembershipRequest(event.what))
+    return event
   return findLastEvent(past, 'member-refused', ({ request }) => request === event.request) ?? event
 }
 
-const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], CitedRule>> = {
+const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], WhyCardRuleId>> = {
   added: 'through-the-log',
   'learner-added': 'learner',
   removed: 'removed',
@@ -281,7 +288,7 @@ const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], Cite
   updated: 'through-the-log',
 }
 
-function explainMemberChange(event: TraceEventOf<'configured'>, { world }: ExplainContext): WhyCardData {
+function explainMemberChange(event: TraceEventOf<'configured'>, { world }: WhyCardInputs): WhyCardData {
   const { running, voters } = world.cluster
   return createWhyCard(
     event,
@@ -291,11 +298,11 @@ function explainMemberChange(event: TraceEventOf<'configured'>, { world }: Expla
   )
 }
 
-function explainRejectedChange(event: TraceEventOf<'member-refused'>, context: ExplainContext): WhyCardData {
+function explainRejectedChange(event: TraceEventOf<'member-refused'>, context: WhyCardInputs): WhyCardData {
   switch (event.reason) {
     case 'not-enough-started':
     case 'unhealthy':
-      return createWhyCard(event, 'strict-check', [], tallyConnectedVoters(event, context))
+      return createWhyCard(event, 'strict-check', [], tallyVotersForRejectedReconfig(event, context))
     case 'learner-not-ready':
       return createWhyCard(event, 'ready-learner')
     default:

@@ -1,18 +1,18 @@
 import type { WhyCardData } from '../claims/why-card.ts'
-import type { ClaimOf } from '../claims/claim.ts'
-import type { CodeValue, CodeDecision } from '../claims/code-decision.ts'
+import type { ClaimOfKind } from '../claims/claim.ts'
+import type { SourceVariableValue, SourceLineDecision } from '../claims/code-decision.ts'
 import type { Name } from '../name.ts'
-import type { ExplainContext } from './explain-context.ts'
+import type { WhyCardInputs } from './explain-context.ts'
 import { eventsInSameStep } from './explain-context.ts'
 
 /**
  * Returns the engine source line behind a why-card, with this run's values, or null if no single line made the
  * decision.
  */
-export function findCodeDecision(
+export function findDecidingSourceLine(
   { subject, counts }: WhyCardData,
-  context: ExplainContext,
-): CodeDecision | null {
+  context: WhyCardInputs,
+): SourceLineDecision | null {
   switch (subject.kind) {
     case 'vote':
       return voteDecision(subject, context)
@@ -69,7 +69,10 @@ export function findCodeDecision(
   }
 }
 
-function voteDecision(vote: ClaimOf<'vote'>, { config, world }: ExplainContext): CodeDecision | null {
+function voteDecision(
+  vote: ClaimOfKind<'vote'>,
+  { config, world }: WhyCardInputs,
+): SourceLineDecision | null {
   const { own, theirs, votedFor } = vote
   const voter = world.members.find(({ name }) => name === vote.member)
   const ticks = Math.floor(config.electionMs / config.heartbeatMs)
@@ -113,7 +116,7 @@ function voteDecision(vote: ClaimOf<'vote'>, { config, world }: ExplainContext):
 }
 
 /** Returns the decision that made a leader step down on seeing a higher term. */
-function stepDownDecision(role: ClaimOf<'role'>, context: ExplainContext): CodeDecision | null {
+function stepDownDecision(role: ClaimOfKind<'role'>, context: WhyCardInputs): SourceLineDecision | null {
   const termChange = eventsInSameStep(context, role).find(
     (event) => event.kind === 'term' && event.member === role.member,
   )
@@ -128,8 +131,8 @@ function commitDecision(
   isOfTerm: boolean,
   result: boolean,
   leader: Name,
-  { config, world }: ExplainContext,
-): CodeDecision {
+  { config, world }: WhyCardInputs,
+): SourceLineDecision {
   const last = world.members.find(({ name }) => name === leader)?.last.index ?? index
   return {
     site: 'commit',
@@ -145,11 +148,11 @@ function commitDecision(
 }
 
 /** Returns the decision for a failed log-matching check, with both terms. */
-function termMismatchDecision(own: CodeValue, theirs: number): CodeDecision {
+function termMismatchDecision(own: SourceVariableValue, theirs: number): SourceLineDecision {
   return { site: 'match', values: { 'this.term(point.index)': own, 'point.term': theirs }, result: false }
 }
 
-function transferDecision(input: ClaimOf<'input'>, context: ExplainContext): CodeDecision | null {
+function transferDecision(input: ClaimOfKind<'input'>, context: WhyCardInputs): SourceLineDecision | null {
   if (input.input.kind !== 'transfer') return null
   const to = input.input.member
   const leader = context.world.members.find(({ name }) => name === context.world.cluster.leader)
@@ -165,7 +168,7 @@ function transferDecision(input: ClaimOf<'input'>, context: ExplainContext): Cod
   }
 }
 
-function memberChangeDecision(refused: ClaimOf<'member-refused'>): CodeDecision | null {
+function memberChangeDecision(refused: ClaimOfKind<'member-refused'>): SourceLineDecision | null {
   const { reason, what, started, quorum, connected, needs, voters } = refused
   const removes = what.verb === 'member-remove'
   if (reason === 'learner-not-ready') {

@@ -1,11 +1,11 @@
 import { clusterVoterSets } from '../protocol/view/voter-sets.ts'
 import { largestConnectedGroup } from '../protocol/view/reachability.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
-import type { IdleStatus } from '../claims/claim.ts'
+import type { IdleClusterStatus } from '../claims/claim.ts'
 import type { Name } from '../input/input.ts'
 
 /** Returns the cluster's status for when there is no event to narrate: which member is leader, or why there is none. */
-export function getIdleStatus(world: World): IdleStatus {
+export function getIdleClusterStatus(world: World): IdleClusterStatus {
   const running = world.members.filter(({ status }) => status === 'running')
   const down = findShortfall(world, (names) => running.filter(({ name }) => names.includes(name)).length)
   if (down !== null) {

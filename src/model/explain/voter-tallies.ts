@@ -1,9 +1,9 @@
 import { clusterVoterSets, type VoterSet } from '../protocol/view/voter-sets.ts'
 import type { MemberView, World } from '../protocol/view/world.ts'
-import type { VoterTally, EntryStatus } from '../claims/claim.ts'
+import type { VoterTally, EntryReplicationStatus } from '../claims/claim.ts'
 import type { Name } from '../input/input.ts'
 import type { TraceEventOf } from '../events/trace.ts'
-import type { ExplainContext } from './explain-context.ts'
+import type { WhyCardInputs } from './explain-context.ts'
 
 type Pip = VoterTally['pips'][number]
 
@@ -29,7 +29,7 @@ function tallyEachHalf(
 /** Tallies the votes that a candidate had received when its election was decided. */
 export function tallyElectionVotes(
   { member, term, pre, id }: TraceEventOf<'election'>,
-  { world, past }: ExplainContext,
+  { world, past }: WhyCardInputs,
 ): readonly VoterTally[] {
   const votes = new Map<Name, boolean>()
   for (let i = id; i >= past.firstRetainedId; i--) {
@@ -55,9 +55,9 @@ export function tallyCurrentVotes({ name, ballots }: MemberView, world: World): 
 }
 
 /** Tallies the voters whose match index had reached an entry when the leader committed it. */
-export function tallyMatchIndexes(
+export function tallyAcksAtCommit(
   { member, term, to, voters }: TraceEventOf<'committed'>,
-  { world }: ExplainContext,
+  { world }: WhyCardInputs,
 ): readonly VoterTally[] {
   const leader = world.members.find(({ name }) => name === member)
   if (leader?.progress == null || leader.term !== term) return []
@@ -77,8 +77,8 @@ export function tallyMatchIndexes(
  * Tallies the voters that have an entry on disk. While a leader is still replicating it, acknowledged copies are
  * distinguished from those merely stored.
  */
-export function tallyEntryHolders(
-  { index, term, fate, leader, counted, holders }: EntryStatus,
+export function tallyVotersWithEntry(
+  { index, term, fate, leader, counted, holders }: EntryReplicationStatus,
   world: World,
 ): readonly VoterTally[] {
   const counts = leader !== null && !['committed', 'struck', 'lost'].includes(fate)
@@ -106,9 +106,9 @@ export function tallyRunningVoters(world: World): readonly VoterTally[] {
  * Tallies which voters would be connected to the requested member after a rejected membership change. A new voter comes
  * last.
  */
-export function tallyConnectedVoters(
+export function tallyVotersForRejectedReconfig(
   event: TraceEventOf<'member-refused'>,
-  { world }: ExplainContext,
+  { world }: WhyCardInputs,
 ): readonly VoterTally[] {
   const { member, what, subject, connected, missing, quorum } = event
   const leaves = what.verb === 'member-remove' ? subject : null

@@ -1,19 +1,19 @@
-import type { LogPoint } from '../pb/raft-state.ts'
-import type { CommittedRange, CommittedView, LostRange } from '../protocol/view/world.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
+import type { CommittedEntryRange, CommittedLogView, LostEntryRange } from '../protocol/view/world.ts'
 import type { WriteOutcome } from '../claims/claim.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 
-const NOTHING_COMMITTED: CommittedView = { last: 0, runs: [], lost: [] }
+const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
 
 /**
  * An index of the outcomes of client writes, built from a run's events in order. Each query takes the trace ID up to
  * which it looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
  */
 export class WriteOutcomeIndex {
-  private writes: (LogPoint & { readonly id: number; readonly request: number })[] = []
-  private commits: (CommittedView & { readonly id: number })[] = []
+  private writes: (TermAndIndex & { readonly id: number; readonly request: number })[] = []
+  private commits: (CommittedLogView & { readonly id: number })[] = []
   private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
   private elected: { readonly id: number; readonly term: number }[] = []
   private readonly leaders = new Map<number, Name>()
@@ -68,12 +68,12 @@ export class WriteOutcomeIndex {
   }
 
   /** Returns the committed log as of the events before trace ID `until`. */
-  committed(until: number): CommittedView {
+  committed(until: number): CommittedLogView {
     return this.commits[partitionPoint(this.commits, ({ id }) => id < until) - 1] ?? NOTHING_COMMITTED
   }
 
   /** Returns the entry that a leader appended for a request, or null if none did. */
-  entryOf(request: number, until: number): LogPoint | null {
+  entryOf(request: number, until: number): TermAndIndex | null {
     const position = this.writes.findLastIndex((write) => write.request === request && write.id < until)
     return this.writes[position] ?? null
   }
@@ -92,14 +92,14 @@ export class WriteOutcomeIndex {
     if (entry === null) return null
     const { index, term } = entry
     const committed = this.committed(until)
-    const run = findCommittedRange(committed, index)
+    const run = findCommittedEntryRange(committed, index)
     const position = partitionPoint(this.revisions, (one) => one.index < index)
     const made = this.revisions[position]
     if (run === null || made?.index !== index || made.id >= until) return null
     if (this.hadTwoLeaders(term, until) || this.hadTwoLeaders(run.term, until)) return null
     // Revisions are recorded only for the first entry applied at each index.
-    const isOfAnother = (one: LogPoint | undefined): boolean =>
-      one !== undefined && one.term !== (findCommittedRange(committed, one.index)?.term ?? one.term)
+    const isOfAnother = (one: TermAndIndex | undefined): boolean =>
+      one !== undefined && one.term !== (findCommittedEntryRange(committed, one.index)?.term ?? one.term)
     if (run.term === term && [made, this.revisions[position - 1]].some(isOfAnother)) return null
     return {
       kind: 'came',
@@ -129,7 +129,8 @@ export class WriteOutcomeIndex {
     // index.
     const forgotten = runs.find(
       (run) =>
-        run.index <= last && (findCommittedRange({ last, runs: known }, run.index)?.term ?? 0) !== run.term,
+        run.index <= last &&
+        (findCommittedEntryRange({ last, runs: known }, run.index)?.term ?? 0) !== run.term,
     )
     const kept = forgotten === undefined ? known : known.filter(({ index }) => index < forgotten.index)
     const from = forgotten === undefined ? last : forgotten.index - 1
@@ -162,15 +163,19 @@ export class WriteOutcomeIndex {
  * Returns the same-term range of committed entries that contains `index`. Null if the entry is uncommitted or predates
  * the run.
  */
-export function findCommittedRange(
-  { last, runs }: Pick<CommittedView, 'last' | 'runs'>,
+export function findCommittedEntryRange(
+  { last, runs }: Pick<CommittedLogView, 'last' | 'runs'>,
   index: number,
-): CommittedRange | null {
+): CommittedEntryRange | null {
   return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
 }
 
 /** Returns the range of committed but lost entries that contains the given entry, or null if it was not lost. */
-export function findLostRange({ lost }: CommittedView, index: number, term: number): LostRange | null {
+export function findLostEntryRange(
+  { lost }: CommittedLogView,
+  index: number,
+  term: number,
+): LostEntryRange | null {
   return lost.findLast((run) => run.term === term && run.from <= index && index <= run.to) ?? null
 }
 
@@ -179,12 +184,12 @@ export function findLostRange({ lost }: CommittedView, index: number, term: numb
  * them.
  */
 function findRecoveredEntries(
-  lost: readonly LostRange[],
+  lost: readonly LostEntryRange[],
   from: number,
   to: number,
   leaderTerm: number,
-): readonly LogPoint[] {
-  const found: LogPoint[] = []
+): readonly TermAndIndex[] {
+  const found: TermAndIndex[] = []
   for (let index = from; lost.length > 0 && index < to; index++) {
     const run = lost.findLast((one) => one.from <= index && index <= one.to && one.term <= leaderTerm)
     if (run !== undefined && run.term !== found.at(-1)?.term) found.push({ index, term: run.term })
@@ -196,9 +201,9 @@ function findRecoveredEntries(
 function markLostFrom(
   index: number,
   last: number,
-  runs: readonly CommittedRange[],
-  by: LostRange['by'],
-): readonly LostRange[] {
+  runs: readonly CommittedEntryRange[],
+  by: LostEntryRange['by'],
+): readonly LostEntryRange[] {
   return runs
     .map(({ index: from, term }, i) => ({
       from: Math.max(from, index),

@@ -3,8 +3,8 @@ import type { PermissionType } from '../pb/authpb.ts'
 /** A client request, as stored in a recording. Keys and values are strings, and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
   | KeyRequest
-  | TxnRequest
-  | MemberRequest
+  | ClientTxnRequest
+  | MembershipRequest
   | LeaseRequest
   | MaintenanceRequest
   | ClientAuthRequest
@@ -12,7 +12,7 @@ export type ClientRequest =
   | WatchProgressRequest
 
 /** Extends a key to a range: up to an end key, all keys with it as prefix, or all keys from it onward. */
-export type KeySpan =
+export type KeyRangeOption =
   | { readonly kind: 'to'; readonly end: string }
   | { readonly kind: 'prefix' }
   | { readonly kind: 'from-key' }
@@ -34,7 +34,7 @@ export interface GetRequest {
   readonly verb: 'get'
   readonly key: string
   readonly serializable: boolean
-  readonly span?: KeySpan
+  readonly span?: KeyRangeOption
   readonly limit?: number
   readonly revision?: number
   readonly sortOrder?: SortOrder
@@ -55,30 +55,30 @@ export type SortTarget = 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE'
 export interface DelRequest {
   readonly verb: 'del'
   readonly key: string
-  readonly span?: KeySpan
+  readonly span?: KeyRangeOption
   readonly prevKv?: true
 }
 
-export interface TxnRequest {
+export interface ClientTxnRequest {
   readonly verb: 'txn'
   readonly compare: readonly TxnCompare[]
   readonly success: readonly TxnOp[]
   readonly failure: readonly TxnOp[]
 }
 
-export type TxnOp = KeyRequest | TxnRequest
+export type TxnOp = KeyRequest | ClientTxnRequest
 
 export interface TxnCompare {
   readonly target: 'VERSION' | 'CREATE' | 'MOD' | 'VALUE' | 'LEASE'
   readonly key: string
-  readonly span?: KeySpan
+  readonly span?: KeyRangeOption
   readonly result: 'EQUAL' | 'GREATER' | 'LESS' | 'NOT_EQUAL'
   /** The value to compare with: decimal for numbers, hex for a lease ID. */
   readonly value: string
 }
 
 /** A request to list or change the cluster's members. */
-export type MemberRequest =
+export type MembershipRequest =
   | {
       readonly verb: 'member-add'
       /** The name of the new member's machine. etcd only learns it when that member starts. */
@@ -146,19 +146,19 @@ export type ClientAuthRequest =
       readonly name: string
       readonly permission: PermissionType
       readonly key: string
-      readonly span?: KeySpan
+      readonly span?: KeyRangeOption
     }
   | {
       readonly verb: 'role-revoke-permission'
       readonly name: string
       readonly key: string
-      readonly span?: KeySpan
+      readonly span?: KeyRangeOption
     }
 
 export interface WatchRequest {
   readonly verb: 'watch'
   readonly key: string
-  readonly span?: KeySpan
+  readonly span?: KeyRangeOption
   /** The revision to start watching from; 0 means the next one. A negative value counts as already compacted. */
   readonly revision: number
   readonly prevKv: boolean
@@ -179,7 +179,7 @@ export function isKeyRequest(request: ClientRequest): request is KeyRequest {
   return request.verb === 'put' || request.verb === 'get' || request.verb === 'del'
 }
 
-export function isMemberRequest(request: ClientRequest): request is MemberRequest {
+export function isMembershipRequest(request: ClientRequest): request is MembershipRequest {
   return request.verb.startsWith('member-')
 }
 

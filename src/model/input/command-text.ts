@@ -1,7 +1,13 @@
-import type { ClientAuthRequest, ClientRequest, GetRequest, KeySpan, TxnRequest } from './client-request.ts'
+import type {
+  ClientAuthRequest,
+  ClientRequest,
+  GetRequest,
+  KeyRangeOption,
+  ClientTxnRequest,
+} from './client-request.ts'
 
 /** Formats a request as etcdctl arguments, such as `put a 1`. */
-export function formatRequest(request: ClientRequest): string {
+export function formatRequestAsEtcdctl(request: ClientRequest): string {
   switch (request.verb) {
     case 'put':
       return [
@@ -98,7 +104,7 @@ const MAX_ITEMS_SHOWN = 6
 /**
  * Formats a transaction as `if …; then …; else …`. This syntax is ours, because etcdctl reads transactions from stdin.
  */
-function txnText({ compare, success, failure }: TxnRequest): string {
+function txnText({ compare, success, failure }: ClientTxnRequest): string {
   const operators = { EQUAL: '=', NOT_EQUAL: '!=', GREATER: '>', LESS: '<' } as const
   const tests = compare.map(
     ({ target, key, result, value }) => `${target.toLowerCase()}("${key}") ${operators[result]} "${value}"`,
@@ -109,12 +115,12 @@ function txnText({ compare, success, failure }: TxnRequest): string {
   }
   return [
     part('if', tests),
-    part('then', success.map(formatRequest)),
-    part('else', failure.map(formatRequest)),
+    part('then', success.map(formatRequestAsEtcdctl)),
+    part('else', failure.map(formatRequestAsEtcdctl)),
   ].join('; ')
 }
 
-function keys(key: string, span: KeySpan | undefined): string {
+function keys(key: string, span: KeyRangeOption | undefined): string {
   const first = key === '\0' || key === '' ? '""' : key
   if (span === undefined) return first
   return span.kind === 'to' ? `${first} ${span.end}` : `${first} --${span.kind}`

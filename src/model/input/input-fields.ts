@@ -5,11 +5,11 @@ import { MESSAGE_TYPES, type MessageType } from '../pb/raftpb.ts'
 import { isClientName } from './client-name.ts'
 import type { ClientRequest } from './client-request.ts'
 import type { Name } from '../name.ts'
-import { formatDuration, parseMicros } from '../position-text.ts'
+import { formatDuration, parseDurationToMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
-import { parseRelease, type Release } from '../releases/releases.ts'
+import { parseRelease, type EtcdRelease } from '../releases/releases.ts'
 import { isServerFlag, type ServerFlags, parseServerFlag } from '../recording/server-settings.ts'
-import { REQUEST_SCHEMA } from './request-parse.ts'
+import { CLIENT_REQUEST_SCHEMA } from './request-parse.ts'
 import * as s from './schema.ts'
 import type { Schema } from './schema.ts'
 
@@ -17,7 +17,7 @@ import type { Schema } from './schema.ts'
  * Describes one field of an input: how to read it from a recording, parse and format it in lab script, and generate it
  * at random.
  */
-export interface InputField<T> {
+export interface InputFieldSpec<T> {
   /** Validates the field in a recording. */
   readonly schema: Schema<T>
   /** Returns the existing members that a value refers to. */
@@ -31,13 +31,13 @@ export interface InputField<T> {
   /** Formats the value as the words that `parse` accepts. Defaults to `String(value)`. */
   format?(value: T): string
   /** Resolves member references such as `leader` and `follower` to current member names. */
-  resolveNames?(value: T, resolveMember: MemberResolver): T
+  resolveNames?(value: T, resolveMember: MemberNameResolver): T
   /** Generates a random value for fuzzing. */
   random?(rng: Rng, names: readonly Name[]): T
 }
 
 /** An input field that a recording may omit. */
-export interface OptionalField<T> extends InputField<T> {
+export interface OptionalInputFieldSpec<T> extends InputFieldSpec<T> {
   readonly optional: true
 }
 
@@ -45,24 +45,24 @@ export interface OptionalField<T> extends InputField<T> {
  * Resolves a member reference such as `leader` to a name. With `mayBeNew`, an unknown name is taken as a member to be
  * added.
  */
-export type MemberResolver = (ref: Name, mayBeNew?: boolean) => Name
+export type MemberNameResolver = (ref: Name, mayBeNew?: boolean) => Name
 
-export function optionalField<T>(field: InputField<T>): OptionalField<T> {
+export function optionalFieldSpec<T>(field: InputFieldSpec<T>): OptionalInputFieldSpec<T> {
   return { ...field, optional: true }
 }
 
 const MAX_MICROS = 3_600_000_000
 const MAX_LIST_LENGTH = 16
-const NAME = s.string(64)
+const NAME = s.stringSchema(64)
 
-export const RELEASE_SCHEMA = s.parsed(s.string(40), parseRelease)
-export const CLIENT_SCHEMA = s.where(
+export const RELEASE_SCHEMA = s.transformSchema(s.stringSchema(40), parseRelease)
+export const CLIENT_NAME_SCHEMA = s.refineSchema(
   NAME,
   isClientName,
   (name) => `is "${name}", but the clients are you, app and c1 to c9`,
 )
 
-export function memberField(example = 'n2'): InputField<Name> {
+export function memberFieldSpec(example = 'n2'): InputFieldSpec<Name> {
   return {
     example,
     schema: NAME,
@@ -77,11 +77,11 @@ export function memberField(example = 'n2'): InputField<Name> {
  * Field for partition groups, which must be disjoint and non-empty. Completeness is not checked here, since removed
  * members need not appear.
  */
-export const groupsField: InputField<readonly (readonly Name[])[]> = {
+export const partitionGroupsFieldSpec: InputFieldSpec<readonly (readonly Name[])[]> = {
   example: 'n1 n2 | n3 n4 n5',
-  schema: s.where(
-    s.list(
-      s.where(s.list(NAME, MAX_LIST_LENGTH), (group) => group.length > 0, 'is empty'),
+  schema: s.refineSchema(
+    s.listSchema(
+      s.refineSchema(s.listSchema(NAME, MAX_LIST_LENGTH), (group) => group.length > 0, 'is empty'),
       MAX_LIST_LENGTH,
     ),
     (value) => repeatedName(value) === undefined,
@@ -106,9 +106,9 @@ export const groupsField: InputField<readonly (readonly Name[])[]> = {
 }
 
 /** Field for a list of voters: existing members, and new ones under the names they will get. */
-export const votersField: InputField<readonly Name[]> = {
+export const votersFieldSpec: InputFieldSpec<readonly Name[]> = {
   example: 'n1 n4 n5',
-  schema: s.list(NAME, MAX_LIST_LENGTH),
+  schema: s.listSchema(NAME, MAX_LIST_LENGTH),
   parse(words) {
     const end = words.findIndex((word) => !isRef(word))
     const names = words.splice(0, end < 0 ? words.length : end)
@@ -122,10 +122,10 @@ export const votersField: InputField<readonly Name[]> = {
  * Creates a boolean field for an optional keyword. Its value is `means` if the keyword is present, and the opposite
  * otherwise.
  */
-export function keywordField(word: string, means = true): InputField<boolean> {
+export function keywordFieldSpec(word: string, means = true): InputFieldSpec<boolean> {
   return {
     example: `[${word}]`,
-    schema: s.boolean,
+    schema: s.booleanSchema,
     parse: (words) => (words[0] === word ? (words.shift(), means) : !means),
     format: (value) => (value === means ? word : ''),
     random: (rng) => rng.chance(1, 2),
@@ -133,7 +133,7 @@ export function keywordField(word: string, means = true): InputField<boolean> {
 }
 
 /** Field for the etcd release that a process runs. */
-export const releaseField: InputField<Release> = {
+export const etcdReleaseFieldSpec: InputFieldSpec<EtcdRelease> = {
   example: '3.7',
   schema: RELEASE_SCHEMA,
   parse: (words) => {
@@ -143,10 +143,10 @@ export const releaseField: InputField<Release> = {
 }
 
 /** Creates a field for a flag that is either true or omitted. */
-export function flagField(word: string): OptionalField<true> {
-  return optionalField({
+export function flagFieldSpec(word: string): OptionalInputFieldSpec<true> {
+  return optionalFieldSpec({
     example: word,
-    schema: s.presentFlag,
+    schema: s.trueOrOmittedSchema,
     parse: (words) => (words.shift() === word ? true : null),
     format: () => word,
   })
@@ -156,14 +156,17 @@ export function flagField(word: string): OptionalField<true> {
  * Creates a duration field. The fuzzer picks one of `fuzzMaxMs` as the upper bound; repeat a value to make it more
  * likely.
  */
-export function durationField(example: string, ...fuzzMaxMs: readonly number[]): InputField<SimMicros> {
+export function durationFieldSpec(
+  example: string,
+  ...fuzzMaxMs: readonly number[]
+): InputFieldSpec<SimMicros> {
   return {
     example,
-    schema: s.integer(0, MAX_MICROS),
+    schema: s.integerSchema(0, MAX_MICROS),
     parse(words, fail) {
       const text = words.shift()
       if (text === undefined) return null
-      const parsed = parseMicros(text)
+      const parsed = parseDurationToMicros(text)
       if (!parsed.ok) fail(parsed.error)
       else if (parsed.value > MAX_MICROS) fail(`"${text}" is longer than an hour`)
       return parsed.ok ? parsed.value : 0
@@ -174,11 +177,11 @@ export function durationField(example: string, ...fuzzMaxMs: readonly number[]):
 }
 
 /** Creates a field for a speed, as a percentage of normal (10 to 1000). */
-export function percentField(example: string): InputField<number> {
+export function speedPercentFieldSpec(example: string): InputFieldSpec<number> {
   return {
     example,
     note: 'from 10% to 1000%',
-    schema: s.integer(10, 1000),
+    schema: s.integerSchema(10, 1000),
     parse(words) {
       const match = /^(\d{2,4})%$/.exec(words.shift() ?? '')
       const share = match === null ? 0 : Number(match[1])
@@ -190,11 +193,11 @@ export function percentField(example: string): InputField<number> {
 }
 
 /** Creates a field for a fraction of messages, stored in thousandths and written as a percentage. */
-export function permilleField(example: string): InputField<number> {
+export function permilleFieldSpec(example: string): InputFieldSpec<number> {
   return {
     example,
     note: 'from 0% to 100%, one digit after the point',
-    schema: s.integer(0, 1000),
+    schema: s.integerSchema(0, 1000),
     parse(words) {
       const match = /^(\d{1,3})(?:\.(\d))?%$/.exec(words.shift() ?? '')
       const share = match === null ? -1 : Number(match[1]) * 10 + Number(match[2] ?? 0)
@@ -205,9 +208,9 @@ export function permilleField(example: string): InputField<number> {
   }
 }
 
-export function integerField(max: number, example?: string): InputField<number> {
+export function integerFieldSpec(max: number, example?: string): InputFieldSpec<number> {
   return {
-    schema: s.integer(0, max),
+    schema: s.integerSchema(0, max),
     ...(example !== undefined && {
       example,
       parse: (words: string[]) => {
@@ -235,9 +238,9 @@ const FUZZED_MESSAGE_TYPES = [
   'MsgTimeoutNow',
 ] as const satisfies readonly MessageType[]
 
-export const messageTypeField: InputField<MessageType> = {
+export const messageTypeFieldSpec: InputFieldSpec<MessageType> = {
   example: 'MsgVote',
-  schema: s.oneOf(MESSAGE_TYPES),
+  schema: s.enumSchema(MESSAGE_TYPES),
   parse(words, fail) {
     const text = words.shift()
     if (text === undefined) return null
@@ -249,11 +252,11 @@ export const messageTypeField: InputField<MessageType> = {
 }
 
 /** Creates a field that names a file in a data dir. */
-export function diskFileField(example: string): InputField<string> {
+export function diskFileFieldSpec(example: string): InputFieldSpec<string> {
   return {
     example,
     note: 'with wal, snap, db (the newest), or a path below the data dir',
-    schema: s.string(128),
+    schema: s.stringSchema(128),
     parse(words) {
       const file = words.shift() ?? ''
       return ['wal', 'snap', 'db'].includes(file) || /^member\/(wal|snap)\/[\w.-]+$/.test(file) ? file : null
@@ -262,17 +265,17 @@ export function diskFileField(example: string): InputField<string> {
 }
 
 /** Field for the name of a data dir copy. */
-export const copyNameField: InputField<string> = {
+export const dataDirCopyFieldSpec: InputFieldSpec<string> = {
   example: 'A',
-  schema: s.string(128),
+  schema: s.stringSchema(128),
   parse: (words) => parseRef(words.shift()),
 }
 
-export const clientField: InputField<Name> = { schema: CLIENT_SCHEMA }
+export const clientNameFieldSpec: InputFieldSpec<Name> = { schema: CLIENT_NAME_SCHEMA }
 
 /** Field for a client name that lab script can spell out. */
-export const scriptClientField: InputField<Name> = {
-  ...clientField,
+export const scriptClientFieldSpec: InputFieldSpec<Name> = {
+  ...clientNameFieldSpec,
   example: 'c1',
   parse(words) {
     const name = words.shift() ?? ''
@@ -281,23 +284,23 @@ export const scriptClientField: InputField<Name> = {
   random: (rng) => rng.pick(['c1', 'c2', 'c3']),
 }
 
-export const requestField: InputField<ClientRequest> = {
-  schema: REQUEST_SCHEMA,
+export const clientRequestFieldSpec: InputFieldSpec<ClientRequest> = {
+  schema: CLIENT_REQUEST_SCHEMA,
 }
 
 /** Field for the members that a client tries, in order. */
-export const targetsField: InputField<readonly Name[]> = {
-  schema: s.where(s.list(NAME, MAX_LIST_LENGTH), (names) => names.length > 0, 'names no member'),
+export const targetMembersFieldSpec: InputFieldSpec<readonly Name[]> = {
+  schema: s.refineSchema(s.listSchema(NAME, MAX_LIST_LENGTH), (names) => names.length > 0, 'names no member'),
   members: (names) => names,
 }
 
 /** Field for per-server flags, such as `--snapshot-count 5`. */
-export const serverFlagsField: InputField<ServerFlags> = {
+export const serverFlagsFieldSpec: InputFieldSpec<ServerFlags> = {
   example: '--snapshot-count 5',
   note: 'or another per-server flag',
   schema: record(
     pipe(string(), check(isServerFlag, 'is not known to this version')),
-    s.string(256),
+    s.stringSchema(256),
     'is not an object',
   ),
   parse(words, fail) {
@@ -319,14 +322,14 @@ export const serverFlagsField: InputField<ServerFlags> = {
       .join(' '),
 }
 
-export const pathField = textField(256)
+export const pathFieldSpec = textFieldSpec(256)
 
-export function textField(max: number): InputField<string> {
-  return { schema: s.string(max) }
+export function textFieldSpec(max: number): InputFieldSpec<string> {
+  return { schema: s.stringSchema(max) }
 }
 
-export function enumField<const T extends string>(words: readonly [T, ...T[]]): InputField<T> {
-  return { schema: s.oneOf(words) }
+export function enumFieldSpec<const T extends string>(words: readonly [T, ...T[]]): InputFieldSpec<T> {
+  return { schema: s.enumSchema(words) }
 }
 
 function repeatedName(lists: readonly (readonly Name[])[]): Name | undefined {

@@ -1,26 +1,26 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import type { MemberResolver } from './input-fields.ts'
-import { isSelfLink } from './input-parse.ts'
-import { INPUT_KINDS, inputSpec, type Input, type InputKind } from './input.ts'
+import type { MemberNameResolver } from './input-fields.ts'
+import { isLinkFaultToSelf } from './input-parse.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
 
 /** A lab script line template for an input, such as `copy-dir {member} as {as}`. */
 interface LineTemplate {
-  readonly kind: InputKind
+  readonly kind: SimInputKind
   readonly words: readonly string[]
 }
 
-const TEMPLATES: readonly LineTemplate[] = INPUT_KINDS.flatMap((kind) =>
-  inputSpec(kind).lines.map((line) => ({ kind, words: line.split(' ') })),
+const TEMPLATES: readonly LineTemplate[] = SIM_INPUT_KINDS.flatMap((kind) =>
+  getSimInputSpec(kind).lines.map((line) => ({ kind, words: line.split(' ') })),
 )
 
 /** The lab script verbs that produce an input. */
-export const INPUT_VERBS: readonly string[] = [...new Set(TEMPLATES.map(({ words }) => words[0] ?? ''))]
+export const LAB_INPUT_VERBS: readonly string[] = [...new Set(TEMPLATES.map(({ words }) => words[0] ?? ''))]
 
 /**
  * Parses a lab script line into an input, leaving member references such as `leader` unresolved. `verb` must be in
- * `INPUT_VERBS`.
+ * `LAB_INPUT_VERBS`.
  */
-export function parseInputLine(verb: string, args: readonly string[]): Result<Input> {
+export function parseLabLineToInput(verb: string, args: readonly string[]): Result<Input> {
   const forms = TEMPLATES.filter(({ words }) => words[0] === verb)
   // Accept `n1->n2` as well as `n1 -> n2`, and `--release=3.7` as well as `--release 3.7`.
   const given = args
@@ -30,16 +30,16 @@ export function parseInputLine(verb: string, args: readonly string[]): Result<In
   for (const form of forms) {
     const input = match(form, [...given], (message) => errors.push(message))
     if (errors[0] !== undefined) return err(errors[0])
-    if (input !== null && !isSelfLink(input)) return ok(input)
+    if (input !== null && !isLinkFaultToSelf(input)) return ok(input)
   }
   const notes = new Set(forms.flatMap(({ kind }) => notesOf(kind)))
   return err(['usage: ' + forms.map(example).join(', or '), ...notes].join(', '))
 }
 
 /** Formats an input as a lab script line, or returns null if lab script cannot express it. */
-export function formatInputLine(input: Input): string | null {
+export function formatInputAsLabLine(input: Input): string | null {
   const values = input as unknown as Readonly<Record<string, unknown>>
-  const { fields } = inputSpec(input.kind)
+  const { fields } = getSimInputSpec(input.kind)
   const form = TEMPLATES.find(({ kind, words }) => {
     const named = words.flatMap((word) => placeholderName(word) ?? [])
     const isCovered = (name: string): boolean => values[name] === undefined || named.includes(name)
@@ -55,8 +55,8 @@ export function formatInputLine(input: Input): string | null {
 }
 
 /** Returns a copy of an input with its member references resolved to names. */
-export function resolveInputMembers(input: Input, resolveMember: MemberResolver): Input {
-  const { fields } = inputSpec(input.kind)
+export function resolveInputMembers(input: Input, resolveMember: MemberNameResolver): Input {
+  const { fields } = getSimInputSpec(input.kind)
   const values = Object.entries(input).map(([name, value]: [string, unknown]) => [
     name,
     fields[name]?.resolveNames?.(value, resolveMember) ?? value,
@@ -69,7 +69,7 @@ function match(
   given: string[],
   fail: (message: string) => void,
 ): Input | null {
-  const { fields } = inputSpec(kind)
+  const { fields } = getSimInputSpec(kind)
   const values: Record<string, unknown> = {}
   for (const word of words.slice(1)) {
     const name = placeholderName(word)
@@ -85,12 +85,12 @@ function match(
 }
 
 function example({ kind, words }: LineTemplate): string {
-  const { fields } = inputSpec(kind)
+  const { fields } = getSimInputSpec(kind)
   return words.map((word) => fields[placeholderName(word) ?? '']?.example ?? word).join(' ')
 }
 
-function notesOf(kind: InputKind): readonly string[] {
-  return Object.values(inputSpec(kind).fields).flatMap(({ note }) => (note === undefined ? [] : [note]))
+function notesOf(kind: SimInputKind): readonly string[] {
+  return Object.values(getSimInputSpec(kind).fields).flatMap(({ note }) => (note === undefined ? [] : [note]))
 }
 
 /** Returns the field name in a placeholder such as `{member}`, or null for a literal word. */

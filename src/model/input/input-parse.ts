@@ -1,21 +1,24 @@
 import { optional } from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from './input.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind, type Name } from './input.ts'
 import { uniqueMachineName } from './machine-name.ts'
-import { taggedUnion, validate, where } from './schema.ts'
+import { taggedUnionSchema, validateWithSchema, refineSchema } from './schema.ts'
 
-const fieldSchemas = (kind: InputKind) =>
+const fieldSchemas = (kind: SimInputKind) =>
   Object.fromEntries(
-    Object.entries(inputSpec(kind).fields).map(([name, field]) => [
+    Object.entries(getSimInputSpec(kind).fields).map(([name, field]) => [
       name,
       'optional' in field ? optional(field.schema) : field.schema,
     ]),
   )
 
-const INPUT_SCHEMA = where(
-  taggedUnion<Input>('kind', Object.fromEntries(INPUT_KINDS.map((kind) => [kind, fieldSchemas(kind)]))),
-  (input) => !isSelfLink(input),
+const INPUT_SCHEMA = refineSchema(
+  taggedUnionSchema<Input>(
+    'kind',
+    Object.fromEntries(SIM_INPUT_KINDS.map((kind) => [kind, fieldSchemas(kind)])),
+  ),
+  (input) => !isLinkFaultToSelf(input),
   'has the same member as from and to',
 )
 
@@ -24,10 +27,10 @@ const INPUT_SCHEMA = where(
  * @param path The name of the value in error messages.
  * @param members The member names that it may refer to.
  */
-export function parseInput(value: unknown, path: string, members: readonly Name[]): Result<Input> {
-  const input = validate(INPUT_SCHEMA, value, path)
+export function parseRecordedInput(value: unknown, path: string, members: readonly Name[]): Result<Input> {
+  const input = validateWithSchema(INPUT_SCHEMA, value, path)
   if (!input.ok) return input
-  const { fields } = inputSpec(input.value.kind)
+  const { fields } = getSimInputSpec(input.value.kind)
   for (const [field, given] of Object.entries(input.value)) {
     const unknown = fields[field]?.members?.(given).find((name) => !members.includes(name))
     if (unknown !== undefined)
@@ -37,12 +40,12 @@ export function parseInput(value: unknown, path: string, members: readonly Name[
 }
 
 /** Returns whether an input refers to a link from a member to itself, which does not exist. */
-export function isSelfLink(input: Input): boolean {
+export function isLinkFaultToSelf(input: Input): boolean {
   return 'from' in input && input.from === input.to
 }
 
 /** Returns the names of members that an input may add. `names` are those that may already exist. */
-export function newMemberNames(input: Input, names: readonly Name[]): readonly Name[] {
+export function memberNamesAddedByInput(input: Input, names: readonly Name[]): readonly Name[] {
   if (input.kind === 'reconfigure') return input.voters
   if (input.kind !== 'client' || input.request.verb !== 'member-add') return []
   const { name } = input.request

@@ -1,36 +1,36 @@
 import {
-  clientField,
-  scriptClientField,
-  copyNameField,
-  diskFileField,
-  flagField,
-  groupsField,
-  memberField,
-  messageTypeField,
-  durationField,
-  enumField,
-  optionalField,
-  pathField,
-  percentField,
-  permilleField,
-  releaseField,
-  requestField,
-  serverFlagsField,
-  targetsField,
-  textField,
-  keywordField,
-  votersField,
-  integerField,
-  type InputField,
-  type OptionalField,
+  clientNameFieldSpec,
+  scriptClientFieldSpec,
+  dataDirCopyFieldSpec,
+  diskFileFieldSpec,
+  flagFieldSpec,
+  partitionGroupsFieldSpec,
+  memberFieldSpec,
+  messageTypeFieldSpec,
+  durationFieldSpec,
+  enumFieldSpec,
+  optionalFieldSpec,
+  pathFieldSpec,
+  speedPercentFieldSpec,
+  permilleFieldSpec,
+  etcdReleaseFieldSpec,
+  clientRequestFieldSpec,
+  serverFlagsFieldSpec,
+  targetMembersFieldSpec,
+  textFieldSpec,
+  keywordFieldSpec,
+  votersFieldSpec,
+  integerFieldSpec,
+  type InputFieldSpec,
+  type OptionalInputFieldSpec,
 } from './input-fields.ts'
 
 export type { Name } from '../name.ts'
 
 /** The definition of one kind of input: its fields, lab script syntax and fuzzing weight. */
-export interface InputSpec {
+export interface SimInputSpec {
   /** The fields that the input stores in a recording. */
-  readonly fields: Readonly<Record<string, InputField<unknown>>>
+  readonly fields: Readonly<Record<string, InputFieldSpec<unknown>>>
   /** Lab script templates, with fields in braces. Empty if only the UI or an etcdctl command creates this input. */
   readonly lines: readonly string[]
   /**
@@ -52,25 +52,25 @@ const MAX_INTEGER = Number.MAX_SAFE_INTEGER
  * compiler requires its effect (`engine/sim/faults`), its labels and its icon (`web/i18n`), and a test requires an
  * entry in `docs/lab-script.md`.
  */
-export const INPUT_SPECS = {
+export const SIM_INPUT_SPECS = {
   // Processes
   /** Kills the process immediately. Writes that were not fsynced are lost. */
   crash: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['crash {member}'],
     fuzzWeight: 5,
   },
   /** Starts a new process on the same disk. With `--force-new-cluster`, it becomes the only member of its cluster. */
   restart: {
     fields: {
-      member: memberField(),
+      member: memberFieldSpec(),
       /** The member's --quota-backend-bytes from now on. */
-      quotaBytes: optionalField(integerField(1_000_000_000_000, '2147483648')),
-      forceNewCluster: flagField('--force-new-cluster'),
+      quotaBytes: optionalFieldSpec(integerFieldSpec(1_000_000_000_000, '2147483648')),
+      forceNewCluster: flagFieldSpec('--force-new-cluster'),
       /** The etcd release that the member runs from now on. */
-      release: optionalField(releaseField),
+      release: optionalFieldSpec(etcdReleaseFieldSpec),
       /** Flags for this server only. They replace all of its previous per-server flags. */
-      flags: optionalField(serverFlagsField),
+      flags: optionalFieldSpec(serverFlagsFieldSpec),
     },
     lines: [
       'restart {member}',
@@ -87,7 +87,7 @@ export const INPUT_SPECS = {
   },
   /** Starts a member that is down, including the first start of a newly added member. */
   start: {
-    fields: { member: memberField('n6') },
+    fields: { member: memberFieldSpec('n6') },
     lines: ['start {member}'],
     fuzzWeight: 0,
   },
@@ -97,56 +97,56 @@ export const INPUT_SPECS = {
    */
   launch: {
     fields: {
-      member: memberField('n4'),
+      member: memberFieldSpec('n4'),
       /** The --name flag, if it differs from the machine name. */
-      name: optionalField(textField(256)),
+      name: optionalFieldSpec(textFieldSpec(256)),
       /** The --initial-advertise-peer-urls flag, if it differs from the entry in --initial-cluster. */
-      peerURLs: optionalField(textField(1024)),
+      peerURLs: optionalFieldSpec(textFieldSpec(1024)),
       /** The --initial-cluster flag; `token` is --initial-cluster-token. */
-      cluster: textField(4096),
-      token: textField(256),
+      cluster: textFieldSpec(4096),
+      token: textFieldSpec(256),
       /** Set for --initial-cluster-state existing. */
-      joins: flagField('existing'),
+      joins: flagFieldSpec('existing'),
       /** The --advertise-client-urls flag, if it changed. */
-      clientURLs: optionalField(textField(1024)),
+      clientURLs: optionalFieldSpec(textFieldSpec(1024)),
       /** The --data-dir flag, if it changed. The member takes over any files that `client` has in that directory. */
-      dir: optionalField(pathField),
-      client: optionalField(clientField),
-      quotaBytes: optionalField(integerField(1_000_000_000_000)),
-      flags: optionalField(serverFlagsField),
-      forceNewCluster: flagField('--force-new-cluster'),
+      dir: optionalFieldSpec(pathFieldSpec),
+      client: optionalFieldSpec(clientNameFieldSpec),
+      quotaBytes: optionalFieldSpec(integerFieldSpec(1_000_000_000_000)),
+      flags: optionalFieldSpec(serverFlagsFieldSpec),
+      forceNewCluster: flagFieldSpec('--force-new-cluster'),
     },
     lines: [],
     fuzzWeight: 0,
   },
   /** Shuts a process down gracefully (SIGTERM). A leader transfers leadership first. */
   stop: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['stop {member}'],
     fuzzWeight: 1,
   },
   /** Stops a process gracefully and restarts it on the same disk with another etcd release. */
   upgrade: {
-    fields: { member: memberField(), release: releaseField },
+    fields: { member: memberFieldSpec(), release: etcdReleaseFieldSpec },
     lines: ['upgrade {member} {release}'],
     fuzzWeight: 0,
   },
   /** Suspends a process (SIGSTOP). Its timers stop, and incoming messages queue up. */
   pause: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['pause {member}'],
     fuzzWeight: 3,
   },
   /** Resumes a paused process (SIGCONT). */
   resume: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['resume {member}'],
     fuzzWeight: 6,
   },
   // Raft
   /** Makes a member start an election now, as if its election timeout had elapsed. */
   campaign: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['campaign {member}'],
     fuzzWeight: 2,
   },
@@ -161,7 +161,7 @@ export const INPUT_SPECS = {
   },
   /** Transfers leadership to the given member. */
   transfer: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['transfer {member}'],
     fuzzWeight: 2,
   },
@@ -176,14 +176,14 @@ export const INPUT_SPECS = {
    * `explicit`, the joint configuration lasts until `leave-joint`.
    */
   reconfigure: {
-    fields: { voters: votersField, explicit: keywordField('--explicit') },
+    fields: { voters: votersFieldSpec, explicit: keywordFieldSpec('--explicit') },
     lines: ['reconfigure {voters} {explicit}'],
     fuzzWeight: 0,
   },
   // Network
   /** Partitions the network so that members reach only their own group. Replaces any earlier partition. */
   partition: {
-    fields: { groups: groupsField },
+    fields: { groups: partitionGroupsFieldSpec },
     lines: ['partition {groups}'],
     fuzzWeight: 3,
   },
@@ -195,50 +195,50 @@ export const INPUT_SPECS = {
   },
   /** Cuts a link in one direction: messages from `from` to `to` are dropped. */
   cut: {
-    fields: { from: memberField('n1'), to: memberField('n2') },
+    fields: { from: memberFieldSpec('n1'), to: memberFieldSpec('n2') },
     lines: ['cut {from} -> {to}'],
     fuzzWeight: 4,
   },
   /** Restores one cut link. */
   'restore-link': {
-    fields: { from: memberField('n1'), to: memberField('n2') },
+    fields: { from: memberFieldSpec('n1'), to: memberFieldSpec('n2') },
     lines: ['restore-link {from} -> {to}'],
     fuzzWeight: 5,
   },
   /** Drops one in-flight message. */
   drop: {
     /** `message` is the message number: the `msg` of its send event. */
-    fields: { message: integerField(MAX_INTEGER) },
+    fields: { message: integerFieldSpec(MAX_INTEGER) },
     lines: [],
     fuzzWeight: 4,
   },
   /** Drops the next message of the given type on the given link. */
   'drop-next': {
-    fields: { type: messageTypeField, from: memberField('n1'), to: memberField('n3') },
+    fields: { type: messageTypeFieldSpec, from: memberFieldSpec('n1'), to: memberFieldSpec('n3') },
     lines: ['drop next {type} from {from} to {to}'],
     fuzzWeight: 4,
   },
   /** Delivers one in-flight message twice. */
   duplicate: {
-    fields: { message: integerField(MAX_INTEGER) },
+    fields: { message: integerFieldSpec(MAX_INTEGER) },
     lines: [],
     fuzzWeight: 3,
   },
   /** Delivers the next message of the given type on the given link twice. */
   'duplicate-next': {
-    fields: { type: messageTypeField, from: memberField('n1'), to: memberField('n3') },
+    fields: { type: messageTypeFieldSpec, from: memberFieldSpec('n1'), to: memberFieldSpec('n3') },
     lines: ['duplicate next {type} from {from} to {to}'],
     fuzzWeight: 3,
   },
   /** Delays one in-flight message. */
   delay: {
-    fields: { message: integerField(MAX_INTEGER), micros: durationField('50ms') },
+    fields: { message: integerFieldSpec(MAX_INTEGER), micros: durationFieldSpec('50ms') },
     lines: [],
     fuzzWeight: 3,
   },
   /** Sets the fraction of messages between members that the network drops. */
   loss: {
-    fields: { permille: permilleField('5%') },
+    fields: { permille: permilleFieldSpec('5%') },
     lines: ['loss {permille}'],
     fuzzWeight: 2,
     reset: { permille: 0 },
@@ -246,22 +246,22 @@ export const INPUT_SPECS = {
   /** Sets the latency of a link in one direction. */
   latency: {
     fields: {
-      from: memberField('n1'),
-      to: memberField('n2'),
-      micros: durationField('80ms', 60, 60, 60, 400, 4000),
+      from: memberFieldSpec('n1'),
+      to: memberFieldSpec('n2'),
+      micros: durationFieldSpec('80ms', 60, 60, 60, 400, 4000),
     },
     lines: ['latency {from} -> {to} {micros}'],
     fuzzWeight: 2,
   },
   /** Adds a random delay of up to the given duration to every message. */
   jitter: {
-    fields: { micros: durationField('20ms', 40) },
+    fields: { micros: durationFieldSpec('20ms', 40) },
     lines: ['jitter {micros}'],
     fuzzWeight: 1,
   },
   /** Sets the speed of a member's clock, which affects its heartbeats and election timeout. */
   clock: {
-    fields: { member: memberField(), percent: percentField('150%') },
+    fields: { member: memberFieldSpec(), percent: speedPercentFieldSpec('150%') },
     lines: ['clock {member} {percent}'],
     fuzzWeight: 2,
     reset: { percent: 100 },
@@ -269,56 +269,60 @@ export const INPUT_SPECS = {
   // Disks
   /** Makes a member's fsyncs return immediately without persisting anything, so a power failure loses those writes. */
   'fsync-lies': {
-    fields: { member: memberField(), lies: keywordField('off', false) },
+    fields: { member: memberFieldSpec(), lies: keywordFieldSpec('off', false) },
     lines: ['fsync-lies {member} {lies}'],
     fuzzWeight: 0,
   },
   /** Sets the duration of every fsync on a member. */
   'slow-disk': {
-    fields: { member: memberField(), micros: durationField('200ms', 8, 8, 400, 400, 6000) },
+    fields: { member: memberFieldSpec(), micros: durationFieldSpec('200ms', 8, 8, 400, 400, 6000) },
     lines: ['slow-disk {member} {micros}'],
     fuzzWeight: 3,
   },
   /** Cuts the power in the middle of a member's next write. */
   'torn-write': {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['torn-write {member}'],
     fuzzWeight: 2,
   },
   /** Prevents a member's files from growing, until turned `off`. */
   'disk-full': {
-    fields: { member: memberField(), full: keywordField('off', false) },
+    fields: { member: memberFieldSpec(), full: keywordFieldSpec('off', false) },
     lines: ['disk-full {member} {full}'],
     fuzzWeight: 1,
     reset: { full: false },
   },
   /** Flips the byte at the given offset. The damage goes unnoticed until it is read. */
   'flip-byte': {
-    fields: { member: memberField(), file: diskFileField('wal'), offset: integerField(MAX_INTEGER, '4100') },
+    fields: {
+      member: memberFieldSpec(),
+      file: diskFileFieldSpec('wal'),
+      offset: integerFieldSpec(MAX_INTEGER, '4100'),
+    },
     lines: ['flip-byte {member} {file} {offset}'],
     fuzzWeight: 0,
   },
   /** Flips one random bit in a file. */
   'bit-rot': {
-    fields: { member: memberField(), file: diskFileField('db') },
+    fields: { member: memberFieldSpec(), file: diskFileFieldSpec('db') },
     lines: ['bit-rot {member} {file}'],
     fuzzWeight: 0,
   },
   /** Deletes the data dir of a member that is down. */
   wipe: {
-    fields: { member: memberField() },
+    fields: { member: memberFieldSpec() },
     lines: ['wipe {member}'],
     fuzzWeight: 0,
   },
   /** Saves a named copy of a member's data dir. */
   'copy-dir': {
-    fields: { member: memberField(), as: copyNameField },
+    fields: { member: memberFieldSpec(), as: dataDirCopyFieldSpec },
     lines: ['copy-dir {member} as {as}'],
     fuzzWeight: 0,
   },
   /** Replaces the data dir of a member that is down with a copy saved by `copy-dir`. */
   'restore-dir': {
-    fields: { member: memberField(), copy: copyNameField },
+    fields: { member: memberFieldSpec(), copy: dataDirCopyFieldSpec },
     lines: ['restore-dir {member} {copy}'],
     fuzzWeight: 0,
   },
@@ -326,43 +330,43 @@ export const INPUT_SPECS = {
   /** Sends a request from a client. */
   client: {
     fields: {
-      client: clientField,
-      request: requestField,
-      to: targetsField,
+      client: clientNameFieldSpec,
+      request: clientRequestFieldSpec,
+      to: targetMembersFieldSpec,
       /** etcdctl's --command-timeout. Defaults to 5 s. */
-      timeoutMicros: optionalField(durationField('5s')),
+      timeoutMicros: optionalFieldSpec(durationFieldSpec('5s')),
       /** The auth token returned by `authenticate`. */
-      token: optionalField(textField(64)),
+      token: optionalFieldSpec(textFieldSpec(64)),
     },
     lines: [],
     fuzzWeight: 0,
   },
   /** Suspends a client until turned `off`. It renews no leases and receives no responses. */
   stall: {
-    fields: { client: scriptClientField, stalled: keywordField('off', false) },
+    fields: { client: scriptClientFieldSpec, stalled: keywordFieldSpec('off', false) },
     lines: ['stall {client} {stalled}'],
     fuzzWeight: 3,
   },
   /** Cancels one of a client's open requests, because of Ctrl-C or because its program exited. */
   interrupt: {
-    fields: { client: clientField, request: integerField(MAX_INTEGER) },
+    fields: { client: clientNameFieldSpec, request: integerFieldSpec(MAX_INTEGER) },
     lines: [],
     fuzzWeight: 0,
   },
   /** Creates the data dir `dir` from the client's snapshot file `path` (snapshot restore). */
   'restore-files': {
     fields: {
-      client: clientField,
-      path: pathField,
-      dir: pathField,
+      client: clientNameFieldSpec,
+      path: pathFieldSpec,
+      dir: pathFieldSpec,
       /**
        * The --name of the restored member, with `cluster` as on the command line. Without them, only the db is created.
        */
-      name: optionalField(textField(64)),
-      cluster: optionalField(textField(4096)),
-      token: optionalField(textField(256)),
+      name: optionalFieldSpec(textFieldSpec(64)),
+      cluster: optionalFieldSpec(textFieldSpec(4096)),
+      token: optionalFieldSpec(textFieldSpec(256)),
       /** The --bump-revision amount, used with --mark-compacted. */
-      bump: optionalField(integerField(MAX_INTEGER)),
+      bump: optionalFieldSpec(integerFieldSpec(MAX_INTEGER)),
     },
     lines: [],
     fuzzWeight: 0,
@@ -370,35 +374,35 @@ export const INPUT_SPECS = {
   /** Opens a client's local db file for writing (etcdutl hashkv, defrag and migrate). */
   'write-db': {
     fields: {
-      client: clientField,
-      path: pathField,
-      does: enumField(['open', 'defragment', 'mark']),
+      client: clientNameFieldSpec,
+      path: pathFieldSpec,
+      does: enumFieldSpec(['open', 'defragment', 'mark']),
       /** The storage version to write to the db, or absent for none. */
-      version: optionalField(textField(32)),
+      version: optionalFieldSpec(textFieldSpec(32)),
     },
     lines: [],
     fuzzWeight: 0,
   },
-} as const satisfies Readonly<Record<string, InputSpec>>
+} as const satisfies Readonly<Record<string, SimInputSpec>>
 
-type Fields<K extends InputKind> = (typeof INPUT_SPECS)[K]['fields']
+type Fields<K extends SimInputKind> = (typeof SIM_INPUT_SPECS)[K]['fields']
 type Flat<T> = { readonly [F in keyof T]: T[F] }
-type ValueOf<F> = F extends InputField<infer T> ? T : never
+type ValueOf<F> = F extends InputFieldSpec<infer T> ? T : never
 type RequiredFields<F> = {
-  readonly [N in keyof F as F[N] extends OptionalField<unknown> ? never : N]: ValueOf<F[N]>
+  readonly [N in keyof F as F[N] extends OptionalInputFieldSpec<unknown> ? never : N]: ValueOf<F[N]>
 }
 type OptionalFields<F> = {
-  readonly [N in keyof F as F[N] extends OptionalField<unknown> ? N : never]?: ValueOf<F[N]>
+  readonly [N in keyof F as F[N] extends OptionalInputFieldSpec<unknown> ? N : never]?: ValueOf<F[N]>
 }
 
-export type InputKind = keyof typeof INPUT_SPECS
-export type InputOf<K extends InputKind> = Flat<
+export type SimInputKind = keyof typeof SIM_INPUT_SPECS
+export type SimInputOfKind<K extends SimInputKind> = Flat<
   { readonly kind: K } & RequiredFields<Fields<K>> & OptionalFields<Fields<K>>
 >
-export type Input = { readonly [K in InputKind]: InputOf<K> }[InputKind]
+export type Input = { readonly [K in SimInputKind]: SimInputOfKind<K> }[SimInputKind]
 
-export const INPUT_KINDS = Object.keys(INPUT_SPECS) as [InputKind, ...InputKind[]]
+export const SIM_INPUT_KINDS = Object.keys(SIM_INPUT_SPECS) as [SimInputKind, ...SimInputKind[]]
 
-export function inputSpec(kind: InputKind): InputSpec {
-  return INPUT_SPECS[kind]
+export function getSimInputSpec(kind: SimInputKind): SimInputSpec {
+  return SIM_INPUT_SPECS[kind]
 }

@@ -1,6 +1,6 @@
 import { assertNever } from '../../base/assert.ts'
 import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
-import type { KeySpan } from './client-request.ts'
+import type { KeyRangeOption } from './client-request.ts'
 
 const OPEN_RANGE_END = Uint8Array.of(0)
 
@@ -8,7 +8,7 @@ const OPEN_RANGE_END = Uint8Array.of(0)
  * Returns etcd's `range_end` for a key span: empty for a single key, the key after the prefix, or `\0` for all keys
  * from `key` on.
  */
-export function spanRangeEnd(key: string, span: KeySpan | undefined): Uint8Array {
+export function rangeEndForKeyOption(key: string, span: KeyRangeOption | undefined): Uint8Array {
   if (span === undefined) return EMPTY_BYTES
   switch (span.kind) {
     case 'to':

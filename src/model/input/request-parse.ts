@@ -1,26 +1,36 @@
 import { optional, type ObjectEntries } from 'valibot'
 
 import type { ClientRequest } from './client-request.ts'
-import { boolean, integer, list, object, oneOf, presentFlag, string, taggedUnion, where } from './schema.ts'
+import {
+  booleanSchema,
+  integerSchema,
+  listSchema,
+  objectSchema,
+  enumSchema,
+  trueOrOmittedSchema,
+  stringSchema,
+  taggedUnionSchema,
+  refineSchema,
+} from './schema.ts'
 
 const MAX_OPS = 256
 const MAX_TXN_DEPTH = 8
 
-const key = string()
-const value = string(100_000)
-const name = string(32)
+const key = stringSchema()
+const value = stringSchema(100_000)
+const name = stringSchema(32)
 const isId = (text: string): boolean => /^[0-9a-f]{1,16}$/.test(text)
-const id = where(string(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
-const urls = list(string(256), 4)
-const uint = integer(0)
-const int = integer(-Number.MAX_SAFE_INTEGER)
-const span = taggedUnion('kind', { to: { end: key }, prefix: {}, 'from-key': {} })
-const compare = where(
-  object({
-    target: oneOf(['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE']),
+const id = refineSchema(stringSchema(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
+const urls = listSchema(stringSchema(256), 4)
+const uint = integerSchema(0)
+const int = integerSchema(-Number.MAX_SAFE_INTEGER)
+const span = taggedUnionSchema('kind', { to: { end: key }, prefix: {}, 'from-key': {} })
+const compare = refineSchema(
+  objectSchema({
+    target: enumSchema(['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE']),
     key,
     span: optional(span),
-    result: oneOf(['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']),
+    result: enumSchema(['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']),
     value,
   }),
   (one) =>
@@ -34,68 +44,68 @@ const KV_REQUESTS = {
     key,
     value,
     lease: optional(id),
-    prevKv: optional(presentFlag),
-    ignoreValue: optional(presentFlag),
-    ignoreLease: optional(presentFlag),
+    prevKv: optional(trueOrOmittedSchema),
+    ignoreValue: optional(trueOrOmittedSchema),
+    ignoreLease: optional(trueOrOmittedSchema),
   },
   get: {
     key,
-    serializable: boolean,
+    serializable: booleanSchema,
     span: optional(span),
     limit: optional(int),
     revision: optional(uint),
-    sortOrder: optional(oneOf(['ASCEND', 'DESCEND'])),
-    sortTarget: optional(oneOf(['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'])),
-    keysOnly: optional(presentFlag),
-    countOnly: optional(presentFlag),
-    streamed: optional(presentFlag),
+    sortOrder: optional(enumSchema(['ASCEND', 'DESCEND'])),
+    sortTarget: optional(enumSchema(['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'])),
+    keysOnly: optional(trueOrOmittedSchema),
+    countOnly: optional(trueOrOmittedSchema),
+    streamed: optional(trueOrOmittedSchema),
     minModRevision: optional(uint),
     maxModRevision: optional(uint),
     minCreateRevision: optional(uint),
     maxCreateRevision: optional(uint),
   },
-  del: { key, span: optional(span), prevKv: optional(presentFlag) },
+  del: { key, span: optional(span), prevKv: optional(trueOrOmittedSchema) },
 }
 
 /** Returns the fields of a transaction whose operations may nest `depth` levels deep. */
 function txnFields(depth: number): ObjectEntries {
-  const op = taggedUnion('verb', { ...KV_REQUESTS, txn: depth > 0 ? txnFields(depth - 1) : {} })
+  const op = taggedUnionSchema('verb', { ...KV_REQUESTS, txn: depth > 0 ? txnFields(depth - 1) : {} })
   const ops =
     depth > 0
-      ? list(op, MAX_OPS)
-      : where(list(op, MAX_OPS), (all) => all.length === 0, 'is nested too deeply')
-  return { compare: list(compare, MAX_OPS), success: ops, failure: ops }
+      ? listSchema(op, MAX_OPS)
+      : refineSchema(listSchema(op, MAX_OPS), (all) => all.length === 0, 'is nested too deeply')
+  return { compare: listSchema(compare, MAX_OPS), success: ops, failure: ops }
 }
 
 /** Validates a client request from an untrusted source. */
-export const REQUEST_SCHEMA = taggedUnion<ClientRequest>('verb', {
+export const CLIENT_REQUEST_SCHEMA = taggedUnionSchema<ClientRequest>('verb', {
   ...KV_REQUESTS,
   txn: txnFields(MAX_TXN_DEPTH),
-  'member-add': { name, peerURLs: urls, learner: boolean },
+  'member-add': { name, peerURLs: urls, learner: booleanSchema },
   'member-remove': { id },
   'member-update': { id, peerURLs: urls },
   'member-promote': { id },
-  'member-list': { linearizable: optional(presentFlag) },
+  'member-list': { linearizable: optional(trueOrOmittedSchema) },
   'lease-grant': { ttl: int, id },
   'lease-revoke': { id },
-  'lease-timetolive': { id, keys: boolean },
+  'lease-timetolive': { id, keys: booleanSchema },
   'lease-list': {},
-  'lease-keep-alive': { id, once: boolean },
-  compaction: { revision: int, physical: boolean },
+  'lease-keep-alive': { id, once: booleanSchema },
+  compaction: { revision: int, physical: booleanSchema },
   status: {},
   'hash-kv': { revision: int },
   defragment: {},
   'alarm-list': {},
-  'alarm-disarm': { id, alarm: oneOf(['NOSPACE', 'CORRUPT']) },
+  'alarm-disarm': { id, alarm: enumSchema(['NOSPACE', 'CORRUPT']) },
   'move-leader': { id },
-  snapshot: { path: string(256) },
-  downgrade: { action: oneOf(['validate', 'enable', 'cancel']), version: name },
+  snapshot: { path: stringSchema(256) },
+  downgrade: { action: enumSchema(['validate', 'enable', 'cancel']), version: name },
   'auth-enable': {},
   'auth-disable': {},
   'auth-status': {},
   authenticate: { name: key, password: key },
   'user-list': {},
-  'user-add': { name: key, password: key, noPassword: optional(presentFlag) },
+  'user-add': { name: key, password: key, noPassword: optional(trueOrOmittedSchema) },
   'user-get': { name: key },
   'user-delete': { name: key },
   'user-passwd': { name: key, password: key },
@@ -107,7 +117,7 @@ export const REQUEST_SCHEMA = taggedUnion<ClientRequest>('verb', {
   'role-delete': { name: key },
   'role-grant-permission': {
     name: key,
-    permission: oneOf(['READ', 'WRITE', 'READWRITE']),
+    permission: enumSchema(['READ', 'WRITE', 'READWRITE']),
     key,
     span: optional(span),
   },
@@ -116,11 +126,11 @@ export const REQUEST_SCHEMA = taggedUnion<ClientRequest>('verb', {
     key,
     span: optional(span),
     revision: int,
-    prevKv: boolean,
-    filters: list(oneOf(['NOPUT', 'NODELETE']), 2),
-    progressNotify: boolean,
-    requireLeader: optional(presentFlag),
-    fragment: optional(presentFlag),
+    prevKv: booleanSchema,
+    filters: listSchema(enumSchema(['NOPUT', 'NODELETE']), 2),
+    progressNotify: booleanSchema,
+    requireLeader: optional(trueOrOmittedSchema),
+    fragment: optional(trueOrOmittedSchema),
   },
   'watch-progress': {},
 } satisfies Record<ClientRequest['verb'], ObjectEntries>)

@@ -9,7 +9,7 @@ export type Schema<T> = v.GenericSchema<unknown, T>
  * Validates `value`, and returns a copy of it or the first problem: `recording.inputs[2].pos is missing`.
  * @param name The start of the path in the error message.
  */
-export function validate<T>(schema: Schema<T>, value: unknown, name: string): Result<T> {
+export function validateWithSchema<T>(schema: Schema<T>, value: unknown, name: string): Result<T> {
   const result = v.safeParse(schema, value, { abortEarly: true })
   if (result.success) return ok(result.output)
   const [{ path = [], message }] = result.issues
@@ -18,7 +18,7 @@ export function validate<T>(schema: Schema<T>, value: unknown, name: string): Re
 }
 
 /** An object with exactly these keys, because an ignored key could mean a different run. Drops optional keys that are undefined. */
-export function object<const E extends v.ObjectEntries>(entries: E) {
+export function objectSchema<const E extends v.ObjectEntries>(entries: E) {
   const schema = v.strictObject(entries, ({ expected }) =>
     expected === 'never'
       ? 'is not known to this version'
@@ -38,39 +38,42 @@ export function object<const E extends v.ObjectEntries>(entries: E) {
 }
 
 /** A discriminated union. `variants` maps each value of the tag to the other fields. */
-export function taggedUnion<T>(tag: string, variants: Readonly<Record<string, v.ObjectEntries>>): Schema<T> {
+export function taggedUnionSchema<T>(
+  tag: string,
+  variants: Readonly<Record<string, v.ObjectEntries>>,
+): Schema<T> {
   const options = Object.entries(variants).map(([name, fields]) =>
-    object({ [tag]: v.literal(name), ...fields }),
+    objectSchema({ [tag]: v.literal(name), ...fields }),
   )
   return v.variant(tag, options, ({ input, path }) =>
     path === undefined ? 'is not an object' : notOneOf(input, Object.keys(variants)),
   ) as Schema<unknown> as Schema<T>
 }
 
-export function list<T>(item: Schema<T>, maxLength: number): Schema<T[]> {
+export function listSchema<T>(item: Schema<T>, maxLength: number): Schema<T[]> {
   return v.pipe(v.array(item, 'is not a list'), v.maxLength(maxLength, `has more than ${maxLength} elements`))
 }
 
-export function string(maxLength = 4096): Schema<string> {
+export function stringSchema(maxLength = 4096): Schema<string> {
   return v.pipe(v.string('is not a string'), v.maxLength(maxLength, `is longer than ${maxLength} characters`))
 }
 
-export function integer(min: number, max = Number.MAX_SAFE_INTEGER): Schema<number> {
+export function integerSchema(min: number, max = Number.MAX_SAFE_INTEGER): Schema<number> {
   const message = `is not a whole number from ${min} to ${max}`
   return v.pipe(v.number(message), v.safeInteger(message), v.minValue(min, message), v.maxValue(max, message))
 }
 
-export const boolean: Schema<boolean> = v.boolean('is not true or false')
+export const booleanSchema: Schema<boolean> = v.boolean('is not true or false')
 
 /** A flag that is either `true` or omitted. */
-export const presentFlag: Schema<true> = v.literal(true, 'must be true or omitted')
+export const trueOrOmittedSchema: Schema<true> = v.literal(true, 'must be true or omitted')
 
-export function oneOf<const T extends string>(options: readonly T[]): Schema<T> {
+export function enumSchema<const T extends string>(options: readonly T[]): Schema<T> {
   return v.picklist(options, ({ input }) => notOneOf(input, options))
 }
 
 /** Adds a condition to a schema. */
-export function where<T>(
+export function refineSchema<T>(
   schema: Schema<T>,
   isValid: (value: T) => boolean,
   message: string | ((value: T) => string),
@@ -82,7 +85,7 @@ export function where<T>(
 }
 
 /** Converts a valid value with a parser that returns its own error message. */
-export function parsed<T, U>(schema: Schema<T>, parse: (value: T) => Result<U>): Schema<U> {
+export function transformSchema<T, U>(schema: Schema<T>, parse: (value: T) => Result<U>): Schema<U> {
   return v.pipe(
     schema,
     v.rawTransform(({ dataset, addIssue, NEVER }) => {

@@ -1,19 +1,25 @@
 import { expect, it } from 'vitest'
 
-import { createCluster, leaderOf, runFor, runTo, runUntilLeader } from '../../../tests/support/runs.ts'
+import {
+  createTestCluster,
+  leaderOf,
+  runSimFor,
+  runSimTo,
+  runUntilLeader,
+} from '../../../tests/support/runs.ts'
 import { AlertEvaluator, firingAlerts } from './alerts.ts'
 import { MetricsScraper } from './metrics-scraper.ts'
 
 // `npm run test:conformance -- alerts` verifies the conditions themselves against Prometheus.
 it('etcdNoLeader fires after a minute without a leader and resolves once one is elected', () => {
-  const sim = createCluster(3)
+  const sim = createTestCluster(3)
   const { name } = runUntilLeader(sim)
-  runTo(sim, 5)
+  runSimTo(sim, 5)
   const others = sim.members.map((member) => member.name).filter((other) => other !== name)
   for (const member of others) sim.apply({ kind: 'crash', member })
-  runTo(sim, 80)
+  runSimTo(sim, 80)
   for (const member of others) sim.apply({ kind: 'restart', member })
-  runFor(sim, 30)
+  runSimFor(sim, 30)
   expect(leaderOf(sim).name).toBeTruthy()
   const scrapes = new MetricsScraper(sim.config)
   for (const event of sim.trace.since(0)) scrapes.observe(event)
@@ -28,8 +34,8 @@ it('etcdNoLeader fires after a minute without a leader and resolves once one is 
 })
 
 it('gives the same alerts whether it evaluates after every event or once at the end', () => {
-  const sim = createCluster(3, 2, { workload: 2, fsyncMs: 600 })
-  runTo(sim, 100)
+  const sim = createTestCluster(3, 2, { workload: 2, fsyncMs: 600 })
+  runSimTo(sim, 100)
   const [often, once] = [0, 1].map((way) => {
     const scrapes = new MetricsScraper(sim.config)
     const alerts = new AlertEvaluator()

@@ -12,7 +12,7 @@ import type { MetricsScrape } from './metrics-scraper.ts'
  * - `puts`, `fsync`: 99th percentile latency in seconds.
  * - `size`: backend size in bytes.
  */
-export type ChartId = 'leader' | 'writes' | 'failed' | 'puts' | 'fsync' | 'sends' | 'size'
+export type MetricsChartId = 'leader' | 'writes' | 'failed' | 'puts' | 'fsync' | 'sends' | 'size'
 
 /**
  * One line of a chart, with a value per column. A null value means that the member was down or there was nothing to
@@ -30,7 +30,7 @@ export interface ChartData {
   /** The end time of each column. A column starts where the previous one ends. */
   readonly ends: readonly SimMicros[]
   /** The series of each chart. Per-link series are included only for links with failures. */
-  readonly lines: Readonly<Record<ChartId, readonly ChartSeries[]>>
+  readonly lines: Readonly<Record<MetricsChartId, readonly ChartSeries[]>>
 }
 
 /**
@@ -42,7 +42,7 @@ type Measure = (now: ProcessMetrics, before: ProcessMetrics | null, seconds: num
 /**
  * Builds the dashboard charts for a whole run, with at most `columns` columns of equal width. The last may be narrower.
  */
-export function buildCharts(scrapes: readonly MetricsScrape[], columns: number): ChartData {
+export function buildMetricsCharts(scrapes: readonly MetricsScrape[], columns: number): ChartData {
   const width = Math.ceil(scrapes.length / columns)
   const chosen = scrapes.filter((_, i) => (i + 1) % width === 0 || i === scrapes.length - 1)
   const members = [...new Set(chosen.flatMap(({ readings }) => [...readings.keys()]))]

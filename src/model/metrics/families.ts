@@ -5,7 +5,7 @@ import type { PeerMetrics, ProcessMetrics } from './process-metrics.ts'
 
 export type MetricLabels = Readonly<Record<string, string>>
 
-export interface LabeledSample {
+export interface LabeledMetricSample {
   readonly labels: MetricLabels
   readonly value: number | Histogram
 }
@@ -15,10 +15,10 @@ export type MemberIdLookup = (member: Name) => string
 
 interface MetricFamily {
   readonly type: 'gauge' | 'counter' | 'histogram'
-  readonly collect: (process: ProcessMetrics, idOf: MemberIdLookup) => readonly LabeledSample[]
+  readonly collect: (process: ProcessMetrics, idOf: MemberIdLookup) => readonly LabeledMetricSample[]
 }
 
-const single = (value: number | Histogram, labels: MetricLabels = {}): readonly LabeledSample[] => [
+const single = (value: number | Histogram, labels: MetricLabels = {}): readonly LabeledMetricSample[] => [
   { labels, value },
 ]
 
@@ -33,7 +33,7 @@ const durations = (of: (process: ProcessMetrics) => Histogram): MetricFamily => 
 })
 const byPeer = (
   type: MetricFamily['type'],
-  of: (peer: PeerMetrics) => LabeledSample['value'] | null,
+  of: (peer: PeerMetrics) => LabeledMetricSample['value'] | null,
 ): MetricFamily => ({
   type,
   collect: ({ peers }, idOf) =>

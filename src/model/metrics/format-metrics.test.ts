@@ -3,7 +3,13 @@ import { expect, it } from 'vitest'
 
 import { idToHex } from '../../base/id64.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { createCluster, followerNames, put, runFor, runUntilLeader } from '../../../tests/support/runs.ts'
+import {
+  createTestCluster,
+  followerNames,
+  putAndWait,
+  runSimFor,
+  runUntilLeader,
+} from '../../../tests/support/runs.ts'
 import { formatMetrics } from './format-metrics.ts'
 import { MetricsScraper } from './metrics-scraper.ts'
 
@@ -42,28 +48,28 @@ function valueOf(text: string, series: string): number {
 }
 
 it('matches the metric names, types, labels and buckets of a real etcd', () => {
-  const sim = createCluster(3, 1, { release: '3.4.23', workload: 2 })
+  const sim = createTestCluster(3, 1, { release: '3.4.23', workload: 2 })
   runUntilLeader(sim)
-  runFor(sim, 10)
+  runSimFor(sim, 10)
   const [target = ''] = followerNames(sim)
   sim.apply({ kind: 'crash', member: sim.leader()?.name ?? '' })
-  put(sim, target, 'k', 'v')
-  runFor(sim, 10)
+  putAndWait(sim, target, 'k', 'v')
+  runSimFor(sim, 10)
   const ours = schemaOf(metricsOf(sim, target))
   expect(Object.fromEntries(ours)).toEqual(Object.fromEntries(schemaOf(REAL)))
 })
 
 it('resets counters when a process restarts, and exposes nothing while it is down', () => {
-  const sim = createCluster(3, 1, { workload: 2 })
+  const sim = createTestCluster(3, 1, { workload: 2 })
   runUntilLeader(sim)
-  runFor(sim, 20)
+  runSimFor(sim, 20)
   const [member = ''] = followerNames(sim)
   const before = valueOf(metricsOf(sim, member), 'etcd_disk_wal_fsync_duration_seconds_count')
   sim.apply({ kind: 'crash', member })
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   expect(metricsOf(sim, member)).toBe('')
   sim.apply({ kind: 'restart', member })
-  runFor(sim, 3)
+  runSimFor(sim, 3)
   const after = metricsOf(sim, member)
   expect(before).toBeGreaterThan(30)
   expect(valueOf(after, 'etcd_disk_wal_fsync_duration_seconds_count')).toBeLessThan(15)
@@ -72,9 +78,9 @@ it('resets counters when a process restarts, and exposes nothing while it is dow
 })
 
 it("gauges match the servers' own state", () => {
-  const sim = createCluster(3, 4, { workload: 5, quotaBytes: 123_456_789 })
+  const sim = createTestCluster(3, 4, { workload: 5, quotaBytes: 123_456_789 })
   runUntilLeader(sim)
-  runFor(sim, 12)
+  runSimFor(sim, 12)
   for (const { name, server } of sim.members) {
     const text = metricsOf(sim, name)
     expect(valueOf(text, 'etcd_server_is_leader')).toBe(server?.isLeader === true ? 1 : 0)

@@ -4,7 +4,7 @@ import {
   type MetricFamilyName,
   type MemberIdLookup,
   type MetricLabels,
-  type LabeledSample,
+  type LabeledMetricSample,
 } from './families.ts'
 import { histogramCount, type Histogram } from './histogram.ts'
 import type { ProcessMetrics } from './process-metrics.ts'
@@ -31,9 +31,9 @@ export function formatMetrics(
     .join('')
 }
 
-function linesOf(name: string, { labels, value }: LabeledSample): readonly string[] {
+function linesOf(name: string, { labels, value }: LabeledMetricSample): readonly string[] {
   return typeof value === 'number'
-    ? [formatSampleLine(name, labels, value)]
+    ? [formatMetricSampleLine(name, labels, value)]
     : histogramLines(name, labels, value)
 }
 
@@ -42,7 +42,7 @@ function histogramLines(name: string, labels: MetricLabels, histogram: Histogram
   const buckets = histogram.counts.map((count, i) => {
     upTo += count
     const bound = histogram.bounds[i]
-    return formatSampleLine(
+    return formatMetricSampleLine(
       `${name}_bucket`,
       { ...labels, le: bound === undefined ? '+Inf' : goFloat(bound) },
       upTo,
@@ -50,13 +50,13 @@ function histogramLines(name: string, labels: MetricLabels, histogram: Histogram
   })
   return [
     ...buckets,
-    formatSampleLine(`${name}_sum`, labels, histogram.sumMicros / 1_000_000),
-    formatSampleLine(`${name}_count`, labels, histogramCount(histogram)),
+    formatMetricSampleLine(`${name}_sum`, labels, histogram.sumMicros / 1_000_000),
+    formatMetricSampleLine(`${name}_count`, labels, histogramCount(histogram)),
   ]
 }
 
 /** Formats one sample, such as `up{instance="127.0.0.1:2379"} 1`. */
-export function formatSampleLine(name: string, labels: MetricLabels, value: number): string {
+export function formatMetricSampleLine(name: string, labels: MetricLabels, value: number): string {
   const pairs = Object.entries(labels).map(([label, text]) => `${label}=${JSON.stringify(text)}`)
   return `${name}${pairs.length === 0 ? '' : `{${pairs.join(',')}}`} ${goFloat(value)}`
 }

@@ -16,7 +16,7 @@ export const EMPTY_RTT_HISTOGRAM = exponential(0.0001, 16)
 /** An empty histogram with gRPC's default buckets for request latency. */
 export const EMPTY_REQUEST_HISTOGRAM = empty([0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10])
 
-export function addObservation(histogram: Histogram, micros: SimMicros): Histogram {
+export function addHistogramObservation(histogram: Histogram, micros: SimMicros): Histogram {
   const { bounds, counts, sumMicros } = histogram
   const seconds = micros / 1_000_000
   const above = bounds.findIndex((bound) => seconds <= bound)

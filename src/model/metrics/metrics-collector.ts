@@ -3,10 +3,10 @@ import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import { getReleaseBehavior } from '../releases/releases.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
-import { EMPTY_RTT_HISTOGRAM, addObservation } from './histogram.ts'
+import { EMPTY_RTT_HISTOGRAM, addHistogramObservation } from './histogram.ts'
 import { OpenRequestTracker, type RequestTraceEvent } from './open-requests.ts'
 import {
-  type MetricsChange,
+  type ProcessMetricsUpdater,
   initialProcessMetrics,
   type PeerMetrics,
   type ProcessMetrics,
@@ -91,7 +91,7 @@ export class MetricsCollector {
       case 'db-committed':
         return this.change(event.member, ({ backendCommit }) => ({
           db: event.db,
-          backendCommit: addObservation(backendCommit, event.took),
+          backendCommit: addHistogramObservation(backendCommit, event.took),
         }))
       case 'defragmented':
         return this.change(event.member, () => ({ db: { total: event.after, inUse: event.after } }))
@@ -136,7 +136,7 @@ export class MetricsCollector {
     if (sync === undefined) return
     this.syncing.delete(member)
     this.change(member, ({ walFsync, committed }) => ({
-      walFsync: addObservation(walFsync, at - sync.since),
+      walFsync: addHistogramObservation(walFsync, at - sync.since),
       committed: sync.committed ?? committed,
     }))
   }
@@ -160,7 +160,7 @@ export class MetricsCollector {
         if (to === from || this.unresponsive.has(to) || this.removed.has(to)) continue
         for (const micros of this.trips.due(from, to, startedAt, at))
           this.peer(from, to, ({ roundTrip }) => ({
-            roundTrip: addObservation(roundTrip ?? EMPTY_RTT_HISTOGRAM, micros),
+            roundTrip: addHistogramObservation(roundTrip ?? EMPTY_RTT_HISTOGRAM, micros),
           }))
       }
     }
@@ -173,7 +173,7 @@ export class MetricsCollector {
     })
   }
 
-  private change(member: Name, update: MetricsChange): void {
+  private change(member: Name, update: ProcessMetricsUpdater): void {
     const process = this.processes.get(member)
     if (process !== undefined) this.processes.set(member, { ...process, ...update(process) })
   }

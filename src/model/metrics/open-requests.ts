@@ -3,8 +3,8 @@ import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEventOf } from '../events/trace.ts'
 import { errorToGrpcCode, requestToGrpcMethod, type GrpcCode } from './grpc.ts'
-import { addObservation, EMPTY_REQUEST_HISTOGRAM } from './histogram.ts'
-import type { MetricsChange, ProcessMetrics } from './process-metrics.ts'
+import { addHistogramObservation, EMPTY_REQUEST_HISTOGRAM } from './histogram.ts'
+import type { ProcessMetricsUpdater, ProcessMetrics } from './process-metrics.ts'
 
 export type RequestTraceEvent = TraceEventOf<
   'client-sent' | 'sent' | 'received' | 'proposed' | 'client-retry' | 'client-done'
@@ -13,7 +13,7 @@ export type RequestTraceEvent = TraceEventOf<
 /** A change to one member's metrics, caused by a client request. */
 interface MemberMetricsChange {
   readonly member: Name
-  readonly change: MetricsChange
+  readonly change: ProcessMetricsUpdater
 }
 
 interface OpenRequest {
@@ -145,7 +145,7 @@ function ended(
     const finalCode = code ?? timeoutCode
     const codes = new Map(before.codes).set(finalCode, (before.codes.get(finalCode) ?? 0) + 1)
     const micros = (code === null ? at : (answeredAt ?? at)) - arrivedAt
-    const took = addObservation(before.took, micros)
+    const took = addHistogramObservation(before.took, micros)
     return {
       calls: new Map(calls).set(method, { codes, took }),
       pending: proposal === 'made' ? pending - 1 : pending,

@@ -47,7 +47,7 @@ export interface GrpcMethodMetrics {
   readonly took: Histogram
 }
 
-export type MetricsChange = (before: ProcessMetrics) => Partial<ProcessMetrics>
+export type ProcessMetricsUpdater = (before: ProcessMetrics) => Partial<ProcessMetrics>
 
 /** Returns the metrics of a process that has just started. */
 export function initialProcessMetrics(

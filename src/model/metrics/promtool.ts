@@ -1,10 +1,10 @@
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import { ALERT_RULES, type AlertName } from './alert-rules.ts'
-import { firingAlerts, alertKey, type Alert, type AlertEvaluator } from './alerts.ts'
-import { formatMetrics, formatSampleLine } from './format-metrics.ts'
+import { firingAlerts, alertKey, type PrometheusAlert, type AlertEvaluator } from './alerts.ts'
+import { formatMetrics, formatMetricSampleLine } from './format-metrics.ts'
 import type { MemberIdLookup, MetricLabels } from './families.ts'
-import { EVALUATION_INTERVAL_MICROS } from './scrape-history.ts'
+import { ALERT_EVALUATION_INTERVAL_MICROS } from './scrape-history.ts'
 import { SCRAPE_INTERVAL_MICROS, type MetricsScrape } from './metrics-scraper.ts'
 
 /** Lookups for a member's label values: its hex ID and its scrape address. */
@@ -33,8 +33,8 @@ export function formatPromtoolTest(
   alerts: AlertEvaluator,
   targets: ScrapeTargetLabels,
 ): string {
-  const rounds = scrapes.filter(({ at }) => at % EVALUATION_INTERVAL_MICROS === 0)
-  const interval = duration(EVALUATION_INTERVAL_MICROS)
+  const rounds = scrapes.filter(({ at }) => at % ALERT_EVALUATION_INTERVAL_MICROS === 0)
+  const interval = duration(ALERT_EVALUATION_INTERVAL_MICROS)
   const test = {
     interval,
     input_series: seriesOf(rounds, targets),
@@ -56,7 +56,10 @@ function seriesOf(rounds: readonly MetricsScrape[], targets: ScrapeTargetLabels)
       if (process === undefined) continue
       const text = process === null ? '' : formatMetrics(process, targets.idOf, target)
       if (process !== null) upRounds.add(i + 1)
-      for (const line of [formatSampleLine('up', target, process === null ? 0 : 1), ...text.split('\n')]) {
+      for (const line of [
+        formatMetricSampleLine('up', target, process === null ? 0 : 1),
+        ...text.split('\n'),
+      ]) {
         const [, series, value] = /^([a-z].*) (\S+)$/.exec(line) ?? []
         if (series === undefined || value === undefined) continue
         const values = all.get(series) ?? new Map<number, string>()
@@ -94,7 +97,7 @@ function expectations(
   targets: ScrapeTargetLabels,
 ): readonly object[] {
   const firingByRound = Array.from({ length: rounds + 1 }, (_, round) =>
-    firingAlerts(alerts, round * EVALUATION_INTERVAL_MICROS),
+    firingAlerts(alerts, round * ALERT_EVALUATION_INTERVAL_MICROS),
   )
   const changedRounds = firingByRound.flatMap((now, round) =>
     now.map(alertKey).join() === (firingByRound[round - 1] ?? []).map(alertKey).join()
@@ -106,7 +109,7 @@ function expectations(
     .filter((round) => round > 0)
     .flatMap((round) =>
       names.map((alertname) => ({
-        eval_time: duration(round * EVALUATION_INTERVAL_MICROS),
+        eval_time: duration(round * ALERT_EVALUATION_INTERVAL_MICROS),
         alertname,
         exp_alerts: (firingByRound[round] ?? [])
           .filter(({ name }) => name === alertname)
@@ -119,7 +122,7 @@ function expectations(
 const SUMMED: readonly AlertName[] = ['etcdHighNumberOfFailedGRPCRequests', 'etcdGRPCRequestsSlow']
 
 function labelsOf(
-  { name, member, peer, method }: Alert,
+  { name, member, peer, method }: PrometheusAlert,
   { idOf, instanceOf }: ScrapeTargetLabels,
 ): MetricLabels {
   if (member === null) return {}

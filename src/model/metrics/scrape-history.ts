@@ -6,8 +6,8 @@ import type { ProcessMetrics } from './process-metrics.ts'
 import { SCRAPE_INTERVAL_MICROS, type MetricsScrape } from './metrics-scraper.ts'
 
 /** The usual Prometheus scrape and rule evaluation interval. */
-export const EVALUATION_INTERVAL_MICROS: SimMicros = 15_000_000
-const SCRAPES_PER_ROUND = EVALUATION_INTERVAL_MICROS / SCRAPE_INTERVAL_MICROS
+export const ALERT_EVALUATION_INTERVAL_MICROS: SimMicros = 15_000_000
+const SCRAPES_PER_ROUND = ALERT_EVALUATION_INTERVAL_MICROS / SCRAPE_INTERVAL_MICROS
 
 interface Point<T> {
   readonly at: SimMicros
@@ -72,7 +72,7 @@ export class ScrapeHistory {
   predictLinear(member: Name, range: SimMicros, ahead: SimMicros, of: SeriesSelector<number>): number | null {
     const points = this.points(member, range, of)
     if (points.length < 2) return null
-    const now = this.round * EVALUATION_INTERVAL_MICROS
+    const now = this.round * ALERT_EVALUATION_INTERVAL_MICROS
     const mean = (of: (point: Point<number>) => number): number =>
       points.reduce((sum, point) => sum + of(point), 0) / points.length
     const [x, y] = [mean(({ at }) => at - now), mean(({ value }) => value)]
@@ -94,7 +94,7 @@ export class ScrapeHistory {
     // Do not extrapolate the counter below zero.
     const toZero = grown > 0 ? (seen * first.value) / grown : Infinity
     const reach = (gap: number): number => (gap < between * 1.1 ? gap : between / 2)
-    const now = this.round * EVALUATION_INTERVAL_MICROS
+    const now = this.round * ALERT_EVALUATION_INTERVAL_MICROS
     const wide = seen + reach(Math.min(first.at - (now - range), toZero)) + reach(now - last.at)
     return (grown * wide) / seen
   }
@@ -109,7 +109,7 @@ export class ScrapeHistory {
   }
 
   private within(range: SimMicros): readonly MetricsScrape[] {
-    const first = Math.max(1, this.round - Math.floor(range / EVALUATION_INTERVAL_MICROS))
+    const first = Math.max(1, this.round - Math.floor(range / ALERT_EVALUATION_INTERVAL_MICROS))
     return Array.from({ length: this.round - first + 1 }, (_, i) => this.scrapeOf(first + i)).filter(
       (scrape) => scrape !== undefined,
     )

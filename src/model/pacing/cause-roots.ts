@@ -6,11 +6,11 @@ const CHUNK = 4096
  * Maps each event to the root of its causal chain. A chain starts at a timer, a client request, a user action or a
  * process start, and never extends back past one.
  */
-export class CauseRoots {
+export class EventRootCauseIndex {
   private readonly chunks: Int32Array[]
   private length: number
 
-  constructor(from?: CauseRoots) {
+  constructor(from?: EventRootCauseIndex) {
     this.chunks = from === undefined ? [] : [...from.chunks]
     this.length = from?.length ?? 0
     const last = this.chunks.at(-1)
@@ -32,8 +32,8 @@ export class CauseRoots {
     return id < this.length ? (this.chunks[Math.floor(id / CHUNK)]?.[id % CHUNK] ?? id) : id
   }
 
-  clone(): CauseRoots {
-    return new CauseRoots(this)
+  clone(): EventRootCauseIndex {
+    return new EventRootCauseIndex(this)
   }
 }
 

@@ -1,7 +1,7 @@
-import type { EpisodeList } from './episode-list.ts'
+import type { SlowMotionEpisodeList } from './episode-list.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
-import type { FlightType } from '../events/sent-event.ts'
+import type { FlightMessageType } from '../events/sent-event.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 
 /** The state of one member's campaign, from its first vote request until it ends. */
@@ -21,15 +21,15 @@ interface Campaign {
  * Detects election episodes, which last from the first vote request to the winner's first commit, or until no vote is
  * outstanding.
  */
-export class ElectionTracker {
+export class ElectionEpisodeTracker {
   private campaigns = new Map<Name, Campaign>()
   /** The candidate and voter of each in-flight vote request or response, by message number. */
   private ballots = new Map<number, { candidate: Name; voter: Name; isResponse: boolean }>()
 
-  constructor(private readonly list: EpisodeList) {}
+  constructor(private readonly list: SlowMotionEpisodeList) {}
 
-  clone(list: EpisodeList): ElectionTracker {
-    const copy = new ElectionTracker(list)
+  clone(list: SlowMotionEpisodeList): ElectionEpisodeTracker {
+    const copy = new ElectionEpisodeTracker(list)
     copy.campaigns = new Map(this.campaigns)
     copy.ballots = new Map(this.ballots)
     return copy
@@ -151,10 +151,10 @@ export class ElectionTracker {
   }
 }
 
-function isVoteRequest(type: FlightType): boolean {
+function isVoteRequest(type: FlightMessageType): boolean {
   return type === 'MsgVote' || type === 'MsgPreVote'
 }
 
-function isVoteResponse(type: FlightType): boolean {
+function isVoteResponse(type: FlightMessageType): boolean {
   return type === 'MsgVoteResp' || type === 'MsgPreVoteResp'
 }

@@ -1,17 +1,17 @@
 import { assert } from '../../base/assert.ts'
-import type { Episode, EpisodeKind } from './episode.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind } from './episode.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
 
 /** A list of episodes ordered by first event. Episodes are immutable, so clones can share them. */
-export class EpisodeList {
-  private list: Episode[] = []
+export class SlowMotionEpisodeList {
+  private list: SlowMotionEpisode[] = []
   private electionSeen = false
 
   /** Starts an episode at `event` and returns its index, for use with `close`. */
   open(
-    kind: EpisodeKind,
+    kind: SlowMotionEpisodeKind,
     event: TraceEvent,
     root: number,
     member: Name | null,
@@ -29,12 +29,12 @@ export class EpisodeList {
     this.list[index] = { ...episode, end: at }
   }
 
-  episodes(): readonly Episode[] {
+  episodes(): readonly SlowMotionEpisode[] {
     return [...this.list]
   }
 
-  clone(): EpisodeList {
-    const copy = new EpisodeList()
+  clone(): SlowMotionEpisodeList {
+    const copy = new SlowMotionEpisodeList()
     copy.list = [...this.list]
     copy.electionSeen = this.electionSeen
     return copy

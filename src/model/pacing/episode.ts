@@ -1,7 +1,7 @@
 import type { Name } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 
-export type EpisodeKind =
+export type SlowMotionEpisodeKind =
   | 'election'
   | 'refusal'
   | 'write'
@@ -16,8 +16,8 @@ export type EpisodeKind =
  * An interval of simulated time in which something noteworthy happens, so that playback slows down for it
  * (docs/pacing.md).
  */
-export interface Episode {
-  readonly kind: EpisodeKind
+export interface SlowMotionEpisode {
+  readonly kind: SlowMotionEpisodeKind
   readonly start: SimMicros
   /** The end time, or null while unknown, in which case it counts as 1 s after the start. */
   readonly end: SimMicros | null
@@ -39,7 +39,7 @@ export interface PacingSegment {
   readonly from: Pos
   /** The position of the next input, or null for the last segment. */
   readonly to: Pos | null
-  readonly episodes: readonly Episode[]
+  readonly episodes: readonly SlowMotionEpisode[]
   /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
   /** The time up to which this segment's run has been simulated. */

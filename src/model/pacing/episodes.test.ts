@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { Player } from '../../sim/cluster/player.ts'
-import { defaultConfig, type ClusterConfig } from '../recording/config.ts'
-import type { Episode, EpisodeKind } from './episode.ts'
-import { EpisodeBuilder } from './episodes.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../recording/config.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind } from './episode.ts'
+import { SlowMotionEpisodeBuilder } from './episodes.ts'
 import type { Input } from '../input/input.ts'
-import { makePacing } from './pacing.ts'
-import { endOfInstant, START_POS, type SimMicros } from '../position.ts'
+import { buildPlaybackPacing } from './pacing.ts'
+import { posAtEndOfInstant, START_POS, type SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
 const SECOND = 1_000_000
@@ -15,22 +15,22 @@ function recordingOf(
   inputs: readonly (readonly [SimMicros, Input])[],
   more: Partial<ClusterConfig> = {},
 ): Recording {
-  const config = { ...defaultConfig(3), ...more }
+  const config = { ...defaultClusterConfig(3), ...more }
   return {
     version: 1,
     seed: 2,
     config,
-    inputs: inputs.map(([at, input]) => ({ pos: endOfInstant(at), input })),
+    inputs: inputs.map(([at, input]) => ({ pos: posAtEndOfInstant(at), input })),
   }
 }
 
 function watch(
   recording: Recording,
   until: SimMicros,
-): { builder: EpisodeBuilder; kinds: (kind: EpisodeKind) => Episode[] } {
-  const builder = new EpisodeBuilder(recording.config)
+): { builder: SlowMotionEpisodeBuilder; kinds: (kind: SlowMotionEpisodeKind) => SlowMotionEpisode[] } {
+  const builder = new SlowMotionEpisodeBuilder(recording.config)
   let seen = 0
-  Player.start(recording).runTo(endOfInstant(until), (sim) => {
+  RecordingPlayer.start(recording).runTo(posAtEndOfInstant(until), (sim) => {
     for (const event of sim.trace.since(seen)) builder.observe(event)
     seen = sim.trace.length
   })
@@ -38,8 +38,8 @@ function watch(
 }
 
 const leaderOf = (recording: Recording, at: SimMicros): string => {
-  const player = Player.start(recording)
-  player.runTo(endOfInstant(at))
+  const player = RecordingPlayer.start(recording)
+  player.runTo(posAtEndOfInstant(at))
   return player.sim.leader()?.name ?? ''
 }
 
@@ -58,7 +58,7 @@ test('the first election lasts from its first vote request to the winner’s fir
 
 test('the first election takes 4 to 8 seconds of playback', () => {
   for (const seed of [1, 2, 3, 4, 5]) {
-    const recording = { ...recordingOf([]), seed, config: defaultConfig(5) }
+    const recording = { ...recordingOf([]), seed, config: defaultClusterConfig(5) }
     const { builder, kinds } = watch(recording, 6 * SECOND)
     const segment = {
       from: START_POS,
@@ -67,7 +67,7 @@ test('the first election takes 4 to 8 seconds of playback', () => {
       leaderIntervals: builder.leaderIntervals(),
       simulatedTo: 6 * SECOND,
     }
-    const pacing = makePacing([segment], recording, 1)
+    const pacing = buildPlaybackPacing([segment], recording, 1)
     const [election] = kinds('election')
     const took = pacing.viewMs(election?.end ?? 0) - pacing.viewMs(election?.start ?? 0)
     expect(took).toBeGreaterThan(4000)
@@ -138,12 +138,12 @@ test('rejections of a stale candidate share the causal root of its election', ()
 
 test('a cloned builder continues independently of the original', () => {
   const recording = recordingOf([[4 * SECOND, { kind: 'crash', member: 'n1' }]])
-  const player = Player.start(recording)
-  player.runTo(endOfInstant(10 * SECOND))
+  const player = RecordingPlayer.start(recording)
+  player.runTo(posAtEndOfInstant(10 * SECOND))
   const events = player.sim.trace.since(0)
-  const whole = new EpisodeBuilder(recording.config)
+  const whole = new SlowMotionEpisodeBuilder(recording.config)
   for (const event of events) whole.observe(event)
-  const half = new EpisodeBuilder(recording.config)
+  const half = new SlowMotionEpisodeBuilder(recording.config)
   for (const event of events.slice(0, events.length / 3)) half.observe(event)
   const before = [half.episodes(), half.leaderIntervals()]
   const copy = half.clone()

@@ -1,9 +1,9 @@
 import type { ClusterConfig } from '../recording/config.ts'
-import { CauseRoots } from './cause-roots.ts'
-import { ElectionTracker } from './election-tracker.ts'
-import { EpisodeList } from './episode-list.ts'
-import type { Episode } from './episode.ts'
-import type { InputKind, Name } from '../input/input.ts'
+import { EventRootCauseIndex } from './cause-roots.ts'
+import { ElectionEpisodeTracker } from './election-tracker.ts'
+import { SlowMotionEpisodeList } from './episode-list.ts'
+import type { SlowMotionEpisode } from './episode.ts'
+import type { SimInputKind, Name } from '../input/input.ts'
 import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
@@ -14,7 +14,7 @@ const MAX_WRITE_MICROS: SimMicros = 300_000
 const INSTANT_MICROS: SimMicros = 5000
 
 /** Input kinds that do not open a `fault` episode. Every other input counts as a fault or the end of one. */
-const NON_FAULT_INPUTS: ReadonlySet<InputKind> = new Set<InputKind>([
+const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
   'client',
   'campaign',
   'restart',
@@ -26,10 +26,10 @@ const NON_FAULT_INPUTS: ReadonlySet<InputKind> = new Set<InputKind>([
  * Consumes a run's trace events in order to find its episodes (docs/pacing.md) and the intervals in which a leader
  * hears from a quorum. Clones are independent.
  */
-export class EpisodeBuilder {
-  private list: EpisodeList
-  private roots = new CauseRoots()
-  private elections: ElectionTracker
+export class SlowMotionEpisodeBuilder {
+  private list: SlowMotionEpisodeList
+  private roots = new EventRootCauseIndex()
+  private elections: ElectionEpisodeTracker
   private leaderTracker: LeaderIntervalTracker
   private writes = new Map<number, { index: number; until: SimMicros }>()
   /**
@@ -41,8 +41,8 @@ export class EpisodeBuilder {
   private replays = new Map<Name, number>()
 
   constructor(private readonly config: ClusterConfig) {
-    this.list = new EpisodeList()
-    this.elections = new ElectionTracker(this.list)
+    this.list = new SlowMotionEpisodeList()
+    this.elections = new ElectionEpisodeTracker(this.list)
     this.leaderTracker = new LeaderIntervalTracker(config)
   }
 
@@ -59,7 +59,7 @@ export class EpisodeBuilder {
   }
 
   /** Returns the episodes ordered by first event. Open episodes have a null end. */
-  episodes(): readonly Episode[] {
+  episodes(): readonly SlowMotionEpisode[] {
     return this.list.episodes()
   }
 
@@ -67,8 +67,8 @@ export class EpisodeBuilder {
     return this.leaderTracker.intervals()
   }
 
-  clone(): EpisodeBuilder {
-    const copy = new EpisodeBuilder(this.config)
+  clone(): SlowMotionEpisodeBuilder {
+    const copy = new SlowMotionEpisodeBuilder(this.config)
     copy.list = this.list.clone()
     copy.roots = this.roots.clone()
     copy.elections = this.elections.clone(copy.list)

@@ -1,11 +1,11 @@
-import type { Episode, EpisodeKind, PacingSegment } from './episode.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from './episode.ts'
 import type { SimMicros } from '../position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = EpisodeKind | 'calm' | 'leaderless' | 'after-action'
+export type PacingReason = SlowMotionEpisodeKind | 'calm' | 'leaderless' | 'after-action'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
-export interface SpeedPlateau {
+export interface ConstantSpeedInterval {
   readonly from: SimMicros
   readonly to: SimMicros
   readonly speed: number
@@ -22,7 +22,7 @@ const IDLE_SPEED_LEADERLESS = 1 / 2
 const IDLE_SPEED_AFTER_ACTION = 1 / 5
 const AFTER_ACTION = 2 * SECOND
 /** The playback time allotted to an episode of each kind, in microseconds. */
-const BUDGETS: Readonly<Record<EpisodeKind, number>> = {
+const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   election: 5 * SECOND,
   write: 5 * SECOND,
   truncation: 3 * SECOND,
@@ -45,7 +45,7 @@ const MAX_WRITE_PLAYBACK = 5.5 * SECOND
 interface BudgetedEpisode {
   readonly start: SimMicros
   readonly end: SimMicros
-  readonly kind: EpisodeKind
+  readonly kind: SlowMotionEpisodeKind
   readonly speed: number
   /** Playback microseconds that slower, unrelated episodes may add to this one. Infinity if there is no limit. */
   readonly slack: number
@@ -55,20 +55,20 @@ interface BudgetedEpisode {
  * Each counted episode's ordinal within its kind, by trace ID, so that an episode that spans an input keeps its
  * ordinal.
  */
-export type EpisodeOrdinals = Map<number, number>
+export type EpisodeOrdinalsByTraceId = Map<number, number>
 
 /**
  * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
  * `actedAt` is the time of the last user action, or null. Adds the episodes that start before `countUntil` to
  * `ordinals`.
  */
-export function targetSpeeds(
+export function targetPlaybackSpeeds(
   segment: PacingSegment,
   until: SimMicros,
   countUntil: SimMicros,
   actedAt: SimMicros | null,
-  ordinals: EpisodeOrdinals,
-): readonly SpeedPlateau[] {
+  ordinals: EpisodeOrdinalsByTraceId,
+): readonly ConstantSpeedInterval[] {
   const from = segment.from.at
   const open = budgeted(segment, countUntil, ordinals).filter(({ start, end }) => end > from && start < until)
   const afterActionUntil = actedAt === null ? from : actedAt + AFTER_ACTION
@@ -80,7 +80,7 @@ export function targetSpeeds(
   for (const led of segment.leaderIntervals) [led.from, led.to].forEach(mark)
   mark(afterActionUntil)
   const sorted = [...edges].sort((x, y) => x - y)
-  const plateaus: SpeedPlateau[] = []
+  const plateaus: ConstantSpeedInterval[] = []
   let active: BudgetedEpisode[] = []
   let nextOpen = 0
   let nextLed = 0
@@ -140,7 +140,7 @@ function idleSpeed(led: boolean, afterAction: boolean): { speed: number; reason:
     : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }
 }
 
-function push(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
+function push(plateaus: ConstantSpeedInterval[], next: ConstantSpeedInterval): void {
   const last = plateaus.at(-1)
   if (last !== undefined && last.speed === next.speed && last.reason === next.reason) {
     plateaus[plateaus.length - 1] = { ...last, to: next.to }
@@ -150,16 +150,16 @@ function push(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
 function budgeted(
   segment: PacingSegment,
   countUntil: SimMicros,
-  ordinals: EpisodeOrdinals,
+  ordinals: EpisodeOrdinalsByTraceId,
 ): readonly BudgetedEpisode[] {
   const episodes = [...segment.episodes].sort((x, y) => x.start - y.start || x.id - y.id)
-  const byRoot = new Map<number, Episode[]>()
+  const byRoot = new Map<number, SlowMotionEpisode[]>()
   for (const episode of episodes) {
     const chain = byRoot.get(episode.root)
     if (chain === undefined) byRoot.set(episode.root, [episode])
     else chain.push(episode)
   }
-  const counts = new Map<EpisodeKind, number>()
+  const counts = new Map<SlowMotionEpisodeKind, number>()
   const out: BudgetedEpisode[] = []
   for (const episode of episodes) {
     if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
@@ -181,20 +181,20 @@ function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
 }
 
-function slack({ kind, first }: Episode, k: number): number {
+function slack({ kind, first }: SlowMotionEpisode, k: number): number {
   if (k > 1) return Infinity
   if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
-function budget(episode: Episode, k: number): number {
+function budget(episode: SlowMotionEpisode, k: number): number {
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
   for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6
   return Math.max(part, fullBudget / 5)
 }
 
-function endOf(episode: Episode): SimMicros {
+function endOf(episode: SlowMotionEpisode): SimMicros {
   const latest = episode.start + MAX_EPISODE_MICROS
   return Math.max(episode.start + 1, Math.min(episode.end ?? latest, latest))
 }
@@ -203,7 +203,7 @@ function endOf(episode: Episode): SimMicros {
  * Returns whether one episode is nested in another. An instantaneous episode (step-down, fault) only has to start
  * inside it.
  */
-function isInside(inner: Episode, outer: Episode): boolean {
+function isInside(inner: SlowMotionEpisode, outer: SlowMotionEpisode): boolean {
   if (inner === outer || inner.start < outer.start || inner.start >= endOf(outer)) return false
   const moment = inner.kind === 'step-down' || inner.kind === 'fault'
   if (!moment && endOf(inner) > endOf(outer)) return false

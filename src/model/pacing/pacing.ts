@@ -1,8 +1,8 @@
 import { assert } from '../../base/assert.ts'
 import type { PacingSegment } from './episode.ts'
 import { exp, ln } from './ln-exp.ts'
-import { truncateSpeedCurve, limitSlewRate, type SpeedPiece } from './pace-slew.ts'
-import { targetSpeeds, type PacingReason, type EpisodeOrdinals } from './pace-target.ts'
+import { truncateSpeedCurve, smoothPlaybackSpeeds, type SpeedCurveSegment } from './pace-slew.ts'
+import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './pace-target.ts'
 import type { SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 
@@ -12,7 +12,7 @@ export type { PacingReason } from './pace-target.ts'
  * The automatic playback speed (docs/pacing.md): a strictly increasing, invertible mapping between simulated time and
  * playback time. It depends only on the recording and its run, never on what the user has watched.
  */
-export interface Pacing {
+export interface PlaybackPacing {
   /** Converts a simulated time to milliseconds of playback since the start of the run. */
   viewMs(at: SimMicros): number
   /**
@@ -23,7 +23,7 @@ export interface Pacing {
   /** Returns the playback speed at `at`, in simulated seconds per real second, and the reason for it. */
   speedAt(at: SimMicros): { readonly speed: number; readonly reason: PacingReason }
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
-  readonly pieces: readonly SpeedPiece[]
+  readonly pieces: readonly SpeedCurveSegment[]
 }
 
 /** How far past its end a segment's episodes are used, to slow down in advance. */
@@ -33,44 +33,48 @@ const LOOK_AHEAD: SimMicros = 1_000_000
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before `simulatedTo`. `tempo` (¼ to 4) is the playback controls' speed multiplier.
  */
-export function makePacing(segments: readonly PacingSegment[], recording: Recording, tempo: number): Pacing {
+export function buildPlaybackPacing(
+  segments: readonly PacingSegment[],
+  recording: Recording,
+  tempo: number,
+): PlaybackPacing {
   assert(tempo > 0, 'the tempo is above 0')
   const pieces = allPieces(segments, recording)
   const starts = cumulate(pieces)
   return {
     pieces,
     viewMs(at) {
-      const i = lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedPiece).t0, at)
-      return ((starts[i] ?? 0) + playbackMsIn(pieces[i] as SpeedPiece, Math.max(0, at))) / tempo
+      const i = lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedCurveSegment).t0, at)
+      return ((starts[i] ?? 0) + playbackMsIn(pieces[i] as SpeedCurveSegment, Math.max(0, at))) / tempo
     },
     atViewMs(ms) {
       const wanted = Math.max(0, ms * tempo)
       const i = lastAtOrBefore(starts.length, (k) => starts[k] ?? 0, wanted)
-      return simTimeIn(pieces[i] as SpeedPiece, wanted - (starts[i] ?? 0))
+      return simTimeIn(pieces[i] as SpeedCurveSegment, wanted - (starts[i] ?? 0))
     },
     speedAt(at) {
       const piece = pieces[
-        lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedPiece).t0, at)
-      ] as SpeedPiece
+        lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedCurveSegment).t0, at)
+      ] as SpeedCurveSegment
       return { speed: speedIn(piece, Math.max(0, at)) * tempo, reason: piece.reason }
     },
   }
 }
 
-function allPieces(segments: readonly PacingSegment[], recording: Recording): readonly SpeedPiece[] {
-  const pieces: SpeedPiece[] = []
-  const ordinals: EpisodeOrdinals = new Map()
+function allPieces(segments: readonly PacingSegment[], recording: Recording): readonly SpeedCurveSegment[] {
+  const pieces: SpeedCurveSegment[] = []
+  const ordinals: EpisodeOrdinalsByTraceId = new Map()
   for (const [i, segment] of segments.entries()) {
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
-    const plateaus = targetSpeeds(
+    const plateaus = targetPlaybackSpeeds(
       segment,
       to + LOOK_AHEAD,
       to,
       lastAction(recording, segment.from.at),
       ordinals,
     )
-    pieces.push(...truncateSpeedCurve(limitSlewRate(plateaus, pieces.at(-1)?.s1 ?? null), to))
+    pieces.push(...truncateSpeedCurve(smoothPlaybackSpeeds(plateaus, pieces.at(-1)?.s1 ?? null), to))
   }
   return pieces.length > 0 ? pieces : [{ t0: 0, t1: Infinity, s0: 0.5, s1: 0.5, reason: 'leaderless' }]
 }
@@ -85,7 +89,7 @@ function lastAction(recording: Recording, at: SimMicros): SimMicros | null {
 }
 
 /** Returns the playback time in ms at the start of each piece. */
-function cumulate(pieces: readonly SpeedPiece[]): readonly number[] {
+function cumulate(pieces: readonly SpeedCurveSegment[]): readonly number[] {
   const starts: number[] = []
   let sum = 0
   for (const piece of pieces) {
@@ -96,24 +100,24 @@ function cumulate(pieces: readonly SpeedPiece[]): readonly number[] {
 }
 
 /** Returns the playback time in ms from the start of a piece to `at`: the integral of dt / speed. */
-function playbackMsIn(piece: SpeedPiece, at: SimMicros): number {
+function playbackMsIn(piece: SpeedCurveSegment, at: SimMicros): number {
   const micros = at - piece.t0
   if (piece.s0 === piece.s1) return micros / piece.s0 / 1000
   return ln(speedIn(piece, at) / piece.s0) / slope(piece) / 1000
 }
 
 /** Returns the simulated time reached after `ms` of playback within a piece. */
-function simTimeIn(piece: SpeedPiece, ms: number): SimMicros {
+function simTimeIn(piece: SpeedCurveSegment, ms: number): SimMicros {
   if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
   const m = slope(piece)
   return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
 }
 
-function speedIn(piece: SpeedPiece, at: SimMicros): number {
+function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
   return piece.s0 === piece.s1 ? piece.s0 : piece.s0 + slope(piece) * (Math.min(at, piece.t1) - piece.t0)
 }
 
-function slope(piece: SpeedPiece): number {
+function slope(piece: SpeedCurveSegment): number {
   return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
 }
 

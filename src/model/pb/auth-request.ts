@@ -1,16 +1,16 @@
 import {
   EMPTY_PERMISSION,
   type Permission,
-  readUserAddOptions,
-  readPermission,
-  writeUserAddOptions,
-  writePermission,
+  readUserAddOptionsProto,
+  readPermissionProto,
+  writeUserAddOptionsProto,
+  writePermissionProto,
 } from './authpb.ts'
-import type { WireReader, FieldWriter } from './wire.ts'
+import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
 
 /** An auth request in a log entry. Fields that its `call` does not use have their zero value. */
 export interface AuthRequest {
-  readonly call: AuthCall
+  readonly call: AuthRpcName
   /** The name of the user or role that the request concerns. */
   readonly name: string
   /** The role granted to or revoked from the user `name`. */
@@ -49,13 +49,16 @@ const CALLS = {
   auth_role_revoke_permission: [1204, ['name', 'key', 'rangeEnd']],
 } as const satisfies Readonly<Record<string, readonly [field: number, parts: readonly AuthField[]]>>
 
-export type AuthCall = keyof typeof CALLS
-export const AUTH_CALLS = Object.entries(CALLS) as readonly (readonly [
-  AuthCall,
+export type AuthRpcName = keyof typeof CALLS
+export const AUTH_RPC_PROTO_FIELDS = Object.entries(CALLS) as readonly (readonly [
+  AuthRpcName,
   readonly [field: number, parts: readonly AuthField[]],
 ])[]
 
-export function authRequest(call: AuthCall, fields: Partial<Omit<AuthRequest, 'call'>> = {}): AuthRequest {
+export function createAuthRequest(
+  call: AuthRpcName,
+  fields: Partial<Omit<AuthRequest, 'call'>> = {},
+): AuthRequest {
   return {
     name: '',
     role: '',
@@ -70,35 +73,36 @@ export function authRequest(call: AuthCall, fields: Partial<Omit<AuthRequest, 'c
 }
 
 /** Writes an auth request as a field of the enclosing InternalRaftRequest. */
-export function writeAuthRequest(out: FieldWriter, request: AuthRequest): void {
+export function writeAuthRequestProto(out: ProtoFieldWriter, request: AuthRequest): void {
   const [field, parts] = CALLS[request.call]
   out.record(field, writeParts(parts), request)
 }
 
 /** Reads the current field of an InternalRaftRequest as an auth request, or returns null if it is not one. */
-export function readAuthRequest(fields: WireReader): AuthRequest | null {
-  const found = AUTH_CALLS.find(([, [field]]) => field === fields.field)
+export function readAuthRequestProto(fields: ProtoWireReader): AuthRequest | null {
+  const found = AUTH_RPC_PROTO_FIELDS.find(([, [field]]) => field === fields.field)
   return found === undefined ? null : fields.record((inner) => readParts(inner, found[0], found[1][1]))
 }
 
-function writeParts(parts: readonly AuthField[]): (out: FieldWriter, request: AuthRequest) => void {
+function writeParts(parts: readonly AuthField[]): (out: ProtoFieldWriter, request: AuthRequest) => void {
   return (out, request) => {
     for (const [i, part] of parts.entries()) {
-      if (part === 'noPassword') out.record(i + 1, writeUserAddOptions, request.noPassword)
-      else if (part === 'perm') out.record(i + 1, writePermission, request.perm)
+      if (part === 'noPassword') out.record(i + 1, writeUserAddOptionsProto, request.noPassword)
+      else if (part === 'perm') out.record(i + 1, writePermissionProto, request.perm)
       else if (part === 'key' || part === 'rangeEnd') out.bytesIfSet(i + 1, request.perm[part])
       else out.stringIfSet(i + 1, request[part])
     }
   }
 }
 
-function readParts(fields: WireReader, call: AuthCall, parts: readonly AuthField[]): AuthRequest {
-  let request = authRequest(call)
+function readParts(fields: ProtoWireReader, call: AuthRpcName, parts: readonly AuthField[]): AuthRequest {
+  let request = createAuthRequest(call)
   while (fields.next()) {
     const part = parts[fields.field - 1]
     if (part === undefined) fields.skip()
-    else if (part === 'noPassword') request = { ...request, noPassword: fields.record(readUserAddOptions) }
-    else if (part === 'perm') request = { ...request, perm: fields.record(readPermission) }
+    else if (part === 'noPassword')
+      request = { ...request, noPassword: fields.record(readUserAddOptionsProto) }
+    else if (part === 'perm') request = { ...request, perm: fields.record(readPermissionProto) }
     else if (part === 'key' || part === 'rangeEnd')
       request = { ...request, perm: { ...request.perm, [part]: fields.bytes() } }
     else request = { ...request, [part]: fields.string() }

@@ -1,5 +1,5 @@
 import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { WireReader, FieldWriter } from './wire.ts'
+import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
 
 /** Users, roles and permissions as stored in etcd's backend (authpb). */
 
@@ -32,44 +32,44 @@ export interface AuthRole {
 
 export const EMPTY_PERMISSION: Permission = { permType: 'READ', key: EMPTY_BYTES, rangeEnd: EMPTY_BYTES }
 
-export function writeUser(out: FieldWriter, { name, password, roles, noPassword }: AuthUser): void {
+export function writeUserProto(out: ProtoFieldWriter, { name, password, roles, noPassword }: AuthUser): void {
   out.stringIfSet(1, name).bytesIfSet(2, encodeUtf8(password))
   for (const role of roles) out.string(3, role)
-  out.record(4, writeUserAddOptions, noPassword)
+  out.record(4, writeUserAddOptionsProto, noPassword)
 }
 
-export function readUser(fields: WireReader): AuthUser {
+export function readUserProto(fields: ProtoWireReader): AuthUser {
   let user: AuthUser = { name: '', password: '', roles: [], noPassword: false }
   while (fields.next()) {
     if (fields.field === 1) user = { ...user, name: fields.string() }
     else if (fields.field === 2) user = { ...user, password: decodeUtf8(fields.bytes()) }
     else if (fields.field === 3) user = { ...user, roles: [...user.roles, fields.string()] }
-    else if (fields.field === 4) user = { ...user, noPassword: fields.record(readUserAddOptions) }
+    else if (fields.field === 4) user = { ...user, noPassword: fields.record(readUserAddOptionsProto) }
     else fields.skip()
   }
   return user
 }
 
-export function writeRole(out: FieldWriter, { name, permissions }: AuthRole): void {
-  out.stringIfSet(1, name).records(2, writePermission, permissions)
+export function writeRoleProto(out: ProtoFieldWriter, { name, permissions }: AuthRole): void {
+  out.stringIfSet(1, name).records(2, writePermissionProto, permissions)
 }
 
-export function readRole(fields: WireReader): AuthRole {
+export function readRoleProto(fields: ProtoWireReader): AuthRole {
   let name = ''
   const permissions: Permission[] = []
   while (fields.next()) {
     if (fields.field === 1) name = fields.string()
-    else if (fields.field === 2) permissions.push(fields.record(readPermission))
+    else if (fields.field === 2) permissions.push(fields.record(readPermissionProto))
     else fields.skip()
   }
   return { name, permissions }
 }
 
-export function writePermission(out: FieldWriter, { permType, key, rangeEnd }: Permission): void {
+export function writePermissionProto(out: ProtoFieldWriter, { permType, key, rangeEnd }: Permission): void {
   out.numberIfSet(1, PERMISSION_TYPES.indexOf(permType)).bytesIfSet(2, key).bytesIfSet(3, rangeEnd)
 }
 
-export function readPermission(fields: WireReader): Permission {
+export function readPermissionProto(fields: ProtoWireReader): Permission {
   let { permType, key, rangeEnd } = EMPTY_PERMISSION
   while (fields.next()) {
     if (fields.field === 1) permType = fields.oneOf(PERMISSION_TYPES)
@@ -81,11 +81,11 @@ export function readPermission(fields: WireReader): Permission {
 }
 
 /** Writes authpb.UserAddOptions, whose only field is `no_password`. */
-export function writeUserAddOptions(out: FieldWriter, noPassword: boolean): void {
+export function writeUserAddOptionsProto(out: ProtoFieldWriter, noPassword: boolean): void {
   out.boolIfSet(1, noPassword)
 }
 
-export function readUserAddOptions(fields: WireReader): boolean {
+export function readUserAddOptionsProto(fields: ProtoWireReader): boolean {
   let noPassword = false
   while (fields.next()) {
     if (fields.field === 1) noPassword = fields.bool()

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64 } from '../../base/id64.ts'
-import { dissectMessage } from './byte-fields.ts'
+import { dissectProtoMessage } from './byte-fields.ts'
 import { encodeInternalRaftRequest } from './etcdserverpb-codec.ts'
 import {
-  entrySchema,
+  entryProtoSchema,
   INTERNAL_RAFT_REQUEST_SCHEMA,
   WAL_METADATA_SCHEMA,
   walRecordSchema,
@@ -35,10 +35,10 @@ const entryRecord = (key: string, value: string): Uint8Array =>
     data: encodeEntry({ type: 'EntryNormal', term: 40, index: 33, data: put(key, value) }),
   })
 
-const PUT_RECORD = walRecordSchema(entrySchema(INTERNAL_RAFT_REQUEST_SCHEMA))
+const PUT_RECORD = walRecordSchema(entryProtoSchema(INTERNAL_RAFT_REQUEST_SCHEMA))
 
 test('dissects an entry down to its key and value, using the field names of the .proto files', () => {
-  const fields = dissectMessage(entryRecord('b', '15'), PUT_RECORD)
+  const fields = dissectProtoMessage(entryRecord('b', '15'), PUT_RECORD)
   expect(fields.map(({ depth, name, value }) => `${' '.repeat(depth)}${name}=${value}`)).toEqual([
     'type=2 entry',
     'crc=159ae968',
@@ -59,7 +59,7 @@ test('the fields cover every byte exactly once and in order, for arbitrary input
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       let end = 7
-      for (const { from, to } of dissectMessage(bytes, PUT_RECORD, 7)) {
+      for (const { from, to } of dissectProtoMessage(bytes, PUT_RECORD, 7)) {
         expect(from).toBe(end)
         expect(to).toBeGreaterThan(from)
         end = to
@@ -71,7 +71,7 @@ test('the fields cover every byte exactly once and in order, for arbitrary input
 
 test('truncates a long key without splitting a character', () => {
   const value = (key: string): string =>
-    dissectMessage(entryRecord(key, ''), PUT_RECORD).find(({ name }) => name === 'key')?.value ?? ''
+    dissectProtoMessage(entryRecord(key, ''), PUT_RECORD).find(({ name }) => name === 'key')?.value ?? ''
   expect(value('颜色/背景/默认值')).toBe('颜色/背景/默认值')
   expect(value('/a/'.repeat(70))).toMatch(/^(\/a\/)+.?.?…$/)
   expect(value('颜'.repeat(400))).toBe(`${'颜'.repeat(160)}…`)
@@ -80,7 +80,7 @@ test('truncates a long key without splitting a character', () => {
 
 test('formats IDs in hex, as etcd does', () => {
   const bytes = encodeWalMetadata({ nodeId: id64(0x84ae2710156b8f5an), clusterId: id64(0xceac85cff1496becn) })
-  expect(dissectMessage(bytes, WAL_METADATA_SCHEMA).map(({ value }) => value)).toEqual([
+  expect(dissectProtoMessage(bytes, WAL_METADATA_SCHEMA).map(({ value }) => value)).toEqual([
     '84ae2710156b8f5a',
     'ceac85cff1496bec',
   ])

@@ -1,11 +1,11 @@
 import { equalBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { ProtoFieldKind, MessageSchema } from './field-map.ts'
+import type { ProtoFieldKind, ProtoMessageSchema } from './field-map.ts'
 
 /**
  * A byte range of an encoded protobuf message, with its field name and value. An embedded message covers only its tag
  * and length; its own fields follow, one `depth` deeper. Consecutive fields leave no gaps.
  */
-export interface ByteField {
+export interface ProtoFieldByteRange {
   readonly from: number
   readonly to: number
   readonly depth: number
@@ -20,8 +20,13 @@ const MAX_VALUE_LENGTH = 160
  * Splits protobuf bytes into fields, named according to `fields`. Any undecodable remainder becomes one unnamed field.
  * Never throws.
  */
-export function dissectMessage(bytes: Uint8Array, fields: MessageSchema, from = 0, depth = 0): ByteField[] {
-  const out: ByteField[] = []
+export function dissectProtoMessage(
+  bytes: Uint8Array,
+  fields: ProtoMessageSchema,
+  from = 0,
+  depth = 0,
+): ProtoFieldByteRange[] {
+  const out: ProtoFieldByteRange[] = []
   walk(bytes, fields, { at: 0, end: bytes.length, depth, base: from, out })
   return out
 }
@@ -32,10 +37,10 @@ interface Cursor {
   readonly depth: number
   /** The offset added to every reported byte position. */
   readonly base: number
-  readonly out: ByteField[]
+  readonly out: ProtoFieldByteRange[]
 }
 
-function walk(bytes: Uint8Array, fields: MessageSchema, cursor: Cursor): void {
+function walk(bytes: Uint8Array, fields: ProtoMessageSchema, cursor: Cursor): void {
   while (cursor.at < cursor.end) {
     const start = cursor.at
     if (!readField(bytes, fields, cursor)) {
@@ -45,7 +50,7 @@ function walk(bytes: Uint8Array, fields: MessageSchema, cursor: Cursor): void {
   }
 }
 
-function readField(bytes: Uint8Array, fields: MessageSchema, cursor: Cursor): boolean {
+function readField(bytes: Uint8Array, fields: ProtoMessageSchema, cursor: Cursor): boolean {
   const start = cursor.at
   const tag = varint(bytes, cursor.at, cursor.end)
   if (tag === null) return false
@@ -64,7 +69,7 @@ function readField(bytes: Uint8Array, fields: MessageSchema, cursor: Cursor): bo
       if (typeof kind === 'object' && !Array.isArray(kind)) {
         emitField(cursor, start, head.end, name, `${Number(head.value)} B`)
         const inner = { at: head.end, end, depth: cursor.depth + 1, base: cursor.base, out: cursor.out }
-        walk(bytes, kind as MessageSchema, inner)
+        walk(bytes, kind as ProtoMessageSchema, inner)
       } else emitField(cursor, start, end, name, formatBytes(bytes.subarray(head.end, end)))
       cursor.at = end
       return true

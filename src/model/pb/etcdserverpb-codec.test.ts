@@ -9,16 +9,16 @@ import {
   encodeInternalRaftRequest,
   encodeV2Request,
 } from './etcdserverpb-codec.ts'
-import { AUTH_CALLS, type AuthCall, authRequest } from './auth-request.ts'
+import { AUTH_RPC_PROTO_FIELDS, type AuthRpcName, createAuthRequest } from './auth-request.ts'
 import { PERMISSION_TYPES } from './authpb.ts'
 import {
   type Compare,
-  deleteRangeRequest,
+  createDeleteRangeRequest,
   type InternalRaftRequest,
-  internalRaftRequest,
-  putRequest,
-  putV2,
-  rangeRequest,
+  createInternalRaftRequest,
+  createPutRequest,
+  createV2PutRequest,
+  createRangeRequest,
   type RequestOp,
 } from './etcdserverpb.ts'
 
@@ -29,15 +29,15 @@ const text = fc.uint8Array({ maxLength: 40 })
 const revision = fc.integer({ min: -2, max: 2 ** 50 })
 
 test('a put encodes to the same bytes as in a real etcd 3.4', () => {
-  const request = internalRaftRequest(parseId64('8f5aa2053b604605')!, {
-    put: putRequest(encodeUtf8('foo'), encodeUtf8('bar')),
+  const request = createInternalRaftRequest(parseId64('8f5aa2053b604605')!, {
+    put: createPutRequest(encodeUtf8('foo'), encodeUtf8('bar')),
   })
   const real = '22 0a 0a 03 666f6f 12 03 626172 a2 06 0b 08 85 8c 81 db d3 c0 a8 ad 8f 01'
   expect(hex(encodeInternalRaftRequest(request))).toBe(spaceless(real))
 })
 
 test('a v2 request encodes all of its fields, as real etcd does', () => {
-  const request = putV2(id64(1), '/0/version', '3.4.0')
+  const request = createV2PutRequest(id64(1), '/0/version', '3.4.0')
   const tail = '28 00 32 00 38 00 48 00 50 00 58 00 60 00 68 00 70 00 78 00 80 01 00'
   expect(hex(encodeV2Request(request)).endsWith(spaceless(tail))).toBe(true)
   expect(decodeV2Request(encodeV2Request(request))).toEqual({ ok: true, value: request })
@@ -51,7 +51,7 @@ test('a comparison with 0 encodes the zero explicitly', () => {
     target: { kind: 'MOD', value: 0 },
   }
   const bytes = encodeInternalRaftRequest(
-    internalRaftRequest(id64(1), { txn: { compare: [compare], success: [], failure: [] } }),
+    createInternalRaftRequest(id64(1), { txn: { compare: [compare], success: [], failure: [] } }),
   )
   expect(hex(bytes)).toContain('10021a016b3000')
 })
@@ -59,7 +59,7 @@ test('a comparison with 0 encodes the zero explicitly', () => {
 test.each(['GET', 'PUT', 'POST', 'DELETE', 'QGET', 'SYNC'])(
   'a v2 %s is not mistaken for a v3 request',
   (method) => {
-    const request = { ...putV2(id64(7), '/0/version', '3.4.0'), method }
+    const request = { ...createV2PutRequest(id64(7), '/0/version', '3.4.0'), method }
     expect(decodeEntryPayload(encodeV2Request(request))).toEqual({ ok: true, value: { kind: 'v2', request } })
   },
 )
@@ -73,7 +73,7 @@ test('null or empty data decodes as a leader’s no-op entry', () => {
 test('every request round-trips through encode and decode', () => {
   fc.assert(
     fc.property(fc.oneof(...simple, ops(2).map(txnOf)), id, (request, requestId) => {
-      const written = internalRaftRequest(requestId, request)
+      const written = createInternalRaftRequest(requestId, request)
       const bytes = encodeInternalRaftRequest(written)
       expect(decodeInternalRaftRequest(bytes)).toEqual({ ok: true, value: written })
       expect(decodeEntryPayload(bytes)).toEqual({ ok: true, value: { kind: 'v3', request: written } })
@@ -89,14 +89,21 @@ const puts = fc
     text,
     fc.record({ lease: id, prevKv: fc.boolean(), ignoreValue: fc.boolean(), ignoreLease: fc.boolean() }),
   )
-  .map(([key, value, fields]) => putRequest(key, value, fields))
+  .map(([key, value, fields]) => createPutRequest(key, value, fields))
 const deletes = fc
   .tuple(text, text, fc.boolean())
-  .map(([key, end, prevKv]) => deleteRangeRequest(key, end, prevKv))
+  .map(([key, end, prevKv]) => createDeleteRangeRequest(key, end, prevKv))
 const ranges = fc
   .tuple(text, text, revision, fc.constantFrom('NONE', 'ASCEND', 'DESCEND'), fc.boolean())
   .map(([key, rangeEnd, revision, sortOrder, keysOnly]) =>
-    rangeRequest(key, { rangeEnd, revision, sortOrder, keysOnly, sortTarget: 'MOD', maxModRevision: 9 }),
+    createRangeRequest(key, {
+      rangeEnd,
+      revision,
+      sortOrder,
+      keysOnly,
+      sortTarget: 'MOD',
+      maxModRevision: 9,
+    }),
   )
 const compares = fc.record<Compare>({
   result: fc.constantFrom('EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'),
@@ -126,11 +133,11 @@ const simple: fc.Arbitrary<Request>[] = [
     }),
   }),
   fc.record({ other: fc.record({ field: fc.integer({ min: 9000, max: 9900 }), bytes: text }) }),
-  fc.constantFrom(...AUTH_CALLS).chain(([call, [, parts]]) => authRequests(call, parts)),
+  fc.constantFrom(...AUTH_RPC_PROTO_FIELDS).chain(([call, [, parts]]) => authRequests(call, parts)),
 ]
 
 /** Generates auth requests with only the fields that `call` uses. */
-function authRequests(call: AuthCall, parts: readonly string[]): fc.Arbitrary<Request> {
+function authRequests(call: AuthRpcName, parts: readonly string[]): fc.Arbitrary<Request> {
   const word = fc.string({ maxLength: 9, unit: 'grapheme' })
   const perm = fc.record({ permType: fc.constantFrom(...PERMISSION_TYPES), key: text, rangeEnd: text })
   const all = { name: word, role: word, password: word, hashedPassword: word, simpleToken: word }
@@ -138,7 +145,7 @@ function authRequests(call: AuthCall, parts: readonly string[]): fc.Arbitrary<Re
   return fc
     .record({ ...held, noPassword: fc.boolean(), perm })
     .map(({ noPassword, perm: { permType, ...range }, ...rest }) => ({
-      auth: authRequest(call, {
+      auth: createAuthRequest(call, {
         ...rest,
         ...(parts.includes('noPassword') && { noPassword }),
         ...(parts.includes('perm') && { perm: { permType, ...range } }),

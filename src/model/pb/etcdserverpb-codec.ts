@@ -1,6 +1,6 @@
 import { ID_NONE } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
-import { readAuthRequest, writeAuthRequest } from './auth-request.ts'
+import { readAuthRequestProto, writeAuthRequestProto } from './auth-request.ts'
 import {
   ALARM_ACTIONS,
   ALARM_TYPES,
@@ -15,19 +15,19 @@ import {
   type LeaseRevokeRequest,
   type V2Request,
   type RequestHeader,
-  putV2,
+  createV2PutRequest,
 } from './etcdserverpb.ts'
 import {
-  readDeleteRange,
-  readPut,
-  readRange,
-  readTxn,
-  writeDeleteRange,
-  writePut,
-  writeRange,
-  writeTxn,
+  readDeleteRangeProto,
+  readPutRequestProto,
+  readRangeRequestProto,
+  readTxnRequestProto,
+  writeDeleteRangeProto,
+  writePutRequestProto,
+  writeRangeRequestProto,
+  writeTxnRequestProto,
 } from './etcdserverpb-kv.ts'
-import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from './wire.ts'
 
 /**
  * Codecs for etcdserverpb messages, matching etcd 3.4's bytes: proto3 for v3 requests, and proto2 with all fields for
@@ -60,23 +60,26 @@ export function decodeEntryPayload(data: Uint8Array | null): Result<EntryPayload
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
-function writeInternal(out: FieldWriter, request: InternalRaftRequest): void {
+function writeInternal(out: ProtoFieldWriter, request: InternalRaftRequest): void {
   const { header, auth, other } = request
-  out.idIfSet(1, request.id).record(2, writeV2Request, request.v2).record(3, writeRange, request.range)
-  out.record(4, writePut, request.put).record(5, writeDeleteRange, request.deleteRange)
-  out.record(6, writeTxn, request.txn).record(7, writeCompaction, request.compaction)
+  out
+    .idIfSet(1, request.id)
+    .record(2, writeV2Request, request.v2)
+    .record(3, writeRangeRequestProto, request.range)
+  out.record(4, writePutRequestProto, request.put).record(5, writeDeleteRangeProto, request.deleteRange)
+  out.record(6, writeTxnRequestProto, request.txn).record(7, writeCompaction, request.compaction)
   out.record(8, writeLeaseGrant, request.leaseGrant).record(9, writeLeaseRevoke, request.leaseRevoke)
   out.record(10, writeAlarm, request.alarm).record(11, writeLeaseCheckpoint, request.leaseCheckpoint)
   const hasHeader = header.id !== ID_NONE || header.username !== '' || header.authRevision !== 0
   if (hasHeader) out.record(100, writeHeader, header)
-  if (auth !== undefined) writeAuthRequest(out, auth)
+  if (auth !== undefined) writeAuthRequestProto(out, auth)
   if (other !== undefined) out.bytes(other.field, other.bytes)
   out.record(1300, writeVersionSet, request.clusterVersionSet)
   out.record(1301, writeAttrSet, request.clusterMemberAttrSet)
   out.record(1302, writeDowngrade, request.downgradeInfoSet)
 }
 
-function readInternal(fields: WireReader): InternalRaftRequest {
+function readInternal(fields: ProtoWireReader): InternalRaftRequest {
   const out: Writable<InternalRaftRequest> = {
     header: NO_HEADER,
     id: ID_NONE,
@@ -84,10 +87,10 @@ function readInternal(fields: WireReader): InternalRaftRequest {
   while (fields.next()) {
     if (fields.field === 1) out.id = fields.id()
     else if (fields.field === 2) out.v2 = fields.record(readV2Request)
-    else if (fields.field === 3) out.range = fields.record(readRange)
-    else if (fields.field === 4) out.put = fields.record(readPut)
-    else if (fields.field === 5) out.deleteRange = fields.record(readDeleteRange)
-    else if (fields.field === 6) out.txn = fields.record(readTxn)
+    else if (fields.field === 3) out.range = fields.record(readRangeRequestProto)
+    else if (fields.field === 4) out.put = fields.record(readPutRequestProto)
+    else if (fields.field === 5) out.deleteRange = fields.record(readDeleteRangeProto)
+    else if (fields.field === 6) out.txn = fields.record(readTxnRequestProto)
     else if (fields.field === 7) out.compaction = fields.record(readCompaction)
     else if (fields.field === 8) out.leaseGrant = fields.record(readLeaseGrant)
     else if (fields.field === 9) out.leaseRevoke = fields.record(readLeaseRevoke)
@@ -103,19 +106,19 @@ function readInternal(fields: WireReader): InternalRaftRequest {
   return out
 }
 
-function readNewer(fields: WireReader, out: Writable<InternalRaftRequest>): void {
-  const auth = readAuthRequest(fields)
+function readNewer(fields: ProtoWireReader, out: Writable<InternalRaftRequest>): void {
+  const auth = readAuthRequestProto(fields)
   if (auth !== null) out.auth = auth
   else out.other = { field: fields.field, bytes: fields.bytes() }
 }
 
 const NO_HEADER: RequestHeader = { id: ID_NONE, username: '', authRevision: 0 }
 
-function writeHeader(out: FieldWriter, header: RequestHeader): void {
+function writeHeader(out: ProtoFieldWriter, header: RequestHeader): void {
   out.idIfSet(1, header.id).stringIfSet(2, header.username).numberIfSet(3, header.authRevision)
 }
 
-function readHeader(fields: WireReader): RequestHeader {
+function readHeader(fields: ProtoWireReader): RequestHeader {
   let { id, username, authRevision } = NO_HEADER
   while (fields.next()) {
     if (fields.field === 1) id = fields.id()
@@ -126,11 +129,11 @@ function readHeader(fields: WireReader): RequestHeader {
   return { id, username, authRevision }
 }
 
-function writeCompaction(out: FieldWriter, request: CompactionRequest): void {
+function writeCompaction(out: ProtoFieldWriter, request: CompactionRequest): void {
   out.numberIfSet(1, request.revision).boolIfSet(2, request.physical)
 }
 
-function readCompaction(fields: WireReader): CompactionRequest {
+function readCompaction(fields: ProtoWireReader): CompactionRequest {
   let revision = 0
   let physical = false
   while (fields.next()) {
@@ -141,11 +144,11 @@ function readCompaction(fields: WireReader): CompactionRequest {
   return { revision, physical }
 }
 
-function writeLeaseGrant(out: FieldWriter, request: LeaseGrantRequest): void {
+function writeLeaseGrant(out: ProtoFieldWriter, request: LeaseGrantRequest): void {
   out.numberIfSet(1, request.ttl).idIfSet(2, request.id)
 }
 
-function readLeaseGrant(fields: WireReader): LeaseGrantRequest {
+function readLeaseGrant(fields: ProtoWireReader): LeaseGrantRequest {
   let ttl = 0
   let id = ID_NONE
   while (fields.next()) {
@@ -156,11 +159,11 @@ function readLeaseGrant(fields: WireReader): LeaseGrantRequest {
   return { ttl, id }
 }
 
-function writeLeaseRevoke(out: FieldWriter, request: LeaseRevokeRequest): void {
+function writeLeaseRevoke(out: ProtoFieldWriter, request: LeaseRevokeRequest): void {
   out.idIfSet(1, request.id)
 }
 
-function readLeaseRevoke(fields: WireReader): LeaseRevokeRequest {
+function readLeaseRevoke(fields: ProtoWireReader): LeaseRevokeRequest {
   let id = ID_NONE
   while (fields.next()) {
     if (fields.field === 1) id = fields.id()
@@ -170,13 +173,13 @@ function readLeaseRevoke(fields: WireReader): LeaseRevokeRequest {
 }
 
 function writeLeaseCheckpoint(
-  out: FieldWriter,
+  out: ProtoFieldWriter,
   request: { readonly checkpoints: readonly LeaseCheckpoint[] },
 ): void {
   out.records(1, writeCheckpoint, request.checkpoints)
 }
 
-function readLeaseCheckpoint(fields: WireReader): { checkpoints: LeaseCheckpoint[] } {
+function readLeaseCheckpoint(fields: ProtoWireReader): { checkpoints: LeaseCheckpoint[] } {
   const checkpoints: LeaseCheckpoint[] = []
   while (fields.next()) {
     if (fields.field === 1) checkpoints.push(fields.record(readCheckpoint))
@@ -185,11 +188,11 @@ function readLeaseCheckpoint(fields: WireReader): { checkpoints: LeaseCheckpoint
   return { checkpoints }
 }
 
-function writeCheckpoint(out: FieldWriter, checkpoint: LeaseCheckpoint): void {
+function writeCheckpoint(out: ProtoFieldWriter, checkpoint: LeaseCheckpoint): void {
   out.idIfSet(1, checkpoint.id).numberIfSet(2, checkpoint.remainingTtl)
 }
 
-function readCheckpoint(fields: WireReader): LeaseCheckpoint {
+function readCheckpoint(fields: ProtoWireReader): LeaseCheckpoint {
   let id = ID_NONE
   let remainingTtl = 0
   while (fields.next()) {
@@ -200,12 +203,12 @@ function readCheckpoint(fields: WireReader): LeaseCheckpoint {
   return { id, remainingTtl }
 }
 
-function writeAlarm(out: FieldWriter, request: AlarmRequest): void {
+function writeAlarm(out: ProtoFieldWriter, request: AlarmRequest): void {
   out.numberIfSet(1, ALARM_ACTIONS.indexOf(request.action)).idIfSet(2, request.memberId)
   out.numberIfSet(3, ALARM_TYPES.indexOf(request.alarm))
 }
 
-function readAlarm(fields: WireReader): AlarmRequest {
+function readAlarm(fields: ProtoWireReader): AlarmRequest {
   let action: AlarmRequest['action'] = 'GET'
   let memberId = ID_NONE
   let alarm: AlarmRequest['alarm'] = 'NONE'
@@ -218,11 +221,11 @@ function readAlarm(fields: WireReader): AlarmRequest {
   return { action, memberId, alarm }
 }
 
-function writeVersionSet(out: FieldWriter, request: ClusterVersionSetRequest): void {
+function writeVersionSet(out: ProtoFieldWriter, request: ClusterVersionSetRequest): void {
   out.stringIfSet(1, request.ver)
 }
 
-function readVersionSet(fields: WireReader): ClusterVersionSetRequest {
+function readVersionSet(fields: ProtoWireReader): ClusterVersionSetRequest {
   let ver = ''
   while (fields.next()) {
     if (fields.field === 1) ver = fields.string()
@@ -231,11 +234,11 @@ function readVersionSet(fields: WireReader): ClusterVersionSetRequest {
   return { ver }
 }
 
-function writeAttrSet(out: FieldWriter, request: ClusterMemberAttrSetRequest): void {
+function writeAttrSet(out: ProtoFieldWriter, request: ClusterMemberAttrSetRequest): void {
   out.idIfSet(1, request.memberId).record(2, writeAttributes, request)
 }
 
-function readAttrSet(fields: WireReader): ClusterMemberAttrSetRequest {
+function readAttrSet(fields: ProtoWireReader): ClusterMemberAttrSetRequest {
   let memberId = ID_NONE
   let attributes: Attributes = { name: '', clientURLs: [] }
   while (fields.next()) {
@@ -248,12 +251,12 @@ function readAttrSet(fields: WireReader): ClusterMemberAttrSetRequest {
 
 type Attributes = Omit<ClusterMemberAttrSetRequest, 'memberId'>
 
-function writeAttributes(out: FieldWriter, { name, clientURLs }: Attributes): void {
+function writeAttributes(out: ProtoFieldWriter, { name, clientURLs }: Attributes): void {
   out.stringIfSet(1, name)
   for (const url of clientURLs) out.string(2, url)
 }
 
-function readAttributes(fields: WireReader): Attributes {
+function readAttributes(fields: ProtoWireReader): Attributes {
   let name = ''
   const clientURLs: string[] = []
   while (fields.next()) {
@@ -264,11 +267,11 @@ function readAttributes(fields: WireReader): Attributes {
   return { name, clientURLs }
 }
 
-function writeDowngrade(out: FieldWriter, request: DowngradeInfoSetRequest): void {
+function writeDowngrade(out: ProtoFieldWriter, request: DowngradeInfoSetRequest): void {
   out.boolIfSet(1, request.enabled).stringIfSet(2, request.ver)
 }
 
-function readDowngrade(fields: WireReader): DowngradeInfoSetRequest {
+function readDowngrade(fields: ProtoWireReader): DowngradeInfoSetRequest {
   let enabled = false
   let ver = ''
   while (fields.next()) {
@@ -279,7 +282,7 @@ function readDowngrade(fields: WireReader): DowngradeInfoSetRequest {
   return { enabled, ver }
 }
 
-function writeV2Request(out: FieldWriter, request: V2Request): void {
+function writeV2Request(out: ProtoFieldWriter, request: V2Request): void {
   out.id(1, request.id).string(2, request.method).string(3, request.path).string(4, request.val)
   out.bool(5, request.dir).string(6, request.prevValue).number(7, request.prevIndex)
   if (request.prevExist !== null) out.bool(8, request.prevExist)
@@ -289,8 +292,8 @@ function writeV2Request(out: FieldWriter, request: V2Request): void {
   if (request.refresh !== null) out.bool(17, request.refresh)
 }
 
-function readV2Request(fields: WireReader): V2Request {
-  const out: Writable<V2Request> = { ...putV2(ID_NONE, '', ''), method: '' }
+function readV2Request(fields: ProtoWireReader): V2Request {
+  const out: Writable<V2Request> = { ...createV2PutRequest(ID_NONE, '', ''), method: '' }
   while (fields.next()) {
     if (fields.field === 1) out.id = fields.id()
     else if (fields.field === 2) out.method = fields.string()
@@ -305,7 +308,7 @@ function readV2Request(fields: WireReader): V2Request {
   return out
 }
 
-function readV2RequestRest(fields: WireReader, out: Writable<V2Request>): void {
+function readV2RequestRest(fields: ProtoWireReader, out: Writable<V2Request>): void {
   if (fields.field === 9) out.expiration = fields.number()
   else if (fields.field === 10) out.wait = fields.bool()
   else if (fields.field === 11) out.since = fields.number()

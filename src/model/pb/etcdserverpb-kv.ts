@@ -4,29 +4,29 @@ import {
   COMPARE_RESULTS,
   type Compare,
   type DeleteRangeRequest,
-  deleteRangeRequest,
+  createDeleteRangeRequest,
   type PutRequest,
-  putRequest,
+  createPutRequest,
   type RangeRequest,
-  rangeRequest,
+  createRangeRequest,
   type RequestOp,
   SORT_ORDERS,
   SORT_TARGETS,
   type TxnRequest,
 } from './etcdserverpb.ts'
-import type { WireReader, FieldWriter } from './wire.ts'
+import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
 
 /** Codecs for the KV requests inside an InternalRaftRequest (proto3). */
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
-export function writePut(out: FieldWriter, request: PutRequest): void {
+export function writePutRequestProto(out: ProtoFieldWriter, request: PutRequest): void {
   out.bytesIfSet(1, request.key).bytesIfSet(2, request.value).idIfSet(3, request.lease)
   out.boolIfSet(4, request.prevKv).boolIfSet(5, request.ignoreValue).boolIfSet(6, request.ignoreLease)
 }
 
-export function readPut(fields: WireReader): PutRequest {
-  const out: Mutable<PutRequest> = putRequest(EMPTY_BYTES, EMPTY_BYTES)
+export function readPutRequestProto(fields: ProtoWireReader): PutRequest {
+  const out: Mutable<PutRequest> = createPutRequest(EMPTY_BYTES, EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.value = fields.bytes()
@@ -39,12 +39,12 @@ export function readPut(fields: WireReader): PutRequest {
   return out
 }
 
-export function writeDeleteRange(out: FieldWriter, request: DeleteRangeRequest): void {
+export function writeDeleteRangeProto(out: ProtoFieldWriter, request: DeleteRangeRequest): void {
   out.bytesIfSet(1, request.key).bytesIfSet(2, request.rangeEnd).boolIfSet(3, request.prevKv)
 }
 
-export function readDeleteRange(fields: WireReader): DeleteRangeRequest {
-  const out: Mutable<DeleteRangeRequest> = deleteRangeRequest(EMPTY_BYTES)
+export function readDeleteRangeProto(fields: ProtoWireReader): DeleteRangeRequest {
+  const out: Mutable<DeleteRangeRequest> = createDeleteRangeRequest(EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.rangeEnd = fields.bytes()
@@ -54,7 +54,7 @@ export function readDeleteRange(fields: WireReader): DeleteRangeRequest {
   return out
 }
 
-export function writeRange(out: FieldWriter, request: RangeRequest): void {
+export function writeRangeRequestProto(out: ProtoFieldWriter, request: RangeRequest): void {
   out.bytesIfSet(1, request.key).bytesIfSet(2, request.rangeEnd)
   out.numberIfSet(3, request.limit).numberIfSet(4, request.revision)
   out.numberIfSet(5, SORT_ORDERS.indexOf(request.sortOrder))
@@ -64,8 +64,8 @@ export function writeRange(out: FieldWriter, request: RangeRequest): void {
   out.numberIfSet(12, request.minCreateRevision).numberIfSet(13, request.maxCreateRevision)
 }
 
-export function readRange(fields: WireReader): RangeRequest {
-  const out: Mutable<RangeRequest> = rangeRequest(EMPTY_BYTES)
+export function readRangeRequestProto(fields: ProtoWireReader): RangeRequest {
+  const out: Mutable<RangeRequest> = createRangeRequest(EMPTY_BYTES)
   while (fields.next()) {
     if (fields.field === 1) out.key = fields.bytes()
     else if (fields.field === 2) out.rangeEnd = fields.bytes()
@@ -85,12 +85,12 @@ export function readRange(fields: WireReader): RangeRequest {
   return out
 }
 
-export function writeTxn(out: FieldWriter, request: TxnRequest): void {
+export function writeTxnRequestProto(out: ProtoFieldWriter, request: TxnRequest): void {
   out.records(1, writeCompare, request.compare)
   out.records(2, writeOp, request.success).records(3, writeOp, request.failure)
 }
 
-export function readTxn(fields: WireReader): TxnRequest {
+export function readTxnRequestProto(fields: ProtoWireReader): TxnRequest {
   const compare: Compare[] = []
   const success: RequestOp[] = []
   const failure: RequestOp[] = []
@@ -103,29 +103,29 @@ export function readTxn(fields: WireReader): TxnRequest {
   return { compare, success, failure }
 }
 
-function writeOp(out: FieldWriter, op: RequestOp): void {
+function writeOp(out: ProtoFieldWriter, op: RequestOp): void {
   switch (op.kind) {
     case 'range':
-      out.record(1, writeRange, op.request)
+      out.record(1, writeRangeRequestProto, op.request)
       break
     case 'put':
-      out.record(2, writePut, op.request)
+      out.record(2, writePutRequestProto, op.request)
       break
     case 'deleteRange':
-      out.record(3, writeDeleteRange, op.request)
+      out.record(3, writeDeleteRangeProto, op.request)
       break
     case 'txn':
-      out.record(4, writeTxn, op.request)
+      out.record(4, writeTxnRequestProto, op.request)
   }
 }
 
-function readOp(fields: WireReader): RequestOp {
-  let op: RequestOp = { kind: 'range', request: rangeRequest(EMPTY_BYTES) }
+function readOp(fields: ProtoWireReader): RequestOp {
+  let op: RequestOp = { kind: 'range', request: createRangeRequest(EMPTY_BYTES) }
   while (fields.next()) {
-    if (fields.field === 1) op = { kind: 'range', request: fields.record(readRange) }
-    else if (fields.field === 2) op = { kind: 'put', request: fields.record(readPut) }
-    else if (fields.field === 3) op = { kind: 'deleteRange', request: fields.record(readDeleteRange) }
-    else if (fields.field === 4) op = { kind: 'txn', request: fields.record(readTxn) }
+    if (fields.field === 1) op = { kind: 'range', request: fields.record(readRangeRequestProto) }
+    else if (fields.field === 2) op = { kind: 'put', request: fields.record(readPutRequestProto) }
+    else if (fields.field === 3) op = { kind: 'deleteRange', request: fields.record(readDeleteRangeProto) }
+    else if (fields.field === 4) op = { kind: 'txn', request: fields.record(readTxnRequestProto) }
     else fields.skip()
   }
   return op
@@ -136,7 +136,7 @@ function readOp(fields: WireReader): RequestOp {
  */
 const TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'] as const
 
-function writeCompare(out: FieldWriter, compare: Compare): void {
+function writeCompare(out: ProtoFieldWriter, compare: Compare): void {
   const { target } = compare
   const kind = TARGETS.indexOf(target.kind)
   out.numberIfSet(1, COMPARE_RESULTS.indexOf(compare.result)).numberIfSet(2, kind).bytesIfSet(3, compare.key)
@@ -156,7 +156,7 @@ function writeCompare(out: FieldWriter, compare: Compare): void {
 /**
  * Reads a Compare. The target is taken from whichever value field is present; the `target` field is only a fallback.
  */
-function readCompare(fields: WireReader): Compare {
+function readCompare(fields: ProtoWireReader): Compare {
   let result: Compare['result'] = 'EQUAL'
   let key: Uint8Array = EMPTY_BYTES
   let rangeEnd: Uint8Array = EMPTY_BYTES

@@ -179,7 +179,7 @@ export interface V2Request {
   readonly refresh: boolean | null
 }
 
-export function internalRaftRequest(
+export function createInternalRaftRequest(
   id: Id64,
   request: Partial<Omit<InternalRaftRequest, 'header'>>,
   { username, authRevision }: AuthInfo = ANONYMOUS_AUTH_INFO,
@@ -187,7 +187,7 @@ export function internalRaftRequest(
   return { id: ID_NONE, ...request, header: { id, username, authRevision } }
 }
 
-export function putRequest(
+export function createPutRequest(
   key: Uint8Array,
   value: Uint8Array,
   fields: Partial<Omit<PutRequest, 'key' | 'value'>> = {},
@@ -195,7 +195,7 @@ export function putRequest(
   return { lease: ID_NONE, prevKv: false, ignoreValue: false, ignoreLease: false, ...fields, key, value }
 }
 
-export function deleteRangeRequest(
+export function createDeleteRangeRequest(
   key: Uint8Array,
   rangeEnd: Uint8Array = EMPTY_BYTES,
   prevKv = false,
@@ -203,7 +203,10 @@ export function deleteRangeRequest(
   return { key, rangeEnd, prevKv }
 }
 
-export function rangeRequest(key: Uint8Array, fields: Partial<Omit<RangeRequest, 'key'>> = {}): RangeRequest {
+export function createRangeRequest(
+  key: Uint8Array,
+  fields: Partial<Omit<RangeRequest, 'key'>> = {},
+): RangeRequest {
   return {
     rangeEnd: EMPTY_BYTES,
     limit: 0,
@@ -223,7 +226,7 @@ export function rangeRequest(key: Uint8Array, fields: Partial<Omit<RangeRequest,
 }
 
 /** Creates a v2 PUT request with all other fields at their zero values. */
-export function putV2(id: Id64, path: string, val: string): V2Request {
+export function createV2PutRequest(id: Id64, path: string, val: string): V2Request {
   return {
     id,
     method: 'PUT',

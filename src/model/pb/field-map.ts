@@ -1,4 +1,4 @@
-import { AUTH_CALLS } from './auth-request.ts'
+import { AUTH_RPC_PROTO_FIELDS } from './auth-request.ts'
 import { PERMISSION_TYPES } from './authpb.ts'
 import { ALARM_ACTIONS, ALARM_TYPES } from './etcdserverpb.ts'
 import { WAL_RECORD_TYPES } from './walpb.ts'
@@ -17,19 +17,19 @@ export type ProtoFieldKind =
   | 'text'
   /** An enum, given as its value names indexed by number. */
   | readonly string[]
-  | MessageSchema
+  | ProtoMessageSchema
 
-export interface MessageSchema {
+export interface ProtoMessageSchema {
   readonly [field: number]: readonly [name: string, kind: ProtoFieldKind]
 }
 
-export const HARD_STATE_SCHEMA: MessageSchema = {
+export const HARD_STATE_SCHEMA: ProtoMessageSchema = {
   1: ['term', 'number'],
   2: ['vote', 'hex'],
   3: ['commit', 'number'],
 }
 
-export const CONF_STATE_SCHEMA: MessageSchema = {
+export const CONF_STATE_SCHEMA: ProtoMessageSchema = {
   1: ['voters', 'hex'],
   2: ['learners', 'hex'],
   3: ['voters_outgoing', 'hex'],
@@ -37,15 +37,15 @@ export const CONF_STATE_SCHEMA: MessageSchema = {
   5: ['auto_leave', 'bool'],
 }
 
-export const WAL_SNAPSHOT_SCHEMA: MessageSchema = {
+export const WAL_SNAPSHOT_SCHEMA: ProtoMessageSchema = {
   1: ['index', 'number'],
   2: ['term', 'number'],
   3: ['conf_state', CONF_STATE_SCHEMA],
 }
 
-export const WAL_METADATA_SCHEMA: MessageSchema = { 1: ['NodeID', 'hex'], 2: ['ClusterID', 'hex'] }
+export const WAL_METADATA_SCHEMA: ProtoMessageSchema = { 1: ['NodeID', 'hex'], 2: ['ClusterID', 'hex'] }
 
-export const CONF_CHANGE_SCHEMA: MessageSchema = {
+export const CONF_CHANGE_SCHEMA: ProtoMessageSchema = {
   1: ['ID', 'hex'],
   2: [
     'Type',
@@ -55,7 +55,7 @@ export const CONF_CHANGE_SCHEMA: MessageSchema = {
   4: ['Context', 'text'],
 }
 
-const RANGE_REQUEST: MessageSchema = {
+const RANGE_REQUEST: ProtoMessageSchema = {
   1: ['key', 'text'],
   2: ['range_end', 'text'],
   3: ['limit', 'number'],
@@ -67,7 +67,7 @@ const RANGE_REQUEST: MessageSchema = {
   9: ['count_only', 'bool'],
 }
 
-const PUT_REQUEST: MessageSchema = {
+const PUT_REQUEST: ProtoMessageSchema = {
   1: ['key', 'text'],
   2: ['value', 'text'],
   3: ['lease', 'hex'],
@@ -76,13 +76,13 @@ const PUT_REQUEST: MessageSchema = {
   6: ['ignore_lease', 'bool'],
 }
 
-const DELETE_RANGE_REQUEST: MessageSchema = {
+const DELETE_RANGE_REQUEST: ProtoMessageSchema = {
   1: ['key', 'text'],
   2: ['range_end', 'text'],
   3: ['prev_kv', 'bool'],
 }
 
-const COMPARE: MessageSchema = {
+const COMPARE: ProtoMessageSchema = {
   1: ['result', ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']],
   2: ['target', ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE']],
   3: ['key', 'text'],
@@ -95,7 +95,7 @@ const COMPARE: MessageSchema = {
 }
 
 const TXN_REQUEST: { [field: number]: readonly [string, ProtoFieldKind] } = { 1: ['compare', COMPARE] }
-const REQUEST_OP: MessageSchema = {
+const REQUEST_OP: ProtoMessageSchema = {
   1: ['request_range', RANGE_REQUEST],
   2: ['request_put', PUT_REQUEST],
   3: ['request_delete_range', DELETE_RANGE_REQUEST],
@@ -105,7 +105,7 @@ TXN_REQUEST[2] = ['success', REQUEST_OP]
 TXN_REQUEST[3] = ['failure', REQUEST_OP]
 
 /** The schema of etcdserverpb.Request, the v2 message that still carries member attributes and the cluster version. */
-export const V2_REQUEST_SCHEMA: MessageSchema = {
+export const V2_REQUEST_SCHEMA: ProtoMessageSchema = {
   1: ['ID', 'hex'],
   2: ['Method', 'text'],
   3: ['Path', 'text'],
@@ -125,7 +125,7 @@ export const V2_REQUEST_SCHEMA: MessageSchema = {
   17: ['Refresh', 'bool'],
 }
 
-export const INTERNAL_RAFT_REQUEST_SCHEMA: MessageSchema = {
+export const INTERNAL_RAFT_REQUEST_SCHEMA: ProtoMessageSchema = {
   1: ['ID', 'hex'],
   2: ['v2', V2_REQUEST_SCHEMA],
   3: ['range', RANGE_REQUEST],
@@ -142,8 +142,8 @@ export const INTERNAL_RAFT_REQUEST_SCHEMA: MessageSchema = {
 }
 
 /** Returns the schemas of the auth requests, keyed by their field number in InternalRaftRequest. */
-function authCalls(): MessageSchema {
-  const permission: MessageSchema = {
+function authCalls(): ProtoMessageSchema {
+  const permission: ProtoMessageSchema = {
     1: ['permType', PERMISSION_TYPES],
     2: ['key', 'text'],
     3: ['range_end', 'text'],
@@ -160,7 +160,7 @@ function authCalls(): MessageSchema {
     rangeEnd: ['range_end', 'text'],
   } as const
   const fields: Record<number, readonly [string, ProtoFieldKind]> = {}
-  for (const [call, [field, callFields]] of AUTH_CALLS) {
+  for (const [call, [field, callFields]] of AUTH_RPC_PROTO_FIELDS) {
     fields[field] = [call, Object.fromEntries(callFields.map((part, i) => [i + 1, parts[part]]))]
   }
   return fields
@@ -169,7 +169,7 @@ function authCalls(): MessageSchema {
 const ENTRY_TYPES = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'] as const
 
 /** Returns the schema of raftpb.Entry. `data` is the schema of its Data field, or null to leave it undecoded. */
-export function entrySchema(data: MessageSchema | null): MessageSchema {
+export function entryProtoSchema(data: ProtoMessageSchema | null): ProtoMessageSchema {
   return {
     1: ['Type', ENTRY_TYPES],
     2: ['Term', 'number'],
@@ -179,18 +179,18 @@ export function entrySchema(data: MessageSchema | null): MessageSchema {
 }
 
 /** Returns the schema of walpb.Record. `data` is the schema of its data field, or null to leave it undecoded. */
-export function walRecordSchema(data: MessageSchema | null): MessageSchema {
+export function walRecordSchema(data: ProtoMessageSchema | null): ProtoMessageSchema {
   return { 1: ['type', ['', ...WAL_RECORD_TYPES]], 2: ['crc', 'crc'], 3: ['data', data ?? 'text'] }
 }
 
-export const SNAPSHOT_METADATA_SCHEMA: MessageSchema = {
+export const SNAPSHOT_METADATA_SCHEMA: ProtoMessageSchema = {
   1: ['conf_state', CONF_STATE_SCHEMA],
   2: ['index', 'number'],
   3: ['term', 'number'],
 }
 
 /** The schema of a `.snap` file: a snappb.Snapshot wrapping a raftpb.Snapshot. */
-export const SNAP_FILE_SCHEMA: MessageSchema = {
+export const SNAP_FILE_SCHEMA: ProtoMessageSchema = {
   1: ['crc', 'crc'],
   2: ['data', { 1: ['data', 'text'], 2: ['metadata', SNAPSHOT_METADATA_SCHEMA] }],
 }

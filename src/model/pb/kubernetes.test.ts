@@ -3,10 +3,10 @@ import { expect, test } from 'vitest'
 import { concatBytes, encodeUtf8 } from '../../base/bytes.ts'
 import { parseKubeValue } from './kubernetes.ts'
 import { formatRawProto } from './proto-text.ts'
-import { encodeProto, type FieldWriter } from './wire.ts'
+import { encodeProto, type ProtoFieldWriter } from './wire.ts'
 
 /** Encodes an object as the Kubernetes API server stores it: `k8s\0`, then its type and its raw bytes. */
-function stored(apiVersion: string, kind: string, write: (out: FieldWriter) => void): Uint8Array {
+function stored(apiVersion: string, kind: string, write: (out: ProtoFieldWriter) => void): Uint8Array {
   const unknown = encodeProto((out) => {
     out.record(1, (meta) => void meta.string(1, apiVersion).string(2, kind), {})
     out.record(2, write, {})

@@ -1,5 +1,5 @@
 import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
-import { decodeProto, type WireReader } from './wire.ts'
+import { decodeProto, type ProtoWireReader } from './wire.ts'
 
 /** The identifying metadata of a value stored by Kubernetes, without its contents. */
 export type KubeValue =
@@ -62,7 +62,7 @@ function parseProtobufObject(bytes: Uint8Array): KubeValue | null {
 }
 
 /** Reads the string fields with the given numbers, defaulting to ''. */
-function readStrings(fields: WireReader, ...numbers: readonly number[]): readonly string[] {
+function readStrings(fields: ProtoWireReader, ...numbers: readonly number[]): readonly string[] {
   const found = numbers.map(() => '')
   while (fields.next()) {
     const at = numbers.indexOf(fields.field)

@@ -2,7 +2,13 @@ import { expect, test } from 'vitest'
 import { readExpectedDataDir } from '../../../tests/datadir.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, id64, parseId64 } from '../../base/id64.ts'
-import { addedMemberId, clusterId, decodeMember, encodeMember, memberId } from './membership.ts'
+import {
+  computeAddedMemberId,
+  computeClusterId,
+  decodeMember,
+  encodeMember,
+  computeInitialMemberId,
+} from './membership.ts'
 
 const member = { id: id64(9560622008986472282n), name: 's1', clientURLs: [], isLearner: false }
 
@@ -11,29 +17,33 @@ test.each(['a-single', 'c-snapshots', 'c2-two-segments'])(
   (name) => {
     const [member] = Object.values(readExpectedDataDir(name).dirs)
     const { peerURLs } = member!.entries.conf_changes[0]!.context!
-    const id = memberId(peerURLs, 'etcd-cluster')
+    const id = computeInitialMemberId(peerURLs, 'etcd-cluster')
     expect(idToHex(id)).toBe(member!.member_id)
-    expect(idToHex(clusterId([id]))).toBe(member!.cluster_id)
+    expect(idToHex(computeClusterId([id]))).toBe(member!.cluster_id)
   },
 )
 
 test("derives the IDs of the three members in etcd's documentation from their URLs and token", () => {
-  const ids = [2380, 22380, 32380].map((port) => memberId([`http://127.0.0.1:${port}`], 'etcd-cluster-1'))
+  const ids = [2380, 22380, 32380].map((port) =>
+    computeInitialMemberId([`http://127.0.0.1:${port}`], 'etcd-cluster-1'),
+  )
   expect(ids.map(idToHex)).toEqual(['bf9071f4639c75cc', '91bc3c398fb3c146', 'fd422379fda50e48'])
-  expect(idToHex(clusterId(ids))).toBe('59a05384c9b79ee')
+  expect(idToHex(computeClusterId(ids))).toBe('59a05384c9b79ee')
 })
 
 test('the cluster ID does not depend on the order of members', () => {
   const [member] = Object.values(readExpectedDataDir('b-three').dirs)
   const ids = member!.entries.conf_changes.map(({ node }) => parseId64(node)!)
-  expect(idToHex(clusterId(ids))).toBe(member!.cluster_id)
-  expect(clusterId(ids.toReversed())).toBe(clusterId(ids))
+  expect(idToHex(computeClusterId(ids))).toBe(member!.cluster_id)
+  expect(computeClusterId(ids.toReversed())).toBe(computeClusterId(ids))
 })
 
 test('a member ID depends on the token or timestamp, but not on the order of peer URLs', () => {
-  expect(memberId(['http://b:1', 'http://a:1'], 't')).toBe(memberId(['http://a:1', 'http://b:1'], 't'))
-  expect(memberId(['http://a:1'], 't')).not.toBe(memberId(['http://a:1'], 'u'))
-  expect(addedMemberId(['http://a:1'], 17)).toBe(memberId(['http://a:1'], '17'))
+  expect(computeInitialMemberId(['http://b:1', 'http://a:1'], 't')).toBe(
+    computeInitialMemberId(['http://a:1', 'http://b:1'], 't'),
+  )
+  expect(computeInitialMemberId(['http://a:1'], 't')).not.toBe(computeInitialMemberId(['http://a:1'], 'u'))
+  expect(computeAddedMemberId(['http://a:1'], 17)).toBe(computeInitialMemberId(['http://a:1'], '17'))
 })
 
 test('encodes a member as etcd does in a conf change', () => {

@@ -14,17 +14,17 @@ export interface Member {
 }
 
 /** Computes the ID of an initial cluster member by hashing its sorted peer URLs and the cluster token. */
-export function memberId(peerURLs: readonly string[], token: string): Id64 {
+export function computeInitialMemberId(peerURLs: readonly string[], token: string): Id64 {
   return hashToId(encodeUtf8([...peerURLs].sort(bytewise).join('') + token))
 }
 
 /** Computes the ID of a member added at runtime, using the current time instead of the cluster token. */
-export function addedMemberId(peerURLs: readonly string[], unixSeconds: number): Id64 {
+export function computeAddedMemberId(peerURLs: readonly string[], unixSeconds: number): Id64 {
   return hashToId(encodeUtf8([...peerURLs].sort(bytewise).join('') + String(unixSeconds)))
 }
 
 /** Computes the cluster ID from the IDs of the initial members, in any order. */
-export function clusterId(memberIds: readonly Id64[]): Id64 {
+export function computeClusterId(memberIds: readonly Id64[]): Id64 {
   return hashToId(concatBytes([...memberIds].sort().map(bigEndian)))
 }
 
@@ -53,20 +53,20 @@ export function decodeMember(context: Uint8Array): Result<Member> {
 }
 
 /** Encodes the context of a ConfChange that promotes a learner to voter. */
-export function encodePromotion(id: Id64): Uint8Array {
+export function encodeLearnerPromotion(id: Id64): Uint8Array {
   return encodeUtf8(`{"id":${idToDecimal(id)},"peerURLs":null,"isPromote":true}`)
 }
 
-export function isPromotion(context: Uint8Array): boolean {
+export function isLearnerPromotion(context: Uint8Array): boolean {
   return parseJson(decodeUtf8(context))?.isPromote === true
 }
 
 /** Encodes the value that a member publishes under its v2 attributes key. */
-export function encodeAttributes(name: string, clientURLs: readonly string[]): string {
+export function encodeMemberAttributes(name: string, clientURLs: readonly string[]): string {
   return toGoJson({ name, clientURLs })
 }
 
-export function decodeAttributes(value: string): { name: string; clientURLs: readonly string[] } {
+export function decodeMemberAttributes(value: string): { name: string; clientURLs: readonly string[] } {
   const json = parseJson(value)
   return { name: typeof json?.name === 'string' ? json.name : '', clientURLs: strings(json?.clientURLs) }
 }

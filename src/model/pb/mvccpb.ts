@@ -1,7 +1,7 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { idToBigint, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
-import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from './wire.ts'
 
 /** A key's value and metadata at one revision (mvccpb.KeyValue). */
 export interface KeyValue {
@@ -50,12 +50,12 @@ function varintBytes(value: number): number {
   return bytes
 }
 
-function writeKeyValue(out: FieldWriter, kv: KeyValue): void {
+function writeKeyValue(out: ProtoFieldWriter, kv: KeyValue): void {
   out.bytesIfSet(1, kv.key).numberIfSet(2, kv.createRevision).numberIfSet(3, kv.modRevision)
   out.numberIfSet(4, kv.version).bytesIfSet(5, kv.value).idIfSet(6, kv.lease)
 }
 
-function readKeyValue(fields: WireReader): KeyValue {
+function readKeyValue(fields: ProtoWireReader): KeyValue {
   let key: Uint8Array = EMPTY_BYTES
   let value: Uint8Array = EMPTY_BYTES
   let createRevision = 0

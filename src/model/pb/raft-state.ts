@@ -1,11 +1,11 @@
 /** A member's Raft role. */
-export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
+export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
 /** The leader's replication mode for one follower, named as in etcd's raft library. */
 export type ProgressState = 'StateProbe' | 'StateReplicate' | 'StateSnapshot'
 
 /** The term and index that identify a log entry. */
-export interface LogPoint {
+export interface TermAndIndex {
   readonly term: number
   readonly index: number
 }

@@ -19,7 +19,7 @@ import {
   entrySize,
   messageSize,
 } from './raftpb-codec.ts'
-import { type Entry, MESSAGE_TYPES, createMessage } from './raftpb.ts'
+import { type Entry, MESSAGE_TYPES, createRaftMessage } from './raftpb.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const bytesOf = (text: string): Uint8Array => new Uint8Array(Buffer.from(text.replaceAll(' ', ''), 'hex'))
@@ -126,7 +126,7 @@ test('messages round-trip, and messageSize predicts their encoded size', () => {
         context: data,
       }),
     })
-    .map(({ type, fields }) => createMessage(type, fields))
+    .map(({ type, fields }) => createRaftMessage(type, fields))
   fc.assert(
     fc.property(messages, (m) => {
       const bytes = encodeMessage(m)

@@ -12,11 +12,11 @@ import {
   type HardState,
   type Message,
   MESSAGE_TYPES,
-  createMessage,
+  createRaftMessage,
   type Snapshot,
   type SnapshotMetadata,
 } from './raftpb.ts'
-import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
+import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from './wire.ts'
 
 /** Codecs for raftpb messages, byte-identical to etcd 3.4 (proto2, with non-nullable fields always written). */
 
@@ -37,8 +37,9 @@ export const encodeEntry = (entry: Entry): Uint8Array => encodeProto(writeEntry,
 export const decodeEntry = (bytes: Uint8Array): Result<Entry> => decodeProto(readEntry, bytes)
 export const encodeHardState = (state: HardState): Uint8Array => encodeProto(writeHardState, state)
 export const decodeHardState = (bytes: Uint8Array): Result<HardState> => decodeProto(readHardState, bytes)
-export const encodeConfState = (state: ConfState): Uint8Array => encodeProto(writeConfState, state)
-export const decodeConfState = (bytes: Uint8Array): Result<ConfState> => decodeProto(readConfState, bytes)
+export const encodeConfState = (state: ConfState): Uint8Array => encodeProto(writeConfStateProto, state)
+export const decodeConfState = (bytes: Uint8Array): Result<ConfState> =>
+  decodeProto(readConfStateProto, bytes)
 export const encodeSnapshotMetadata = (metadata: SnapshotMetadata): Uint8Array =>
   encodeProto(writeSnapshotMetadata, metadata)
 export const decodeSnapshotMetadata = (bytes: Uint8Array): Result<SnapshotMetadata> =>
@@ -84,12 +85,12 @@ function idSize(id: Id64): number {
   return id === ID_NONE ? 1 : Math.ceil(idToBigint(id).toString(2).length / 7)
 }
 
-function writeEntry(out: FieldWriter, entry: Entry): void {
+function writeEntry(out: ProtoFieldWriter, entry: Entry): void {
   out.number(1, ENTRY_TYPES.indexOf(entry.type)).number(2, entry.term).number(3, entry.index)
   out.bytes(4, entry.data)
 }
 
-function readEntry(fields: WireReader): Entry {
+function readEntry(fields: ProtoWireReader): Entry {
   let type: EntryType = 'EntryNormal'
   let term = 0
   let index = 0
@@ -104,11 +105,11 @@ function readEntry(fields: WireReader): Entry {
   return { type, term, index, data }
 }
 
-function writeHardState(out: FieldWriter, state: HardState): void {
+function writeHardState(out: ProtoFieldWriter, state: HardState): void {
   out.number(1, state.term).id(2, state.vote).number(3, state.commit)
 }
 
-function readHardState(fields: WireReader): HardState {
+function readHardState(fields: ProtoWireReader): HardState {
   let term = 0
   let vote: Id64 = ID_NONE
   let commit = 0
@@ -122,7 +123,7 @@ function readHardState(fields: WireReader): HardState {
 }
 
 /** Writes a ConfState, which is also embedded in walpb.Snapshot since etcd 3.5. */
-export function writeConfState(out: FieldWriter, state: ConfState): void {
+export function writeConfStateProto(out: ProtoFieldWriter, state: ConfState): void {
   for (const id of state.voters) out.id(1, id)
   for (const id of state.learners) out.id(2, id)
   for (const id of state.votersOutgoing) out.id(3, id)
@@ -130,7 +131,7 @@ export function writeConfState(out: FieldWriter, state: ConfState): void {
   out.bool(5, state.autoLeave)
 }
 
-export function readConfState(fields: WireReader): ConfState {
+export function readConfStateProto(fields: ProtoWireReader): ConfState {
   const lists: [Id64[], Id64[], Id64[], Id64[]] = [[], [], [], []]
   let autoLeave = false
   while (fields.next()) {
@@ -153,14 +154,14 @@ const EMPTY_CONF_STATE: ConfState = {
 const EMPTY_METADATA: SnapshotMetadata = { confState: EMPTY_CONF_STATE, index: 0, term: 0 }
 const EMPTY_SNAPSHOT: Snapshot = { data: null, metadata: EMPTY_METADATA }
 
-function writeSnapshotMetadata(out: FieldWriter, metadata: SnapshotMetadata): void {
-  out.record(1, writeConfState, metadata.confState).number(2, metadata.index).number(3, metadata.term)
+function writeSnapshotMetadata(out: ProtoFieldWriter, metadata: SnapshotMetadata): void {
+  out.record(1, writeConfStateProto, metadata.confState).number(2, metadata.index).number(3, metadata.term)
 }
 
-function readSnapshotMetadata(fields: WireReader): SnapshotMetadata {
+function readSnapshotMetadata(fields: ProtoWireReader): SnapshotMetadata {
   let { confState, index, term } = EMPTY_METADATA
   while (fields.next()) {
-    if (fields.field === 1) confState = fields.record(readConfState)
+    if (fields.field === 1) confState = fields.record(readConfStateProto)
     else if (fields.field === 2) index = fields.number()
     else if (fields.field === 3) term = fields.number()
     else fields.skip()
@@ -168,11 +169,11 @@ function readSnapshotMetadata(fields: WireReader): SnapshotMetadata {
   return { confState, index, term }
 }
 
-function writeSnapshot(out: FieldWriter, snapshot: Snapshot): void {
+function writeSnapshot(out: ProtoFieldWriter, snapshot: Snapshot): void {
   out.bytes(1, snapshot.data).record(2, writeSnapshotMetadata, snapshot.metadata)
 }
 
-function readSnapshot(fields: WireReader): Snapshot {
+function readSnapshot(fields: ProtoWireReader): Snapshot {
   let { data, metadata } = EMPTY_SNAPSHOT
   while (fields.next()) {
     if (fields.field === 1) data = fields.bytes()
@@ -182,12 +183,12 @@ function readSnapshot(fields: WireReader): Snapshot {
   return { data, metadata }
 }
 
-function writeConfChange(out: FieldWriter, change: ConfChange): void {
+function writeConfChange(out: ProtoFieldWriter, change: ConfChange): void {
   out.id(1, change.id).number(2, CONF_CHANGE_TYPES.indexOf(change.type)).id(3, change.nodeId)
   out.bytes(4, change.context)
 }
 
-function readConfChange(fields: WireReader): ConfChange {
+function readConfChange(fields: ProtoWireReader): ConfChange {
   let id: Id64 = ID_NONE
   let type: ConfChangeType = 'ConfChangeAddNode'
   let nodeId: Id64 = ID_NONE
@@ -202,11 +203,11 @@ function readConfChange(fields: WireReader): ConfChange {
   return { id, type, nodeId, context }
 }
 
-function writeConfChangeSingle(out: FieldWriter, change: ConfChangeSingle): void {
+function writeConfChangeSingle(out: ProtoFieldWriter, change: ConfChangeSingle): void {
   out.number(1, CONF_CHANGE_TYPES.indexOf(change.type)).id(2, change.nodeId)
 }
 
-function readConfChangeSingle(fields: WireReader): ConfChangeSingle {
+function readConfChangeSingle(fields: ProtoWireReader): ConfChangeSingle {
   let type: ConfChangeType = 'ConfChangeAddNode'
   let nodeId: Id64 = ID_NONE
   while (fields.next()) {
@@ -217,12 +218,12 @@ function readConfChangeSingle(fields: WireReader): ConfChangeSingle {
   return { type, nodeId }
 }
 
-function writeConfChangeV2(out: FieldWriter, change: ConfChangeV2): void {
+function writeConfChangeV2(out: ProtoFieldWriter, change: ConfChangeV2): void {
   out.number(1, TRANSITIONS.indexOf(change.transition))
   out.records(2, writeConfChangeSingle, change.changes).bytes(3, change.context)
 }
 
-function readConfChangeV2(fields: WireReader): ConfChangeV2 {
+function readConfChangeV2(fields: ProtoWireReader): ConfChangeV2 {
   let transition: ConfChangeTransition = 'ConfChangeTransitionAuto'
   const changes: ConfChangeSingle[] = []
   let context: Uint8Array | null = null
@@ -239,15 +240,15 @@ function readConfChangeV2(fields: WireReader): ConfChangeV2 {
  * Writes a message as etcd 3.4 does: `snapshot` is always present, and `vote` and `responses` (added in raft 3.6) are
  * not.
  */
-function writeMessage(out: FieldWriter, m: Message): void {
+function writeMessage(out: ProtoFieldWriter, m: Message): void {
   out.number(1, MESSAGE_TYPES.indexOf(m.type)).id(2, m.to).id(3, m.from)
   out.number(4, m.term).number(5, m.logTerm).number(6, m.index).records(7, writeEntry, m.entries)
   out.number(8, m.commit).record(9, writeSnapshot, m.snapshot ?? EMPTY_SNAPSHOT)
   out.bool(10, m.reject).number(11, m.rejectHint).bytes(12, m.context)
 }
 
-function readMessage(fields: WireReader): Message {
-  const m: { -readonly [K in keyof Message]: Message[K] } = createMessage('MsgHup')
+function readMessage(fields: ProtoWireReader): Message {
+  const m: { -readonly [K in keyof Message]: Message[K] } = createRaftMessage('MsgHup')
   const entries: Entry[] = []
   while (fields.next()) {
     if (fields.field === 1) m.type = fields.oneOf(MESSAGE_TYPES)

@@ -122,7 +122,7 @@ const NO_ENTRIES: readonly Entry[] = []
 const NO_MESSAGES: readonly Message[] = []
 
 /** Creates a Raft message, with zero values for omitted fields. */
-export function createMessage(type: MessageType, fields: Partial<Message> = {}): Message {
+export function createRaftMessage(type: MessageType, fields: Partial<Message> = {}): Message {
   return {
     type,
     to: fields.to ?? ID_NONE,

@@ -181,6 +181,6 @@ export type AuthResponse =
     }
 
 /** Creates the header for an operation inside a transaction, which carries only the revision. */
-export function revisionHeader(revision: number): ResponseHeader {
+export function revisionOnlyResponseHeader(revision: number): ResponseHeader {
   return { clusterId: ID_NONE, memberId: ID_NONE, revision, raftTerm: 0 }
 }

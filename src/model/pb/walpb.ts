@@ -2,8 +2,8 @@ import type { Id64 } from '../../base/id64.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type { Result } from '../../base/result.ts'
 import type { ConfState } from './raftpb.ts'
-import { readConfState, writeConfState } from './raftpb-codec.ts'
-import { decodeProto, encodeProto, type WireReader, type FieldWriter } from './wire.ts'
+import { readConfStateProto, writeConfStateProto } from './raftpb-codec.ts'
+import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from './wire.ts'
 
 /** WAL record types in protobuf enum order. The enum starts at 1, so a type's value is its index plus one. */
 export const WAL_RECORD_TYPES = ['metadata', 'entry', 'state', 'crc', 'snapshot'] as const
@@ -38,12 +38,12 @@ export const decodeWalSnapshot = (bytes: Uint8Array): Result<WalSnapshot> => dec
 export const encodeWalMetadata = (metadata: WalMetadata): Uint8Array => encodeProto(writeMetadata, metadata)
 export const decodeWalMetadata = (bytes: Uint8Array): Result<WalMetadata> => decodeProto(readMetadata, bytes)
 
-function writeRecord(out: FieldWriter, record: WalRecord): void {
+function writeRecord(out: ProtoFieldWriter, record: WalRecord): void {
   out.number(1, typeof record.type === 'number' ? record.type : WAL_RECORD_TYPES.indexOf(record.type) + 1)
   out.number(2, record.crc).bytes(3, record.data)
 }
 
-function readRecord(fields: WireReader): WalRecord {
+function readRecord(fields: ProtoWireReader): WalRecord {
   let type: WalRecordType | number = 0
   let crc = 0
   let data: Uint8Array | null = null
@@ -60,28 +60,28 @@ function typeOf(number: number): WalRecordType | number {
   return WAL_RECORD_TYPES[number - 1] ?? number
 }
 
-function writeSnapshot(out: FieldWriter, snapshot: WalSnapshot): void {
-  out.number(1, snapshot.index).number(2, snapshot.term).record(3, writeConfState, snapshot.confState)
+function writeSnapshot(out: ProtoFieldWriter, snapshot: WalSnapshot): void {
+  out.number(1, snapshot.index).number(2, snapshot.term).record(3, writeConfStateProto, snapshot.confState)
 }
 
-function readSnapshot(fields: WireReader): WalSnapshot {
+function readSnapshot(fields: ProtoWireReader): WalSnapshot {
   let index = 0
   let term = 0
   let confState: ConfState | null = null
   while (fields.next()) {
     if (fields.field === 1) index = fields.number()
     else if (fields.field === 2) term = fields.number()
-    else if (fields.field === 3) confState = fields.record(readConfState)
+    else if (fields.field === 3) confState = fields.record(readConfStateProto)
     else fields.skip()
   }
   return { index, term, confState }
 }
 
-function writeMetadata(out: FieldWriter, metadata: WalMetadata): void {
+function writeMetadata(out: ProtoFieldWriter, metadata: WalMetadata): void {
   out.id(1, metadata.nodeId).id(2, metadata.clusterId)
 }
 
-function readMetadata(fields: WireReader): WalMetadata {
+function readMetadata(fields: ProtoWireReader): WalMetadata {
   let nodeId: Id64 = ID_NONE
   let clusterId: Id64 = ID_NONE
   while (fields.next()) {

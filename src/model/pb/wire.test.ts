@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { idToBigint, id64, type Id64 } from '../../base/id64.ts'
-import { decodeProto, FieldWriter, type WireReader } from './wire.ts'
+import { decodeProto, ProtoFieldWriter, type ProtoWireReader } from './wire.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 type Field =
@@ -29,7 +29,7 @@ const { field } = fc.letrec<{ field: Field }>((tie) => ({
   ),
 }))
 
-function write(out: FieldWriter, fields: readonly Field[]): void {
+function write(out: ProtoFieldWriter, fields: readonly Field[]): void {
   for (const one of fields) {
     if (one.kind === 'number') out.number(one.field, one.value)
     else if (one.kind === 'id') out.id(one.field, one.value)
@@ -51,7 +51,7 @@ function writeReference(out: BinaryWriter, fields: readonly Field[]): void {
   }
 }
 
-function readAs(fields: readonly Field[]): (input: WireReader) => Field[] {
+function readAs(fields: readonly Field[]): (input: ProtoWireReader) => Field[] {
   return (input) => {
     const read: Field[] = []
     while (input.next()) {
@@ -69,7 +69,7 @@ function readAs(fields: readonly Field[]): (input: WireReader) => Field[] {
 test('writes the same bytes as the protobuf library, and reads them back', () => {
   fc.assert(
     fc.property(fc.array(field), (fields) => {
-      const out = new FieldWriter()
+      const out = new ProtoFieldWriter()
       write(out, fields)
       const reference = new BinaryWriter()
       writeReference(reference, fields)
@@ -157,7 +157,7 @@ test.each([
   ['another wire type than the field has', '0d00000000', 'proto: wrong wireType = 5 for field 1'],
   ['a number beyond 2^53', '08ffffffffffffff7f', 'proto: a number is beyond 2^53'],
 ])('rejects %s', (_, hex, error) => {
-  const read = (fields: WireReader): number => {
+  const read = (fields: ProtoWireReader): number => {
     fields.next()
     return fields.field === 1 && hex.startsWith('0a') ? fields.string().length : fields.number()
   }

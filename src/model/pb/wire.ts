@@ -19,9 +19,9 @@ const BIT32 = 5
 const TWO_32 = 0x1_0000_0000
 
 /** Writes the fields of one message, without a length prefix. */
-export type WriteRecord<T> = (out: FieldWriter, record: T) => void
+export type ProtoWriteFn<T> = (out: ProtoFieldWriter, record: T) => void
 
-export class FieldWriter {
+export class ProtoFieldWriter {
   private readonly out = new ByteWriter()
 
   /** Writes a number even if it is 0, as for proto2 required fields and gogoproto non-nullable fields. */
@@ -72,13 +72,13 @@ export class FieldWriter {
     return value === '' ? this : this.string(field, value)
   }
 
-  record<T>(field: number, write: WriteRecord<T>, value: T | null | undefined): this {
+  record<T>(field: number, write: ProtoWriteFn<T>, value: T | null | undefined): this {
     if (value !== null && value !== undefined)
       this.tag(field, LENGTH_DELIMITED).lengthPrefixed(() => write(this, value))
     return this
   }
 
-  records<T>(field: number, write: WriteRecord<T>, values: readonly T[]): this {
+  records<T>(field: number, write: ProtoWriteFn<T>, values: readonly T[]): this {
     for (const value of values) this.record(field, write, value)
     return this
   }
@@ -94,10 +94,10 @@ export class FieldWriter {
 }
 
 /** A writer kept for reuse, because allocating one costs more than encoding most messages. */
-let spareWriter: FieldWriter | null = null
+let spareWriter: ProtoFieldWriter | null = null
 
-export function encodeProto<T>(write: WriteRecord<T>, record: T): Uint8Array {
-  const out = spareWriter ?? new FieldWriter()
+export function encodeProto<T>(write: ProtoWriteFn<T>, record: T): Uint8Array {
+  const out = spareWriter ?? new ProtoFieldWriter()
   // Take the writer, so that a nested call to `encode` allocates its own.
   spareWriter = null
   write(out, record)
@@ -109,10 +109,10 @@ export function encodeProto<T>(write: WriteRecord<T>, record: T): Uint8Array {
 /** Thrown for malformed protobuf. `decode` catches it and returns an error result. */
 class WireError extends Error {}
 
-/** Reads one message. It may throw only through its `WireReader`. */
-export type ReadRecord<T> = (fields: WireReader) => T
+/** Reads one message. It may throw only through its `ProtoWireReader`. */
+export type ProtoReadFn<T> = (fields: ProtoWireReader) => T
 
-export class WireReader {
+export class ProtoWireReader {
   /** The number of the current field, set by `next`. */
   field = 0
   private wireType = VARINT
@@ -160,8 +160,8 @@ export class WireReader {
     return decodeUtf8(this.lengthDelimited())
   }
 
-  record<T>(read: ReadRecord<T>): T {
-    return read(new WireReader(this.lengthDelimited()))
+  record<T>(read: ProtoReadFn<T>): T {
+    return read(new ProtoWireReader(this.lengthDelimited()))
   }
 
   /** Reads an enum field. `names` lists its values in enum order. */
@@ -242,9 +242,9 @@ export class WireReader {
  * Decodes a protobuf message, or returns an error. As in Go's generated code, a known field with the wrong wire type is
  * an error.
  */
-export function decodeProto<T>(read: ReadRecord<T>, bytes: Uint8Array): Result<T> {
+export function decodeProto<T>(read: ProtoReadFn<T>, bytes: Uint8Array): Result<T> {
   try {
-    return ok(read(new WireReader(bytes)))
+    return ok(read(new ProtoWireReader(bytes)))
   } catch (error) {
     if (error instanceof AssertionError || !(error instanceof Error)) throw error
     return err(`proto: ${error.message}`)

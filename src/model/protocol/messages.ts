@@ -3,11 +3,11 @@ import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { UserError } from '../recording/user-error.ts'
-import type { StepUnit } from '../events/event-display.ts'
+import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { EventLogEntry } from './view/event-log.ts'
-import type { GuideQuery, GuideView } from './view/guide.ts'
-import type { InspectQuery, InspectView } from './view/inspect.ts'
+import type { GuideWorkerQuery, AnyGuideResponse } from './view/guide.ts'
+import type { InspectQuery, InspectResponse } from './view/inspect.ts'
 import type { PanelQuery, PanelResponse } from './view/panel.ts'
 import type { TimelineMark } from './view/timeline-mark.ts'
 import type {
@@ -15,9 +15,9 @@ import type {
   ClusterView,
   EntryView,
   Flight,
-  LinksView,
+  NetworkLinksView,
   MemberView,
-  ViolationView,
+  InvariantViolationView,
   World,
 } from './view/world.ts'
 
@@ -25,7 +25,7 @@ import type {
  * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
  * stale cache.
  */
-export const PROTOCOL_VERSION = 1
+export const WORKER_PROTOCOL_VERSION = 1
 
 /**
  * A message from the page to the worker. The page assigns `request` numbers, and each gets exactly one `done` or
@@ -42,7 +42,7 @@ export type WorkerRequest =
       readonly recording: Recording
       readonly at: Pos | null
       /** The user actions in the recording that can be undone. */
-      readonly undo?: readonly UserActionPoint[]
+      readonly undo?: readonly UndoPoint[]
     }
   /**
    * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
@@ -83,7 +83,7 @@ export type WorkerRequest =
       readonly kind: 'return'
       readonly request: number
       readonly recording: Recording
-      readonly acts: readonly UserActionPoint[]
+      readonly acts: readonly UndoPoint[]
       readonly at: Pos
       readonly seenTo: SimMicros
     }
@@ -93,12 +93,12 @@ export type WorkerRequest =
   /** A query about files that the user opened. It goes to a dedicated worker and needs no run. */
   | { readonly kind: 'inspect'; readonly request: number; readonly query: InspectQuery }
   /** A query that plays guide content, such as a story. It needs no run and leaves the displayed one unchanged. */
-  | { readonly kind: 'guide'; readonly request: number; readonly query: GuideQuery }
+  | { readonly kind: 'guide'; readonly request: number; readonly query: GuideWorkerQuery }
   /** Fetches the trace events with IDs in [from, to), for the event log. */
   | { readonly kind: 'events'; readonly request: number; readonly from: number; readonly to: number }
 
 /** An undo point: the position of a user action, and how many inputs and typed lines the recording had at that time. */
-export interface UserActionPoint {
+export interface UndoPoint {
   readonly inputs: number
   readonly typed: number
   readonly pos: Pos
@@ -107,25 +107,25 @@ export interface UserActionPoint {
 export type SeekTarget =
   | { readonly kind: 'pos'; readonly pos: Pos }
   /** The n-th step of the given unit after `from` (n > 0) or before it (n < 0). */
-  | { readonly kind: 'step'; readonly from: Pos; readonly n: number; readonly unit: StepUnit }
+  | { readonly kind: 'step'; readonly from: Pos; readonly n: number; readonly unit: PlaybackStepUnit }
   | {
       readonly kind: 'landmark'
       readonly from: Pos
       readonly direction: 'next' | 'previous'
-      readonly what: Landmark
+      readonly what: JumpToEventKind
     }
 
 /** A kind of event that the user can jump to. `refusal` is a rejected vote or pre-vote. */
-export type Landmark = 'election' | 'refusal' | 'commit' | 'fault' | 'violation'
+export type JumpToEventKind = 'election' | 'refusal' | 'commit' | 'fault' | 'violation'
 
 /**
  * A message from the worker to the page. `epoch` increases with every load, seek, action and undo; frames from older
  * epochs are stale.
  */
-export type WorkerMessage =
+export type MessageFromWorker =
   | { readonly kind: 'ready'; readonly version: number }
-  | RunWindow
-  | FrameBatch
+  | RunResetMessage
+  | SimFrameBatch
   | { readonly kind: 'done'; readonly request: number; readonly response: WorkerResponse }
   | { readonly kind: 'refused'; readonly request: number; readonly error: UserError }
   /** The worker crashed and will send nothing more. `recording` is the run at the time, for the user to copy. */
@@ -150,11 +150,11 @@ export type WorkerResponse =
   | { readonly kind: 'entries'; readonly entries: readonly EntryView[] }
   | { readonly kind: 'events'; readonly events: readonly TraceEvent[] }
   | { readonly kind: 'panel'; readonly view: PanelResponse }
-  | { readonly kind: 'inspect'; readonly view: InspectView }
-  | { readonly kind: 'guide'; readonly view: GuideView }
+  | { readonly kind: 'inspect'; readonly view: InspectResponse }
+  | { readonly kind: 'guide'; readonly view: AnyGuideResponse }
 
 /** Resets the page's view of the run, with everything needed to draw position `pos`. */
-export interface RunWindow {
+export interface RunResetMessage {
   readonly kind: 'window'
   readonly epoch: number
   /** Why the window was sent. The page uses this to update its branch lanes, event log and undo notice. */
@@ -163,7 +163,7 @@ export interface RunWindow {
   /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */
   readonly done: number
   readonly undoable: boolean
-  readonly acts: readonly UserActionPoint[]
+  readonly acts: readonly UndoPoint[]
   readonly redoable: boolean
   /**
    * The input removed by the last undo, while it can be redone. Also null if the undone line did not affect the
@@ -187,10 +187,10 @@ export interface RunWindow {
 }
 
 /** A batch of frames that the worker has simulated since its last message. */
-export interface FrameBatch {
+export interface SimFrameBatch {
   readonly kind: 'frames'
   readonly epoch: number
-  readonly frames: readonly Frame[]
+  readonly frames: readonly SimFrame[]
   /** New flights and flights whose outcome changed. A later record replaces an earlier one with the same ID. */
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
@@ -205,7 +205,7 @@ export interface FrameBatch {
  * One simulation step, or one `grain` of steps: its position, the trace hash after it, the state changes and the
  * events.
  */
-export interface Frame {
+export interface SimFrame {
   readonly pos: Pos
   readonly hash: string
   readonly eventCount: number
@@ -218,8 +218,8 @@ export interface Frame {
  */
 export interface WorldPatch {
   readonly members?: readonly MemberView[]
-  readonly links?: LinksView
+  readonly links?: NetworkLinksView
   readonly clients?: readonly ClientView[]
   readonly cluster?: ClusterView
-  readonly violations?: readonly ViolationView[]
+  readonly violations?: readonly InvariantViolationView[]
 }

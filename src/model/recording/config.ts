@@ -1,11 +1,11 @@
 import type { AutoCompactionMode } from './auto-compaction.ts'
-import { BACKGROUND_CLIENT } from '../input/client-name.ts'
+import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
 import type { Name } from '../name.ts'
 import {
-  getMinorBehavior,
+  getMinorVersionBehavior,
   DEFAULT_RELEASE,
   resolveRelease,
-  type Release,
+  type EtcdRelease,
   type ReleaseName,
 } from '../releases/releases.ts'
 
@@ -15,7 +15,7 @@ import {
  */
 export interface ClusterConfig {
   /** The etcd release that members run unless they are started with another. */
-  readonly release: Release
+  readonly release: EtcdRelease
   /** The initial members, in order. Names are unique, and IDs are derived from `peerURLs` and `token`. */
   readonly initialCluster: readonly ConfiguredMember[]
   readonly token: string
@@ -87,8 +87,8 @@ export const SAFETY_RULES = [
 export type SafetyRule = (typeof SAFETY_RULES)[number]
 
 /** Returns a cluster config with the defaults of the given etcd release and of the simulated network and disks. */
-export function defaultConfig(members: number, name: ReleaseName = DEFAULT_RELEASE): ClusterConfig {
-  const [release, { defaults }] = [resolveRelease(name), getMinorBehavior(name)]
+export function defaultClusterConfig(members: number, name: ReleaseName = DEFAULT_RELEASE): ClusterConfig {
+  const [release, { defaults }] = [resolveRelease(name), getMinorVersionBehavior(name)]
   return {
     release,
     initialCluster: Array.from({ length: members }, (_, i) => defaultMember(i)),
@@ -109,7 +109,7 @@ export function defaultConfig(members: number, name: ReleaseName = DEFAULT_RELEA
     maxInflightMsgs: 512,
     workload: 0,
     workloadBytes: 0,
-    workloadClient: BACKGROUND_CLIENT,
+    workloadClient: WORKLOAD_CLIENT_NAME,
     endpoints: 'running',
     epochMs: 1_767_225_600_000,
     preVote: defaults.preVote,
@@ -123,9 +123,9 @@ export function defaultConfig(members: number, name: ReleaseName = DEFAULT_RELEA
 }
 
 /** Switches a config to another release. Settings that were at the old release's default take the new one's default. */
-export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterConfig {
-  const [release, { defaults: after }] = [resolveRelease(name), getMinorBehavior(name)]
-  const { defaults: before } = getMinorBehavior(config.release)
+export function configWithRelease(config: ClusterConfig, name: ReleaseName): ClusterConfig {
+  const [release, { defaults: after }] = [resolveRelease(name), getMinorVersionBehavior(name)]
+  const { defaults: before } = getMinorVersionBehavior(config.release)
   const { preVote, snapshotCount } = config
   return {
     ...config,
@@ -140,8 +140,11 @@ export function withRelease(config: ClusterConfig, name: ReleaseName): ClusterCo
  * segment being filled, rotated, released and purged. etcd's defaults are 64,000,000 bytes and 10,000 entries (100,000
  * before 3.6).
  */
-export function defaultPageConfig(members: number, release: ReleaseName = DEFAULT_RELEASE): ClusterConfig {
-  return { ...defaultConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
+export function defaultAppClusterConfig(
+  members: number,
+  release: ReleaseName = DEFAULT_RELEASE,
+): ClusterConfig {
+  return { ...defaultClusterConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
 }
 
 /**

@@ -1,5 +1,5 @@
-import { BACKGROUND_CLIENT } from '../input/client-name.ts'
-import { defaultPageConfig } from './config.ts'
+import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
+import { defaultAppClusterConfig } from './config.ts'
 import type { Pos } from '../position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
 
@@ -10,12 +10,12 @@ import { RECORDING_VERSION, type RecordedInput, type Recording } from './recordi
 export const DEFAULT_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: defaultPageConfig(5),
+  config: defaultAppClusterConfig(5),
   inputs: ['apple', 'banana', 'cherry'].map((key, i): RecordedInput => ({
     pos: { at: 1_500_000 + i * 250_000, seq: 0 },
     input: {
       kind: 'client',
-      client: BACKGROUND_CLIENT,
+      client: WORKLOAD_CLIENT_NAME,
       request: { verb: 'put', key, value: `v${i + 1}` },
       to: ['n3'],
     },
@@ -29,13 +29,13 @@ export const DEFAULT_RECORDING: Recording = {
 export const TOUR_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: { ...defaultPageConfig(5), workload: 0 },
+  config: { ...defaultAppClusterConfig(5), workload: 0 },
   inputs: [
     ...['milk', 'eggs'].map((key, i): RecordedInput => ({
       pos: { at: 1_300_000 + i * 100_000, seq: 0 },
       input: {
         kind: 'client',
-        client: BACKGROUND_CLIENT,
+        client: WORKLOAD_CLIENT_NAME,
         request: { verb: 'put', key, value: '1' },
         to: ['n3'],
       },

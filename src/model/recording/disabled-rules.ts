@@ -4,7 +4,7 @@ import { type ClusterConfig, SAFETY_RULES, type SafetyRule } from './config.ts'
  * Returns the safety rules that a config disables, either by name or through a setting that is on by default in every
  * release. PreVote counts only if disabled by name, since many real clusters run without it.
  */
-export function getDisabledRules({
+export function getDisabledSafetyRules({
   rulesOff,
   checkQuorum,
   strictReconfigCheck,

@@ -7,7 +7,7 @@ export interface InitialMember {
 }
 
 /** The bootstrap flags that describe a new process's cluster. They are ignored if its disk already has a WAL. */
-export interface ClusterFlags {
+export interface ClusterBootstrapFlags {
   /** The members listed in `--initial-cluster`. */
   readonly members: readonly InitialMember[]
   /** The value of `--initial-cluster-token`. */

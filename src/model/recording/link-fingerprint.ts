@@ -8,7 +8,7 @@ export const ETCDSCOPE_VERSION = '0.1.0'
  * A summary of the state at a link's position when it was created: leader, term and highest commit index. A later
  * version compares it to detect that the recording now plays differently.
  */
-export interface LinkFingerprint {
+export interface ShareLinkFingerprint {
   readonly leader: Name | null
   readonly term: number
   readonly commit: number
@@ -19,21 +19,21 @@ interface FingerprintSource {
   readonly members: readonly { readonly commit: number }[]
 }
 
-export function computeFingerprint({ cluster, members }: FingerprintSource): LinkFingerprint {
+export function computeLinkFingerprint({ cluster, members }: FingerprintSource): ShareLinkFingerprint {
   const { leader, term } = cluster
   return { leader, term, commit: Math.max(0, ...members.map(({ commit }) => commit)) }
 }
 
-export function isSameFingerprint(one: LinkFingerprint, other: LinkFingerprint): boolean {
+export function isSameLinkFingerprint(one: ShareLinkFingerprint, other: ShareLinkFingerprint): boolean {
   return one.leader === other.leader && one.term === other.term && one.commit === other.commit
 }
 
 /** Formats a fingerprint for a URL: `n4,2,15`, or `-,3,15` if there was no leader. */
-export function formatFingerprint({ leader, term, commit }: LinkFingerprint): string {
+export function formatLinkFingerprint({ leader, term, commit }: ShareLinkFingerprint): string {
   return [leader ?? '-', term, commit].join()
 }
 
-export function parseFingerprint(text: string): Result<LinkFingerprint> {
+export function parseLinkFingerprint(text: string): Result<ShareLinkFingerprint> {
   const match = /^([\w.-]{1,64}),(\d{1,15}),(\d{1,15})$/.exec(text)
   if (match === null) return err('expected a name, a term and an index, like n4,2,15')
   const [, leader = '', term, commit] = match
@@ -41,6 +41,6 @@ export function parseFingerprint(text: string): Result<LinkFingerprint> {
 }
 
 /** Describes a link fingerprint in English. */
-export function describeFingerprint({ leader, term, commit }: LinkFingerprint): string {
+export function describeLinkFingerprint({ leader, term, commit }: ShareLinkFingerprint): string {
   return `${leader === null ? 'there was no leader' : `${leader} led`} in term ${term}, with entries up to ${commit} committed`
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from './config.ts'
+import { defaultClusterConfig } from './config.ts'
 import type { Input } from '../input/input.ts'
-import { endOfInstant } from '../position.ts'
+import { posAtEndOfInstant } from '../position.ts'
 import { formatUrlError } from './url-error-text.ts'
 import { decodeRecording } from './decode-recording.ts'
 import { encodeRecording } from './encode-recording.ts'
 import { recordingToJson } from './recording-json.ts'
-import { parseConfig, parseRecording } from './recording-parse.ts'
+import { parseClusterConfig, parseRecording } from './recording-parse.ts'
 import type { Recording } from './recording.ts'
 
 const EVERY_INPUT: readonly Input[] = [
@@ -45,9 +45,9 @@ const EVERY_INPUT: readonly Input[] = [
 const FULL: Recording = {
   version: 1,
   seed: 7,
-  config: { ...defaultConfig(3), rulesOff: ['no-op', 'persist-vote'] },
+  config: { ...defaultClusterConfig(3), rulesOff: ['no-op', 'persist-vote'] },
   inputs: EVERY_INPUT.map((input, i) => ({
-    pos: i % 2 === 0 ? { at: 1000 * i, seq: i } : endOfInstant(1000 * i),
+    pos: i % 2 === 0 ? { at: 1000 * i, seq: i } : posAtEndOfInstant(1000 * i),
     input,
   })),
 }
@@ -169,8 +169,8 @@ test('rejects a link that inflates to more than 1 MB without inflating all of it
 })
 
 test('parseConfig accepts a valid config and rejects an invalid one', () => {
-  expect(parseConfig(FULL.config)).toEqual({ ok: true, value: FULL.config })
-  expect(parseConfig({ ...FULL.config, initialCluster: [] })).toMatchObject({ ok: false })
+  expect(parseClusterConfig(FULL.config)).toEqual({ ok: true, value: FULL.config })
+  expect(parseClusterConfig({ ...FULL.config, initialCluster: [] })).toMatchObject({ ok: false })
 })
 
 test('inputs may refer to an added member only after it is added', () => {
@@ -184,7 +184,7 @@ test('inputs may refer to an added member only after it is added', () => {
   const recorded = (...inputs: readonly unknown[]): unknown => ({
     version: 1,
     seed: 1,
-    config: defaultConfig(3),
+    config: defaultClusterConfig(3),
     inputs: inputs.map((input, i) => ({ pos: `${i + 1}s`, input })),
   })
   expect(parseRecording(recorded(add, start)).ok).toBe(true)

@@ -1,36 +1,52 @@
 import { lazy, literal, optional, unknown } from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { CLIENT_SCHEMA } from '../input/input-fields.ts'
-import { newMemberNames, parseInput } from '../input/input-parse.ts'
-import { integer, list, object, parsed, presentFlag, string, validate, where } from '../input/schema.ts'
+import { CLIENT_NAME_SCHEMA } from '../input/input-fields.ts'
+import { memberNamesAddedByInput, parseRecordedInput } from '../input/input-parse.ts'
+import {
+  integerSchema,
+  listSchema,
+  objectSchema,
+  transformSchema,
+  trueOrOmittedSchema,
+  stringSchema,
+  validateWithSchema,
+  refineSchema,
+} from '../input/schema.ts'
 import { MAX_COMMAND_LENGTH } from '../input/terminal-keys.ts'
 import { parsePos } from '../position-text.ts'
-import { comparePos, END_OF_INSTANT, type Pos } from '../position.ts'
+import { comparePos, END_OF_INSTANT_SEQ, type Pos } from '../position.ts'
 import type { ClusterConfig } from './config.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
-import { CONFIG_SCHEMA } from './settings.ts'
+import { CLUSTER_CONFIG_SCHEMA } from './settings.ts'
 
 const MAX_INPUTS = 20_000
 const MAX_MICROS = 24 * 3_600_000_000
 
-const POS_TEXT = where(parsed(string(60), parsePos), ({ at }) => at <= MAX_MICROS, 'is later than 24 hours')
-const POS_OBJECT = object({ at: integer(0, MAX_MICROS), seq: integer(0, END_OF_INSTANT) })
+const POS_TEXT = refineSchema(
+  transformSchema(stringSchema(60), parsePos),
+  ({ at }) => at <= MAX_MICROS,
+  'is later than 24 hours',
+)
+const POS_OBJECT = objectSchema({
+  at: integerSchema(0, MAX_MICROS),
+  seq: integerSchema(0, END_OF_INSTANT_SEQ),
+})
 const pos = lazy((value) => (typeof value === 'string' ? POS_TEXT : POS_OBJECT))
 
-const RECORDING_SCHEMA = object({
+const RECORDING_SCHEMA = objectSchema({
   version: literal(RECORDING_VERSION),
-  seed: integer(0),
-  config: CONFIG_SCHEMA,
+  seed: integerSchema(0),
+  config: CLUSTER_CONFIG_SCHEMA,
   // Each input is validated later, against the members that exist by then.
-  inputs: list(object({ pos, input: unknown() }), MAX_INPUTS),
+  inputs: listSchema(objectSchema({ pos, input: unknown() }), MAX_INPUTS),
   typed: optional(
-    list(
-      object({
+    listSchema(
+      objectSchema({
         pos,
-        text: string(MAX_COMMAND_LENGTH),
-        apart: optional(presentFlag),
-        client: optional(CLIENT_SCHEMA),
+        text: stringSchema(MAX_COMMAND_LENGTH),
+        apart: optional(trueOrOmittedSchema),
+        client: optional(CLIENT_NAME_SCHEMA),
       }),
       MAX_INPUTS,
     ),
@@ -48,7 +64,7 @@ export function parseRecording(value: unknown): Result<Recording> {
   if (version === undefined) return err('This is not a recording: it has no version.')
   if (version !== RECORDING_VERSION) return err(versionError(version))
   const invalid = (problem: string): Result<never> => err(`This recording is invalid: ${problem}.`)
-  const shape = validate(RECORDING_SCHEMA, value, 'recording')
+  const shape = validateWithSchema(RECORDING_SCHEMA, value, 'recording')
   if (!shape.ok) return invalid(shape.error)
   for (const field of ['inputs', 'typed'] as const) {
     const i = firstOutOfOrder(shape.value[field] ?? [])
@@ -57,17 +73,17 @@ export function parseRecording(value: unknown): Result<Recording> {
   let members = shape.value.config.initialCluster.map(({ name }) => name)
   const inputs: RecordedInput[] = []
   for (const [i, entry] of shape.value.inputs.entries()) {
-    const input = parseInput(entry.input, `recording.inputs[${i}].input`, members)
+    const input = parseRecordedInput(entry.input, `recording.inputs[${i}].input`, members)
     if (!input.ok) return invalid(input.error)
-    members = [...new Set([...members, ...newMemberNames(input.value, members)])]
+    members = [...new Set([...members, ...memberNamesAddedByInput(input.value, members)])]
     inputs.push({ pos: entry.pos, input: input.value })
   }
   return ok({ ...shape.value, inputs })
 }
 
 /** Validates a cluster configuration from an untrusted source. */
-export function parseConfig(value: unknown): Result<ClusterConfig> {
-  const config = validate(CONFIG_SCHEMA, value, 'config')
+export function parseClusterConfig(value: unknown): Result<ClusterConfig> {
+  const config = validateWithSchema(CLUSTER_CONFIG_SCHEMA, value, 'config')
   return config.ok ? config : err(`This configuration is invalid: ${config.error}.`)
 }
 

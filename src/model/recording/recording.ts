@@ -20,7 +20,7 @@ export interface Recording {
   /**
    * The lines typed in the terminal, if any. They do not affect the run, because their effects are recorded as inputs.
    */
-  readonly typed?: readonly TypedLine[]
+  readonly typed?: readonly TypedTerminalLine[]
   /**
    * The position at which the saved run ended. It does not affect the simulation, and a user action starts a new
    * branch.
@@ -33,7 +33,7 @@ export interface Recording {
  * characters in `terminal-keys.ts`. `apart` marks a line from a page script, which does not queue behind the previous
  * one.
  */
-export interface TypedLine {
+export interface TypedTerminalLine {
   readonly pos: Pos
   readonly text: string
   readonly apart?: true

@@ -2,10 +2,10 @@ import { err, type Result, ok } from '../../base/result.ts'
 import { SAFETY_RULES, type ClusterConfig } from './config.ts'
 import type { Recording } from './recording.ts'
 import { MINOR_VERSIONS, defaultPatchRelease } from '../releases/releases.ts'
-import { applySetting, validateConfig, formatSetting } from './settings.ts'
+import { applyClusterSetting, validateClusterConfig, formatClusterSetting } from './settings.ts'
 
-/** The one setting in which a comparison run differs from the original, in the form that `applySetting` accepts. */
-export interface SettingChange {
+/** The one setting in which a comparison run differs from the original, in the form that `applyClusterSetting` accepts. */
+export interface ComparisonSettingChange {
   readonly key: string
   readonly value: string
 }
@@ -16,20 +16,20 @@ export interface SettingChange {
  */
 export function applySettingChange(
   { version, seed, config, inputs }: Recording,
-  change: SettingChange,
+  change: ComparisonSettingChange,
 ): Result<Recording> {
-  const changed = applySetting(config, change.key, change.value)
+  const changed = applyClusterSetting(config, change.key, change.value)
   if (!changed.ok) return changed
-  const error = validateConfig(changed.value)
+  const error = validateClusterConfig(changed.value)
   return error === null ? ok({ version, seed, config: changed.value, inputs }) : err(error)
 }
 
 /** Formats a setting change for a URL, such as `preVote:true`. */
-export function formatSettingChange({ key, value }: SettingChange): string {
+export function formatSettingChange({ key, value }: ComparisonSettingChange): string {
   return `${key}:${value}`
 }
 
-export function parseSettingChange(text: string): Result<SettingChange> {
+export function parseSettingChange(text: string): Result<ComparisonSettingChange> {
   const colon = text.indexOf(':')
   return colon > 0
     ? ok({ key: text.slice(0, colon), value: text.slice(colon + 1) })
@@ -37,9 +37,9 @@ export function parseSettingChange(text: string): Result<SettingChange> {
 }
 
 /** Returns the setting changes to offer the user for a comparison run, excluding the current values. */
-export function suggestSettingChanges(config: ClusterConfig): readonly SettingChange[] {
-  const other = (key: string, values: readonly string[]): readonly SettingChange[] =>
-    values.filter((value) => value !== formatSetting(config, key)).map((value) => ({ key, value }))
+export function suggestComparisonSettings(config: ClusterConfig): readonly ComparisonSettingChange[] {
+  const other = (key: string, values: readonly string[]): readonly ComparisonSettingChange[] =>
+    values.filter((value) => value !== formatClusterSetting(config, key)).map((value) => ({ key, value }))
   const { electionMs, heartbeatMs, initialCluster, rulesOff } = config
   const sizes = [3, 5, 7].filter((size) => size !== initialCluster.length)
   return [

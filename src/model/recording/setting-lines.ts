@@ -1,6 +1,6 @@
 import type { ClusterConfig } from './config.ts'
 import { formatInitialCluster } from './initial-cluster.ts'
-import { applySetting, SETTING_KEYS, formatSetting } from './settings.ts'
+import { applyClusterSetting, CLUSTER_SETTING_KEYS, formatClusterSetting } from './settings.ts'
 
 /** Returns the lab script `set` lines that turn the `byDefault` config into `config`. */
 export function configToSetLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
@@ -15,7 +15,7 @@ export function changedSettings(
   const changes: (readonly [string, string])[] = []
   let current = byDefault
   const set = (key: string, text: string): void => {
-    const changed = applySetting(current, key, text)
+    const changed = applyClusterSetting(current, key, text)
     if (!changed.ok) return
     current = changed.value
     changes.push([key, text])
@@ -24,9 +24,10 @@ export function changedSettings(
   if (members.length !== current.initialCluster.length) set('members', String(members.length))
   if (formatInitialCluster(members) !== formatInitialCluster(current.initialCluster))
     set('initialCluster', formatInitialCluster(members))
-  for (const key of SETTING_KEYS) {
+  for (const key of CLUSTER_SETTING_KEYS) {
     if (key === 'members' || key === 'initialCluster' || key === 'etcd-defaults') continue
-    if (formatSetting(current, key) !== formatSetting(config, key)) set(key, formatSetting(config, key))
+    if (formatClusterSetting(current, key) !== formatClusterSetting(config, key))
+      set(key, formatClusterSetting(config, key))
   }
   return changes
 }

@@ -2,41 +2,44 @@ import { expect, test } from 'vitest'
 
 import { formatGoDuration } from '../../base/go-duration.ts'
 import { parseAutoCompaction } from './auto-compaction.ts'
-import { defaultConfig } from './config.ts'
-import { getDisabledRules } from './disabled-rules.ts'
-import { parseScriptHeader } from '../script/script-header.ts'
-import { applyAssignment, applySetting, validateConfig } from './settings.ts'
+import { defaultClusterConfig } from './config.ts'
+import { getDisabledSafetyRules } from './disabled-rules.ts'
+import { parseLabScriptHeader } from '../script/script-header.ts'
+import { applyKeyValueSetting, applyClusterSetting, validateClusterConfig } from './settings.ts'
 
-const CONFIG = defaultConfig(3)
+const CONFIG = defaultClusterConfig(3)
 
 test('a setting changes only its own field', () => {
-  expect(applySetting(CONFIG, 'electionMs', '2000')).toEqual({
+  expect(applyClusterSetting(CONFIG, 'electionMs', '2000')).toEqual({
     ok: true,
     value: { ...CONFIG, electionMs: 2000 },
   })
-  expect(applyAssignment(CONFIG, 'preVote=true')).toEqual({ ok: true, value: { ...CONFIG, preVote: true } })
-  expect(applyAssignment(CONFIG, 'etcd-defaults')).toEqual({ ok: true, value: CONFIG })
-  expect(applySetting(CONFIG, 'rulesOff', 'persist-vote,no-op')).toMatchObject({
+  expect(applyKeyValueSetting(CONFIG, 'preVote=true')).toEqual({
+    ok: true,
+    value: { ...CONFIG, preVote: true },
+  })
+  expect(applyKeyValueSetting(CONFIG, 'etcd-defaults')).toEqual({ ok: true, value: CONFIG })
+  expect(applyClusterSetting(CONFIG, 'rulesOff', 'persist-vote,no-op')).toMatchObject({
     value: { rulesOff: ['no-op', 'persist-vote'] },
   })
 })
 
 test('a rule counts as disabled whether it is turned off by name or by its setting', () => {
-  expect(getDisabledRules({ ...CONFIG, preVote: false })).toEqual([])
+  expect(getDisabledSafetyRules({ ...CONFIG, preVote: false })).toEqual([])
   const off = { checkQuorum: false, rulesOff: ['check-quorum', 'no-op'] } as const
-  expect(getDisabledRules({ ...CONFIG, ...off })).toEqual(['no-op', 'check-quorum'])
+  expect(getDisabledSafetyRules({ ...CONFIG, ...off })).toEqual(['no-op', 'check-quorum'])
 })
 
 test("a script's leading set lines are applied to the config in order", () => {
-  const header = parseScriptHeader(
+  const header = parseLabScriptHeader(
     '# five\nset members=5\n\nset etcd-defaults # all\nset snapshotCount=50\nheal\nset workload=3',
     CONFIG,
   )
   expect(header).toEqual({
     ok: true,
-    value: { config: { ...defaultConfig(5), snapshotCount: 50 }, lines: 5 },
+    value: { config: { ...defaultClusterConfig(5), snapshotCount: 50 }, lines: 5 },
   })
-  expect(parseScriptHeader('\nset members=12', CONFIG)).toEqual({
+  expect(parseLabScriptHeader('\nset members=12', CONFIG)).toEqual({
     ok: false,
     error: 'line 2: members must be an integer from 1 to 9, not "12"',
   })
@@ -44,7 +47,7 @@ test("a script's leading set lines are applied to the config in order", () => {
 
 test("initialCluster uses etcd's format, with client ports one below the peer ports", () => {
   expect(
-    applySetting(CONFIG, 'initialCluster', 'a=http://10.0.0.1:2380,b=http://10.0.0.2:2380'),
+    applyClusterSetting(CONFIG, 'initialCluster', 'a=http://10.0.0.1:2380,b=http://10.0.0.2:2380'),
   ).toMatchObject({
     value: {
       initialCluster: [
@@ -64,20 +67,23 @@ test.each([
   ['rulesOff', 'gravity', 'there is no rule "gravity"'],
   ['initialCluster', 'n1', 'must look like'],
 ])('rejects --set %s=%s', (key, value, expectedError) => {
-  expect(applySetting(CONFIG, key, value)).toMatchObject({
+  expect(applyClusterSetting(CONFIG, key, value)).toMatchObject({
     ok: false,
     error: expect.stringContaining(expectedError) as unknown,
   })
 })
 
 test('rejects a config that etcd would not start with, using etcd’s message', () => {
-  expect(validateConfig({ ...CONFIG, heartbeatMs: 300 })).toBe(
+  expect(validateClusterConfig({ ...CONFIG, heartbeatMs: 300 })).toBe(
     '--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[300ms]',
   )
   expect(
-    validateConfig({ ...CONFIG, initialCluster: [...CONFIG.initialCluster, ...CONFIG.initialCluster] }),
+    validateClusterConfig({
+      ...CONFIG,
+      initialCluster: [...CONFIG.initialCluster, ...CONFIG.initialCluster],
+    }),
   ).toContain('same name')
-  expect(validateConfig(CONFIG)).toBeNull()
+  expect(validateClusterConfig(CONFIG)).toBeNull()
 })
 
 test.each([

@@ -4,18 +4,18 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
 import { isClientName } from '../input/client-name.ts'
 import {
-  defaultConfig,
+  defaultClusterConfig,
   ENDPOINT_MODES,
   SAFETY_RULES,
-  withRelease,
+  configWithRelease,
   type ClusterConfig,
   type ConfiguredMember,
   type SafetyRule,
 } from './config.ts'
 import * as s from '../input/schema.ts'
 import type { Schema } from '../input/schema.ts'
-import { CLIENT_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
-import { parseRelease, type Release } from '../releases/releases.ts'
+import { CLIENT_NAME_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
+import { parseRelease, type EtcdRelease } from '../releases/releases.ts'
 
 /** Describes how to validate and parse one field of the cluster config. */
 interface Setting<T> {
@@ -25,8 +25,12 @@ interface Setting<T> {
   parse?(text: string, key: string): Result<T>
 }
 
-const URLS = s.list(
-  s.where(s.string(200), (url) => /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url), 'is not a URL with a port'),
+const URLS = s.listSchema(
+  s.refineSchema(
+    s.stringSchema(200),
+    (url) => /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url),
+    'is not a URL with a port',
+  ),
   8,
 )
 
@@ -40,11 +44,11 @@ const SETTINGS = {
     },
   },
   initialCluster: {
-    schema: s.list(s.object({ name: s.string(64), peerURLs: URLS, clientURLs: URLS }), 16),
+    schema: s.listSchema(s.objectSchema({ name: s.stringSchema(64), peerURLs: URLS, clientURLs: URLS }), 16),
     parse: parseMembers,
   },
   token: {
-    schema: s.string(200),
+    schema: s.stringSchema(200),
     parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
   },
   autoStart: booleanSetting(),
@@ -63,9 +67,9 @@ const SETTINGS = {
   maxInflightMsgs: integerSetting(1, 100_000),
   workload: integerSetting(0, 1000),
   workloadBytes: integerSetting(0, 2000),
-  workloadClient: { schema: CLIENT_SCHEMA },
+  workloadClient: { schema: CLIENT_NAME_SCHEMA },
   endpoints: {
-    schema: s.oneOf(ENDPOINT_MODES),
+    schema: s.enumSchema(ENDPOINT_MODES),
     parse(text, key) {
       const endpoints = ENDPOINT_MODES.find((known) => known === text)
       return endpoints === undefined
@@ -79,7 +83,7 @@ const SETTINGS = {
   strictReconfigCheck: booleanSetting(),
   quotaBytes: integerSetting(0, 1_000_000_000_000),
   autoCompactionMode: {
-    schema: s.oneOf(AUTO_COMPACTION_MODES),
+    schema: s.enumSchema(AUTO_COMPACTION_MODES),
     parse(text, key) {
       const mode = AUTO_COMPACTION_MODES.find((known) => known === text)
       return mode === undefined
@@ -88,24 +92,24 @@ const SETTINGS = {
     },
   },
   autoCompactionRetention: {
-    schema: s.string(40),
+    schema: s.stringSchema(40),
     parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
   },
   rulesOff: {
-    schema: s.parsed(s.list(s.oneOf(SAFETY_RULES), SAFETY_RULES.length), (rules) =>
+    schema: s.transformSchema(s.listSchema(s.enumSchema(SAFETY_RULES), SAFETY_RULES.length), (rules) =>
       ok([...new Set(rules)].sort()),
     ),
     parse: parseRules,
   },
   // Only the engine decodes and validates this value.
-  dataDirs: { schema: optional(s.string(2 ** 24)) },
+  dataDirs: { schema: optional(s.stringSchema(2 ** 24)) },
 } as const satisfies { readonly [K in keyof ClusterConfig]-?: Setting<ClusterConfig[K]> }
 
 /**
  * The names of all settings that can be given as text. `members` and `etcd-defaults` are shorthands that set several
  * values.
  */
-export const SETTING_KEYS: readonly string[] = [
+export const CLUSTER_SETTING_KEYS: readonly string[] = [
   'members',
   ...Object.entries(SETTINGS as Readonly<Record<string, Setting<unknown>>>)
     .filter(([, setting]) => 'parse' in setting)
@@ -113,67 +117,69 @@ export const SETTING_KEYS: readonly string[] = [
   'etcd-defaults',
 ]
 
-/** Returns `config` with one setting changed, parsed from text. Use `validateConfig` to check the combined result. */
-export function applySetting(config: ClusterConfig, key: string, text: string): Result<ClusterConfig> {
+/** Returns `config` with one setting changed, parsed from text. Use `validateClusterConfig` to check the combined result. */
+export function applyClusterSetting(config: ClusterConfig, key: string, text: string): Result<ClusterConfig> {
   if (key === 'etcd-defaults') {
-    const { snapshotCount, walSegmentBytes } = defaultConfig(1, config.release)
+    const { snapshotCount, walSegmentBytes } = defaultClusterConfig(1, config.release)
     return ok({ ...config, snapshotCount, walSegmentBytes })
   }
   if (key === 'members') {
     return /^[1-9]$/.test(text)
-      ? ok({ ...config, initialCluster: defaultConfig(Number(text)).initialCluster })
+      ? ok({ ...config, initialCluster: defaultClusterConfig(Number(text)).initialCluster })
       : err(`members must be an integer from 1 to 9, not "${text}"`)
   }
   const setting: Setting<unknown> | undefined = isField(key) ? SETTINGS[key] : undefined
   if (setting?.parse === undefined)
-    return err(`there is no setting "${key}": the settings are ${SETTING_KEYS.join(', ')}`)
+    return err(`there is no setting "${key}": the settings are ${CLUSTER_SETTING_KEYS.join(', ')}`)
   const value = setting.parse(text, key)
   if (!value.ok) return value
   return ok(
-    key === 'release' ? withRelease(config, value.value as Release) : { ...config, [key]: value.value },
+    key === 'release'
+      ? configWithRelease(config, value.value as EtcdRelease)
+      : { ...config, [key]: value.value },
   )
 }
 
 /** Validates a cluster configuration from an untrusted source: each field, and then their combination. */
-export const CONFIG_SCHEMA = s.parsed(
-  s.object(
+export const CLUSTER_CONFIG_SCHEMA = s.transformSchema(
+  s.objectSchema(
     Object.fromEntries(Object.entries(SETTINGS).map(([key, { schema }]) => [key, schema])),
   ) as Schema<unknown> as Schema<ClusterConfig>,
   (config) => {
-    const problem = validateConfig(config)
+    const problem = validateClusterConfig(config)
     return problem === null ? ok(config) : err(problem)
   },
 )
 
 /** The name of a setting whose value is an integer. */
-export type NumberSetting = {
+export type NumericSettingKey = {
   [K in keyof ClusterConfig]-?: ClusterConfig[K] extends number ? K : never
 }[keyof ClusterConfig]
 
 /** Returns the minimum and maximum values of a numeric setting. */
-export function settingRange(key: NumberSetting): readonly [least: number, most: number] {
+export function settingRange(key: NumericSettingKey): readonly [least: number, most: number] {
   return SETTINGS[key].range
 }
 
-/** Formats a setting of `config` in the form that `applySetting` accepts. */
-export function formatSetting(config: ClusterConfig, key: string): string {
+/** Formats a setting of `config` in the form that `applyClusterSetting` accepts. */
+export function formatClusterSetting(config: ClusterConfig, key: string): string {
   const value: unknown = config[key as keyof ClusterConfig]
   return String(value)
 }
 
 /** Applies `key=value`, or the bare word `etcd-defaults`, as given to `--set` or in a lab script. */
-export function applyAssignment(config: ClusterConfig, assignment: string): Result<ClusterConfig> {
+export function applyKeyValueSetting(config: ClusterConfig, assignment: string): Result<ClusterConfig> {
   const equals = assignment.indexOf('=')
   if (equals < 0 && assignment !== 'etcd-defaults') return err(`"${assignment}" is not key=value`)
   return equals < 0
-    ? applySetting(config, assignment, '')
-    : applySetting(config, assignment.slice(0, equals), assignment.slice(equals + 1))
+    ? applyClusterSetting(config, assignment, '')
+    : applyClusterSetting(config, assignment.slice(0, equals), assignment.slice(equals + 1))
 }
 
 /**
  * Returns why a cluster cannot run with this config, in etcd's wording where it has one. Null if the config is valid.
  */
-export function validateConfig(config: ClusterConfig): string | null {
+export function validateClusterConfig(config: ClusterConfig): string | null {
   const { heartbeatMs, electionMs, initialCluster: members } = config
   if (electionMs < 5 * heartbeatMs) {
     return `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`
@@ -184,7 +190,7 @@ export function validateConfig(config: ClusterConfig): string | null {
     return `a cluster must have 1 to 9 members, not ${members.length}`
   const names = new Set(members.map(({ name }) => name))
   if (names.size < members.length) return 'two members of initialCluster have the same name'
-  const wrong = members.find(({ name }) => !isMemberName(name))
+  const wrong = members.find(({ name }) => !isValidMemberName(name))
   if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`
   const urls = members.flatMap(({ peerURLs }) => peerURLs)
   if (new Set(urls).size < urls.length) return 'two members of initialCluster have the same peer URL'
@@ -198,7 +204,7 @@ export function validateConfig(config: ClusterConfig): string | null {
  * Returns whether a member name is valid: a letter followed by letters, digits, `_`, `.` or `-`, and neither a client
  * name nor a lab script keyword.
  */
-export function isMemberName(name: string): boolean {
+export function isValidMemberName(name: string): boolean {
   return (
     /^[A-Za-z][A-Za-z0-9_.-]{0,30}$/.test(name) &&
     !['leader', 'follower', 'next', 'lease'].includes(name) &&
@@ -220,7 +226,7 @@ function integerSetting(
 ): Setting<number> & { readonly range: readonly [number, number] } {
   return {
     range: [min, max],
-    schema: s.integer(min, max),
+    schema: s.integerSchema(min, max),
     parse(text, key) {
       const number = /^\d{1,15}$/.test(text) ? Number(text) : -1
       return number < min || number > max
@@ -232,7 +238,7 @@ function integerSetting(
 
 function booleanSetting(): Setting<boolean> {
   return {
-    schema: s.boolean,
+    schema: s.booleanSchema,
     parse: (text, key) =>
       text === 'true' || text === 'false'
         ? ok(text === 'true')

@@ -1,6 +1,6 @@
 import { formatUrlError } from './url-error-text.ts'
-import { describeFingerprint } from './link-fingerprint.ts'
-import type { PlainErrorCode, UserError } from './user-error.ts'
+import { describeLinkFingerprint } from './link-fingerprint.ts'
+import type { DatalessErrorCode, UserError } from './user-error.ts'
 
 const REJECTED_VOTE_HINT = 'To see one: select a follower, then choose Campaign.'
 
@@ -86,7 +86,7 @@ export function formatUserError(r: UserError): string {
     case 'bad-recording':
       return r.problem
     case 'replay-mismatch':
-      return `This link was created with etcdscope ${r.engine}, where at this moment ${describeFingerprint(r.was)}. In this version, the same run plays out differently.`
+      return `This link was created with etcdscope ${r.engine}, where at this moment ${describeLinkFingerprint(r.was)}. In this version, the same run plays out differently.`
     case 'bad-url':
       return `The URL has an invalid parameter ${r.key}=${r.value}: ${formatUrlError(r.problem)}`
     case 'bad-escape':
@@ -101,7 +101,7 @@ export function formatUserError(r: UserError): string {
   }
 }
 
-const PLAIN_MESSAGES: Readonly<Record<PlainErrorCode, string>> = {
+const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'no-machine': 'there is no machine left',
   'client-message-delayed': "a client's messages cannot be delayed",
   'client-message-dropped': "a client's messages cannot be dropped",

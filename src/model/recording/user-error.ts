@@ -1,8 +1,8 @@
-import type { LinkFingerprint } from './link-fingerprint.ts'
+import type { ShareLinkFingerprint } from './link-fingerprint.ts'
 import type { Name } from '../input/input.ts'
 
 /** Why an input cannot be applied in the current state. The engine checks this before applying it. */
-export type ActionError =
+export type InputRejection =
   | {
       readonly why: 'no-member' | 'down' | 'down-already' | 'paused' | 'paused-already'
       readonly member: Name
@@ -63,8 +63,8 @@ export type PageError =
   | {
       readonly why: 'replay-mismatch'
       readonly engine: string
-      readonly was: LinkFingerprint
-      readonly is: LinkFingerprint
+      readonly was: ShareLinkFingerprint
+      readonly is: ShareLinkFingerprint
     }
   | {
       readonly why: 'bad-url'
@@ -101,11 +101,11 @@ type PlainWorkerErrorCode =
 type PlainPageErrorCode = 'no-key' | 'nobody-runs' | 'act-locked' | 'seek-locked' | 'no-worker'
 
 /** The error codes that carry no additional data. */
-export type PlainErrorCode = PlainActionErrorCode | PlainWorkerErrorCode | PlainPageErrorCode
+export type DatalessErrorCode = PlainActionErrorCode | PlainWorkerErrorCode | PlainPageErrorCode
 
 /** An error to show to the user. The `words` variant carries a free-form English message. */
 export type UserError =
-  | ActionError
+  | InputRejection
   | WorkerError
   | PageError
   | { readonly why: 'words'; readonly text: string }

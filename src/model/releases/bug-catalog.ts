@@ -1,8 +1,14 @@
 import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
-import { allReleases, compareReleases, MINOR_VERSIONS, minorVersionOf, type Release } from './release-name.ts'
+import {
+  allReleases,
+  compareReleases,
+  MINOR_VERSIONS,
+  minorVersionOf,
+  type EtcdRelease,
+} from './release-name.ts'
 
 /** An etcd-io/etcd issue and the releases that it affects. */
-export interface ReportedIssue {
+export interface EtcdGithubIssue {
   readonly issue: number
   readonly releases: string
 }
@@ -12,8 +18,8 @@ export interface ReportedIssue {
  * later.
  */
 export interface CatalogedBug {
-  readonly bug: ReportedIssue
-  readonly rest?: ReportedIssue
+  readonly bug: EtcdGithubIssue
+  readonly rest?: EtcdGithubIssue
 }
 
 /** The bugs that have a story, keyed by the name of their guide page. */
@@ -36,31 +42,34 @@ export const BUG_CATALOG: Readonly<Record<string, CatalogedBug>> = {
 }
 
 /** Returns which variant of a cataloged bug a release has, or null if it is unaffected. */
-export function bugVariantIn(release: Release, { bug, rest }: CatalogedBug): 'bug' | 'rest' | null {
+export function bugVariantInRelease(
+  release: EtcdRelease,
+  { bug, rest }: CatalogedBug,
+): 'bug' | 'rest' | null {
   if (isReleaseInRanges(release, bug.releases)) return 'bug'
   return rest !== undefined && isReleaseInRanges(release, rest.releases) ? 'rest' : null
 }
 
 /** Returns the first later release from which its minor version is free of the bug, or null if there is none yet. */
-export function firstFixedRelease(release: Release, entry: CatalogedBug): Release | null {
+export function firstFixedRelease(release: EtcdRelease, entry: CatalogedBug): EtcdRelease | null {
   const later = allReleases().filter((one) => compareReleases(one, release) > 0)
-  const isFixedFrom = (one: Release): boolean =>
+  const isFixedFrom = (one: EtcdRelease): boolean =>
     later.every(
       (other) =>
         minorVersionOf(other) !== minorVersionOf(one) ||
         compareReleases(other, one) < 0 ||
-        bugVariantIn(other, entry) === null,
+        bugVariantInRelease(other, entry) === null,
     )
   return later.find(isFixedFrom) ?? null
 }
 
 /** Returns the possible upgrade targets: the newest patch of this minor version and of each later one. */
-export function upgradeTargets(release: Release): readonly Release[] {
+export function upgradeTargets(release: EtcdRelease): readonly EtcdRelease[] {
   return MINOR_VERSIONS.flatMap(
     (minor) => allReleases().findLast((one) => minorVersionOf(one) === minor) ?? [],
   ).filter((one) => compareReleases(one, release) > 0)
 }
 
-export function issueUrl({ issue }: ReportedIssue): string {
+export function issueUrl({ issue }: EtcdGithubIssue): string {
   return `https://github.com/etcd-io/etcd/issues/${issue}`
 }

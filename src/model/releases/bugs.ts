@@ -3,7 +3,7 @@ import {
   type MinorVersion,
   minorVersionOf,
   patchNumberOf,
-  type Release,
+  type EtcdRelease,
 } from './release-name.ts'
 
 /** A known bug in etcd, fixed or not. */
@@ -130,13 +130,13 @@ export const ETCD_BUGS = {
 
 type BugName = keyof typeof ETCD_BUGS
 
-export function bugsInRelease(release: Release): ReadonlySet<BugName> {
+export function bugsInRelease(release: EtcdRelease): ReadonlySet<BugName> {
   const names = Object.keys(ETCD_BUGS) as BugName[]
   return new Set(names.filter((name) => isReleaseInRanges(release, ETCD_BUGS[name].releases)))
 }
 
 /** Returns the newest patch of a minor release that has the bug, or null if none does. */
-export function lastReleaseWithBug(bug: BugName, minor: MinorVersion): Release | null {
+export function lastReleaseWithBug(bug: BugName, minor: MinorVersion): EtcdRelease | null {
   return (
     allReleases().findLast(
       (one) => minorVersionOf(one) === minor && isReleaseInRanges(one, ETCD_BUGS[bug].releases),
@@ -145,18 +145,18 @@ export function lastReleaseWithBug(bug: BugName, minor: MinorVersion): Release |
 }
 
 /** Returns whether a release has a bug that violates a checked invariant. */
-export function violatesInvariants(release: Release): boolean {
+export function hasInvariantViolatingBug(release: EtcdRelease): boolean {
   return [...bugsInRelease(release)].some((name) => ETCD_BUGS[name].violates !== null)
 }
 
 /** Returns whether a release is in a list of ranges such as `3.4.0-3.4.33 3.5.2`. */
-export function isReleaseInRanges(release: Release, ranges: string): boolean {
+export function isReleaseInRanges(release: EtcdRelease, ranges: string): boolean {
   return ranges.split(' ').some((range) => {
-    const [first = '', last = first] = range.split('-') as Release[]
+    const [first = '', last = first] = range.split('-') as EtcdRelease[]
     return (
-      minorVersionOf(first as Release) === minorVersionOf(release) &&
-      patchNumberOf(first as Release) <= patchNumberOf(release) &&
-      patchNumberOf(release) <= patchNumberOf(last as Release)
+      minorVersionOf(first as EtcdRelease) === minorVersionOf(release) &&
+      patchNumberOf(first as EtcdRelease) <= patchNumberOf(release) &&
+      patchNumberOf(release) <= patchNumberOf(last as EtcdRelease)
     )
   })
 }

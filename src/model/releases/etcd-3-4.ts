@@ -1,6 +1,6 @@
-import type { MinorBehavior } from './release-behavior.ts'
+import type { MinorVersionBehavior } from './release-behavior.ts'
 
-export const ETCD_3_4: MinorBehavior = {
+export const ETCD_3_4_BEHAVIOR: MinorVersionBehavior = {
   minor: '3.4',
   defaults: { preVote: false, snapshotCount: 100_000 },
   panicsOn: { otherV2: null, newerRequests: 'panic: not implemented' },

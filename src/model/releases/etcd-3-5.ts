@@ -1,8 +1,8 @@
-import { ETCD_3_4 } from './etcd-3-4.ts'
-import type { MinorBehavior } from './release-behavior.ts'
+import { ETCD_3_4_BEHAVIOR } from './etcd-3-4.ts'
+import type { MinorVersionBehavior } from './release-behavior.ts'
 
-export const ETCD_3_5: MinorBehavior = {
-  ...ETCD_3_4,
+export const ETCD_3_5_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_4_BEHAVIOR,
   minor: '3.5',
   defaults: { preVote: true, snapshotCount: 100_000 },
   panicsOn: { otherV2: null, newerRequests: null },
@@ -14,5 +14,5 @@ export const ETCD_3_5: MinorBehavior = {
   hashesCompactions: true,
   retriesUnproposed: true,
   logs: 'json',
-  auth: { ...ETCD_3_4.auth, hashesBeforeProposal: true },
+  auth: { ...ETCD_3_4_BEHAVIOR.auth, hashesBeforeProposal: true },
 }

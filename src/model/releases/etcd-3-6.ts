@@ -1,8 +1,8 @@
-import { ETCD_3_5 } from './etcd-3-5.ts'
-import type { MinorBehavior } from './release-behavior.ts'
+import { ETCD_3_5_BEHAVIOR } from './etcd-3-5.ts'
+import type { MinorVersionBehavior } from './release-behavior.ts'
 
-export const ETCD_3_6: MinorBehavior = {
-  ...ETCD_3_5,
+export const ETCD_3_6_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_5_BEHAVIOR,
   minor: '3.6',
   countsDeadlines: true,
   identifiesCorruptMember: true,
@@ -19,7 +19,7 @@ export const ETCD_3_6: MinorBehavior = {
   recordsStorageVersion: true,
   hasExtendedStatus: true,
   auth: {
-    ...ETCD_3_5.auth,
+    ...ETCD_3_5_BEHAVIOR.auth,
     moveLeaderNeedsRoot: true,
     translatesAuthErrors: true,
     reportsRootPermissions: true,

@@ -1,8 +1,8 @@
-import { ETCD_3_6 } from './etcd-3-6.ts'
-import type { MinorBehavior } from './release-behavior.ts'
+import { ETCD_3_6_BEHAVIOR } from './etcd-3-6.ts'
+import type { MinorVersionBehavior } from './release-behavior.ts'
 
-export const ETCD_3_7: MinorBehavior = {
-  ...ETCD_3_6,
+export const ETCD_3_7_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_6_BEHAVIOR,
   minor: '3.7',
   panicsOn: { otherV2: 'panic: unexpected non-metadata legacy v2 request', newerRequests: null },
   dropsV2Puts: true,
@@ -10,5 +10,5 @@ export const ETCD_3_7: MinorBehavior = {
   readsSnapFiles: false,
   keysOnlyHasLeases: false,
   raftLines: '3.7',
-  auth: { ...ETCD_3_6.auth, authStatusIsPublic: true },
+  auth: { ...ETCD_3_6_BEHAVIOR.auth, authStatusIsPublic: true },
 }

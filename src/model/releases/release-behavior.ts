@@ -1,11 +1,11 @@
 import type { ETCD_BUGS } from './bugs.ts'
 import type { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
-import type { MinorVersion, Release } from './release-name.ts'
+import type { MinorVersion, EtcdRelease } from './release-name.ts'
 
 export type BugName = keyof typeof ETCD_BUGS | keyof typeof LOW_SEVERITY_BUGS
 
 /** Authentication behavior that differs between etcd releases. */
-export interface AuthBehavior {
+export interface ReleaseAuthBehavior {
   /**
    * Whether the member that receives a new password hashes it. Otherwise the plaintext goes into the log and each
    * member hashes it.
@@ -22,8 +22,8 @@ export interface AuthBehavior {
 }
 
 /** The behavior of one etcd release. The engine checks these flags or a specific bug, never the version number. */
-export interface ReleaseBehavior extends MinorBehavior {
-  readonly release: Release
+export interface ReleaseBehavior extends MinorVersionBehavior {
+  readonly release: EtcdRelease
   /** The version string that the server reports. */
   readonly version: string
   /** Returns whether this release has the given bug. */
@@ -31,7 +31,7 @@ export interface ReleaseBehavior extends MinorBehavior {
 }
 
 /** The behavior shared by all patch releases of one minor version. */
-export interface MinorBehavior {
+export interface MinorVersionBehavior {
   readonly minor: MinorVersion
   /** The default values of `--pre-vote` and `--snapshot-count`. */
   readonly defaults: { readonly preVote: boolean; readonly snapshotCount: number }
@@ -94,7 +94,7 @@ export interface MinorBehavior {
    * `Unknown`.
    */
   readonly countsDeadlines: boolean
-  readonly auth: AuthBehavior
+  readonly auth: ReleaseAuthBehavior
   /** The release whose format Raft's own log lines follow. */
   readonly raftLines: '3.4' | '3.7'
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
-import { defaultConfig } from '../recording/config.ts'
-import { parseConfig } from '../recording/recording-parse.ts'
-import { applySetting } from '../recording/settings.ts'
+import { defaultClusterConfig } from '../recording/config.ts'
+import { parseClusterConfig } from '../recording/recording-parse.ts'
+import { applyClusterSetting } from '../recording/settings.ts'
 import { ETCD_BUGS } from './bugs.ts'
 import { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
 import { allReleases, getReleaseBehavior, parseRelease } from './releases.ts'
@@ -18,9 +18,9 @@ it("a minor version resolves to its newest patch, except 3.4, which resolves to 
 })
 
 it('a minor version resolves to the same patch in a recording and in a setting', () => {
-  const recorded = parseConfig({ ...defaultConfig(3), release: '3.6' })
+  const recorded = parseClusterConfig({ ...defaultClusterConfig(3), release: '3.6' })
   expect(recorded.ok && recorded.value.release).toBe('3.6.17')
-  const typed = applySetting(defaultConfig(3), 'release', '3.6')
+  const typed = applyClusterSetting(defaultClusterConfig(3), 'release', '3.6')
   expect(typed.ok && typed.value).toMatchObject({ release: '3.6.17', snapshotCount: 10_000 })
 })
 

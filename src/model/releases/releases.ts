@@ -1,20 +1,25 @@
 import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
-import { ETCD_3_4 } from './etcd-3-4.ts'
-import { ETCD_3_5 } from './etcd-3-5.ts'
-import { ETCD_3_6 } from './etcd-3-6.ts'
-import { ETCD_3_7 } from './etcd-3-7.ts'
+import { ETCD_3_4_BEHAVIOR } from './etcd-3-4.ts'
+import { ETCD_3_5_BEHAVIOR } from './etcd-3-5.ts'
+import { ETCD_3_6_BEHAVIOR } from './etcd-3-6.ts'
+import { ETCD_3_7_BEHAVIOR } from './etcd-3-7.ts'
 import { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
-import type { MinorBehavior, ReleaseBehavior } from './release-behavior.ts'
+import type { MinorVersionBehavior, ReleaseBehavior } from './release-behavior.ts'
 import {
   type MinorVersion,
   minorVersionOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
   resolveRelease,
   type ReleaseName,
 } from './release-name.ts'
 
-export type { AuthBehavior, BugName, MinorBehavior, ReleaseBehavior } from './release-behavior.ts'
+export type {
+  ReleaseAuthBehavior,
+  BugName,
+  MinorVersionBehavior,
+  ReleaseBehavior,
+} from './release-behavior.ts'
 export {
   allReleases,
   compareReleases,
@@ -23,25 +28,25 @@ export {
   MINOR_VERSIONS,
   DEFAULT_RELEASE,
   parseRelease,
-  type Release,
+  type EtcdRelease,
   resolveRelease,
   type ReleaseName,
   defaultPatchRelease,
 } from './release-name.ts'
 
-const BEHAVIOR_BY_MINOR: Readonly<Record<MinorVersion, MinorBehavior>> = {
-  '3.4': ETCD_3_4,
-  '3.5': ETCD_3_5,
-  '3.6': ETCD_3_6,
-  '3.7': ETCD_3_7,
+const BEHAVIOR_BY_MINOR: Readonly<Record<MinorVersion, MinorVersionBehavior>> = {
+  '3.4': ETCD_3_4_BEHAVIOR,
+  '3.5': ETCD_3_5_BEHAVIOR,
+  '3.6': ETCD_3_6_BEHAVIOR,
+  '3.7': ETCD_3_7_BEHAVIOR,
 }
 
 /** Returns the behavior of a release's minor version. The page uses this to avoid loading the full bug table. */
-export function getMinorBehavior(name: ReleaseName): MinorBehavior {
+export function getMinorVersionBehavior(name: ReleaseName): MinorVersionBehavior {
   return BEHAVIOR_BY_MINOR[minorVersionOf(name)]
 }
 
-const CACHE = new Map<Release, ReleaseBehavior>()
+const CACHE = new Map<EtcdRelease, ReleaseBehavior>()
 
 /** Returns the behavior and bugs of a release. The result is cached, so equal releases give the same object. */
 export function getReleaseBehavior(name: ReleaseName): ReleaseBehavior {
@@ -53,7 +58,7 @@ export function getReleaseBehavior(name: ReleaseName): ReleaseBehavior {
   )
   const bugs = new Set(had.map(([bug]) => bug))
   const behavior = {
-    ...getMinorBehavior(release),
+    ...getMinorVersionBehavior(release),
     release,
     version: release,
     has: (bug: Parameters<ReleaseBehavior['has']>[0]) => bugs.has(bug),
@@ -76,7 +81,7 @@ export function minorNumberOf(version: string): number {
  * Returns how many voters a member must be connected to, including itself, to add a member to a cluster with `voters`
  * voters.
  */
-export function connectionsNeededToAdd(
+export function connectionsNeededToAddMember(
   { release }: Pick<ReleaseBehavior, 'release'>,
   voters: number,
 ): number {

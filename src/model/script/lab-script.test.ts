@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
-import { randomInput } from '../input/random-input.ts'
-import { formatInputLine } from '../input/input-line.ts'
-import { INPUT_KINDS, inputSpec, type Input } from '../input/input.ts'
-import { isLabVerb, parseLabLine, parseLabScript, type LabAction } from './lab-script.ts'
+import { randomFuzzInput } from '../input/random-input.ts'
+import { formatInputAsLabLine } from '../input/input-line.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec, type Input } from '../input/input.ts'
+import { isLabVerb, parseLabLine, parseLabScript, type LabScriptAction } from './lab-script.ts'
 
 /** Parses a line and returns its input, its script action, or the error message. */
-function actionOf(text: string): LabAction | Input | string {
+function actionOf(text: string): LabScriptAction | Input | string {
   const line = parseLabLine(text, 1)
   if (!line.ok) return line.error
   const { action } = line.value
   return action.kind === 'input' ? action.input : action
 }
 
-test.each<[string, LabAction | Input]>([
+test.each<[string, LabScriptAction | Input]>([
   ['', { kind: 'nothing' }],
   ['   # only a comment', { kind: 'nothing' }],
   ['wait 2s', { kind: 'wait', micros: 2_000_000 }],
@@ -251,16 +251,16 @@ test('a line that starts with an etcdctl variable is recognized as lab script', 
 test('every input that lab script can express round-trips through its line', () => {
   const rng = Rng.fromSeed(1)
   const names = ['n1', 'n2', 'n3']
-  const fuzzedKinds = INPUT_KINDS.filter(
-    (kind) => inputSpec(kind).fuzzWeight > 0 && inputSpec(kind).lines.length > 0,
+  const fuzzedKinds = SIM_INPUT_KINDS.filter(
+    (kind) => getSimInputSpec(kind).fuzzWeight > 0 && getSimInputSpec(kind).lines.length > 0,
   )
   expect(fuzzedKinds.length).toBeGreaterThan(12)
   for (const kind of fuzzedKinds) {
     for (let i = 0; i < 20; i++) {
-      const input = randomInput(kind, rng, names)
+      const input = randomFuzzInput(kind, rng, names)
       // Skip partitions with an empty group, which lab script cannot express.
       if (input?.kind === 'partition' && input.groups.some((group) => group.length === 0)) continue
-      if (input !== null) expect(actionOf(formatInputLine(input) ?? '')).toEqual(input)
+      if (input !== null) expect(actionOf(formatInputAsLabLine(input) ?? '')).toEqual(input)
     }
   }
 })
@@ -276,9 +276,9 @@ test.each([
   'loss 0.5%',
   'slow-disk n1 1.5s',
 ])('%s round-trips through parsing and formatting', (text) => {
-  expect(formatInputLine(actionOf(text) as Input)).toBe(text)
+  expect(formatInputAsLabLine(actionOf(text) as Input)).toBe(text)
 })
 
 test('an input that targets one in-flight message has no lab script line', () => {
-  expect(formatInputLine({ kind: 'drop', message: 7 })).toBeNull()
+  expect(formatInputAsLabLine({ kind: 'drop', message: 7 })).toBeNull()
 })

@@ -1,20 +1,20 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { isClientName } from '../input/client-name.ts'
-import { INPUT_VERBS, parseInputLine } from '../input/input-line.ts'
+import { LAB_INPUT_VERBS, parseLabLineToInput } from '../input/input-line.ts'
 import type { Input, Name } from '../input/input.ts'
-import { literalText, tokenizeLabLine, type LabToken, type LabWord } from './lab-words.ts'
+import { labWordToLiteral, tokenizeLabLine, type LabToken, type LabShellWord } from './lab-words.ts'
 import type { SimMicros } from '../position.ts'
-import { parseMicros } from '../position-text.ts'
+import { parseDurationToMicros } from '../position-text.ts'
 
-export interface LabLine {
+export interface LabScriptLine {
   /** The 1-based line number. */
   readonly lineNumber: number
   readonly text: string
-  readonly action: LabAction
+  readonly action: LabScriptAction
 }
 
 /** The parsed action of one lab script line. */
-export type LabAction =
+export type LabScriptAction =
   /** A blank line or a comment. */
   | { readonly kind: 'nothing' }
   /**
@@ -23,17 +23,17 @@ export type LabAction =
    */
   | {
       readonly kind: 'etcdctl'
-      readonly tool: ToolName
+      readonly tool: EtcdToolName
       readonly client: Name | null
-      readonly argv: readonly LabWord[]
-      readonly stdin: LabWord | null
+      readonly argv: readonly LabShellWord[]
+      readonly stdin: LabShellWord | null
       readonly background: boolean
     }
   /** Starts the etcd server. `variables` holds the ETCD_ environment variables that precede the command. */
   | {
       readonly kind: 'etcd'
       readonly client: Name | null
-      readonly argv: readonly LabWord[]
+      readonly argv: readonly LabShellWord[]
       readonly variables: ReadonlyMap<string, string>
     }
   /** Recreates a member's data dir from one of the client's backup files. */
@@ -47,21 +47,21 @@ export type LabAction =
   /** Sends Ctrl-C to all running etcdctl commands, or only to those of one client. */
   | { readonly kind: 'interrupt'; readonly client: Name | null }
   | { readonly kind: 'wait'; readonly micros: SimMicros }
-  | { readonly kind: 'wait-until'; readonly what: WaitGoal }
+  | { readonly kind: 'wait-until'; readonly what: LabWaitCondition }
   /** Applies an input. Member references such as `leader` and `follower` are resolved when the line runs. */
   | { readonly kind: 'input'; readonly input: Input }
   | { readonly kind: 'set'; readonly assignment: string }
 
 /** The names of etcd's command-line tools. */
 export const ETCD_TOOLS = ['etcdctl', 'etcdutl'] as const
-export type ToolName = (typeof ETCD_TOOLS)[number]
+export type EtcdToolName = (typeof ETCD_TOOLS)[number]
 const SERVER = 'etcd'
 
-export type WaitGoal = 'leader' | 'committed' | 'healthy'
+export type LabWaitCondition = 'leader' | 'committed' | 'healthy'
 
 const MAX_MICROS = 3_600_000_000
 
-type Parsed = Result<LabAction>
+type Parsed = Result<LabScriptAction>
 /** Parsers for the verbs that control the script itself. All other verbs produce inputs. */
 const VERBS: Readonly<Record<string, (args: readonly string[]) => Parsed>> = {
   wait,
@@ -83,7 +83,7 @@ const FORMER_VERBS: ReadonlyMap<string | null, string> = new Map([
 ])
 
 /** The verbs that can start a lab script line, other than etcdctl. */
-export const LAB_VERBS: readonly string[] = ['as', SERVER, ...Object.keys(VERBS), ...INPUT_VERBS]
+export const LAB_VERBS: readonly string[] = ['as', SERVER, ...Object.keys(VERBS), ...LAB_INPUT_VERBS]
 
 /** Returns whether a line that starts with this word is meant as lab script, valid or not. */
 export function isLabVerb(word: string): boolean {
@@ -91,7 +91,7 @@ export function isLabVerb(word: string): boolean {
 }
 
 /** Parses one lab script line. The error message does not include the line number. */
-export function parseLabLine(text: string, lineNumber: number): Result<LabLine> {
+export function parseLabLine(text: string, lineNumber: number): Result<LabScriptLine> {
   const tokens = tokenizeLabLine(text)
   if (!tokens.ok) return tokens
   const action = parseAction(tokens.value)
@@ -102,8 +102,8 @@ export function parseLabLine(text: string, lineNumber: number): Result<LabLine> 
  * Parses a lab script, dropping blank lines and comments. The error gives the first invalid line's number and the
  * reason.
  */
-export function parseLabScript(text: string): Result<readonly LabLine[]> {
-  const lines: LabLine[] = []
+export function parseLabScript(text: string): Result<readonly LabScriptLine[]> {
+  const lines: LabScriptLine[] = []
   for (const [i, source] of text.split('\n').entries()) {
     const line = parseLabLine(source, i + 1)
     if (!line.ok) return err(`line ${i + 1}: ${line.error}`)
@@ -115,7 +115,7 @@ export function parseLabScript(text: string): Result<readonly LabLine[]> {
 function parseAction(tokens: readonly LabToken[]): Parsed {
   const [first] = tokens
   if (first === undefined) return ok({ kind: 'nothing' })
-  const word = first.kind === 'word' ? literalText(first.word) : first.text
+  const word = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
   const verb = FORMER_VERBS.get(word) ?? word
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
@@ -125,14 +125,14 @@ function parseAction(tokens: readonly LabToken[]): Parsed {
   }
   const args: string[] = []
   for (const token of tokens.slice(1)) {
-    const arg = token.kind === 'word' ? literalText(token.word) : token.text
+    const arg = token.kind === 'word' ? labWordToLiteral(token.word) : token.text
     if (arg === null) return err(`"$" is allowed only in etcdctl lines, for a member ID`)
     if (arg === '&') return err('"&" is allowed only in etcdctl lines')
     args.push(arg)
   }
   const parse = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined
   if (parse !== undefined) return parse(args)
-  const input = parseInputLine(verb, args)
+  const input = parseLabLineToInput(verb, args)
   return input.ok ? ok({ kind: 'input', input: input.value }) : input
 }
 
@@ -140,8 +140,8 @@ function parseAction(tokens: readonly LabToken[]): Parsed {
  * Parses a command with its optional prefixes: `as c2` selects the client, and a variable such as
  * `ETCDCTL_WRITE_OUT=json` sets the matching flag. ETCDCTL_API is ignored, since only v3 exists.
  */
-function parseCommand(tokens: readonly LabToken[], stdin: LabWord | null): Parsed {
-  const flags: LabWord[] = []
+function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): Parsed {
+  const flags: LabShellWord[] = []
   const variables = new Map<string, string>()
   let client: Name | null = null
   for (let i = 0; i < tokens.length; i++) {
@@ -183,7 +183,7 @@ function parseServerCommand(
 ): Parsed {
   const last = tokens.at(-1)
   const words = last?.kind === 'operator' && last.text === '&' ? tokens.slice(0, -1) : tokens
-  const argv: LabWord[] = []
+  const argv: LabShellWord[] = []
   for (const token of words) {
     if (token.kind === 'operator') return err(`"${token.text}" has no meaning in an etcd line`)
     argv.push(token.word)
@@ -193,16 +193,16 @@ function parseServerCommand(
 
 function wordAt(tokens: readonly LabToken[], index: number): string | null {
   const token = tokens[index]
-  return token?.kind === 'word' ? literalText(token.word) : null
+  return token?.kind === 'word' ? labWordToLiteral(token.word) : null
 }
 
 function etcdctl(
   tokens: readonly LabToken[],
   how: {
-    readonly tool: ToolName
+    readonly tool: EtcdToolName
     readonly client: Name | null
-    readonly flags: readonly LabWord[]
-    readonly stdin: LabWord | null
+    readonly flags: readonly LabShellWord[]
+    readonly stdin: LabShellWord | null
   },
 ): Parsed {
   const last = tokens.at(-1)
@@ -238,7 +238,7 @@ function parsePipe(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed
  * Replaces `$lease` in piped text with an ID placeholder, regardless of quoting, because transactions have their own
  * quotes.
  */
-function withLease(text: LabWord): LabWord {
+function withLease(text: LabShellWord): LabShellWord {
   return text.flatMap((part) =>
     typeof part !== 'string'
       ? [part]
@@ -247,14 +247,14 @@ function withLease(text: LabWord): LabWord {
 }
 
 /** Expands printf's backslash escapes and `%%`. A single `%` is left as is. */
-function expandEscapes(part: LabWord[number]): LabWord[number] {
+function expandEscapes(part: LabShellWord[number]): LabShellWord[number] {
   if (typeof part !== 'string') return part
   return part.replace(/\\([nt\\"])|%%/g, (_, c: string | undefined) =>
     c === undefined ? '%' : c === 'n' ? '\n' : c === 't' ? '\t' : c,
   )
 }
 
-function joined(words: readonly LabWord[]): LabWord[number][] {
+function joined(words: readonly LabShellWord[]): LabShellWord[number][] {
   return words.flatMap((word, i) => (i === 0 ? [...word] : [' ', ...word]))
 }
 
@@ -284,6 +284,6 @@ function interrupt(args: readonly string[]): Parsed {
 }
 
 function duration(text: string | undefined): Result<SimMicros> {
-  const micros = parseMicros(text ?? '')
+  const micros = parseDurationToMicros(text ?? '')
   return micros.ok && micros.value > MAX_MICROS ? err(`"${text}" is longer than an hour`) : micros
 }

@@ -5,10 +5,10 @@ import type { Name } from '../input/input.ts'
  * A shell word in a lab script line: text mixed with placeholders for a member's hex ID (`$n4`) or the last granted
  * lease's (`$lease`).
  */
-export type LabWord = readonly (string | { readonly idOf: Name })[]
+export type LabShellWord = readonly (string | { readonly idOf: Name })[]
 
 export type LabToken =
-  | { readonly kind: 'word'; readonly word: LabWord }
+  | { readonly kind: 'word'; readonly word: LabShellWord }
   | { readonly kind: 'operator'; readonly text: '|' | '&' }
 
 /**
@@ -66,7 +66,7 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
 }
 
 /** Returns a word's literal text, or null if it contains an ID placeholder. */
-export function literalText(word: LabWord): string | null {
+export function labWordToLiteral(word: LabShellWord): string | null {
   let text = ''
   for (const part of word) {
     if (typeof part !== 'string') return null

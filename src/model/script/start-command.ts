@@ -11,7 +11,7 @@ export interface MemberStartOptions {
 /**
  * Builds the `etcd` command that starts a member on its existing data dir, omitting default and bootstrap-only flags.
  */
-export function formatStartCommand(
+export function formatEtcdStartCommand(
   { name, dir, peerURLs, clientURLs }: MemberStartOptions,
   ...flags: string[]
 ): string {

@@ -6,11 +6,11 @@ import { readGuide } from '../../node/cli/read-guide.ts'
 import { LANGS, detectLang } from '../../base/lang.ts'
 import { glossaryEntries as termsEn } from '../../web/i18n/en/glossary.ts'
 import { glossaryEntries as termsZh } from '../../web/i18n/zh/glossary.ts'
-import { diagnoseText } from '../diagnose/diagnose-text.ts'
+import { diagnosePastedText } from '../diagnose/diagnose-text.ts'
 import { KNOWN_ERRORS, matchKnownError } from '../diagnose/known-errors.ts'
-import { pageNameToSource, storyKey } from '../story/source.ts'
+import { pageNameToStoryRef, storyKey } from '../story/source.ts'
 import { searchGuide, type SearchResults } from './search-guide.ts'
-import { SYNONYMS } from './synonyms.ts'
+import { SEARCH_SYNONYMS } from './synonyms.ts'
 import { toSearchTokens } from './tokenize.ts'
 
 const search = (query: string): SearchResults => searchGuide(query, readGuide(detectLang(query)))
@@ -59,7 +59,7 @@ test.each([
 
 test.each(LANGS)('%s: every page except the drills is found by its title', (lang) => {
   const cards = [...readGuide(lang).cards.values()].filter(
-    ({ name }) => pageNameToSource(name).kind !== 'drill',
+    ({ name }) => pageNameToStoryRef(name).kind !== 'drill',
   )
   const lost = cards.filter(({ name, title }) => !search(title).stories.slice(0, 2).includes(name))
   expect(lost.map(({ title }) => title)).toEqual([])
@@ -78,7 +78,7 @@ test('search and Inspect recognize every etcd client error, however it is wrappe
       `E0102 03:04:05.1 1 status.go:71] ${wrapped}`,
       JSON.stringify(logged),
     ]) {
-      expect(diagnoseText(text), text).toMatchObject({ value: { knownErrors: [{ id }] } })
+      expect(diagnosePastedText(text), text).toMatchObject({ value: { knownErrors: [{ id }] } })
       const { knownErrors, stories } = search(text)
       expect([knownErrors[0], stories[0] ?? null], text).toEqual([id, KNOWN_ERRORS[id].scene])
     }
@@ -99,7 +99,7 @@ test('tokenizing drops IDs, times, addresses and stop words, and normalizes syno
 })
 
 test('no word in the synonym table has two meanings', () => {
-  const lines = SYNONYMS.trim()
+  const lines = SEARCH_SYNONYMS.trim()
     .split('\n')
     .map((line) => line.split(': '))
   const twice = lines.flatMap(([, others = '']) => {
@@ -186,10 +186,10 @@ test.each(LANGS)('%s: topics from a typical introduction rank in the top three',
   const lost = INTRO_QUERIES.flatMap(([en, zh, ...places]) => {
     const query = lang === 'zh' ? zh : en
     const { terms, stories } = search(query)
-    const shown = [...terms.map((id) => `term:${id}`), ...stories.map(pageNameToSource).map(storyKey)].slice(
-      0,
-      3,
-    )
+    const shown = [
+      ...terms.map((id) => `term:${id}`),
+      ...stories.map(pageNameToStoryRef).map(storyKey),
+    ].slice(0, 3)
     return shown.some((rank) => places.includes(rank)) ? [] : [{ typed: query, shown }]
   })
   expect(lost).toEqual([])

@@ -1,4 +1,4 @@
-import { diagnoseText } from '../diagnose/diagnose-text.ts'
+import { diagnosePastedText } from '../diagnose/diagnose-text.ts'
 import {
   KNOWN_ERRORS,
   matchKnownError,
@@ -6,16 +6,16 @@ import {
   type KnownErrorId,
 } from '../diagnose/known-errors.ts'
 import type { Guide } from '../story/guide.ts'
-import type { TermId } from '../story/terms.ts'
-import { StoryIndex } from './story-index.ts'
-import { findTerms } from './term-names.ts'
+import type { GlossaryTermId } from '../story/terms.ts'
+import { StorySearchIndex } from './story-index.ts'
+import { findGlossaryTerms } from './term-names.ts'
 import { toSearchTokens } from './tokenize.ts'
 
 /** The results of a guide search. Each list is ordered best first. */
 export interface SearchResults {
   /** Known errors that the query contains, or that it is a part of. */
   readonly knownErrors: readonly KnownErrorId[]
-  readonly terms: readonly TermId[]
+  readonly terms: readonly GlossaryTermId[]
   /** The names of the matching pages. */
   readonly stories: readonly string[]
   /**
@@ -38,7 +38,7 @@ const FILE_PHRASES =
     .split(',')
     .map(toSearchTokens)
 
-const INDEXES = new WeakMap<Guide, StoryIndex>()
+const INDEXES = new WeakMap<Guide, StorySearchIndex>()
 
 /**
  * Searches the guide, treating the query first as terminal output, as Inspect does, and then as keywords. `guide`
@@ -47,7 +47,7 @@ const INDEXES = new WeakMap<Guide, StoryIndex>()
 export function searchGuide(query: string, guide: Guide): SearchResults {
   const text = query.trim().slice(0, MAX_QUERY_LENGTH)
   const words = toSearchTokens(text)
-  const diagnosis = diagnoseText(query)
+  const diagnosis = diagnosePastedText(query)
   const lines = diagnosis.ok ? diagnosis.value.knownErrors.map(({ id }) => id) : []
   // Also detect errors inside a member status line or truncated JSON.
   const errorIds = lines.length > 0 ? lines : [matchKnownError(text) ?? []].flat()
@@ -66,7 +66,7 @@ export function searchGuide(query: string, guide: Guide): SearchResults {
       0,
       MAX_RESULTS.knownErrors,
     ),
-    terms: findTerms(text).slice(0, MAX_RESULTS.terms),
+    terms: findGlossaryTerms(text).slice(0, MAX_RESULTS.terms),
     stories: [...new Set(stories)].slice(0, MAX_RESULTS.stories),
     inspect: diagnosis.ok ? 'text' : mentionsFiles ? 'files' : null,
   }
@@ -94,8 +94,8 @@ function isPastedError(id: KnownErrorId, text: string, words: readonly string[])
   return match === undefined || TERMINAL_OUTPUT.test(text) || toSearchTokens(match).length * 2 >= words.length
 }
 
-function indexOf(guide: Guide): StoryIndex {
-  const index = INDEXES.get(guide) ?? new StoryIndex(guide)
+function indexOf(guide: Guide): StorySearchIndex {
+  const index = INDEXES.get(guide) ?? new StorySearchIndex(guide)
   INDEXES.set(guide, index)
   return index
 }

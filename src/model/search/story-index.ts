@@ -1,11 +1,11 @@
 import MiniSearch from 'minisearch'
 
 import type { GuidePageInfo, Guide } from '../story/guide.ts'
-import { pageNameToSource } from '../story/source.ts'
+import { pageNameToStoryRef } from '../story/source.ts'
 import { isEtcdVocabulary, toAlphanumeric, toSearchTokens } from './tokenize.ts'
 
 /** A page with its relevance score. Scores are comparable only within one query. */
-export interface RankedPage {
+export interface RankedSearchHit {
   readonly name: string
   readonly score: number
 }
@@ -34,7 +34,7 @@ const MIN_MATCH_RATIO = 0.3
  * A full-text index of the guide's pages. Drills are excluded, because finding one by its cause would give away the
  * answer.
  */
-export class StoryIndex {
+export class StorySearchIndex {
   private readonly index = new MiniSearch<{ id: string; about: string; prose: string }>({
     fields: ['about', 'prose'],
     tokenize: (words) => words.split(' '),
@@ -49,11 +49,11 @@ export class StoryIndex {
   private readonly pages = new Map<string, number>()
 
   constructor({ cards }: Guide) {
-    for (const card of cards.values()) if (pageNameToSource(card.name).kind !== 'drill') this.add(card)
+    for (const card of cards.values()) if (pageNameToStoryRef(card.name).kind !== 'drill') this.add(card)
   }
 
   /** Returns the matching pages, best first. Words that appear on no page are matched fuzzily or as prefixes. */
-  rank(query: string): readonly RankedPage[] {
+  rank(query: string): readonly RankedSearchHit[] {
     const words = toSearchTokens(query)
     const literal = this.findLiteralMatches(query, 1)
     // Ignore "raft" in longer queries: every page is about Raft, though few say so.

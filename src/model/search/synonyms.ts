@@ -4,7 +4,7 @@
  * segmentation, by longest match. It deliberately includes wording that our own Chinese avoids (`web/i18n/zh/README.md`).
  * Keywords specific to one story belong in its page's `search:` field.
  */
-export const SYNONYMS = `
+export const SEARCH_SYNONYMS = `
 member: node, server, machine, instance, peer, replica, host, pod, control plane, control plane node, master node, 成员, 节点, 结点, 机器, 服务器, 实例, 主机, 副本, 台
 leader: master, primary, leadership, lead, led, 领导者, 领导, 领导人, 领导权, 主节点, 主库, 领袖, 主, leader 节点
 follower: slave, secondary, standby, 跟随者, 追随者, 从节点, 从库, 备节点, 备机, follower 节点

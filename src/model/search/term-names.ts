@@ -1,11 +1,11 @@
-import type { TermId } from '../story/terms.ts'
+import type { GlossaryTermId } from '../story/terms.ts'
 import { toAlphanumeric } from './tokenize.ts'
 
 /**
  * The names of each glossary term: etcd's word, then our Chinese translation, then other common names in both
  * languages.
  */
-const TERM_NAMES: Readonly<Record<TermId, string>> = {
+const TERM_NAMES: Readonly<Record<GlossaryTermId, string>> = {
   member: 'member, 成员, node, peer, 节点',
   leader: 'leader, 领导者, master, primary, 主节点, 领导人, 主从',
   follower: 'follower, 跟随者, slave, secondary, replica, 从节点, 追随者, 主从',
@@ -67,10 +67,10 @@ const MIN_PREFIX_LENGTH = 3
  * Returns the glossary terms whose name equals the query, or else starts with it. A sentence that merely uses a term
  * does not match.
  */
-export function findTerms(query: string): readonly TermId[] {
+export function findGlossaryTerms(query: string): readonly GlossaryTermId[] {
   const letters = toAlphanumeric(query.toLowerCase().trim().replaceAll(QUESTION_PHRASING, ''))
-  const having = (fits: (name: string) => boolean): readonly TermId[] =>
-    (Object.keys(TERM_NAMES) as readonly TermId[]).filter((id) =>
+  const having = (fits: (name: string) => boolean): readonly GlossaryTermId[] =>
+    (Object.keys(TERM_NAMES) as readonly GlossaryTermId[]).filter((id) =>
       TERM_NAMES[id].split(', ').map(toAlphanumeric).some(fits),
     )
   const named = having((name) => letters === name || letters === `${name}s`)

@@ -1,6 +1,6 @@
 import { stemmer } from 'stemmer'
 
-import { SYNONYMS } from './synonyms.ts'
+import { SEARCH_SYNONYMS } from './synonyms.ts'
 
 /** Stop words: too common in questions to distinguish one from another. */
 const STOP_WORDS = `a about after again all also am an and another any anyone are as at be because been before being but by can cannot could
@@ -117,7 +117,7 @@ function dictionary(): ReadonlyMap<string, readonly string[]> {
   const keyOf = (word: string): string => splitPieces(word).map(stemOf).join(' ')
   const readAs = new Map<string, readonly string[]>()
   for (const word of SKIPPED) if (HAN.test(word)) readAs.set(keyOf(word), [])
-  for (const line of SYNONYMS.trim().split('\n')) {
+  for (const line of SEARCH_SYNONYMS.trim().split('\n')) {
     const [canonical = '', others = ''] = line.split(': ')
     for (const word of others.split(', ')) readAs.set(keyOf(word), keyOf(canonical).split(' '))
   }

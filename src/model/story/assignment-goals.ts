@@ -1,6 +1,6 @@
 import type { Name } from '../name.ts'
 
-export type GoalInstruction =
+export type GoalInstructionKey =
   | 'writes'
   | 'writesAndUpToDate'
   | 'leader'
@@ -12,7 +12,7 @@ export type GoalInstruction =
 export interface AssignmentGoal {
   readonly condition: string
   /** Key of the instruction that students see. */
-  readonly instruction: GoalInstruction
+  readonly instruction: GoalInstructionKey
   /** The member that the goal is about, or an empty string. */
   readonly member: Name
   /** Whether the goal is listed even when it cannot be chosen. */

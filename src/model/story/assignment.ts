@@ -3,7 +3,7 @@ import type { Input } from '../input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { AssignmentGoal } from './assignment-goals.ts'
-import type { ConditionSyntax } from './condition-syntax.ts'
+import type { StoryConditionAst } from './condition-syntax.ts'
 
 /** The scripted part of an assignment: its setup lines, goal and solution lines. */
 export interface AssignmentScript {
@@ -30,8 +30,8 @@ export interface AssignmentOptions {
 }
 
 /** A candidate goal and its status in the author's run. Only a `reached` goal can be chosen. */
-export interface OfferedGoal extends AssignmentGoal {
-  readonly syntax: ConditionSyntax
+export interface AssignmentGoalCandidate extends AssignmentGoal {
+  readonly syntax: StoryConditionAst
   readonly is: 'reached' | 'nobody writes' | 'true already' | 'comes by itself' | 'not reached'
   /** The time from the start of the assignment until the goal was reached, or 0 if it was not. */
   readonly after: SimMicros
@@ -41,18 +41,18 @@ export interface AssignmentDraft {
   readonly begins: Pos
   /** The alerts that are firing when the assignment starts. */
   readonly alerts: readonly string[]
-  readonly goals: readonly OfferedGoal[]
+  readonly goals: readonly AssignmentGoalCandidate[]
   /** Whether the solution can be carried out with the stage hidden. */
   readonly canCover: boolean
   /** The resulting assignment, verified by playing its solution to the goal. Null if there is none yet. */
-  readonly result: { readonly script: AssignmentScript; readonly summary: SolutionSummary } | null
+  readonly result: { readonly script: AssignmentScript; readonly summary: AssignmentSolutionSummary } | null
 }
 
 /**
  * A summary of how someone worked through an assignment, up to its goal. Times are relative to the start of the
  * assignment.
  */
-export interface SolutionSummary {
+export interface AssignmentSolutionSummary {
   readonly solved: Pos | null
   /** The time until the goal was reached or the attempt ended. */
   readonly took: SimMicros
@@ -70,12 +70,12 @@ export interface SolutionSummary {
 }
 
 /** Returns the total time for which the cluster was unavailable. */
-export function totalDowntime({ outages }: SolutionSummary): SimMicros {
+export function totalDowntime({ outages }: AssignmentSolutionSummary): SimMicros {
   return outages.reduce((sum, { from, to }) => sum + to - from, 0)
 }
 
 /** Counts the commands that the user typed between two positions, ignoring control keys such as Ctrl-C. */
-export function countTypedLines({ typed = [] }: Recording, from: Pos, to: Pos): number {
+export function countTypedCommands({ typed = [] }: Recording, from: Pos, to: Pos): number {
   return typed.filter(
     ({ pos, text, apart }) =>
       apart !== true &&
@@ -101,7 +101,7 @@ const FAULT_KINDS: readonly Input['kind'][] = [
  * Guesses how many inputs form an assignment's setup: up to and including the last fault, or else those before the last
  * input that is not a read or write.
  */
-export function guessSetupLength({ inputs }: Recording): number {
+export function guessAssignmentSetupLength({ inputs }: Recording): number {
   const lastFault = inputs.findLastIndex(
     ({ input }) =>
       FAULT_KINDS.includes(input.kind) ||

@@ -3,25 +3,25 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parsePos } from '../position-text.ts'
-import { comparePos, endOfInstant, MAX_RUN_MICROS, type Pos } from '../position.ts'
+import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../position.ts'
 import { formatUrlError } from '../recording/url-error-text.ts'
 import { decodeRecording } from '../recording/decode-recording.ts'
 import type { Recording } from '../recording/recording.ts'
-import { decodeLinkedStory } from './guide.ts'
-import type { StorySource } from './source.ts'
-import type { Grade } from './story.ts'
+import { decodeStoryFromUrl } from './guide.ts'
+import type { StoryUrlRef } from './source.ts'
+import type { ExerciseGrade } from './story.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000
 
 /** The maximum length of a student's name. */
-export const MAX_NAME_LENGTH = 80
+export const MAX_STUDENT_NAME_LENGTH = 80
 
 /** A student's submission, parsed from a line that the teacher pasted: a link, optionally with a name. */
-export interface Submission {
+export interface StudentSubmission {
   readonly studentName: string
   readonly link: string
-  readonly source: StorySource | null
+  readonly source: StoryUrlRef | null
   /**
    * The assignment's ID: its name if built in, or else a hash of its text, so that an edited assignment counts as a
    * different one. '' for none.
@@ -38,15 +38,15 @@ export interface SubmittedRun {
 
 /** A submission with its grade, shared by the page and the CLI. */
 export interface GradedSubmission {
-  readonly attempt: Submission
-  readonly grade: Result<Grade>
+  readonly attempt: StudentSubmission
+  readonly grade: Result<ExerciseGrade>
 }
 
 /**
  * Parses a submission line. The link may precede or follow the name, including in a spreadsheet row. Without a name,
  * the link's `by` parameter is used.
  */
-export function parseSubmission(line: string): Submission {
+export function parseStudentSubmission(line: string): StudentSubmission {
   const words = line.split(/[\s"<>]+/)
   const named = words.findIndex((word) => /[#&](?:story|exercise|drill)=/.test(word))
   const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
@@ -59,7 +59,7 @@ export function parseSubmission(line: string): Submission {
   const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
   const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
   return {
-    studentName: sanitizeText(studentName.slice(0, MAX_NAME_LENGTH)),
+    studentName: sanitizeText(studentName.slice(0, MAX_STUDENT_NAME_LENGTH)),
     link,
     source,
     task: source === null ? '' : assignmentId(source),
@@ -84,9 +84,12 @@ export function sanitizeText(text: string): string {
 /** Parses and grades one submission line. If `grade` throws, only this submission gets an error. */
 export async function gradeSubmissionLine(
   line: string,
-  grade: (source: StorySource, run: SubmittedRun | null) => Promise<Result<Grade>> | Result<Grade>,
+  grade: (
+    source: StoryUrlRef,
+    run: SubmittedRun | null,
+  ) => Promise<Result<ExerciseGrade>> | Result<ExerciseGrade>,
 ): Promise<GradedSubmission> {
-  const attempt = parseSubmission(line)
+  const attempt = parseStudentSubmission(line)
   const { source, run } = attempt
   if (!run.ok || source === null) return { attempt, grade: run.ok ? err('no link') : run }
   try {
@@ -96,29 +99,31 @@ export async function gradeSubmissionLine(
   }
 }
 
-function runOf(r: string | null, t: string | null): Submission['run'] {
+function runOf(r: string | null, t: string | null): StudentSubmission['run'] {
   if (r === null) return ok(null)
   const decoded = decodeRecording(r)
   if (!decoded.ok) return err(formatUrlError(decoded.error))
   const at = t === null ? ok(null) : parsePos(t)
   if (!at.ok) return at
   const recording = decoded.value
-  const last = recording.inputs.at(-1)?.pos ?? endOfInstant(0)
+  const last = recording.inputs.at(-1)?.pos ?? posAtEndOfInstant(0)
   // Grade up to the position at which the link was copied, unless the student had rewound before the last input.
   const until =
-    at.value !== null && comparePos(at.value, last) > 0 ? at.value : endOfInstant(last.at + AFTER_LAST_INPUT)
-  return ok({ recording, until: until.at > MAX_RUN_MICROS ? endOfInstant(MAX_RUN_MICROS) : until })
+    at.value !== null && comparePos(at.value, last) > 0
+      ? at.value
+      : posAtEndOfInstant(last.at + AFTER_LAST_INPUT)
+  return ok({ recording, until: until.at > MAX_RUN_MICROS ? posAtEndOfInstant(MAX_RUN_MICROS) : until })
 }
 
-function assignmentId(source: StorySource): string {
-  if (source.kind !== 'story') return sanitizeText(source.id.slice(0, MAX_NAME_LENGTH))
-  const page = decodeLinkedStory(source)
+function assignmentId(source: StoryUrlRef): string {
+  if (source.kind !== 'story') return sanitizeText(source.id.slice(0, MAX_STUDENT_NAME_LENGTH))
+  const page = decodeStoryFromUrl(source)
   const mark = sha256(encodeUtf8(page.ok ? page.value.text : source.id)).subarray(0, 10)
   return `own-${Array.from(mark, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
 }
 
 /** Returns the simulated seconds from the start of an assignment to its goal, or null if it was not solved. */
-export function secondsTaken({ at, begins }: Grade): number | null {
+export function secondsToSolve({ at, begins }: ExerciseGrade): number | null {
   return at === null ? null : Number(((at.at - begins.at) / 1_000_000).toFixed(1))
 }
 
@@ -129,7 +134,7 @@ const INVALID_REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Returns why a submission is invalid or could not be graded, or '' if it counts. */
-export function describeInvalidSubmission(grade: Result<Grade>): string {
+export function describeInvalidSubmission(grade: Result<ExerciseGrade>): string {
   if (!grade.ok) return sanitizeText(grade.error)
   return grade.value.differs
     .map((key) => INVALID_REASONS[key] ?? `${sanitizeText(key)} was changed`)
@@ -140,7 +145,9 @@ export function describeInvalidSubmission(grade: Result<Grade>): string {
  * Maps each submission whose actions exactly match an earlier one, to the microsecond, to that one's index. This rarely
  * happens by chance, unless both students acted while paused.
  */
-export function findDuplicateRuns(all: readonly GradedSubmission[]): ReadonlyMap<GradedSubmission, number> {
+export function findDuplicateSubmissions(
+  all: readonly GradedSubmission[],
+): ReadonlyMap<GradedSubmission, number> {
   const first = new Map<string, number>()
   const same = new Map<GradedSubmission, number>()
   for (const [index, one] of all.entries()) {
@@ -163,7 +170,7 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
   const conditions = [
     ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
   ]
-  const same = findDuplicateRuns(all)
+  const same = findDuplicateSubmissions(all)
   const rows = all.map((row) => {
     const {
       attempt: { studentName, link, task },
@@ -177,7 +184,7 @@ export function formatGradesCsv(all: readonly GradedSubmission[]): string {
       studentName,
       grade?.title ?? '',
       grade?.solved ?? false,
-      (grade && secondsTaken(grade)) ?? '',
+      (grade && secondsToSolve(grade)) ?? '',
       grade?.actions ?? 0,
       ...conditions.map((condition) => met(condition) ?? ''),
       describeInvalidSubmission(result),

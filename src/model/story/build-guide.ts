@@ -1,8 +1,8 @@
 import type { Lang } from '../../base/lang.ts'
 import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
-import { proseToText, type StoryBlock, type ListItem } from './page.ts'
+import { proseToText, type StoryMarkdownBlock, type StoryListItem } from './page.ts'
 import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
-import { linkedPageName } from './source.ts'
+import { guidePageNameFromHref } from './source.ts'
 
 const INDEX_PAGE = 'index'
 
@@ -35,17 +35,17 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
   return { name, title: title.replaceAll('`', ''), search, next, text, links, about }
 }
 
-function blocksOf(text: string): readonly StoryBlock[] {
+function blocksOf(text: string): readonly StoryMarkdownBlock[] {
   const page = parseStoryPage(text)
   return page.ok ? page.value.blocks : []
 }
 
-function linksIn(blocks: readonly StoryBlock[]): readonly GuideLink[] {
+function linksIn(blocks: readonly StoryMarkdownBlock[]): readonly GuideLink[] {
   return blocks.flatMap((block) => (block.kind === 'list' ? block.items.flatMap(linkOf) : []))
 }
 
-function linkOf({ prose, blocks }: ListItem): readonly GuideLink[] {
-  const name = linkedPageName(prose[0]?.href ?? '')
+function linkOf({ prose, blocks }: StoryListItem): readonly GuideLink[] {
+  const name = guidePageNameFromHref(prose[0]?.href ?? '')
   if (name === null) return []
   const annotation = proseToText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
   const minutes = Number(/^(\d+) ?\p{L}+/u.exec(annotation)?.[1] ?? 0)

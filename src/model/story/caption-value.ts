@@ -1,4 +1,4 @@
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
@@ -29,47 +29,47 @@ export type CaptionValue =
 /** Caption values keyed by placeholder name, such as `leader` for `{leader}`. */
 export type CaptionValues = Readonly<Record<string, CaptionValue | null>>
 
-export function memberValue(name: Name | null | undefined): CaptionValue | null {
+export function memberCaptionValue(name: Name | null | undefined): CaptionValue | null {
   return name == null ? null : { kind: 'member', member: name }
 }
 
-export function membersValue(names: readonly Name[]): CaptionValue | null {
+export function membersCaptionValue(names: readonly Name[]): CaptionValue | null {
   return names.length === 0 ? null : { kind: 'members', members: names }
 }
 
-export function termValue(term: number | undefined): CaptionValue | null {
+export function termCaptionValue(term: number | undefined): CaptionValue | null {
   return term === undefined ? null : { kind: 'term', term }
 }
 
-export function logPointValue(at: LogPoint | null | undefined): CaptionValue | null {
+export function termAndIndexCaptionValue(at: TermAndIndex | null | undefined): CaptionValue | null {
   return at == null ? null : { kind: 'point', term: at.term, index: at.index }
 }
 
-export function entryIndexValue(at: LogPoint | null | undefined): CaptionValue | null {
+export function entryIndexCaptionValue(at: TermAndIndex | null | undefined): CaptionValue | null {
   return at == null ? null : { kind: 'entry', term: at.term, index: at.index }
 }
 
-export function countValue(n: number | undefined): CaptionValue | null {
+export function countCaptionValue(n: number | undefined): CaptionValue | null {
   return n === undefined ? null : { kind: 'count', count: n }
 }
 
-export function numberValue(n: number | undefined): CaptionValue | null {
+export function numberCaptionValue(n: number | undefined): CaptionValue | null {
   return n === undefined || Number.isNaN(n) ? null : { kind: 'number', text: String(n) }
 }
 
-export function codeValue(text: string | null | undefined): CaptionValue | null {
+export function codeCaptionValue(text: string | null | undefined): CaptionValue | null {
   return text == null ? null : { kind: 'code', text }
 }
 
 /** Creates a caption value in seconds, with about two significant digits: `1.0`, `0.08`, `12`. */
-export function secondsValue(micros: SimMicros | undefined): CaptionValue | null {
+export function secondsCaptionValue(micros: SimMicros | undefined): CaptionValue | null {
   if (micros === undefined || Number.isNaN(micros)) return null
   const digits = micros < 995_000 ? 2 : micros < 9_950_000 ? 1 : 0
   return { kind: 'number', text: (micros / 1_000_000).toFixed(digits) }
 }
 
 /** Creates a caption value for a size in whole kilobytes (1000 bytes). */
-export function kilobytesValue(bytes: number): CaptionValue {
+export function kilobytesCaptionValue(bytes: number): CaptionValue {
   return { kind: 'number', text: String(Math.round(bytes / 1000)) }
 }
 
@@ -80,16 +80,16 @@ export function commonCaptionValues(m: RunMoment): CaptionValues {
   const needed = quorumSize(counting.length)
   return {
     ...writeValues(m),
-    ...Object.fromEntries(m.members.map(({ name }) => [name, memberValue(name)])),
+    ...Object.fromEntries(m.members.map(({ name }) => [name, memberCaptionValue(name)])),
     c1: { kind: 'client', client: 'c1' },
     c2: { kind: 'client', client: 'c2' },
-    leader: memberValue(m.leader?.name),
-    term: termValue(m.leader?.term),
-    voters: countValue(counting.length),
-    quorum: countValue(needed),
-    up: countValue(up),
-    down: countValue(counting.length - up),
-    spare: countValue(counting.length - needed),
+    leader: memberCaptionValue(m.leader?.name),
+    term: termCaptionValue(m.leader?.term),
+    voters: countCaptionValue(counting.length),
+    quorum: countCaptionValue(needed),
+    up: countCaptionValue(up),
+    down: countCaptionValue(counting.length - up),
+    spare: countCaptionValue(counting.length - needed),
   }
 }
 
@@ -105,7 +105,10 @@ function writeValues(m: RunMoment): CaptionValues {
       const entry = m.entry(write)
       if (value === '') return []
       return [
-        [value, entry === null ? codeValue(value) : ({ kind: 'write', ...entry, text: write } as const)],
+        [
+          value,
+          entry === null ? codeCaptionValue(value) : ({ kind: 'write', ...entry, text: write } as const),
+        ],
       ]
     }),
   )

@@ -1,23 +1,23 @@
-import { BACKGROUND_CLIENT } from '../input/client-name.ts'
+import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEventOf } from '../events/trace.ts'
-import { highlightVotes, type HighlightTarget } from './highlight-target.ts'
+import { voteHighlights, type HighlightTarget } from './highlight-target.ts'
 import type { RequestAtMoment, RunMoment } from './moment.ts'
-import { happenedSinceLastStep, type EvalContext, type TypedCommand } from './eval-context.ts'
-import type { SlotValues } from './pattern.ts'
+import { happenedSinceLastStoryStep, type StoryEvalContext, type TypedCommandResult } from './eval-context.ts'
+import type { PatternSlotValues } from './pattern.ts'
 import { areWritesSucceeding } from './writes.ts'
 
 /** A story condition about commands, messages or the whole cluster, rather than about particular members. */
-export interface ClusterCondition {
+export interface StoryClusterCondition {
   readonly pattern: string
   /** An explanation of when the condition holds, if its wording is not enough. */
   readonly means?: string
   readonly example: string
   readonly instant?: true
-  readonly test: (context: EvalContext, slots: SlotValues) => boolean
+  readonly test: (context: StoryEvalContext, slots: PatternSlotValues) => boolean
   /** Describes the actual state when the condition is false. */
-  readonly describeActual?: (context: EvalContext, slots: SlotValues) => string
-  readonly highlights?: (context: EvalContext, slots: SlotValues) => readonly HighlightTarget[]
+  readonly describeActual?: (context: StoryEvalContext, slots: PatternSlotValues) => string
+  readonly highlights?: (context: StoryEvalContext, slots: PatternSlotValues) => readonly HighlightTarget[]
 }
 
 type CommandOutcome = Pick<RequestAtMoment, 'text' | 'value' | 'watchOutput'> & {
@@ -28,8 +28,8 @@ type CommandOutcome = Pick<RequestAtMoment, 'text' | 'value' | 'watchOutput'> & 
  * Returns the outcome of the latest command with the given prefix, including errors that etcdctl reports without a
  * request.
  */
-function outcomeOf({ moment, typed }: EvalContext, command = ''): CommandOutcome | null {
-  const own = (one: TypedCommand): CommandOutcome => ({ ...one, value: null, watchOutput: [] })
+function outcomeOf({ moment, typed }: StoryEvalContext, command = ''): CommandOutcome | null {
+  const own = (one: TypedCommandResult): CommandOutcome => ({ ...one, value: null, watchOutput: [] })
   const request = moment.latestRequest(command)
   const line = typed(command)
   return request ?? (line === null ? null : own(line))
@@ -37,7 +37,7 @@ function outcomeOf({ moment, typed }: EvalContext, command = ''): CommandOutcome
 
 const NO_RESPONSE_STATUSES: readonly RequestAtMoment['status'][] = ['timeout', 'lost', 'unavailable']
 
-function describeOutcome(context: EvalContext, [command = '']: SlotValues): string {
+function describeOutcome(context: StoryEvalContext, [command = '']: PatternSlotValues): string {
   const outcome = outcomeOf(context, command)
   if (outcome === null) return `no client has sent "${command}"`
   if (outcome.status === 'waiting') return 'it is still pending'
@@ -55,7 +55,7 @@ function outputContains({ value, text, watchOutput }: CommandOutcome, words: str
   )
 }
 
-const COMMANDS: readonly ClusterCondition[] = [
+const COMMANDS: readonly StoryClusterCondition[] = [
   {
     pattern: 'TEXT is answered',
     means: 'The request succeeded',
@@ -93,7 +93,7 @@ const COMMANDS: readonly ClusterCondition[] = [
       return outcome.watchOutput.length === 0 && outcome.text.trim() === ''
     },
   },
-  ...(['WORD', 'TEXT'] as const).map((what): ClusterCondition => ({
+  ...(['WORD', 'TEXT'] as const).map((what): StoryClusterCondition => ({
     pattern: `TEXT says ${what}`,
     means: 'The output contains this text, including watch output',
     example: what === 'WORD' ? '"get color" says red' : '"watch color" says "has been compacted"',
@@ -107,18 +107,18 @@ const COMMANDS: readonly ClusterCondition[] = [
 const FLIGHTS: Readonly<Record<string, string>> = { request: 'ClientRequest', answer: 'ClientReply' }
 
 /** Conditions on messages of a type, optionally restricted by sender and receiver. */
-const MESSAGES: readonly ClusterCondition[] = [
-  [' from NODE to NODE', (slots: SlotValues) => slots],
-  [' from NODE', ([from]: SlotValues) => [from]],
-  [' to NODE', ([to]: SlotValues) => [undefined, to]],
+const MESSAGES: readonly StoryClusterCondition[] = [
+  [' from NODE to NODE', (slots: PatternSlotValues) => slots],
+  [' from NODE', ([from]: PatternSlotValues) => [from]],
+  [' to NODE', ([to]: PatternSlotValues) => [undefined, to]],
   ['', () => []],
-].flatMap(([ends, who]): readonly ClusterCondition[] => {
+].flatMap(([ends, who]): readonly StoryClusterCondition[] => {
   const between = ends as string
   const is = (
     message: Pick<TraceEventOf<'sent'>, 'type' | 'from' | 'to'>,
-    [type = '', ...names]: SlotValues,
+    [type = '', ...names]: PatternSlotValues,
   ): boolean => {
-    const [from, to] = (who as (slots: SlotValues) => readonly (string | undefined)[])(names)
+    const [from, to] = (who as (slots: PatternSlotValues) => readonly (string | undefined)[])(names)
     return (
       message.type === (FLIGHTS[type] ?? type) &&
       message.from === (from ?? message.from) &&
@@ -140,7 +140,8 @@ const MESSAGES: readonly ClusterCondition[] = [
       pattern: `MESSAGE${between} is lost`,
       example: `${example} is lost`,
       instant: true,
-      test: (context, slots) => happenedSinceLastStep(context, 'dropped', (message) => is(message, slots)),
+      test: (context, slots) =>
+        happenedSinceLastStoryStep(context, 'dropped', (message) => is(message, slots)),
     },
   ]
 })
@@ -156,7 +157,7 @@ function appIsAnswered(m: RunMoment, within: SimMicros): boolean {
   let seen = 0
   for (let i = done.length - 1; i >= 0 && seen < LAST_WRITES; i--) {
     const { client, status, request, at } = done[i] as TraceEventOf<'client-done'>
-    if (client !== BACKGROUND_CLIENT) continue
+    if (client !== WORKLOAD_CLIENT_NAME) continue
     seen++
     if (status !== 'ok') return false
     if (within < Infinity && at - (sent.findLast((one) => one.request === request)?.at ?? 0) > within)
@@ -180,7 +181,7 @@ function isTied(m: RunMoment): boolean {
   return rivals.size > 1 && [...rivals].every((name) => answered(name) >= up)
 }
 
-const REST: readonly ClusterCondition[] = [
+const REST: readonly StoryClusterCondition[] = [
   {
     pattern: 'nothing is on its way',
     means: 'Only heartbeats are in flight',
@@ -199,7 +200,7 @@ const REST: readonly ClusterCondition[] = [
     example: 'the vote is tied',
     test: ({ moment }) => isTied(moment),
     highlights: ({ moment }) =>
-      highlightVotes(...moment.members.filter(({ status }) => status === 'running').map(({ name }) => name)),
+      voteHighlights(...moment.members.filter(({ status }) => status === 'running').map(({ name }) => name)),
   },
   {
     pattern: 'writes are answered',
@@ -228,7 +229,7 @@ const REST: readonly ClusterCondition[] = [
 ]
 
 /** All story conditions that are not member predicates, in the order in which they are suggested. */
-export const CLUSTER_CONDITIONS: readonly ClusterCondition[] = [
+export const STORY_CLUSTER_CONDITIONS: readonly StoryClusterCondition[] = [
   ...COMMANDS.map((one) => ({ ...one, describeActual: describeOutcome })),
   ...MESSAGES,
   ...REST,

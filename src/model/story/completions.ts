@@ -1,14 +1,14 @@
-import { SETTING_KEYS } from '../recording/settings.ts'
+import { CLUSTER_SETTING_KEYS } from '../recording/settings.ts'
 import { LAB_VERBS } from '../script/lab-script.ts'
-import { PREDICATES } from './predicates.ts'
+import { STORY_MEMBER_PREDICATES } from './predicates.ts'
 import { STORY_METRICS } from './story-metrics.ts'
-import { parseSubject } from './subject.ts'
-import { matchPattern, splitConditionWords } from './pattern.ts'
-import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
-import { SIDE_VIEW_EXAMPLES } from './side-view.ts'
+import { parseConditionSubject } from './subject.ts'
+import { matchConditionPattern, splitConditionWords } from './pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { SHOW_DIRECTIVE_EXAMPLES } from './side-view.ts'
 
 /** Completion candidates for the end of a line. Each replaces the text from offset `from` onward. */
-export interface Completions {
+export interface StoryEditorCompletions {
   readonly from: number
   readonly words: readonly string[]
 }
@@ -20,37 +20,37 @@ const SUBJECTS = ['somebody', 'everybody', 'nobody', 'the leader', 'n1']
  * Completes a line in a `lab` block from the grammar tables. Returns null where a cluster is needed, as for member
  * names and etcdctl arguments.
  */
-export function lineCompletions(line: string): Completions | null {
+export function labLineCompletions(line: string): StoryEditorCompletions | null {
   const [, verb, rest = ''] = /^\s*(wait until|check|goal|set|free|show) +(.*)$/.exec(line) ?? []
   if (verb === undefined)
     return /^\s*[\w-]*$|^\s*wait \w*$/.test(line) ? completeFrom(line, line.trimStart(), VERBS) : null
-  if (verb === 'show') return completeFrom(line, rest, SIDE_VIEW_EXAMPLES)
-  if (verb === 'free') return completeFrom(line, rest, SETTING_KEYS)
+  if (verb === 'show') return completeFrom(line, rest, SHOW_DIRECTIVE_EXAMPLES)
+  if (verb === 'free') return completeFrom(line, rest, CLUSTER_SETTING_KEYS)
   if (verb === 'set')
     return completeFrom(
       line,
       rest,
-      ['seed', ...SETTING_KEYS].map((key) => (key === 'etcd-defaults' ? key : `${key}=`)),
+      ['seed', ...CLUSTER_SETTING_KEYS].map((key) => (key === 'etcd-defaults' ? key : `${key}=`)),
     )
   const prefix = rest.replace(/^(.* (and|or) +)?(not +)?/, '')
-  const subject = prefix.includes(' ') ? parseSubject(splitConditionWords(prefix) ?? []) : null
+  const subject = prefix.includes(' ') ? parseConditionSubject(splitConditionWords(prefix) ?? []) : null
   if (subject === null) {
     const compared = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
     return completeFrom(line, prefix, [
       ...SUBJECTS,
-      ...[...CLUSTER_CONDITIONS, ...compared].map(({ example }) => example),
+      ...[...STORY_CLUSTER_CONDITIONS, ...compared].map(({ example }) => example),
     ])
   }
   const typed = subject.rest.join(' ') + (subject.rest.length > 0 && line.endsWith(' ') ? ' ' : '')
   return completeFrom(
     line,
     typed,
-    PREDICATES.map((row) => fillWithExample(subject.isPlural ? row.plural : row.singular, row)),
+    STORY_MEMBER_PREDICATES.map((row) => fillWithExample(subject.isPlural ? row.plural : row.singular, row)),
   )
 }
 
 /** Completes a placeholder after an open brace in a caption. */
-export function proseCompletions(line: string): Completions {
+export function placeholderCompletions(line: string): StoryEditorCompletions {
   const [, prefix] = /\{([^{}]*)$/.exec(line) ?? []
   return completeFrom(
     line,
@@ -62,16 +62,16 @@ export function proseCompletions(line: string): Completions {
 /** Fills a pattern's slots with the values from its predicate's example. */
 function fillWithExample(
   pattern: string,
-  { singular, plural, example }: (typeof PREDICATES)[number],
+  { singular, plural, example }: (typeof STORY_MEMBER_PREDICATES)[number],
 ): string {
-  const words = parseSubject(splitConditionWords(example) ?? [])?.rest ?? []
-  const slots = [...(matchPattern(singular, words) ?? matchPattern(plural, words) ?? [])]
+  const words = parseConditionSubject(splitConditionWords(example) ?? [])?.rest ?? []
+  const slots = [...(matchConditionPattern(singular, words) ?? matchConditionPattern(plural, words) ?? [])]
   return pattern.replaceAll(/[A-Z]{2,}/g, (slot) =>
     slot === 'TEXT' ? `"${slots.shift()}"` : (slots.shift() ?? ''),
   )
 }
 
-function completeFrom(line: string, prefix: string, all: readonly string[]): Completions {
+function completeFrom(line: string, prefix: string, all: readonly string[]): StoryEditorCompletions {
   const words = [...new Set(all)].filter((one) => one.startsWith(prefix) && one !== prefix)
   return { from: line.length - prefix.length, words }
 }

@@ -1,31 +1,35 @@
-import type { SlotValues } from './pattern.ts'
+import type { PatternSlotValues } from './pattern.ts'
 
 /** Syntax tree of a story condition, as plain data, from which a language can build its translation. */
-export type ConditionSyntax =
-  | { readonly kind: 'and' | 'or'; readonly parts: readonly ConditionSyntax[] }
-  | { readonly kind: 'not'; readonly operand: ConditionSyntax }
-  | ({ readonly kind: 'cluster' } & PatternMatch)
-  | { readonly kind: 'member'; readonly subject: SubjectSyntax; readonly predicate: PatternMatch }
+export type StoryConditionAst =
+  | { readonly kind: 'and' | 'or'; readonly parts: readonly StoryConditionAst[] }
+  | { readonly kind: 'not'; readonly operand: StoryConditionAst }
+  | ({ readonly kind: 'cluster' } & ConditionPatternMatch)
+  | {
+      readonly kind: 'member'
+      readonly subject: ConditionSubjectAst
+      readonly predicate: ConditionPatternMatch
+    }
   | {
       readonly kind: 'comparison'
-      readonly left: OperandSyntax
+      readonly left: ConditionOperandAst
       readonly operator: string
-      readonly right: OperandSyntax
+      readonly right: ConditionOperandAst
     }
 
-export type SubjectSyntax =
+export type ConditionSubjectAst =
   | { readonly kind: 'somebody' | 'nobody' | 'everybody' | 'leader' }
   | { readonly kind: 'count'; readonly count: string }
   | { readonly kind: 'names'; readonly names: readonly string[]; readonly isOnly: boolean }
 
-export type OperandSyntax =
+export type ConditionOperandAst =
   | { readonly kind: 'literal'; readonly text: string }
-  | ({ readonly kind: 'metric' } & PatternMatch)
+  | ({ readonly kind: 'metric' } & ConditionPatternMatch)
   | { readonly kind: 'seconds-since'; readonly line: string }
-  | { readonly kind: 'how-many'; readonly predicate: PatternMatch }
+  | { readonly kind: 'how-many'; readonly predicate: ConditionPatternMatch }
 
 /** A pattern such as `follows MEMBER` and the values of its slots. Predicates use their singular pattern. */
-export interface PatternMatch {
+export interface ConditionPatternMatch {
   readonly pattern: string
-  readonly slots: SlotValues
+  readonly slots: PatternSlotValues
 }

@@ -1,31 +1,33 @@
 import { expect, test } from 'vitest'
 
-import { parseCondition, parseMetric, ConditionSyntaxError } from './condition.ts'
-import { PREDICATES } from './predicates.ts'
+import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
+import { STORY_MEMBER_PREDICATES } from './predicates.ts'
 import { STORY_METRICS } from './story-metrics.ts'
 import { splitConditionWords } from './pattern.ts'
-import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
 import { translateCondition } from '../../web/i18n/zh/from-model/conditions.ts'
 
-const inChinese = (text: string): string => translateCondition(parseCondition(text).syntax)
-const examples = [...PREDICATES, ...CLUSTER_CONDITIONS].map(({ example }) => example)
+const inChinese = (text: string): string => translateCondition(parseStoryCondition(text).syntax)
+const examples = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS].map(({ example }) => example)
 
 test.each([...new Set(examples)])('%s parses and has a Chinese translation', (example) => {
   const zh = inChinese(example)
-  expect(parseCondition(example).text).toBe(example)
+  expect(parseStoryCondition(example).text).toBe(example)
   expect(zh).toMatch(/\p{Script=Han}/u)
   expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|RELEASE|MESSAGE/)
 })
 
 test.each(STORY_METRICS.map(({ example }) => example))('{%s} parses as a metric', (example) => {
-  expect(() => parseMetric(splitConditionWords(example) ?? [])).not.toThrow()
+  expect(() => parseStoryMetric(splitConditionWords(example) ?? [])).not.toThrow()
 })
 
 test('every predicate and numeric metric has a Chinese translation', () => {
   const numeric = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
   expect(numeric.filter(({ example }) => inChinese(`${example} > 0`).includes(example))).toEqual([])
   // The subject is always translated, so look for the English words of the predicate.
-  const verbs = PREDICATES.map(({ example }) => inChinese(example).replaceAll(/“.*”|color\S*/g, ''))
+  const verbs = STORY_MEMBER_PREDICATES.map(({ example }) =>
+    inChinese(example).replaceAll(/“.*”|color\S*/g, ''),
+  )
   expect(verbs.filter((text) => /[a-z]{2}/.test(text))).toEqual([])
 })
 
@@ -46,6 +48,6 @@ test.each([
   ['n1 leads and', 'a condition is missing next to "and" or "or"'],
   ['"get color says red', 'a " is not closed'],
 ])('rejects %s with a hint', (text, expectedError) => {
-  expect(() => parseCondition(text)).toThrow(ConditionSyntaxError)
-  expect(() => parseCondition(text)).toThrow(expectedError)
+  expect(() => parseStoryCondition(text)).toThrow(ConditionSyntaxError)
+  expect(() => parseStoryCondition(text)).toThrow(expectedError)
 })

@@ -1,36 +1,36 @@
-import { PREDICATES, type Predicate } from './predicates.ts'
-import { countValue, secondsValue, type CaptionValue } from './caption-value.ts'
+import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from './predicates.ts'
+import { countCaptionValue, secondsCaptionValue, type CaptionValue } from './caption-value.ts'
 import { STORY_METRICS } from './story-metrics.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { MemberAtMoment } from './moment.ts'
-import type { EvalContext } from './eval-context.ts'
+import type { StoryEvalContext } from './eval-context.ts'
 import {
-  fillPattern,
-  fillPatternFromWords,
+  fillConditionPattern,
+  fillPatternForSuggestion,
   fillPatternForScoring,
   phraseSimilarity,
-  matchPattern,
+  matchConditionPattern,
   splitConditionWords,
-  type SlotValues,
+  type PatternSlotValues,
 } from './pattern.ts'
-import { CLUSTER_CONDITIONS } from './cluster-conditions.ts'
-import { parseSubject, type ConditionSubject } from './subject.ts'
-import type { ConditionSyntax, OperandSyntax } from './condition-syntax.ts'
+import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { parseConditionSubject, type ConditionSubject } from './subject.ts'
+import type { StoryConditionAst, ConditionOperandAst } from './condition-syntax.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {
   /** The condition's source text. */
   readonly text: string
-  readonly syntax: ConditionSyntax
-  readonly test: (context: EvalContext) => boolean
+  readonly syntax: StoryConditionAst
+  readonly test: (context: StoryEvalContext) => boolean
   /** Describes the actual state when the condition is false, such as `n1 leads`. */
-  readonly describeActual: (context: EvalContext) => string
+  readonly describeActual: (context: StoryEvalContext) => string
   /** The negated past-tense form for timeout messages, such as `nobody led`. Null if there is none. */
   readonly past: string | null
   /** The operands of an `and`. Absent for any other condition. */
   readonly parts?: readonly StoryCondition[]
   /** Returns the things on the stage that the condition refers to, for highlighting. */
-  readonly highlights: (context: EvalContext) => readonly HighlightTarget[]
+  readonly highlights: (context: StoryEvalContext) => readonly HighlightTarget[]
 }
 
 /** Thrown when a condition or metric cannot be parsed. The message suggests a correction. */
@@ -39,7 +39,7 @@ export class ConditionSyntaxError extends Error {}
 const MAX_CONDITION_LENGTH = 500
 
 /** Parses a story condition, with `and`, `or` and `not`. Throws `ConditionSyntaxError` if it is invalid. */
-export function parseCondition(text: string): StoryCondition {
+export function parseStoryCondition(text: string): StoryCondition {
   if (text.length > MAX_CONDITION_LENGTH)
     throw new ConditionSyntaxError(
       `a condition has ${MAX_CONDITION_LENGTH} characters at most: split it in two`,
@@ -111,8 +111,8 @@ function parseOne(words: readonly string[]): StoryCondition {
 }
 
 function parseClusterCondition(words: readonly string[]): StoryCondition | null {
-  for (const row of CLUSTER_CONDITIONS) {
-    const slots = matchPattern(row.pattern, words)
+  for (const row of STORY_CLUSTER_CONDITIONS) {
+    const slots = matchConditionPattern(row.pattern, words)
     if (slots === null) continue
     return {
       text: words.join(' '),
@@ -160,16 +160,16 @@ function parseComparison(words: readonly string[]): StoryCondition | null {
 
 interface Operand {
   readonly text: string
-  readonly syntax: OperandSyntax
+  readonly syntax: ConditionOperandAst
   readonly isMetric: boolean
-  readonly read: (context: EvalContext) => number | null
+  readonly read: (context: StoryEvalContext) => number | null
 }
 
 function parseOperand(words: readonly string[]): Operand {
   const text = words.join(' ')
   if (/^\d+(\.\d+)?$/.test(text))
     return { text, syntax: { kind: 'literal', text }, isMetric: false, read: () => Number(text) }
-  const metric = parseMetric(words)
+  const metric = parseStoryMetric(words)
   return { text, syntax: metric.syntax, isMetric: true, read: (context) => asNumber(metric.read(context)) }
 }
 
@@ -189,13 +189,13 @@ function asNumber(fact: CaptionValue | null): number | null {
 }
 
 /** A parsed metric such as `term of n3`, which can be evaluated at any moment. */
-export interface ParsedMetric {
-  readonly syntax: OperandSyntax
-  readonly read: (context: EvalContext) => CaptionValue | null
+export interface ParsedStoryMetric {
+  readonly syntax: ConditionOperandAst
+  readonly read: (context: StoryEvalContext) => CaptionValue | null
 }
 
 /** Parses a metric such as `term of n3`. Throws `ConditionSyntaxError` if it is unknown. */
-export function parseMetric(words: readonly string[]): ParsedMetric {
+export function parseStoryMetric(words: readonly string[]): ParsedStoryMetric {
   const text = words.join(' ')
   const [, line] = /^seconds since (.+)$/.exec(text) ?? []
   if (line !== undefined)
@@ -203,12 +203,12 @@ export function parseMetric(words: readonly string[]): ParsedMetric {
       syntax: { kind: 'seconds-since', line },
       read: ({ moment, began }) => {
         const at = began(line)
-        return at === null ? null : secondsValue(moment.at - at)
+        return at === null ? null : secondsCaptionValue(moment.at - at)
       },
     }
   if (/^(who|how many) /.test(text)) return parseMemberQuery(words)
   for (const row of STORY_METRICS) {
-    const slots = matchPattern(row.pattern, words)
+    const slots = matchConditionPattern(row.pattern, words)
     if (slots !== null)
       return {
         syntax: { kind: 'metric', pattern: row.pattern, slots },
@@ -223,26 +223,26 @@ export function parseMetric(words: readonly string[]): ParsedMetric {
 }
 
 /** Parses a metric that lists or counts members, such as `who leads` or `how many have color=red on disk`. */
-function parseMemberQuery(words: readonly string[]): ParsedMetric {
+function parseMemberQuery(words: readonly string[]): ParsedStoryMetric {
   const isCount = words[0] === 'how'
   const predicateWords = words.slice(isCount ? 2 : 1)
-  const predicate = parsePredicate(predicateWords)
+  const predicate = parseMemberPredicate(predicateWords)
   // Suggest a correction in the same way as for a condition.
   if (predicate === null) return throwUnknownCondition(['somebody', ...predicateWords])
-  const names = (context: EvalContext): readonly string[] =>
-    membersMatching(context, predicate).map(({ name }) => name)
+  const names = (context: StoryEvalContext): readonly string[] =>
+    membersMatchingPredicate(context, predicate).map(({ name }) => name)
   return {
     syntax: isCount
       ? { kind: 'how-many', predicate: { pattern: predicate.row.singular, slots: predicate.slots } }
       : { kind: 'literal', text: words.join(' ') },
     read: (context) =>
-      isCount ? countValue(names(context).length) : { kind: 'members', members: names(context) },
+      isCount ? countCaptionValue(names(context).length) : { kind: 'members', members: names(context) },
   }
 }
 
 function parseMemberCondition(words: readonly string[]): StoryCondition | null {
-  const subject = parseSubject(words)
-  const predicate = subject === null ? null : parsePredicate(subject.rest)
+  const subject = parseConditionSubject(words)
+  const predicate = subject === null ? null : parseMemberPredicate(subject.rest)
   if (subject === null || predicate === null) return null
   const { row, slots } = predicate
   const test = row.test(slots)
@@ -251,7 +251,8 @@ function parseMemberCondition(words: readonly string[]): StoryCondition | null {
     syntax: { kind: 'member', subject: subject.syntax, predicate: { pattern: row.singular, slots } },
     test: (context) => subject.holds(context, (member) => test(context, member)),
     describeActual: (context) => describeMatching(context, predicate),
-    past: subject.isSomebody && row.past !== undefined ? `nobody ${fillPattern(row.past, slots)}` : null,
+    past:
+      subject.isSomebody && row.past !== undefined ? `nobody ${fillConditionPattern(row.past, slots)}` : null,
     highlights: (context) =>
       context.moment.members
         .filter((member) => subject.refersTo(context, member) && test(context, member))
@@ -262,50 +263,53 @@ function parseMemberCondition(words: readonly string[]): StoryCondition | null {
   }
 }
 
-export interface ParsedPredicate {
-  readonly row: Predicate
-  readonly slots: SlotValues
+export interface ParsedMemberPredicate {
+  readonly row: StoryMemberPredicate
+  readonly slots: PatternSlotValues
 }
 
 /** Parses the predicate that follows a subject, such as `has color=red on disk`. Returns null if none matches. */
-export function parsePredicate(words: readonly string[]): ParsedPredicate | null {
-  for (const row of PREDICATES) {
-    const slots = matchPattern(row.singular, words) ?? matchPattern(row.plural, words)
+export function parseMemberPredicate(words: readonly string[]): ParsedMemberPredicate | null {
+  for (const row of STORY_MEMBER_PREDICATES) {
+    const slots = matchConditionPattern(row.singular, words) ?? matchConditionPattern(row.plural, words)
     if (slots !== null) return { row, slots }
   }
   return null
 }
 
 /** Returns the members that satisfy a predicate. */
-export function membersMatching(
-  context: EvalContext,
-  { row, slots }: ParsedPredicate,
+export function membersMatchingPredicate(
+  context: StoryEvalContext,
+  { row, slots }: ParsedMemberPredicate,
 ): readonly MemberAtMoment[] {
   const test = row.test(slots)
   return context.moment.members.filter((member) => test(context, member))
 }
 
 /** Describes which members satisfy a predicate, such as `n1 leads` or `nobody has color=red on disk`. */
-function describeMatching(context: EvalContext, predicate: ParsedPredicate): string {
-  const names = membersMatching(context, predicate).map(({ name }) => name)
+function describeMatching(context: StoryEvalContext, predicate: ParsedMemberPredicate): string {
+  const names = membersMatchingPredicate(context, predicate).map(({ name }) => name)
   const { singular, plural } = predicate.row
   if (names.length === 0) return `nobody ${formatPattern(singular, predicate.slots)}`
   return `${names.join(' ')} ${formatPattern(names.length === 1 ? singular : plural, predicate.slots)}`
 }
 
-function formatPattern(pattern: string, slots: SlotValues): string {
-  return fillPattern(pattern.replaceAll('TEXT', '"TEXT"'), slots)
+function formatPattern(pattern: string, slots: PatternSlotValues): string {
+  return fillConditionPattern(pattern.replaceAll('TEXT', '"TEXT"'), slots)
 }
 
 function throwUnknownCondition(words: readonly string[]): never {
-  const subject: ConditionSubject | null = parseSubject(words)
+  const subject: ConditionSubject | null = parseConditionSubject(words)
   const text = words.join(' ')
   const subjectText = subject === null ? '' : words.slice(0, words.length - subject.rest.length).join(' ')
   const isMany = subject?.isPlural === true
   const rows =
     subject === null
-      ? CLUSTER_CONDITIONS.map((row) => ({ words: row.pattern, example: row.example }))
-      : PREDICATES.map(({ singular, plural, example }) => ({ words: isMany ? plural : singular, example }))
+      ? STORY_CLUSTER_CONDITIONS.map((row) => ({ words: row.pattern, example: row.example }))
+      : STORY_MEMBER_PREDICATES.map(({ singular, plural, example }) => ({
+          words: isMany ? plural : singular,
+          example,
+        }))
   const near = nearest(subject?.rest ?? words, rows)
   const suggestion =
     near === null ? '' : ` Did you mean "${subjectText === '' ? '' : `${subjectText} `}${near}"?`
@@ -327,6 +331,6 @@ function nearest(
   if (found.score < MIN_SIMILARITY) return null
   const { row } = found
   const shown = splitConditionWords(row.example) ?? []
-  const example = shown.flatMap((_, i) => matchPattern(row.words, shown.slice(i)) ?? [])
-  return fillPatternFromWords(row.words, words, example)
+  const example = shown.flatMap((_, i) => matchConditionPattern(row.words, shown.slice(i)) ?? [])
+  return fillPatternForSuggestion(row.words, words, example)
 }

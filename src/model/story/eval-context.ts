@@ -1,11 +1,11 @@
 import type { SimMicros } from '../position.ts'
-import type { TraceKind, TraceEventOf } from '../events/trace.ts'
+import type { TraceEventKind, TraceEventOf } from '../events/trace.ts'
 import type { RunMoment, MemberAtMoment } from './moment.ts'
 
 /**
  * The context for evaluating a story's conditions and metrics: the cluster's current state and the story's progress.
  */
-export interface EvalContext {
+export interface StoryEvalContext {
   readonly moment: RunMoment
   /**
    * The trace ID of the last event before the previous story step. Instantaneous conditions look only at later events.
@@ -16,18 +16,18 @@ export interface EvalContext {
   /** The length of the most recent leaderless period that has ended, or null if none has. */
   readonly leaderless: SimMicros | null
   /** Returns the status and etcdctl output of the latest command with the given prefix, or null if there is none. */
-  readonly typed: (command: string) => TypedCommand | null
+  readonly typed: (command: string) => TypedCommandResult | null
 }
 
 /** A command's status and output, as a terminal shows them. */
-export interface TypedCommand {
+export interface TypedCommandResult {
   readonly status: 'waiting' | 'ok' | 'error'
   readonly text: string
 }
 
 /** Returns whether a matching event of the given kind has occurred since the previous story step. */
-export function happenedSinceLastStep<K extends TraceKind>(
-  { moment, since }: EvalContext,
+export function happenedSinceLastStoryStep<K extends TraceEventKind>(
+  { moment, since }: StoryEvalContext,
   kind: K,
   predicate: (event: TraceEventOf<K>) => boolean,
 ): boolean {

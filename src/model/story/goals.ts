@@ -1,9 +1,9 @@
 import type { StoryCondition } from './condition.ts'
-import type { EvalContext } from './eval-context.ts'
+import type { StoryEvalContext } from './eval-context.ts'
 import type { StoryOutline } from './outline.ts'
 
 /** Tracks an exercise's goals, which must be reached in order. A goal is reached when it changes from false to true. */
-export class GoalProgress {
+export class ExerciseGoalTracker {
   /**
    * The status of every goal part: true for reached goals, the current value for the next goal, and false for later
    * ones.
@@ -27,12 +27,12 @@ export class GoalProgress {
   }
 
   /** Re-evaluates the next goal. Call it after every simulation step from the point where the user takes over. */
-  update(context: EvalContext): void {
+  update(context: StoryEvalContext): void {
     const goal = this.goals[this.done]
     if (goal === undefined) return
-    const current = goalParts(goal).map((part) => part.test(context))
+    const current = splitGoalConjuncts(goal).map((part) => part.test(context))
     this.parts = this.goals.flatMap((one, i) =>
-      i === this.done ? current : goalParts(one).map(() => i < this.done),
+      i === this.done ? current : splitGoalConjuncts(one).map(() => i < this.done),
     )
     if (!current.every(Boolean)) this.armed = true
     else if (this.armed) {
@@ -47,6 +47,6 @@ export function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly
 }
 
 /** Returns the conditions that must all hold at once for a goal to be reached. */
-export function goalParts(goal: StoryCondition): readonly StoryCondition[] {
+export function splitGoalConjuncts(goal: StoryCondition): readonly StoryCondition[] {
   return goal.parts ?? [goal]
 }

@@ -1,9 +1,9 @@
 import type { Lang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { decodeLinkText } from '../recording/text-link.ts'
-import type { Prose } from './page.ts'
+import { decompressTextFromUrl } from '../recording/text-link.ts'
+import type { StoryProse } from './page.ts'
 import { phraseSimilarity } from './pattern.ts'
-import { sourceToPageName, pageNameToSource, type StorySource } from './source.ts'
+import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from './source.ts'
 
 /** The built-in guide in one language: the pages in `guide/<lang>`, in the order given by `index.md`. */
 export interface Guide {
@@ -40,7 +40,7 @@ export interface GuideLink {
   /** The estimated duration in minutes, or 0 if none is given. */
   readonly minutes: number
   /** The paragraph below the item. In a lecture, it is the transition to the next story. */
-  readonly below: Prose | null
+  readonly below: StoryProse | null
 }
 
 /** The maximum size of a story embedded in a link. */
@@ -59,7 +59,7 @@ export function getPlaylistLinks({ cards }: Guide, list: string | undefined): re
 }
 
 /** Finds a page's entry and section in the guide's table of contents, or returns null. */
-export function findGuideListing(
+export function findGuideTocEntry(
   { groups }: Guide,
   name: string,
 ): { readonly group: GuideSection; readonly link: GuideLink } | null {
@@ -71,8 +71,8 @@ export function findGuideListing(
 }
 
 /** A story's source text, with the reference that identifies it. */
-export interface FoundPage {
-  readonly source: StorySource
+export interface StoryMarkdownSource {
+  readonly source: StoryUrlRef
   readonly text: string
 }
 
@@ -80,24 +80,24 @@ export interface FoundPage {
  * Looks up the story that a URL names; a playlist resolves to its first story. The error is in English and suggests the
  * closest name.
  */
-export function findPage(guide: Guide, source: StorySource): Result<FoundPage> {
-  if (source.kind === 'story') return decodeLinkedStory(source)
-  const isList = source.id === '' || (guide.cards.get(sourceToPageName(source))?.links ?? null) !== null
+export function findStoryMarkdown(guide: Guide, source: StoryUrlRef): Result<StoryMarkdownSource> {
+  if (source.kind === 'story') return decodeStoryFromUrl(source)
+  const isList = source.id === '' || (guide.cards.get(storyRefToPageName(source))?.links ?? null) !== null
   if (isList) {
     const list = source.id === '' ? (source.list ?? '') : source.id
     const [first] = getPlaylistLinks(guide, list)
     if (first === undefined) return err(`there is no playlist "${list}"`)
-    return findPage(guide, { ...pageNameToSource(first.name), list })
+    return findStoryMarkdown(guide, { ...pageNameToStoryRef(first.name), list })
   }
-  const card = guide.cards.get(sourceToPageName(source))
+  const card = guide.cards.get(storyRefToPageName(source))
   return card === undefined
     ? err(unknownPageMessage(guide, source))
-    : ok({ source: canonicalSource(card.name, source), text: card.text })
+    : ok({ source: canonicalStoryRef(card.name, source), text: card.text })
 }
 
 /** Decodes a user-written story page embedded in a link. */
-export function decodeLinkedStory(source: StorySource): Result<FoundPage> {
-  const text = decodeLinkText(source.id, MAX_LINKED_STORY_BYTES)
+export function decodeStoryFromUrl(source: StoryUrlRef): Result<StoryMarkdownSource> {
+  const text = decompressTextFromUrl(source.id, MAX_LINKED_STORY_BYTES)
   return text === null
     ? err('this link contains no story: it is truncated, or its text is too long')
     : ok({ source, text })
@@ -107,13 +107,13 @@ export function decodeLinkedStory(source: StorySource): Result<FoundPage> {
  * Returns the canonical source for a page name, keeping the playlist. For example, `#scene=lesson-forgetting` resolves
  * to a lesson.
  */
-export function canonicalSource(name: string, { list }: StorySource): StorySource {
-  return { ...pageNameToSource(name), ...(list !== undefined && { list }) }
+export function canonicalStoryRef(name: string, { list }: StoryUrlRef): StoryUrlRef {
+  return { ...pageNameToStoryRef(name), ...(list !== undefined && { list }) }
 }
 
-function unknownPageMessage({ cards }: Guide, { kind, id }: StorySource): string {
+function unknownPageMessage({ cards }: Guide, { kind, id }: StoryUrlRef): string {
   const [near] = [...cards.keys()]
-    .map(pageNameToSource)
+    .map(pageNameToStoryRef)
     .filter((other) => other.kind === kind)
     .map((other) => ({ id: other.id, score: phraseSimilarity([id], other.id) }))
     .sort((a, b) => b.score - a.score)

@@ -1,4 +1,4 @@
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { Name } from '../input/input.ts'
 import type { RunMoment } from './moment.ts'
 
@@ -26,29 +26,29 @@ export type HighlightTarget =
   | { readonly kind: 'quorum' }
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: null }
 
-export function highlightMembers(...names: readonly (Name | undefined)[]): readonly HighlightTarget[] {
+export function memberHighlights(...names: readonly (Name | undefined)[]): readonly HighlightTarget[] {
   return names.flatMap((name) => (name === undefined ? [] : [{ kind: 'member', member: name } as const]))
 }
 
-export function highlightTimers(names: readonly Name[]): readonly HighlightTarget[] {
+export function electionTimerHighlights(names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'timer', member }))
 }
 
-export function highlightVotes(...names: readonly Name[]): readonly HighlightTarget[] {
+export function voteHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'votes', member }))
 }
 
-export function highlightDisks(names: readonly Name[]): readonly HighlightTarget[] {
+export function diskHighlights(names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'disk', member }))
 }
 
-export function highlightLogEnds(...names: readonly Name[]): readonly HighlightTarget[] {
+export function logEndHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'log-end', member }))
 }
 
 /** Highlights a write's entry in every log that has it. */
-export function highlightWrite(m: RunMoment, text: string): readonly HighlightTarget[] {
-  const entry: LogPoint | null = m.entry(text)
+export function writtenEntryHighlights(m: RunMoment, text: string): readonly HighlightTarget[] {
+  const entry: TermAndIndex | null = m.entry(text)
   if (entry === null) return []
   const { index, term } = entry
   return m.members
@@ -57,15 +57,15 @@ export function highlightWrite(m: RunMoment, text: string): readonly HighlightTa
 }
 
 /** Highlights a write's entry on the members that have it on disk. */
-export function highlightWriteOnDisks(m: RunMoment, text: string): readonly HighlightTarget[] {
+export function durableEntryHighlights(m: RunMoment, text: string): readonly HighlightTarget[] {
   const entry = m.entry(text)
-  return highlightWrite(m, text).filter(
+  return writtenEntryHighlights(m, text).filter(
     (target) => 'member' in target && m.member(target.member).stores(entry),
   )
 }
 
 /** Highlights all in-flight messages of the given type. */
-export function highlightInFlight(m: RunMoment, type: string): readonly HighlightTarget[] {
+export function inFlightMessageHighlights(m: RunMoment, type: string): readonly HighlightTarget[] {
   const ended = new Set([...m.events('received'), ...m.events('dropped')].map(({ msg }) => msg))
   return m
     .events('sent')

@@ -1,11 +1,11 @@
-import type { StoryBlock, StoryPage, Prose } from './page.ts'
+import type { StoryMarkdownBlock, ParsedStoryPage, StoryProse } from './page.ts'
 
 /** Disables the links in an untrusted page, replacing each with its text followed by its URL. */
-export function disablePageLinks(page: StoryPage): StoryPage {
+export function storyLinksToPlainText(page: ParsedStoryPage): ParsedStoryPage {
   return { ...page, next: [], blocks: page.blocks.map(blockAsText) }
 }
 
-function blockAsText(block: StoryBlock): StoryBlock {
+function blockAsText(block: StoryMarkdownBlock): StoryMarkdownBlock {
   switch (block.kind) {
     case 'say':
     case 'heading':
@@ -29,8 +29,8 @@ function blockAsText(block: StoryBlock): StoryBlock {
   }
 }
 
-function asText(prose: Prose): Prose {
-  return prose.flatMap((span, i): Prose => {
+function asText(prose: StoryProse): StoryProse {
+  return prose.flatMap((span, i): StoryProse => {
     const plain = { ...span, href: null }
     const ends = span.href !== null && prose[i + 1]?.href !== span.href && span.text !== span.href
     return ends ? [plain, { ...plain, kind: 'text', text: ` (${span.href})` }] : [plain]

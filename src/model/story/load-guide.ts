@@ -1,14 +1,14 @@
 import { type Lang, LANGS, pickByLang } from '../../base/lang.ts'
 import { ok, type Result } from '../../base/result.ts'
 import {
-  findPage,
+  findStoryMarkdown,
   isStoryPage,
-  decodeLinkedStory,
-  canonicalSource,
-  type FoundPage,
+  decodeStoryFromUrl,
+  canonicalStoryRef,
+  type StoryMarkdownSource,
   type Guide,
 } from './guide.ts'
-import { sourceToPageName, type StorySource } from './source.ts'
+import { storyRefToPageName, type StoryUrlRef } from './source.ts'
 
 type Pages<T> = Readonly<Record<string, T>>
 
@@ -44,12 +44,16 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
 }
 
 /** Loads the source of the story that a URL names. */
-export async function loadPage(source: StorySource, lang: Lang): Promise<Result<FoundPage>> {
-  if (source.kind === 'story') return decodeLinkedStory(source)
+export async function loadStoryMarkdown(
+  source: StoryUrlRef,
+  lang: Lang,
+): Promise<Result<StoryMarkdownSource>> {
+  if (source.kind === 'story') return decodeStoryFromUrl(source)
   const single = LOADED.has(lang) ? null : await loadSinglePage(source, lang)
   if (single !== null) return ok(single)
-  let found = findPage(await loadGuide(lang), source)
-  for (const other of fallbackLangs(lang)) if (!found.ok) found = findPage(await loadGuide(other), source)
+  let found = findStoryMarkdown(await loadGuide(lang), source)
+  for (const other of fallbackLangs(lang))
+    if (!found.ok) found = findStoryMarkdown(await loadGuide(other), source)
   return found
 }
 
@@ -57,12 +61,12 @@ export async function loadPage(source: StorySource, lang: Lang): Promise<Result<
  * Loads one story without the rest of the guide. Returns null if the whole guide is needed: for a playlist, for an
  * unknown name, or offline.
  */
-async function loadSinglePage(source: StorySource, lang: Lang): Promise<FoundPage | null> {
-  const name = sourceToPageName(source)
+async function loadSinglePage(source: StoryUrlRef, lang: Lang): Promise<StoryMarkdownSource | null> {
+  const name = storyRefToPageName(source)
   try {
     const loaders = await pickByLang(PAGE_LOADERS, lang)()
     const text = Object.hasOwn(loaders, name) ? (await loaders[name]?.())?.default : undefined
-    return text !== undefined && isStoryPage(text) ? { source: canonicalSource(name, source), text } : null
+    return text !== undefined && isStoryPage(text) ? { source: canonicalStoryRef(name, source), text } : null
   } catch {
     return null
   }

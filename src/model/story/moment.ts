@@ -1,9 +1,9 @@
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 import type { Name } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
-import type { Release } from '../releases/releases.ts'
-import type { ReplyStatus, TraceKind, TraceEventOf } from '../events/trace.ts'
+import type { EtcdRelease } from '../releases/releases.ts'
+import type { ReplyStatus, TraceEventKind, TraceEventOf } from '../events/trace.ts'
 
 /**
  * A read-only view of the simulation at one moment, for evaluating a story's conditions and captions. It is valid only
@@ -22,7 +22,7 @@ export interface RunMoment {
   /** Returns the member with this name. For an unknown name, returns a placeholder that is down and has no state. */
   member(name: Name): MemberAtMoment
   /** Returns all events of a kind so far, oldest first. Heartbeats, their responses and log lines are omitted. */
-  events<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[]
+  events<K extends TraceEventKind>(kind: K): readonly TraceEventOf<K>[]
   /**
    * Returns the client requests whose command starts with `command`, such as `put color red`, oldest first. An empty
    * string matches all.
@@ -35,7 +35,7 @@ export interface RunMoment {
   /** Whether a heartbeat is in flight. */
   readonly heartbeatInFlight: boolean
   /** Returns the latest entry that a leader appended for a write such as `color=red` or `del color`, or null. */
-  entry(write: string): LogPoint | null
+  entry(write: string): TermAndIndex | null
   /** The names of the invariants violated so far. They are checked only in runs where a violation is possible. */
   readonly violations: readonly string[]
 }
@@ -51,22 +51,22 @@ export interface MemberAtMoment {
   /** Whether the member has published its name to the cluster and accepts client requests. */
   readonly serves: boolean
   /** The etcd release that the member runs, or will run when it next starts. */
-  readonly release: Release
+  readonly release: EtcdRelease
   /** The cluster version as this member knows it, such as `3.6`. Null if it is down or does not know yet. */
   readonly clusterVersion: string | null
   readonly term: number
   /** The leader that this member follows, or its own name if it is leader. */
   readonly lead: Name | null
-  readonly last: LogPoint
+  readonly last: TermAndIndex
   /** The lowest index still in the member's log. */
   readonly first: number
   readonly commit: number
   readonly applied: number
   readonly revision: number
   /** Returns whether the entry is in the member's log. */
-  has(entry: LogPoint | null): boolean
+  has(entry: TermAndIndex | null): boolean
   /** Returns whether the entry is on the member's disk and would survive a crash now. */
-  stores(entry: LogPoint | null): boolean
+  stores(entry: TermAndIndex | null): boolean
   /** Reads a key from the member's local store, or returns null if it is absent. */
   key(key: string): KeyAtMoment | null
   /**

@@ -1,60 +1,65 @@
 import { ConditionSyntaxError } from './condition.ts'
 import {
   StorySyntaxError,
-  type StoryBlock,
+  type StoryMarkdownBlock,
   type LabBlock,
-  type ListBlock,
-  type ListItem,
-  type StoryPage,
-  type Prose,
+  type StoryListBlock,
+  type StoryListItem,
+  type ParsedStoryPage,
+  type StoryProse,
 } from './page.ts'
-import { parsePlaceholder, type PlaceholderEvaluator } from './placeholders.ts'
-import { parseStoryLine, extractWrite, type ParsedStoryLine, type StoryAction } from './script-line.ts'
-import { DEFAULT_SIDE_VIEW, type HighlightDirective, type SideView } from './side-view.ts'
+import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
+import {
+  parseStoryLine,
+  extractPutKeyValue,
+  type ParsedStoryLine,
+  type StoryLineAction,
+} from './script-line.ts'
+import { DEFAULT_STORY_SIDE_VIEW, type HighlightDirective, type StorySideViewSpec } from './side-view.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline {
   /** The source line number of the caption's first paragraph. */
   readonly line: number
   /** The headline. `note` is the smaller line below it, and `more` is text for reading only. */
-  readonly say: Prose
-  readonly note: Prose | null
-  readonly more: Prose[]
+  readonly say: StoryProse
+  readonly note: StoryProse | null
+  readonly more: StoryProse[]
   /** The caption's placeholders, keyed by the text in braces. */
-  readonly placeholders: Map<string, PlaceholderEvaluator>
-  readonly shown: SideView
+  readonly placeholders: Map<string, CaptionPlaceholderEvaluator>
+  readonly shown: StorySideViewSpec
   readonly highlights: readonly HighlightDirective[]
   /** The last line of the preceding `lab` block, whose subject is highlighted. */
   readonly last: ParsedStoryLine | null
 }
 
-export interface BranchOutline {
+export interface StoryBranchOutline {
   readonly line: number
-  readonly prose: Prose
+  readonly prose: StoryProse
   /** For a quiz answer, whether it is correct. Null for a follow-up question. */
   readonly right: boolean | null
   /** Indexes into the outline's captions. Empty for an answer with which the main story continues. */
   readonly captions: readonly number[]
 }
 
-export interface StepOutline {
+export interface StoryStepOutline {
   /** The index of this step's caption in the outline. */
   readonly caption: number
-  readonly chapter: Prose | null
-  readonly answers: readonly BranchOutline[]
-  readonly asides: readonly BranchOutline[]
+  readonly chapter: StoryProse | null
+  readonly answers: readonly StoryBranchOutline[]
+  readonly asides: readonly StoryBranchOutline[]
 }
 
 /** One item in a story route: a script line, a caption, or a side-by-side comparison. */
-export type RouteItem =
+export type PlaythroughItem =
   | (ParsedStoryLine & { readonly kind: 'line' })
   | { readonly kind: 'said'; readonly said: number }
   | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedStoryLine[] }
 
 /** One run of a story from its beginning. The items before index `from` are setup, and the rest are presented. */
-export interface StoryRoute {
+export interface StoryPlaythrough {
   readonly role: 'told' | 'branch' | 'solution' | 'near-miss'
-  readonly items: readonly RouteItem[]
+  readonly items: readonly PlaythroughItem[]
   readonly from: number
 }
 
@@ -62,26 +67,26 @@ export interface StoryOutline {
   /** The seed from `set seed=12`, or null if any seed will do. */
   readonly seed: number | null
   readonly captions: readonly CaptionOutline[]
-  readonly steps: readonly StepOutline[]
-  readonly routes: readonly StoryRoute[]
+  readonly steps: readonly StoryStepOutline[]
+  readonly routes: readonly StoryPlaythrough[]
   readonly goals: readonly ParsedStoryLine[]
-  readonly hints: readonly Prose[]
+  readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
   readonly later: readonly ParsedStoryLine[]
   /** The paragraphs shown when the goal is reached. */
-  readonly solved: readonly Prose[]
-  readonly solvedPlaceholders: ReadonlyMap<string, PlaceholderEvaluator>
+  readonly solved: readonly StoryProse[]
+  readonly solvedPlaceholders: ReadonlyMap<string, CaptionPlaceholderEvaluator>
 }
 
 /** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StorySyntaxError`. */
-export function buildOutline({ blocks }: StoryPage): StoryOutline {
+export function buildStoryOutline({ blocks }: ParsedStoryPage): StoryOutline {
   return new Outliner(blocks).outline
 }
 
 /** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
-export function scheduledActions({
+export function scheduledExerciseActions({
   later,
-}: Pick<StoryOutline, 'later'>): readonly Extract<StoryAction, { readonly kind: 'later' }>[] {
+}: Pick<StoryOutline, 'later'>): readonly Extract<StoryLineAction, { readonly kind: 'later' }>[] {
   return later
     .flatMap(({ action }) => (action.kind === 'later' ? [action] : []))
     .sort((a, b) => a.after - b.after)
@@ -90,22 +95,22 @@ export function scheduledActions({
 /** The maximum number of captions in a story. Built-in stories have at most forty. */
 const MAX_CAPTIONS = 200
 
-type MutableStepOutline = { -readonly [K in keyof StepOutline]: StepOutline[K] }
+type MutableStepOutline = { -readonly [K in keyof StoryStepOutline]: StoryStepOutline[K] }
 
 /** The outliner's state while it walks a sequence of blocks, including the route built so far. */
 interface WalkState {
-  items: RouteItem[]
+  items: PlaythroughItem[]
   from: number
-  role: StoryRoute['role']
+  role: StoryPlaythrough['role']
   /** Paragraphs after a `lab` block, which will form the next story step. */
-  pending: { readonly prose: Prose; readonly line: number }[]
+  pending: { readonly prose: StoryProse; readonly line: number }[]
   /** Whether a `lab` block has appeared since the last story step. */
   fresh: boolean
   /** Whether this run has had no block yet, so that the next one may contain `set`. */
   begins: boolean
   step: MutableStepOutline | null
   steps: MutableStepOutline[]
-  chapter: Prose | null
+  chapter: StoryProse | null
   highlights: HighlightDirective[]
   last: ParsedStoryLine | null
 }
@@ -113,20 +118,20 @@ interface WalkState {
 class Outliner {
   readonly outline: StoryOutline
   private readonly captions: CaptionOutline[] = []
-  private readonly routes: StoryRoute[] = []
+  private readonly routes: StoryPlaythrough[] = []
   private readonly goals: ParsedStoryLine[] = []
-  private readonly hints: Prose[] = []
+  private readonly hints: StoryProse[] = []
   private readonly free: string[] = []
   private readonly later: ParsedStoryLine[] = []
-  private readonly solved: Prose[] = []
-  private readonly solvedPlaceholders = new Map<string, PlaceholderEvaluator>()
+  private readonly solved: StoryProse[] = []
+  private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
   private readonly writes: readonly string[]
-  private shown: SideView = DEFAULT_SIDE_VIEW
+  private shown: StorySideViewSpec = DEFAULT_STORY_SIDE_VIEW
   private seed: number | null = null
   /** The route to the latest quiz question, or to the start of the exercise. */
-  private routeToQuestion: readonly RouteItem[] | null = null
+  private routeToQuestion: readonly PlaythroughItem[] | null = null
 
-  constructor(blocks: readonly StoryBlock[]) {
+  constructor(blocks: readonly StoryMarkdownBlock[]) {
     this.writes = writesIn(blocks)
     const steps = this.walk(blocks, [], 'told')
     const { captions, routes, goals, hints, free, later, solved, solvedPlaceholders } = this
@@ -146,10 +151,10 @@ class Outliner {
 
   /** Outlines a sequence of blocks. `base` is the route that leads up to them. */
   private walk(
-    blocks: readonly StoryBlock[],
-    base: readonly RouteItem[],
-    role: StoryRoute['role'],
-  ): readonly StepOutline[] {
+    blocks: readonly StoryMarkdownBlock[],
+    base: readonly PlaythroughItem[],
+    role: StoryPlaythrough['role'],
+  ): readonly StoryStepOutline[] {
     const at: WalkState = {
       items: [...base],
       from: base.length,
@@ -169,7 +174,7 @@ class Outliner {
     return at.steps
   }
 
-  private visit(block: StoryBlock, at: WalkState): void {
+  private visit(block: StoryMarkdownBlock, at: WalkState): void {
     switch (block.kind) {
       case 'lab':
         this.flushStep(at, false)
@@ -237,7 +242,7 @@ class Outliner {
     }
   }
 
-  private list(block: ListBlock, at: WalkState): void {
+  private list(block: StoryListBlock, at: WalkState): void {
     const { items, ordered, line } = block
     if (ordered) {
       if (this.goals.length === 0) return
@@ -270,11 +275,11 @@ class Outliner {
   }
 
   private branch(
-    { line, prose, right, blocks }: ListItem,
-    stop: StepOutline,
-    here: readonly RouteItem[],
+    { line, prose, right, blocks }: StoryListItem,
+    stop: StoryStepOutline,
+    here: readonly PlaythroughItem[],
     at: WalkState,
-  ): BranchOutline {
+  ): StoryBranchOutline {
     const asking = this.captions[stop.caption]
     if (asking !== undefined) this.places(prose, line, asking.placeholders)
     const { shown, routeToQuestion } = this
@@ -290,7 +295,7 @@ class Outliner {
   }
 
   /** Adds a caption for a branch without a `lab` block, which describes the same moment as its parent step. */
-  private addInlineCaption(blocks: readonly StoryBlock[], at: WalkState): readonly number[] {
+  private addInlineCaption(blocks: readonly StoryMarkdownBlock[], at: WalkState): readonly number[] {
     const paragraphs = blocks.flatMap((block) => (block.kind === 'say' ? [block] : []))
     if (paragraphs.length === 0) return []
     const captions = this.addCaption(paragraphs, { highlights: [], last: null, hasQuestion: false })
@@ -311,7 +316,7 @@ class Outliner {
   }
 
   private addCaption(
-    paragraphs: readonly { readonly prose: Prose; readonly line: number }[],
+    paragraphs: readonly { readonly prose: StoryProse; readonly line: number }[],
     {
       highlights,
       last,
@@ -325,7 +330,7 @@ class Outliner {
         first.line,
         `a story has ${MAX_CAPTIONS} steps and answers at most: split it in two`,
       )
-    const placeholders = new Map<string, PlaceholderEvaluator>()
+    const placeholders = new Map<string, CaptionPlaceholderEvaluator>()
     for (const { prose, line } of paragraphs) this.places(prose, line, placeholders)
     // The paragraph just above the answers is the question.
     const note = (hasQuestion ? more.at(-1) : undefined) ?? second
@@ -343,21 +348,21 @@ class Outliner {
     return this.captions.length - 1
   }
 
-  private add(stop: StepOutline, prose: Prose, line: number): void {
+  private add(stop: StoryStepOutline, prose: StoryProse, line: number): void {
     const captions = this.captions[stop.caption]
     if (captions !== undefined) captions.more.push(this.read(prose, line, captions.placeholders))
   }
 
-  private read(prose: Prose, line: number, into: Map<string, PlaceholderEvaluator>): Prose {
+  private read(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): StoryProse {
     this.places(prose, line, into)
     return prose
   }
 
-  private places(prose: Prose, line: number, into: Map<string, PlaceholderEvaluator>): void {
+  private places(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): void {
     for (const { kind, text } of prose) {
       if (kind !== 'place') continue
       try {
-        into.set(text, parsePlaceholder(text, this.writes))
+        into.set(text, parseCaptionPlaceholder(text, this.writes))
       } catch (error) {
         throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
       }
@@ -365,7 +370,7 @@ class Outliner {
   }
 
   /** Ends the current route and starts a new one from `base`. */
-  private startRoute(at: WalkState, base: readonly RouteItem[], role: StoryRoute['role']): void {
+  private startRoute(at: WalkState, base: readonly PlaythroughItem[], role: StoryPlaythrough['role']): void {
     this.end(at)
     at.items = [...base]
     at.from = base.length
@@ -380,13 +385,13 @@ class Outliner {
 }
 
 /** Returns every write that the page's script lines make, in the form shown in the log. */
-function writesIn(blocks: readonly StoryBlock[]): readonly string[] {
+function writesIn(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
   return blocks.flatMap((block): readonly string[] => {
     if (block.kind === 'list') return block.items.flatMap((item) => writesIn(item.blocks))
     if (block.kind !== 'lab') return []
     return block.lines.flatMap((line) => {
       const parsed = parseStoryLine(line)
-      return (parsed === null ? null : extractWrite(parsed)) ?? []
+      return (parsed === null ? null : extractPutKeyValue(parsed)) ?? []
     })
   })
 }

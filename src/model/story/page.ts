@@ -11,10 +11,10 @@ export interface ProseSpan {
   readonly href: string | null
 }
 
-export type Prose = readonly ProseSpan[]
+export type StoryProse = readonly ProseSpan[]
 
 /** One line of a `lab` block, with its 1-based line number in the page. */
-export interface ScriptLine {
+export interface LabBlockLine {
   readonly text: string
   readonly line: number
 }
@@ -29,37 +29,37 @@ export interface LabBlock {
   readonly kind: 'lab'
   readonly line: number
   readonly mark: LabBlockModifier | null
-  readonly lines: readonly ScriptLine[]
+  readonly lines: readonly LabBlockLine[]
 }
 
-export interface ListItem {
+export interface StoryListItem {
   readonly line: number
   /** For a quiz answer, whether it is correct. Null for an item without a checkbox. */
   readonly right: boolean | null
-  readonly prose: Prose
-  readonly blocks: readonly StoryBlock[]
+  readonly prose: StoryProse
+  readonly blocks: readonly StoryMarkdownBlock[]
 }
 
-export interface ListBlock {
+export interface StoryListBlock {
   readonly kind: 'list'
   readonly line: number
   readonly ordered: boolean
-  readonly items: readonly ListItem[]
+  readonly items: readonly StoryListItem[]
 }
 
-export type StoryBlock =
+export type StoryMarkdownBlock =
   | LabBlock
-  | ListBlock
-  | { readonly kind: 'say'; readonly line: number; readonly prose: Prose }
-  | { readonly kind: 'heading'; readonly line: number; readonly depth: number; readonly prose: Prose }
+  | StoryListBlock
+  | { readonly kind: 'say'; readonly line: number; readonly prose: StoryProse }
+  | { readonly kind: 'heading'; readonly line: number; readonly depth: number; readonly prose: StoryProse }
   /** A code block in any language other than `lab`. */
   | { readonly kind: 'code'; readonly line: number; readonly text: string }
-  | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly StoryBlock[] }
+  | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly StoryMarkdownBlock[] }
   /** A table whose first row is the header. */
-  | { readonly kind: 'table'; readonly line: number; readonly rows: readonly (readonly Prose[])[] }
+  | { readonly kind: 'table'; readonly line: number; readonly rows: readonly (readonly StoryProse[])[] }
 
 /** A story's Markdown page, parsed into blocks. */
-export interface StoryPage {
+export interface ParsedStoryPage {
   readonly title: string
   readonly lang: Lang
   /** Search phrases that should find this page. */
@@ -69,7 +69,7 @@ export interface StoryPage {
   /** The firing alert that makes this page a drill, or null. */
   readonly alert: string | null
   /** The page's content, excluding the title. */
-  readonly blocks: readonly StoryBlock[]
+  readonly blocks: readonly StoryMarkdownBlock[]
 }
 
 /** An error in a story: its line number, and a message that suggests a fix or describes what actually happened. */
@@ -98,6 +98,6 @@ export class StorySyntaxError extends Error {
 }
 
 /** Converts prose to plain text, leaving placeholders unfilled in braces. */
-export function proseToText(prose: Prose): string {
+export function proseToText(prose: StoryProse): string {
   return prose.map(({ kind, text }) => (kind === 'place' ? `{${text}}` : text)).join('')
 }

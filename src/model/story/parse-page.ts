@@ -5,10 +5,10 @@ import {
   StorySyntaxError,
   LAB_BLOCK_MODIFIERS,
   proseToText,
-  type StoryBlock,
+  type StoryMarkdownBlock,
   type LabBlock,
-  type ListItem,
-  type StoryPage,
+  type StoryListItem,
+  type ParsedStoryPage,
   type StoryErrorInfo,
 } from './page.ts'
 import { parseProse } from './parse-prose.ts'
@@ -22,7 +22,7 @@ const FRONT_MATTER_KEYS = ['search', 'next', 'alert', 'author'] as const
 type FrontMatter = Readonly<Partial<Record<(typeof FRONT_MATTER_KEYS)[number], readonly string[]>>>
 
 /** Parses a story's Markdown into blocks. It does not validate or play the script lines. */
-export function parseStoryPage(text: string): Result<StoryPage, StoryErrorInfo> {
+export function parseStoryPage(text: string): Result<ParsedStoryPage, StoryErrorInfo> {
   try {
     return ok(pageOf(text))
   } catch (error) {
@@ -32,7 +32,7 @@ export function parseStoryPage(text: string): Result<StoryPage, StoryErrorInfo> 
   }
 }
 
-function pageOf(source: string): StoryPage {
+function pageOf(source: string): ParsedStoryPage {
   if (source.length > MAX_PAGE_LENGTH)
     throw new StorySyntaxError(
       1,
@@ -84,8 +84,8 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
 }
 
 /** Converts Markdown tokens to blocks. `first` is the line number of the first token. */
-function blocksOf(tokens: readonly Token[], first: number): readonly StoryBlock[] {
-  const blocks: StoryBlock[] = []
+function blocksOf(tokens: readonly Token[], first: number): readonly StoryMarkdownBlock[] {
+  const blocks: StoryMarkdownBlock[] = []
   let line = first
   for (const token of tokens) {
     const block = blockOf(token, line)
@@ -95,7 +95,7 @@ function blocksOf(tokens: readonly Token[], first: number): readonly StoryBlock[
   return blocks
 }
 
-function blockOf(token: Token, line: number): StoryBlock | null {
+function blockOf(token: Token, line: number): StoryMarkdownBlock | null {
   switch (token.type) {
     case 'heading':
       return {
@@ -131,7 +131,7 @@ function blockOf(token: Token, line: number): StoryBlock | null {
   }
 }
 
-function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly ListItem[] {
+function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly StoryListItem[] {
   let line = first
   const read = items.map((item) => {
     const itemLine = line
@@ -147,7 +147,7 @@ function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly Lis
   return read
 }
 
-function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryBlock {
+function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryMarkdownBlock {
   const [, fence] = /^ *(`{3,}|~{3,})/.exec(raw) ?? []
   const [name, ...marks] = lang.trim().split(/\s+/)
   if (fence === undefined) return { kind: 'code', line, text }

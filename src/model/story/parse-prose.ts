@@ -1,11 +1,11 @@
 import type { Token } from 'marked'
 
-import type { Prose, ProseSpan } from './page.ts'
+import type { StoryProse, ProseSpan } from './page.ts'
 
 type SpanStyle = Pick<ProseSpan, 'strong' | 'href'>
 
 /** Converts a paragraph's inline tokens to spans. Raw HTML and images become text, so a story never loads anything. */
-export function parseProse(tokens: readonly Token[]): Prose {
+export function parseProse(tokens: readonly Token[]): StoryProse {
   return mergeSpans(spansOf(tokens, { strong: false, href: null })).flatMap(splitPlaceholders)
 }
 

@@ -2,7 +2,7 @@
  * The values captured by the slots of a pattern such as `has WRITE on disk`. Uppercase words are slots; all others are
  * literal.
  */
-export type SlotValues = readonly string[]
+export type PatternSlotValues = readonly string[]
 
 const MEMBER = /^(n\d{1,2}|the leader)$/
 
@@ -37,7 +37,7 @@ export function splitConditionWords(text: string): readonly string[] | null {
 }
 
 /** Matches words against a pattern and returns the slot values, or null if they do not match. */
-export function matchPattern(pattern: string, words: readonly string[]): SlotValues | null {
+export function matchConditionPattern(pattern: string, words: readonly string[]): PatternSlotValues | null {
   const parts = pattern.split(' ')
   if (parts.length !== words.length) return null
   const slots: string[] = []
@@ -53,7 +53,7 @@ export function matchPattern(pattern: string, words: readonly string[]): SlotVal
 }
 
 /** Substitutes values into a pattern's slots, in order. */
-export function fillPattern(pattern: string, slots: SlotValues): string {
+export function fillConditionPattern(pattern: string, slots: PatternSlotValues): string {
   let next = 0
   return pattern.replaceAll(/[A-Z]{2,}/g, (part) => (part in SLOTS ? (slots[next++] ?? part) : part))
 }
@@ -61,10 +61,14 @@ export function fillPattern(pattern: string, slots: SlotValues): string {
 /**
  * Fills each slot with the first of `words` that fits it, or else with the example value. Used to suggest corrections.
  */
-export function fillPatternFromWords(pattern: string, words: readonly string[], example: SlotValues): string {
+export function fillPatternForSuggestion(
+  pattern: string,
+  words: readonly string[],
+  example: PatternSlotValues,
+): string {
   const left = [...words]
   const slots = pattern.split(' ').filter((part) => part in SLOTS)
-  return fillPattern(
+  return fillConditionPattern(
     pattern,
     slots.map((slot, i) => {
       const at = left.findIndex((word) => SLOTS[slot]?.test(word))
@@ -84,7 +88,7 @@ export function unquote(word: string): string {
  * anything.
  */
 export function fillPatternForScoring(pattern: string, words: readonly string[]): string {
-  return fillPatternFromWords(pattern.replaceAll(/\b(KEY|WORD)\b/g, ''), words, [])
+  return fillPatternForSuggestion(pattern.replaceAll(/\b(KEY|WORD)\b/g, ''), words, [])
 }
 
 /** Returns the similarity of typed words to a phrase from 0 to 1, by edit distance and ignoring stop words. */

@@ -1,10 +1,10 @@
-import { parseMetric, ConditionSyntaxError } from './condition.ts'
-import { memberValue, type CaptionValue } from './caption-value.ts'
-import type { EvalContext } from './eval-context.ts'
+import { parseStoryMetric, ConditionSyntaxError } from './condition.ts'
+import { memberCaptionValue, type CaptionValue } from './caption-value.ts'
+import type { StoryEvalContext } from './eval-context.ts'
 import { splitConditionWords } from './pattern.ts'
 
 /** Evaluates a caption's `{placeholder}` at a given moment of the run. */
-export type PlaceholderEvaluator = (context: EvalContext) => CaptionValue | null
+export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => CaptionValue | null
 
 const MAX_PLACEHOLDER_LENGTH = 200
 
@@ -12,14 +12,17 @@ const MAX_PLACEHOLDER_LENGTH = 200
  * Parses a caption placeholder such as `{leader}`, `{who has color=red}` or `{red}`. `writes` lists the story's writes,
  * as in `color=red`. Throws `ConditionSyntaxError` if it is invalid.
  */
-export function parsePlaceholder(text: string, writes: readonly string[]): PlaceholderEvaluator {
+export function parseCaptionPlaceholder(
+  text: string,
+  writes: readonly string[],
+): CaptionPlaceholderEvaluator {
   if (text.length > MAX_PLACEHOLDER_LENGTH)
     throw new ConditionSyntaxError('this is too long for a placeholder, such as {leader}')
-  if (/^n\d{1,2}$/.test(text)) return () => memberValue(text)
+  if (/^n\d{1,2}$/.test(text)) return () => memberCaptionValue(text)
   if (/^c\d$/.test(text)) return () => ({ kind: 'client', client: text })
   const written = writes.filter((write) => write === text || valueOf(write) === text)
   const [write] = written
-  if (write === undefined) return parseMetric(splitConditionWords(text) ?? []).read
+  if (write === undefined) return parseStoryMetric(splitConditionWords(text) ?? []).read
   if (new Set(written).size > 1)
     throw new ConditionSyntaxError(`{${text}} is the value of two keys: write {${write}}`)
   return ({ moment }) => {

@@ -1,14 +1,14 @@
 import { minorVersionOf } from '../releases/release-name.ts'
-import { highlightLogEnds, highlightVotes, type HighlightTarget } from './highlight-target.ts'
+import { logEndHighlights, voteHighlights, type HighlightTarget } from './highlight-target.ts'
 import type { MemberAtMoment } from './moment.ts'
-import { happenedSinceLastStep, type EvalContext } from './eval-context.ts'
-import type { SlotValues } from './pattern.ts'
+import { happenedSinceLastStoryStep, type StoryEvalContext } from './eval-context.ts'
+import type { PatternSlotValues } from './pattern.ts'
 
 /**
  * A predicate about a member in a story condition, such as `leads`. Uppercase words in its patterns are slots
  * (`pattern.ts`).
  */
-export interface Predicate {
+export interface StoryMemberPredicate {
   /** The singular pattern. `plural` is its plural form, and `past` is used to report that it never happened. */
   readonly singular: string
   readonly plural: string
@@ -18,11 +18,11 @@ export interface Predicate {
   readonly example: string
   /** Set for an instantaneous event, which stays true until the next story step. */
   readonly instant?: true
-  readonly test: (slots: SlotValues) => (context: EvalContext, member: MemberAtMoment) => boolean
+  readonly test: (slots: PatternSlotValues) => (context: StoryEvalContext, member: MemberAtMoment) => boolean
   /** Returns what to highlight, besides the matching members, after a story has waited for this predicate. */
   readonly highlights?: (
-    slots: SlotValues,
-    context: EvalContext,
+    slots: PatternSlotValues,
+    context: StoryEvalContext,
     member: MemberAtMoment,
   ) => readonly HighlightTarget[]
 }
@@ -30,7 +30,7 @@ export interface Predicate {
 /** Highlights a write's entry in a member's log, if the member has it. */
 function highlightEntry(
   write: string | undefined,
-  { moment }: EvalContext,
+  { moment }: StoryEvalContext,
   member: MemberAtMoment,
 ): readonly HighlightTarget[] {
   const entry = moment.entry(write ?? '')
@@ -38,8 +38,8 @@ function highlightEntry(
 }
 
 function highlightDiskEntry(
-  slots: SlotValues,
-  context: EvalContext,
+  slots: PatternSlotValues,
+  context: StoryEvalContext,
   member: MemberAtMoment,
 ): readonly HighlightTarget[] {
   return [{ kind: 'disk', member: member.name }, ...highlightEntry(slots[0], context, member)]
@@ -47,7 +47,7 @@ function highlightDiskEntry(
 
 /** Highlights a member's vote response to a candidate while it is in flight. */
 function highlightVoteResponse(
-  { moment }: EvalContext,
+  { moment }: StoryEvalContext,
   { name }: MemberAtMoment,
   candidate: string | undefined,
 ): readonly HighlightTarget[] {
@@ -57,7 +57,7 @@ function highlightVoteResponse(
 }
 
 /** All member predicates for story conditions, in the order in which they are suggested. */
-export const PREDICATES: readonly Predicate[] = [
+export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
   {
     singular: 'leads',
     means: 'It considers itself the leader, even if stale',
@@ -87,7 +87,7 @@ export const PREDICATES: readonly Predicate[] = [
     example: 'somebody asks for votes',
     instant: true,
     test: () => (context, one) =>
-      happenedSinceLastStep(context, 'campaign', ({ member }) => member === one.name),
+      happenedSinceLastStoryStep(context, 'campaign', ({ member }) => member === one.name),
     highlights: (_, __, { name }) => [{ kind: 'votes', member: name }],
   },
   {
@@ -99,13 +99,13 @@ export const PREDICATES: readonly Predicate[] = [
     test:
       ([whom]) =>
       (context, one) =>
-        happenedSinceLastStep(
+        happenedSinceLastStoryStep(
           context,
           'vote',
           (vote) => vote.member === one.name && vote.candidate === whom && vote.granted,
         ),
     highlights: ([whom = ''], context, voter) => [
-      ...highlightVotes(whom),
+      ...voteHighlights(whom),
       ...highlightVoteResponse(context, voter, whom),
     ],
   },
@@ -117,7 +117,7 @@ export const PREDICATES: readonly Predicate[] = [
     example: 'n3 refuses an older log',
     instant: true,
     test: () => (context, one) =>
-      happenedSinceLastStep(
+      happenedSinceLastStoryStep(
         context,
         'vote',
         (vote) => vote.member === one.name && vote.reason === 'stale-log',
@@ -127,7 +127,7 @@ export const PREDICATES: readonly Predicate[] = [
         .events('vote')
         .findLast((one) => one.member === voter.name && one.reason === 'stale-log')
       const compared = [voter.name, ...(vote === undefined ? [] : [vote.candidate])]
-      return [...highlightLogEnds(...compared), ...highlightVoteResponse(context, voter, vote?.candidate)]
+      return [...logEndHighlights(...compared), ...highlightVoteResponse(context, voter, vote?.candidate)]
     },
   },
   {
@@ -140,13 +140,13 @@ export const PREDICATES: readonly Predicate[] = [
     test:
       ([whom]) =>
       (context, one) =>
-        happenedSinceLastStep(
+        happenedSinceLastStoryStep(
           context,
           'vote',
           (vote) => vote.member === one.name && vote.candidate === whom && !vote.granted,
         ),
     highlights: ([whom = ''], context, voter) => [
-      ...highlightVotes(whom),
+      ...voteHighlights(whom),
       ...highlightVoteResponse(context, voter, whom),
     ],
   },
@@ -176,7 +176,7 @@ export const PREDICATES: readonly Predicate[] = [
     test:
       ([words = '']) =>
       (context, one) =>
-        happenedSinceLastStep(
+        happenedSinceLastStoryStep(
           context,
           'stopped',
           ({ member, why, text }) => member === one.name && why !== 'clean' && text.includes(words),
@@ -237,7 +237,7 @@ export const PREDICATES: readonly Predicate[] = [
     example: 'n3 gets a snapshot',
     instant: true,
     test: () => (context, one) =>
-      happenedSinceLastStep(context, 'snapshot-restored', ({ member }) => member === one.name),
+      happenedSinceLastStoryStep(context, 'snapshot-restored', ({ member }) => member === one.name),
   },
   {
     singular: 'has WRITE in the log',

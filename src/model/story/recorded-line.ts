@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { formatInputLine } from '../input/input-line.ts'
-import { parseInput } from '../input/input-parse.ts'
+import { formatInputAsLabLine } from '../input/input-line.ts'
+import { parseRecordedInput } from '../input/input-parse.ts'
 import type { Input, Name } from '../input/input.ts'
 import { parsePos, formatPos } from '../position-text.ts'
 import { MAX_RUN_MICROS, type Pos } from '../position.ts'
@@ -10,7 +10,7 @@ import { parseLabLine } from '../script/lab-script.ts'
  * A story line that replays a recorded input, such as `at 12.480017s+3 crash n2`. It advances to exactly that step and
  * waits for nothing.
  */
-export interface RecordedLine {
+export interface RecordedInputLine {
   readonly pos: Pos
   /**
    * The input, not yet validated because only the run knows which members exist. Null if the line only advances time.
@@ -19,7 +19,7 @@ export interface RecordedLine {
 }
 
 /** Parses the text after `at`: a position, optionally followed by an input as lab script or as recording JSON. */
-export function parseRecordedLine(text: string): Result<RecordedLine> {
+export function parseRecordedInputLine(text: string): Result<RecordedInputLine> {
   const [, moment = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(text) ?? []
   const pos = parsePos(moment)
   if (!pos.ok) return pos
@@ -30,18 +30,18 @@ export function parseRecordedLine(text: string): Result<RecordedLine> {
 }
 
 /** Validates the input of an `at` line. `members` lists the names it may refer to. */
-export function readRecordedLineInput(rawInput: unknown, members: readonly Name[]): Result<Input> {
-  return parseInput(rawInput, 'it', members)
+export function validateRecordedLineInput(rawInput: unknown, members: readonly Name[]): Result<Input> {
+  return parseRecordedInput(rawInput, 'it', members)
 }
 
 /**
- * Formats an `at` line; the inverse of `parseRecordedLine`. Uses lab script if it round-trips exactly, and JSON
+ * Formats an `at` line; the inverse of `parseRecordedInputLine`. Uses lab script if it round-trips exactly, and JSON
  * otherwise.
  */
-export function formatRecordedLine(pos: Pos, input: Input | null = null): string {
+export function formatRecordedInputLine(pos: Pos, input: Input | null = null): string {
   const at = `at ${formatPos(pos)}`
   if (input === null) return at
-  const words = formatInputLine(input)
+  const words = formatInputAsLabLine(input)
   const reparsed = words === null || /[#'"]/.test(words) ? null : inputOf(words)
   if (reparsed?.ok === true && fieldsOf(reparsed.value) === fieldsOf(input)) return `${at} ${words}`
   // Use a Unicode escape for quotes inside strings, because the comment scanner would take them as the end of the

@@ -1,38 +1,38 @@
-import { parseMicros } from '../position-text.ts'
+import { parseDurationToMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
-import { SETTING_KEYS } from '../recording/settings.ts'
-import { parseLabLine, type LabLine } from '../script/lab-script.ts'
-import { literalText } from '../script/lab-words.ts'
-import { parseCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
-import { StorySyntaxError, type ScriptLine } from './page.ts'
-import { parseRecordedLine, type RecordedLine } from './recorded-line.ts'
+import { CLUSTER_SETTING_KEYS } from '../recording/settings.ts'
+import { parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
+import { labWordToLiteral } from '../script/lab-words.ts'
+import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
+import { StorySyntaxError, type LabBlockLine } from './page.ts'
+import { parseRecordedInputLine, type RecordedInputLine } from './recorded-line.ts'
 import {
   parseHighlightDirective,
-  parseSideView,
-  SIDE_VIEW_EXAMPLES,
+  parseStorySideView,
+  SHOW_DIRECTIVE_EXAMPLES,
   type HighlightDirective,
-  type SideView,
+  type StorySideViewSpec,
 } from './side-view.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
-export type StoryAction =
-  | { readonly kind: 'lab'; readonly line: LabLine }
+export type StoryLineAction =
+  | { readonly kind: 'lab'; readonly line: LabScriptLine }
   | { readonly kind: 'set'; readonly assignment: string }
   /** Fixes the page's seed, so that no other seeds are tried. */
   | { readonly kind: 'seed'; readonly seed: number }
-  | ({ readonly kind: 'at' } & RecordedLine)
+  | ({ readonly kind: 'at' } & RecordedInputLine)
   | { readonly kind: 'wait' | 'check' | 'goal'; readonly condition: StoryCondition }
-  | { readonly kind: 'show'; readonly shown: SideView }
+  | { readonly kind: 'show'; readonly shown: StorySideViewSpec }
   | { readonly kind: 'light'; readonly highlight: HighlightDirective }
   /** Lets the user change a setting in an exercise. */
   | { readonly kind: 'free'; readonly setting: string }
   /** Schedules a line to run a given time after the user starts the exercise. */
-  | { readonly kind: 'later'; readonly after: SimMicros; readonly line: LabLine }
+  | { readonly kind: 'later'; readonly after: SimMicros; readonly line: LabScriptLine }
 
 export interface ParsedStoryLine {
   readonly text: string
   readonly line: number
-  readonly action: StoryAction
+  readonly action: StoryLineAction
   /** Whether the line is marked `# decides`, meaning that some condition must fail if it is removed. */
   readonly decides: boolean
 }
@@ -41,7 +41,7 @@ export interface ParsedStoryLine {
 const LAB_WAIT_FORMS = /^wait until (leader|healthy|committed)$/
 
 /** Parses one line of a `lab` block, or returns null for a comment. Throws `StorySyntaxError` if it is invalid. */
-export function parseStoryLine({ text: typed, line }: ScriptLine): ParsedStoryLine | null {
+export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
   const text = withoutComment(typed)
   if (text === '') return null
   try {
@@ -51,34 +51,37 @@ export function parseStoryLine({ text: typed, line }: ScriptLine): ParsedStoryLi
   }
 }
 
-function actionOf(text: string, line: number): StoryAction {
+function actionOf(text: string, line: number): StoryLineAction {
   const [verb = '', ...words] = text.split(/\s+/)
   const rest = words.join(' ')
   if (verb === 'wait' && words[0] === 'until' && !LAB_WAIT_FORMS.test(text))
-    return { kind: 'wait', condition: parseCondition(words.slice(1).join(' ')) }
+    return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
   // A user's run has no script lines to measure from.
   if (verb === 'goal' && /(^| )seconds since /.test(rest))
     throw new StorySyntaxError(line, 'a goal cannot ask for "seconds since": name what has to be true')
-  if (verb === 'check' || verb === 'goal') return { kind: verb, condition: parseCondition(rest) }
+  if (verb === 'check' || verb === 'goal') return { kind: verb, condition: parseStoryCondition(rest) }
   if (verb === 'set' && rest.startsWith('seed=')) {
     const seed = /^seed=\d+$/.test(rest) ? Number(rest.slice('seed='.length)) : NaN
     if (Number.isSafeInteger(seed)) return { kind: 'seed', seed }
     throw new StorySyntaxError(line, 'a seed is a whole number, like this: set seed=12')
   }
   if (verb === 'at') {
-    const recorded = parseRecordedLine(text.slice(verb.length).trim())
+    const recorded = parseRecordedInputLine(text.slice(verb.length).trim())
     if (recorded.ok) return { kind: 'at', ...recorded.value }
     throw new StorySyntaxError(line, recorded.error)
   }
   if (verb === 'set') return { kind: 'set', assignment: rest }
   if (verb === 'free') {
-    if (SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
+    if (CLUSTER_SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
     throw new StorySyntaxError(line, `"${rest}" is not a setting that can be free. Example: free preVote`)
   }
   if (verb === 'show') {
-    const shown = parseSideView(words)
+    const shown = parseStorySideView(words)
     if (shown !== null) return { kind: 'show', shown }
-    throw new StorySyntaxError(line, `"${rest}" cannot be shown: there are ${SIDE_VIEW_EXAMPLES.join(', ')}`)
+    throw new StorySyntaxError(
+      line,
+      `"${rest}" cannot be shown: there are ${SHOW_DIRECTIVE_EXAMPLES.join(', ')}`,
+    )
   }
   if (verb === 'light') {
     const highlight = parseHighlightDirective(words)
@@ -89,7 +92,7 @@ function actionOf(text: string, line: number): StoryAction {
     )
   }
   if (verb === 'after') {
-    const after = parseMicros(words[0] ?? '')
+    const after = parseDurationToMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')
     if (!after.ok) throw new StorySyntaxError(line, 'usage: after 6m restart n2')
     return { kind: 'later', after: after.value, line: labLine(later, line) }
@@ -97,7 +100,7 @@ function actionOf(text: string, line: number): StoryAction {
   return { kind: 'lab', line: labLine(text, line) }
 }
 
-function labLine(text: string, line: number): LabLine {
+function labLine(text: string, line: number): LabScriptLine {
   const parsed = parseLabLine(text, line)
   if (!parsed.ok) throw new StorySyntaxError(line, parsed.error)
   return parsed.value
@@ -117,9 +120,9 @@ function withoutComment(text: string): string {
 }
 
 /** Returns the write made by an `etcdctl put` line as the log shows it, such as `color=red`. Null for other lines. */
-export function extractWrite({ action }: ParsedStoryLine): string | null {
+export function extractPutKeyValue({ action }: ParsedStoryLine): string | null {
   if (action.kind !== 'lab' || action.line.action.kind !== 'etcdctl') return null
-  const words = action.line.action.argv.map(literalText)
+  const words = action.line.action.argv.map(labWordToLiteral)
   const [key, value] = words.slice(words.indexOf('put') + 1).filter((word) => word?.startsWith('--') !== true)
   return words.includes('put') && key != null && value != null ? `${key}=${value}` : null
 }

@@ -3,7 +3,7 @@ import type { Name } from '../input/input.ts'
 import type { Recording } from '../recording/recording.ts'
 
 /** A pair of values: one from the story's main run and one from its comparison run. */
-export type RunPair<T> = readonly [own: T, beside: T]
+export type ComparedValuePair<T> = readonly [own: T, beside: T]
 
 /** A comparison run at one story step: the same actions at the same times, in a cluster with different settings. */
 export interface SideBySideRun {
@@ -13,7 +13,7 @@ export interface SideBySideRun {
   /** The resulting differences so far, most significant first. */
   readonly differences: readonly RunDifference[]
   /** Whether each run has violated an invariant so far. */
-  readonly violated: RunPair<boolean>
+  readonly violated: ComparedValuePair<boolean>
 }
 
 export type RunDifference =
@@ -21,14 +21,18 @@ export type RunDifference =
       readonly kind: 'told'
       readonly client: Name
       readonly command: string
-      readonly is: RunPair<ClientOutput>
+      readonly is: ComparedValuePair<ClientOutput>
     }
   /** A key's value differs, considering only the members that are up in both runs. */
-  | { readonly kind: 'key'; readonly key: string; readonly is: RunPair<readonly ValueHolders[]> }
-  | { readonly kind: 'down'; readonly is: RunPair<readonly Name[]> }
+  | {
+      readonly kind: 'key'
+      readonly key: string
+      readonly is: ComparedValuePair<readonly MembersWithValue[]>
+    }
+  | { readonly kind: 'down'; readonly is: ComparedValuePair<readonly Name[]> }
   | {
       readonly kind: 'leads'
-      readonly is: RunPair<readonly { readonly name: Name; readonly term: number }[]>
+      readonly is: ComparedValuePair<readonly { readonly name: Name; readonly term: number }[]>
     }
 
 /** The response that a client has received so far. */
@@ -41,7 +45,7 @@ export interface ClientOutput {
 }
 
 /** The members that hold a given value for a key. A null value means that they lack the key. */
-export interface ValueHolders {
+export interface MembersWithValue {
   readonly members: readonly Name[]
   readonly value: string | null
 }

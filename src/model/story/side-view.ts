@@ -1,4 +1,4 @@
-import { matchPattern } from './pattern.ts'
+import { matchConditionPattern } from './pattern.ts'
 
 /** The views that a story can show next to the stage, in suggestion order. Uppercase words are slots (`pattern.ts`). */
 const SIDE_VIEW_PATTERNS = [
@@ -25,7 +25,7 @@ const SIDE_VIEW_PATTERNS = [
 ] as const
 
 /** The view that a story's `show` line places next to the stage, such as `{ view: 'ends', args: ['n1', 'n3'] }`. */
-export interface SideView {
+export interface StorySideViewSpec {
   readonly view: string
   /** The view's arguments: member names or a key. */
   readonly args: readonly string[]
@@ -33,18 +33,18 @@ export interface SideView {
   readonly isDefault?: true
 }
 
-export const DEFAULT_SIDE_VIEW: SideView = { view: 'log', args: [], isDefault: true }
+export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'log', args: [], isDefault: true }
 
 /** Parses the arguments of a `show` line, or returns null for an unknown view. */
-export function parseSideView(words: readonly string[]): SideView | null {
+export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
   for (const pattern of SIDE_VIEW_PATTERNS) {
-    const args = matchPattern(pattern, words)
+    const args = matchConditionPattern(pattern, words)
     if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
   }
   return null
 }
 
-export const SIDE_VIEW_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>
+export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>
   one.replace('KEY', 'color').replace('MEMBER', 'n1').replace('MEMBER', 'n3'),
 )
 

@@ -8,10 +8,10 @@ export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'e
 
 /**
  * A reference to a story in a URL, such as `#scene=figure-8` or `#drill=3`. For the kind `story`, the page is
- * user-written and `id` is its text, encoded by `encodeLinkText`. Whether a built-in page exists is known only once the
+ * user-written and `id` is its text, encoded by `compressTextForUrl`. Whether a built-in page exists is known only once the
  * guide has loaded.
  */
-export interface StorySource {
+export interface StoryUrlRef {
   readonly kind: StoryKind
   readonly id: string
   /**
@@ -24,28 +24,28 @@ export interface StorySource {
 /** The name of the bug catalog page, which lists the bugs in each etcd release and is not played. */
 export const BUG_CATALOG_PAGE = 'bugs'
 
-export function isBugCatalog({ kind, id }: StorySource): boolean {
+export function isBugCatalog({ kind, id }: StoryUrlRef): boolean {
   return kind === 'scene' && id === BUG_CATALOG_PAGE
 }
 
 /** Returns a story's file name in `guide/en`, without `.md`. Empty for a user-written story. */
-export function sourceToPageName({ kind, id }: StorySource): string {
+export function storyRefToPageName({ kind, id }: StoryUrlRef): string {
   return kind === 'story' ? '' : PREFIXES[kind] + id
 }
 
 /** Returns the URL reference for a built-in page name. */
-export function pageNameToSource(name: string): StorySource {
+export function pageNameToStoryRef(name: string): StoryUrlRef {
   const kinds = Object.keys(PREFIXES) as readonly (keyof typeof PREFIXES)[]
   const kind = kinds.find((one) => name.startsWith(PREFIXES[one])) ?? 'scene'
   return { kind, id: name.slice(PREFIXES[kind].length) }
 }
 
 /** Returns the name of the guide page that a link such as `later-term.md` points to, or null for an external link. */
-export function linkedPageName(href: string): string | null {
+export function guidePageNameFromHref(href: string): string | null {
   return /^([\w-]+)\.md(#.*)?$/.exec(href)?.[1] ?? null
 }
 
 /** Returns a unique key for a story. It includes the kind, because a scene and an exercise can share an ID. */
-export function storyKey({ kind, id }: StorySource): string {
+export function storyKey({ kind, id }: StoryUrlRef): string {
   return `${kind}:${id}`
 }

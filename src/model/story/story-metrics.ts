@@ -1,19 +1,19 @@
 import { quorumSize } from '../../base/quorum.ts'
-import type { LogPoint } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../pb/raft-state.ts'
 import {
-  codeValue,
-  countValue,
-  entryIndexValue,
-  kilobytesValue,
-  memberValue,
-  numberValue,
-  secondsValue,
-  termValue,
+  codeCaptionValue,
+  countCaptionValue,
+  entryIndexCaptionValue,
+  kilobytesCaptionValue,
+  memberCaptionValue,
+  numberCaptionValue,
+  secondsCaptionValue,
+  termCaptionValue,
   type CaptionValue,
 } from './caption-value.ts'
 import type { RunMoment, MemberAtMoment } from './moment.ts'
-import type { EvalContext } from './eval-context.ts'
-import type { SlotValues } from './pattern.ts'
+import type { StoryEvalContext } from './eval-context.ts'
+import type { PatternSlotValues } from './pattern.ts'
 
 /** A value that a story can read from its run, in captions (`{term of n3}`) and in conditions (`term of n3 > 2`). */
 export interface StoryMetric {
@@ -22,18 +22,18 @@ export interface StoryMetric {
   readonly isNumeric?: false
   readonly example: string
   /** Evaluates the metric, or returns null if it has no value at this moment. */
-  readonly read: (context: EvalContext, slots: SlotValues) => CaptionValue | null
+  readonly read: (context: StoryEvalContext, slots: PatternSlotValues) => CaptionValue | null
 }
 
 function integerValue(n: number | null | undefined): CaptionValue | null {
-  return numberValue(n ?? undefined)
+  return numberCaptionValue(n ?? undefined)
 }
 
-function memberOf({ moment }: EvalContext, name = ''): MemberAtMoment | null {
+function memberOf({ moment }: StoryEvalContext, name = ''): MemberAtMoment | null {
   return name === 'the leader' ? moment.leader : moment.member(name)
 }
 
-function logEntry({ moment }: EvalContext, write = ''): LogPoint | null {
+function logEntry({ moment }: StoryEvalContext, write = ''): TermAndIndex | null {
   return moment.entry(write)
 }
 
@@ -41,13 +41,13 @@ function wins(m: RunMoment): readonly { readonly id: number; readonly at: number
   return m.events('election').filter(({ result, pre }) => result === 'won' && !pre)
 }
 
-function voteSeconds({ moment }: EvalContext): CaptionValue | null {
+function voteSeconds({ moment }: StoryEvalContext): CaptionValue | null {
   const [before, won] = [wins(moment).at(-2), wins(moment).at(-1)]
   const campaign = moment.events('campaign').find(({ id }) => id > (before?.id ?? -1))
-  return won === undefined || campaign === undefined ? null : secondsValue(won.at - campaign.at)
+  return won === undefined || campaign === undefined ? null : secondsCaptionValue(won.at - campaign.at)
 }
 
-function newestSnapshot({ moment }: EvalContext, name: string | undefined): number | undefined {
+function newestSnapshot({ moment }: StoryEvalContext, name: string | undefined): number | undefined {
   return moment.events('snapshot-saved').findLast(({ member }) => member === name)?.index
 }
 
@@ -64,31 +64,31 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     pattern: 'leader',
     isNumeric: false,
     example: 'leader',
-    read: ({ moment }) => memberValue(moment.leader?.name),
+    read: ({ moment }) => memberCaptionValue(moment.leader?.name),
   },
   {
     pattern: 'candidate',
     isNumeric: false,
     example: 'candidate',
-    read: ({ moment }) => memberValue(moment.events('campaign').at(-1)?.member),
+    read: ({ moment }) => memberCaptionValue(moment.events('campaign').at(-1)?.member),
   },
   {
     pattern: 'voters',
     example: 'voters',
     read: ({ moment }) =>
-      countValue(moment.members.filter(({ membership }) => membership === 'voter').length),
+      countCaptionValue(moment.members.filter(({ membership }) => membership === 'voter').length),
   },
   {
     pattern: 'quorum',
     example: 'quorum',
     read: ({ moment }) =>
-      countValue(quorumSize(moment.members.filter(({ membership }) => membership === 'voter').length)),
+      countCaptionValue(quorumSize(moment.members.filter(({ membership }) => membership === 'voter').length)),
   },
   {
     pattern: 'votes of MEMBER',
     example: 'votes of n4',
     read: (context, [name]) =>
-      countValue(
+      countCaptionValue(
         context.moment.events('tally').findLast(({ member }) => member === memberOf(context, name)?.name)
           ?.grants,
       ),
@@ -96,35 +96,35 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   {
     pattern: 'leaders so far',
     example: 'leaders so far',
-    read: ({ moment }) => countValue(wins(moment).length),
+    read: ({ moment }) => countCaptionValue(wins(moment).length),
   },
   {
     pattern: 'elections in vain',
     example: 'elections in vain',
     read: ({ moment }) =>
-      countValue(
+      countCaptionValue(
         Math.max(
           0,
           moment.events('campaign').filter(({ type }) => type !== 'pre').length - wins(moment).length,
         ),
       ),
   },
-  { pattern: 'term', example: 'term', read: ({ moment }) => termValue(moment.leader?.term) },
+  { pattern: 'term', example: 'term', read: ({ moment }) => termCaptionValue(moment.leader?.term) },
   {
     pattern: 'term of MEMBER',
     example: 'term of n3',
-    read: (context, [name]) => termValue(memberOf(context, name)?.term),
+    read: (context, [name]) => termCaptionValue(memberOf(context, name)?.term),
   },
   {
     pattern: 'term of WRITE',
     example: 'term of color=red',
-    read: (context, [write]) => termValue(logEntry(context, write)?.term),
+    read: (context, [write]) => termCaptionValue(logEntry(context, write)?.term),
   },
   { pattern: 'seconds of the vote', example: 'seconds of the vote', read: voteSeconds },
   {
     pattern: 'seconds without a leader',
     example: 'seconds without a leader',
-    read: ({ leaderless }) => secondsValue(leaderless ?? undefined),
+    read: ({ leaderless }) => secondsCaptionValue(leaderless ?? undefined),
   },
   {
     pattern: 'revision',
@@ -139,7 +139,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   {
     pattern: 'entry of WRITE',
     example: 'entry of color=red',
-    read: (context, [write]) => entryIndexValue(logEntry(context, write)),
+    read: (context, [write]) => entryIndexCaptionValue(logEntry(context, write)),
   },
   {
     pattern: 'first entry of MEMBER',
@@ -149,7 +149,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   {
     pattern: 'last entry of MEMBER',
     example: 'last entry of n1',
-    read: (context, [name]) => entryIndexValue(memberOf(context, name)?.last),
+    read: (context, [name]) => entryIndexCaptionValue(memberOf(context, name)?.last),
   },
   {
     pattern: 'end of MEMBER',
@@ -170,13 +170,13 @@ export const STORY_METRICS: readonly StoryMetric[] = [
   {
     pattern: 'log files of MEMBER',
     example: 'log files of n1',
-    read: (context, [name]) => countValue(memberOf(context, name)?.logFiles.length),
+    read: (context, [name]) => countCaptionValue(memberOf(context, name)?.logFiles.length),
   },
   {
     pattern: 'newest log file of MEMBER',
     isNumeric: false,
     example: 'newest log file of n1',
-    read: (context, [name]) => codeValue(memberOf(context, name)?.logFiles.at(-1)?.split('/').at(-1)),
+    read: (context, [name]) => codeCaptionValue(memberOf(context, name)?.logFiles.at(-1)?.split('/').at(-1)),
   },
   {
     pattern: 'first entry of the newest log file of MEMBER',
@@ -187,7 +187,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     pattern: 'snapshots of MEMBER',
     example: 'snapshots of n1',
     read: ({ moment }, [name]) =>
-      countValue(moment.events('snapshot-saved').filter(({ member }) => member === name).length),
+      countCaptionValue(moment.events('snapshot-saved').filter(({ member }) => member === name).length),
   },
   {
     pattern: 'last entry in the snapshot of MEMBER',
@@ -198,7 +198,9 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     pattern: 'cluster version',
     example: 'cluster version',
     read: ({ moment }) =>
-      numberValue(moment.leader?.clusterVersion == null ? undefined : Number(moment.leader.clusterVersion)),
+      numberCaptionValue(
+        moment.leader?.clusterVersion == null ? undefined : Number(moment.leader.clusterVersion),
+      ),
   },
 ]
 
@@ -208,5 +210,5 @@ function logEndValue(member: MemberAtMoment | null): CaptionValue | null {
 
 /** Returns a member's db size or free space in kB, or null if the member is down. */
 function dbSizeValue(member: MemberAtMoment | null, what: 'bytes' | 'free'): CaptionValue | null {
-  return member === null || member.status === 'down' ? null : kilobytesValue(member.db[what])
+  return member === null || member.status === 'down' ? null : kilobytesCaptionValue(member.db[what])
 }

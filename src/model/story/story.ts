@@ -4,9 +4,9 @@ import type { Recording } from '../recording/recording.ts'
 import type { SideBySideRun } from './side-by-side.ts'
 import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
-import type { Prose } from './page.ts'
-import type { SideView } from './side-view.ts'
-import type { ConditionSyntax } from './condition-syntax.ts'
+import type { StoryProse } from './page.ts'
+import type { StorySideViewSpec } from './side-view.ts'
+import type { StoryConditionAst } from './condition-syntax.ts'
 
 /** The result of playing a story, as plain data: its recorded runs, and its captions with their positions in them. */
 export interface PlayedStory {
@@ -15,7 +15,7 @@ export interface PlayedStory {
   readonly next: readonly string[]
   /** The seed with which the story was played. */
   readonly seed: number
-  readonly runs: readonly PlayedRun[]
+  readonly runs: readonly PlayedStoryRun[]
   readonly steps: readonly StoryStep[]
   /** The exercise to solve, or null for a story that is only watched. */
   readonly task: StoryExercise | null
@@ -23,12 +23,12 @@ export interface PlayedStory {
   readonly beforeTask?: true
 }
 
-export interface PlayedRun {
+export interface PlayedStoryRun {
   readonly recording: Recording
-  readonly lines: readonly PlayedLine[]
+  readonly lines: readonly PlayedScriptLine[]
 }
 
-export interface PlayedLine {
+export interface PlayedScriptLine {
   readonly text: string
   /** The line number in the page. */
   readonly line: number
@@ -40,20 +40,20 @@ export interface PlayedLine {
 }
 
 /** A story caption, with the run and position that it describes. */
-export interface StoryCaption {
+export interface PlayedStoryCaption {
   /** The source line number of the caption's first paragraph. */
   readonly line: number
   /** The index into the story's `runs`. */
   readonly run: number
   readonly pos: Pos
-  readonly say: Prose
-  readonly note: Prose | null
+  readonly say: StoryProse
+  readonly note: StoryProse | null
   /** Additional paragraphs, for reading only. */
-  readonly more: readonly Prose[]
+  readonly more: readonly StoryProse[]
   /** The value of each placeholder, keyed by the text in braces. Null if the run has no value for it. */
   readonly values: CaptionValues
   readonly highlights: readonly HighlightTarget[]
-  readonly sideView: SideView
+  readonly sideView: StorySideViewSpec
   /** The earliest position on the way here at which the previous caption may be false. Null if this run had none. */
   readonly previousExpiresAt: Pos | null
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
@@ -62,8 +62,8 @@ export interface StoryCaption {
   readonly checks: readonly string[]
 }
 
-export interface StoryStep extends StoryCaption {
-  readonly chapter: Prose | null
+export interface StoryStep extends PlayedStoryCaption {
+  readonly chapter: StoryProse | null
   /** The answers to this step's quiz question. Empty if it has none. */
   readonly answers: readonly StoryBranch[]
   /** Follow-up questions that the user can explore. */
@@ -72,18 +72,18 @@ export interface StoryStep extends StoryCaption {
 
 export interface StoryBranch {
   readonly line: number
-  readonly prose: Prose
+  readonly prose: StoryProse
   readonly right: boolean | null
   /** The branch's captions. Empty if the main story continues with this answer. */
-  readonly captions: readonly StoryCaption[]
+  readonly captions: readonly PlayedStoryCaption[]
 }
 
 export interface StoryExercise {
   /** The parts of all goals, in order. */
   readonly goals: readonly GoalText[]
-  readonly hints: readonly Prose[]
+  readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
-  readonly solved: readonly Prose[]
+  readonly solved: readonly StoryProse[]
   /** The position at which the user takes over. In a drill, this is when the alert fires. */
   readonly begins: Pos
   readonly alert: string | null
@@ -94,7 +94,7 @@ export interface StoryExercise {
 }
 
 /** A line scheduled with `after` that is due at this position of an exercise. */
-export interface DueLine {
+export interface DueScriptLine {
   readonly pos: Pos
   readonly text: string
 }
@@ -102,11 +102,11 @@ export interface DueLine {
 /** A goal's condition as written, such as `n4 leads`, and its syntax tree for translation. */
 export interface GoalText {
   readonly text: string
-  readonly syntax: ConditionSyntax
+  readonly syntax: StoryConditionAst
 }
 
 /** The result of grading a user's run of an exercise. */
-export interface Grade {
+export interface ExerciseGrade {
   readonly title: string
   /** With `begins`, copied from the exercise. */
   readonly goals: readonly GoalText[]
@@ -135,7 +135,7 @@ export function recordingStartsWith(run: Recording, start: Recording): boolean {
 }
 
 /** Returns whether the user acted before the exercise began, which would prevent the failure rather than fix it. */
-export function actsBeforeStart(run: Recording, start: Recording, begins: Pos): boolean {
+export function actedBeforeExerciseStart(run: Recording, start: Recording, begins: Pos): boolean {
   return (run.inputs[start.inputs.length]?.pos.at ?? Infinity) < begins.at
 }
 
@@ -143,7 +143,7 @@ export function actsBeforeStart(run: Recording, start: Recording, begins: Pos): 
  * Returns the part of a story that contains the given step. An exercise is the last step; the steps before it form a
  * story of their own.
  */
-export function storyPartAt(story: PlayedStory, stepIndex: number): PlayedStory {
+export function storyPartContainingStep(story: PlayedStory, stepIndex: number): PlayedStory {
   const { task, steps } = story
   if (task === null || steps.length === 1) return story
   return stepIndex >= steps.length - 1
@@ -152,7 +152,7 @@ export function storyPartAt(story: PlayedStory, stepIndex: number): PlayedStory 
 }
 
 /** Returns all captions of a story in order: each step, followed by those of its answers and follow-up questions. */
-export function allCaptions({ steps }: PlayedStory): readonly StoryCaption[] {
+export function allStoryCaptions({ steps }: PlayedStory): readonly PlayedStoryCaption[] {
   return steps.flatMap((step) => [
     step,
     ...[...step.answers, ...step.asides].flatMap(({ captions }) => captions),

@@ -1,24 +1,24 @@
 import type { MemberAtMoment } from './moment.ts'
-import { isCurrentMember, type EvalContext } from './eval-context.ts'
-import type { SubjectSyntax } from './condition-syntax.ts'
+import { isCurrentMember, type StoryEvalContext } from './eval-context.ts'
+import type { ConditionSubjectAst } from './condition-syntax.ts'
 
 /** The subject of a story condition, such as `everybody` or `n1 n2`, with the words that follow it. */
 export interface ConditionSubject {
   readonly rest: readonly string[]
-  readonly syntax: SubjectSyntax
+  readonly syntax: ConditionSubjectAst
   /** Whether the subject takes a plural verb (`lead` rather than `leads`). */
   readonly isPlural: boolean
   readonly isSomebody: boolean
-  readonly holds: (context: EvalContext, predicate: (member: MemberAtMoment) => boolean) => boolean
+  readonly holds: (context: StoryEvalContext, predicate: (member: MemberAtMoment) => boolean) => boolean
   /** Returns whether the subject refers to this member. Always true if it names no particular members. */
-  readonly refersTo: (context: EvalContext, member: MemberAtMoment) => boolean
+  readonly refersTo: (context: StoryEvalContext, member: MemberAtMoment) => boolean
 }
 
 const MEMBER = /^n\d{1,2}$/
 const ANY = { isPlural: false, isSomebody: false, refersTo: () => true }
 
 /** Parses the subject at the start of a condition, or returns null if there is none. */
-export function parseSubject(words: readonly string[]): ConditionSubject | null {
+export function parseConditionSubject(words: readonly string[]): ConditionSubject | null {
   const [first = ''] = words
   const rest = words.slice(1)
   if (first === 'somebody')

@@ -1,17 +1,17 @@
-import { pageNameToSource, type StorySource } from './source.ts'
+import { pageNameToStoryRef, type StoryUrlRef } from './source.ts'
 
 /** A location in a story: the story and the 0-based index of a step. */
-export interface StoryLocation {
-  readonly source: StorySource
+export interface StoryStepRef {
+  readonly source: StoryUrlRef
   readonly step: number
 }
 
-function scene(name: string): StoryLocation {
-  return { source: pageNameToSource(name), step: 0 }
+function scene(name: string): StoryStepRef {
+  return { source: pageNameToStoryRef(name), step: 0 }
 }
 
 /** Creates a location in a lesson. `step` is 1-based, as in URLs. */
-function lesson(id: string, step: number): StoryLocation {
+function lesson(id: string, step: number): StoryStepRef {
   return { source: { kind: 'lesson', id }, step: step - 1 }
 }
 
@@ -66,6 +66,6 @@ export const GLOSSARY_TERMS = {
   'main-sub-type': scene('two-trees'),
   'tree-index': scene('two-trees'),
   ok: lesson('the-life-of-a-write', 8),
-} as const satisfies Readonly<Record<string, StoryLocation | null>>
+} as const satisfies Readonly<Record<string, StoryStepRef | null>>
 
-export type TermId = keyof typeof GLOSSARY_TERMS
+export type GlossaryTermId = keyof typeof GLOSSARY_TERMS

@@ -1,15 +1,15 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { comparePos, type Pos } from '../position.ts'
-import { defaultConfig } from '../recording/config.ts'
+import { defaultClusterConfig } from '../recording/config.ts'
 import type { RecordedInput, Recording } from '../recording/recording.ts'
 import { configToSetLines } from '../recording/setting-lines.ts'
-import { applyAssignment } from '../recording/settings.ts'
+import { applyKeyValueSetting } from '../recording/settings.ts'
 import type { AssignmentScript } from './assignment.ts'
-import { formatRecordedLine } from './recorded-line.ts'
-import { formatAuthorStats, type SolutionStats } from './solution-stats.ts'
+import { formatRecordedInputLine } from './recorded-line.ts'
+import { formatAuthorSolutionStats, type SolutionStats } from './solution-stats.ts'
 
 /** The maximum lengths of user-written text in a generated page. */
-export const MAX_TEXT_LENGTHS = { title: 60, words: 200 } as const
+export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, words: 200 } as const
 
 export interface AssignmentPageOptions {
   /** Formats the sentence that says an alert is firing, including the space that follows it. */
@@ -30,15 +30,17 @@ export interface UserCaption {
 }
 
 /** Returns the `set` lines that recreate a run's seed and cluster config, or an error if no such lines exist. */
-export function clusterSetupLines({
+export function clusterSetupScriptLines({
   seed,
   config,
 }: Pick<Recording, 'seed' | 'config'>): Result<readonly string[]> {
   // Always pin the release, so that a shared page means the same after the default release changes.
-  let current = defaultConfig(3, config.release)
+  let current = defaultClusterConfig(3, config.release)
   const lines = [`set release=${config.release}`, ...configToSetLines(config, current)]
   for (const line of lines) {
-    const next = /^set [^\s#'"]+$/.test(line) ? applyAssignment(current, line.slice('set '.length)) : null
+    const next = /^set [^\s#'"]+$/.test(line)
+      ? applyKeyValueSetting(current, line.slice('set '.length))
+      : null
     if (next?.ok === true) current = next.value
   }
   const other = Object.entries(config).find(
@@ -51,12 +53,12 @@ export function clusterSetupLines({
       )
 }
 
-export function inputsToLines(inputs: readonly RecordedInput[]): readonly string[] {
-  return inputs.map(({ pos, input }) => formatRecordedLine(pos, input))
+export function inputsToScriptLines(inputs: readonly RecordedInput[]): readonly string[] {
+  return inputs.map(({ pos, input }) => formatRecordedInputLine(pos, input))
 }
 
 /** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
-export function formatAssignmentPage(
+export function formatAssignmentMarkdown(
   script: AssignmentScript,
   { formatAlert, title, assignment, description, includesSolution, stats }: AssignmentPageOptions,
 ): string {
@@ -64,13 +66,13 @@ export function formatAssignmentPage(
   const alertText = alert === null || covered ? '' : formatAlert(`\`${alert}\``)
   const head = [
     ...(alert !== null && covered ? [`alert: ${alert}`] : []),
-    ...(stats === null ? [] : [formatAuthorStats(stats)]),
+    ...(stats === null ? [] : [formatAuthorSolutionStats(stats)]),
   ]
   return pageOf([
-    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_TEXT_LENGTHS.title)}`,
+    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`,
     block('lab', [...beginning, ...(covered && alert === null ? ['show only clients'] : []), `goal ${goal}`]),
-    alertText + escapeMarkdown(assignment, MAX_TEXT_LENGTHS.words),
-    escapeMarkdown(description, MAX_TEXT_LENGTHS.words),
+    alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.words),
+    escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.words),
     includesSolution ? block('lab solution', solution) : '',
   ])
 }
@@ -79,14 +81,14 @@ export function formatAssignmentPage(
  * Generates a story page from a run, with one step per caption, ending at the last. Captions at the same position share
  * a step.
  */
-export function formatCaptionedPage(
+export function recordingToStoryMarkdown(
   run: Recording,
   title: string,
   captions: readonly UserCaption[],
 ): Result<string> {
-  const cluster = clusterSetupLines(run)
+  const cluster = clusterSetupScriptLines(run)
   if (!cluster.ok) return cluster
-  const parts = [`# ${escapeMarkdown(title, MAX_TEXT_LENGTHS.title)}`]
+  const parts = [`# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`]
   let before: Pos | null = null
   let done = 0
   for (const { pos, text } of captions.toSorted((a, b) => comparePos(a.pos, b.pos))) {
@@ -95,12 +97,12 @@ export function formatCaptionedPage(
       done += inputs.length
       const lines = [
         ...(before === null ? cluster.value : []),
-        ...inputsToLines(inputs),
-        formatRecordedLine(pos),
+        ...inputsToScriptLines(inputs),
+        formatRecordedInputLine(pos),
       ]
       parts.push(block('lab', lines))
     }
-    parts.push(escapeMarkdown(text, MAX_TEXT_LENGTHS.words))
+    parts.push(escapeMarkdown(text, MAX_AUTHORED_TEXT_LENGTHS.words))
     before = pos
   }
   return ok(pageOf(parts))

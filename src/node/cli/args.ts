@@ -1,7 +1,7 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { SAFETY_RULES, type SafetyRule } from '../../model/recording/config.ts'
 import { isSafetyRule } from '../../model/recording/settings.ts'
-import { parseRelease, type Release } from '../../model/releases/releases.ts'
+import { parseRelease, type EtcdRelease } from '../../model/releases/releases.ts'
 
 export interface ParsedArgs {
   readonly positional: readonly string[]
@@ -29,7 +29,7 @@ export function parseIntegerFlag(
 }
 
 /** Parses `--release 3.7` or `--release 3.7.2`. The value is null if the flag is absent. */
-export function parseReleaseFlag(args: ParsedArgs): Result<Release | null> {
+export function parseReleaseFlag(args: ParsedArgs): Result<EtcdRelease | null> {
   const text = getFlag(args, 'release')
   if (text === null) return ok(null)
   const release = parseRelease(text)

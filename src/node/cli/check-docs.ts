@@ -1,20 +1,20 @@
 import { parseHTML } from 'linkedom'
 
 import { findCodeBlocks, readDeclaredRelease } from '../../embed/code-blocks/find-code-blocks.ts'
-import { PageSession } from '../../sim/code-blocks/page-session.ts'
-import type { BlockResult, DocBlock } from '../../model/doc-blocks.ts'
-import { DEFAULT_RELEASE, parseRelease, type Release } from '../../model/releases/release-name.ts'
+import { DocsPageSession } from '../../sim/code-blocks/page-session.ts'
+import type { CodeBlockResult, DocsCodeBlock } from '../../model/doc-blocks.ts'
+import { DEFAULT_RELEASE, parseRelease, type EtcdRelease } from '../../model/releases/release-name.ts'
 import { type ParsedArgs, parseReleaseFlag } from './args.ts'
-import { compareDocumentedOutput, type DocsVerdict, type OutputComparison } from './docs-verdict.ts'
+import { compareDocumentedOutput, type DocsOutputVerdict, type DocsOutputComparison } from './docs-verdict.ts'
 import { usageError, type CommandIo } from './io.ts'
-import { findDocuments } from './find-documents.ts'
+import { findDocumentFiles } from './find-documents.ts'
 import { readTextFile } from './recording-source.ts'
 
-interface Finding extends OutputComparison {
+interface Finding extends DocsOutputComparison {
   readonly file: string
   /** Number of the block among the page's runnable blocks, starting at 1. */
   readonly block: number
-  readonly release: Release
+  readonly release: EtcdRelease
   readonly command: string
 }
 
@@ -32,7 +32,7 @@ export function checkDocsCommand(args: ParsedArgs, io: CommandIo): number {
   const defaultRelease = parseReleaseFlag(args)
   if (!defaultRelease.ok) return usageError(io, defaultRelease.error)
   if (positional.length === 0) return usageError(io, 'check-docs needs the folder of a built site, or a page')
-  const files = findDocuments(positional, /\.html?$/i)
+  const files = findDocumentFiles(positional, /\.html?$/i)
   if (!files.ok) return usageError(io, files.error)
   const findings: Finding[] = []
   let pages = 0
@@ -55,7 +55,8 @@ export function checkDocsCommand(args: ParsedArgs, io: CommandIo): number {
       io,
       `found no block to run in ${files.value.length} HTML files: check-docs reads a site after it is built`,
     )
-  const count = (verdict: DocsVerdict): number => findings.filter((one) => one.verdict === verdict).length
+  const count = (verdict: DocsOutputVerdict): number =>
+    findings.filter((one) => one.verdict === verdict).length
   const wrong = findings.filter(({ verdict }) => verdict === 'outdated' || verdict === 'differs')
   if (flags.has('json')) io.out(`${JSON.stringify({ pages, commands: findings })}\n`)
   else {
@@ -81,7 +82,7 @@ export function checkDocsCommand(args: ParsedArgs, io: CommandIo): number {
  */
 function checkPage(
   html: string,
-  defaultRelease: Release,
+  defaultRelease: EtcdRelease,
 ): readonly Omit<Finding, 'file'>[] | { readonly error: string; readonly isUnsupported: boolean } {
   const { document } = parseHTML(html)
   const script = document.querySelector('script[src*="etcd-run"]')
@@ -90,7 +91,7 @@ function checkPage(
   const named = readDeclaredRelease(document, script) ?? defaultRelease
   const release = parseRelease(named)
   if (!release.ok) return { error: release.error, isUnsupported: /^[234]\.\d(?:\.\d+)?$/.test(named) }
-  return runDocBlocks(blocks, release.value).flatMap(({ lines }, i) =>
+  return runDocsCodeBlocks(blocks, release.value).flatMap(({ lines }, i) =>
     lines
       .filter(({ command }) => /etcd[cu]tl|curl/.test(command))
       .map((line) => ({
@@ -106,11 +107,14 @@ function checkPage(
  * Runs a page's blocks from top to bottom, answering password prompts and stopping commands that keep running. Returns
  * one result per runnable block.
  */
-export function runDocBlocks(blocks: readonly DocBlock[], release: Release): readonly BlockResult[] {
-  const session = new PageSession(blocks, release)
+export function runDocsCodeBlocks(
+  blocks: readonly DocsCodeBlock[],
+  release: EtcdRelease,
+): readonly CodeBlockResult[] {
+  const session = new DocsPageSession(blocks, release)
   const page = blocks.map(({ text }) => text).join('\n')
   return blocks.flatMap(({ runnable }, block) => {
-    const findResult = (results: readonly BlockResult[]): BlockResult | undefined =>
+    const findResult = (results: readonly CodeBlockResult[]): CodeBlockResult | undefined =>
       results.find((one) => one.block === block)
     let result = runnable ? findResult(session.act({ action: 'run', block })) : undefined
     while (result?.state === 'secret') {

@@ -4,21 +4,21 @@ import {
   checkLinearizability,
   type LinearizabilityResult,
 } from '../../sim/linearizability/check-linearizability.ts'
-import type { Operation } from '../../sim/linearizability/operation.ts'
+import type { HistoryOperation } from '../../sim/linearizability/operation.ts'
 import type { ParsedArgs } from './args.ts'
-import { parseHistory } from './history-file.ts'
+import { parseJepsenHistory } from './history-file.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readTextFile } from './recording-source.ts'
 
 /**
  * Runs `etcdscope check-history`: checks whether a recorded client history is linearizable. Exits with 0 only if it is.
  */
-export function checkHistoryCommand(args: ParsedArgs, io: CommandIo): number {
+export function checkLinearizabilityCommand(args: ParsedArgs, io: CommandIo): number {
   const [path, ...more] = args.positional
   if (path === undefined || more.length > 0) return usageError(io, 'check-history needs one file')
   const text = readTextFile(path)
   if (!text.ok) return usageError(io, text.error)
-  const history = parseHistory(text.value)
+  const history = parseJepsenHistory(text.value)
   if (!history.ok) return usageError(io, `${path}: ${history.error}`)
   const began = performance.now()
   const result = checkLinearizability(history.value)
@@ -43,7 +43,7 @@ function formatReason(result: LinearizabilityResult): string {
 const MAX_DIAGRAM_WIDTH = 60
 
 /** Draws each operation as a text bar from its call to its response, so that concurrent operations overlap. */
-function drawHistory(operations: readonly Operation[]): string {
+function drawHistory(operations: readonly HistoryOperation[]): string {
   const times = operations.flatMap(({ call, end }) => (end === null ? [call] : [call, end]))
   const moments = [...new Set(times)].sort((a, b) => a - b)
   const step = Math.max(1, Math.min(4, Math.floor(MAX_DIAGRAM_WIDTH / moments.length)))

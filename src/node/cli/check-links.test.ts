@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { findLinks } from './check-links.ts'
+import { findEtcdscopeLinks } from './check-links.ts'
 
 test('bug attributes, inline stories and drills are all recognized as links', () => {
-  const found = findLinks('<etcd-scope bug=stale-read>\n[a](x/#story=AAAA) [b](#drill=3)')
+  const found = findEtcdscopeLinks('<etcd-scope bug=stale-read>\n[a](x/#story=AAAA) [b](#drill=3)')
   expect(found.map(({ hash }) => /(scene|story|drill)=[\w-]+/.exec(hash)?.[0])).toEqual([
     'scene=bug-stale-read',
     'story=AAAA',

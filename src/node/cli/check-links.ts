@@ -2,17 +2,17 @@ import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
 import { err, type Result } from '../../base/result.ts'
-import { buildFrameUrl } from '../../embed/element/frame-url.ts'
-import { parseHash } from '../../web/api/url-state.ts'
-import { describeFingerprint, isSameFingerprint } from '../../model/recording/link-fingerprint.ts'
+import { buildEmbedIframeUrl } from '../../embed/element/frame-url.ts'
+import { parseUrlHash } from '../../web/api/url-state.ts'
+import { describeLinkFingerprint, isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { START_POS } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
-import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import type { ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
-import { findDocuments } from './find-documents.ts'
-import { loadRecordingSource, readTextFile } from './recording-source.ts'
-import { fingerprintAt } from './fingerprint-at.ts'
+import { findDocumentFiles } from './find-documents.ts'
+import { loadRecordingArg, readTextFile } from './recording-source.ts'
+import { linkFingerprintAt } from './fingerprint-at.ts'
 
 const DOCUMENT_EXTENSIONS = /\.(md|mdx|markdown|html?|rst|txt|adoc|vue|jsx|tsx)$/i
 /** Matches an etcdscope link by its URL hash, wherever the app is hosted. */
@@ -37,19 +37,19 @@ export function checkLinksCommand(args: ParsedArgs, io: CommandIo): number {
   const { positional, flags } = args
   if (positional.length === 0) return usageError(io, 'check-links needs a folder or a file')
   const links: CheckedLink[] = []
-  const files = findDocuments(positional, DOCUMENT_EXTENSIONS)
+  const files = findDocumentFiles(positional, DOCUMENT_EXTENSIONS)
   if (!files.ok) return usageError(io, files.error)
   const cache = new Map<string, ReturnType<typeof checkLink>>()
   for (const file of files.value) {
     const text = readTextFile(file)
     if (!text.ok) return usageError(io, text.error)
-    for (const { line, hash: written, src } of findLinks(text.value)) {
+    for (const { line, hash: written, src } of findEtcdscopeLinks(text.value)) {
       const story = src === null ? null : readStoryFile(file, src)
       if (story?.ok === false) {
         links.push({ file, line, ok: false, shows: story.error, expected: null })
         continue
       }
-      const hash = story === null ? written : `${written}&story=${encodeLinkText(story.value)}`
+      const hash = story === null ? written : `${written}&story=${compressTextForUrl(story.value)}`
       const found = cache.get(hash) ?? checkLink(hash)
       cache.set(hash, found)
       links.push({ file, line, ...found })
@@ -79,7 +79,7 @@ interface FoundLink {
  * Finds the etcdscope links and embeds in a document. Elements are matched first, because their `href` would otherwise
  * count as a second link.
  */
-export function findLinks(text: string): readonly (FoundLink & { readonly line: number })[] {
+export function findEtcdscopeLinks(text: string): readonly (FoundLink & { readonly line: number })[] {
   const found: (FoundLink & { readonly at: number })[] = []
   const rest = text.replace(ELEMENT_PATTERN, (tag: string, attributes: string, at: number) => {
     const attributeValues = new Map(
@@ -95,7 +95,11 @@ export function findLinks(text: string): readonly (FoundLink & { readonly line: 
       allow: '',
     }
     if (['scene', 'lesson', 'exercise', 'bug', 'href', 'src'].some((key) => attributeValues.has(key)))
-      found.push({ at, hash: buildFrameUrl('', options).slice(1), src: attributeValues.get('src') ?? null })
+      found.push({
+        at,
+        hash: buildEmbedIframeUrl('', options).slice(1),
+        src: attributeValues.get('src') ?? null,
+      })
     return ' '.repeat(tag.length)
   })
   for (const { 1: hash = '', index } of rest.matchAll(LINK_PATTERN))
@@ -120,16 +124,16 @@ function readStoryFile(documentPath: string, src: string): Result<string> {
 }
 
 function checkLink(hash: string): Pick<CheckedLink, 'ok' | 'shows' | 'expected'> {
-  const { state, errors } = parseHash(hash)
-  const expected = state.expect === null ? null : describeFingerprint(state.expect)
+  const { state, errors } = parseUrlHash(hash)
+  const expected = state.expect === null ? null : describeLinkFingerprint(state.expect)
   const [error] = errors
   if (error !== undefined) return { ok: false, shows: formatUserError(error), expected }
-  const source = loadRecordingSource(`#${hash}`)
+  const source = loadRecordingArg(`#${hash}`)
   if (!source.ok) return { ok: false, shows: source.error, expected }
-  const shown = fingerprintAt(source.value.recording, source.value.at ?? START_POS)
+  const shown = linkFingerprintAt(source.value.recording, source.value.at ?? START_POS)
   return {
-    ok: state.expect === null || isSameFingerprint(state.expect, shown),
-    shows: describeFingerprint(shown),
+    ok: state.expect === null || isSameLinkFingerprint(state.expect, shown),
+    shows: describeLinkFingerprint(shown),
     expected,
   }
 }

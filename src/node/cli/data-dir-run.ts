@@ -1,8 +1,8 @@
 import { closeSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import { type ParsedMember, findMemberName } from '../../etcd/datadir/parsed-member.ts'
+import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
+import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-member.ts'
 import { openDataDirs } from '../../etcd/datadir/inspect.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
@@ -12,10 +12,13 @@ import { dataDirName, readDataFiles } from './data-files.ts'
  * Builds a cluster config from the data dirs or archives at `paths`. If `alone` names a member, only that one starts,
  * with `--force-new-cluster`.
  */
-export function readDataDirs(paths: readonly string[], alone: string | null): Result<ClusterConfig> {
+export function loadConfigFromDataDirs(
+  paths: readonly string[],
+  alone: string | null,
+): Result<ClusterConfig> {
   const open: number[] = []
   try {
-    const files: DataFile[] = []
+    const files: DataDirFile[] = []
     for (const path of paths) {
       const read = readDataFiles(path, open)
       if (typeof read === 'string') return err(`${path}: ${read}`)
@@ -34,7 +37,7 @@ export function readDataDirs(paths: readonly string[], alone: string | null): Re
 }
 
 /** Returns the index of the member with this name or directory name. */
-function findMemberIndex(members: readonly ParsedMember[], name: string): Result<number> {
+function findMemberIndex(members: readonly ParsedMemberDir[], name: string): Result<number> {
   const index = members.findIndex((member) => findMemberName(member) === name || member.dir.name === name)
   if (index >= 0) return ok(index)
   const names = members.map((member) => findMemberName(member) ?? member.dir.name)

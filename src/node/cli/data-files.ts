@@ -2,9 +2,9 @@ import { readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import { expandArchive } from '../../etcd/datadir/inspect.ts'
-import { openFileSource } from './file-source.ts'
+import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
+import { extractIfArchive } from '../../etcd/datadir/inspect.ts'
+import { openFileByteSource } from './file-source.ts'
 
 const MAX_DEPTH = 6
 
@@ -12,11 +12,11 @@ const MAX_DEPTH = 6
  * Lists the files of a directory, archive or single file, adding the opened descriptors to `open`. Returns an error
  * result for an invalid archive, or a plain string if the path cannot be read.
  */
-export function readDataFiles(path: string, open: number[]): Result<readonly DataFile[]> | string {
+export function readDataFiles(path: string, open: number[]): Result<readonly DataDirFile[]> | string {
   try {
     if (statSync(path).isDirectory()) return ok(readTree(path, toAbsolutePosixPath(path), 0, open))
-    const source = openFileSource(path, open)
-    const files = expandArchive(`${standaloneDir(path)}/${basename(path)}`, source)
+    const source = openFileByteSource(path, open)
+    const files = extractIfArchive(`${standaloneDir(path)}/${basename(path)}`, source)
     if (!files.ok) return files
     if (files.value.length === 0) return err('the archive holds no file')
     // Prefix the files of an archive with the archive's name.
@@ -47,11 +47,11 @@ export function dataDirName(path: string): string {
   return basename(resolve(path)).replace(/\.(tar\.gz|tgz|tar|zip)$/, '')
 }
 
-function readTree(dir: string, under: string, depth: number, open: number[]): DataFile[] {
+function readTree(dir: string, under: string, depth: number, open: number[]): DataDirFile[] {
   if (depth > MAX_DEPTH) return []
   return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
     const path = `${under}/${entry.name}`
     if (entry.isDirectory()) return readTree(join(dir, entry.name), path, depth + 1, open)
-    return entry.isFile() ? [{ path, source: openFileSource(join(dir, entry.name), open) }] : []
+    return entry.isFile() ? [{ path, source: openFileByteSource(join(dir, entry.name), open) }] : []
   })
 }

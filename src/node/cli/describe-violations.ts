@@ -1,10 +1,14 @@
-import { endOfInstant, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { recordingToUrlParams } from './link.ts'
-import { shrinkToScript, playUntilViolation, type FailingScript } from '../../sim/fuzz/shrink-script.ts'
+import {
+  shrinkFailureToLabScript,
+  playUntilViolation,
+  type FailingScript,
+} from '../../sim/fuzz/shrink-script.ts'
 import type { FuzzViolation } from '../../sim/fuzz/report.ts'
-import type { Violation } from '../../sim/cluster/checkers/checker.ts'
+import type { InvariantViolation } from '../../sim/cluster/checkers/checker.ts'
 
 /** How long before a violation its link opens. */
 const LEAD_TIME: SimMicros = 500_000
@@ -13,18 +17,19 @@ const LEAD_TIME: SimMicros = 500_000
  * Returns each violation with a minimized script and a link that reproduce it. Reuses the previous script if it also
  * triggers the next violation, since they often share a cause.
  */
-export function describeViolations(
+export function buildViolationRepros(
   seed: number,
   recording: Recording,
-  violations: readonly Violation[],
+  violations: readonly InvariantViolation[],
 ): readonly FuzzViolation[] {
   let last: FailingScript | null = null
   return violations.map(({ claim, at }) => {
-    const reused = last && playUntilViolation(seed, last.script, claim, endOfInstant(last.at + LEAD_TIME))
-    const minimized = reused ?? shrinkToScript(recording, claim, at)
+    const reused =
+      last && playUntilViolation(seed, last.script, claim, posAtEndOfInstant(last.at + LEAD_TIME))
+    const minimized = reused ?? shrinkFailureToLabScript(recording, claim, at)
     last = minimized ?? last
     const [run, violatedAt] = minimized === null ? [recording, at] : [minimized.recording, minimized.at]
-    const link = `#${recordingToUrlParams(run, endOfInstant(Math.max(0, violatedAt - LEAD_TIME))).join('&')}`
+    const link = `#${recordingToUrlParams(run, posAtEndOfInstant(Math.max(0, violatedAt - LEAD_TIME))).join('&')}`
     return { seed, claim, at: formatSimTime(at), script: minimized?.script ?? null, link }
   })
 }

@@ -5,10 +5,10 @@ import type { CommandOutput } from '../../model/doc-blocks.ts'
  * cluster state. `differs`: it could, with other keys or members than the page creates. `unchecked`: no output is
  * documented, or this kind of command has not been verified against real etcd.
  */
-export type DocsVerdict = 'same' | 'outdated' | 'differs' | 'unchecked'
+export type DocsOutputVerdict = 'same' | 'outdated' | 'differs' | 'unchecked'
 
-export interface OutputComparison {
-  readonly verdict: DocsVerdict
+export interface DocsOutputComparison {
+  readonly verdict: DocsOutputVerdict
   readonly printed: readonly string[]
   readonly answered: readonly string[]
 }
@@ -35,7 +35,7 @@ export function compareDocumentedOutput({
   expectedOutput: documented,
   remarks,
   pieces,
-}: CommandOutput): OutputComparison {
+}: CommandOutput): DocsOutputComparison {
   const comments = significantLines(remarks)
   const printed =
     significantLines(documented).length > 0
@@ -66,7 +66,11 @@ export function compareDocumentedOutput({
   return { verdict: isOtherCluster ? 'differs' : verdict, printed, answered }
 }
 
-function compare(command: string, printed: readonly string[], answered: readonly string[]): DocsVerdict {
+function compare(
+  command: string,
+  printed: readonly string[],
+  answered: readonly string[],
+): DocsOutputVerdict {
   const [theirError, ourError] = [printed, answered].map((lines) =>
     lines.find((line) => /^Error:|"message":/.test(line)),
   )

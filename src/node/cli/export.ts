@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path'
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { formatAlarm } from '../../model/releases/alarm-text.ts'
-import { bootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
+import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { type ParsedArgs, getFlag } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
-import { executeRunPlan, parseRunPlan } from './run.ts'
+import { executeCliRunPlan, parseCliRunPlan } from './run.ts'
 
 interface ExportedMember {
   readonly name: string
@@ -27,7 +27,7 @@ interface ExportedMember {
 }
 
 /** Runs `etcdscope export`: writes the data dirs of simulated members, from which a real etcd can boot. */
-export function exportCommand(args: ParsedArgs, io: CommandIo): number {
+export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   const out = getFlag(args, 'out')
   if (out === null) return usageError(io, 'export needs --out DIR')
   if (
@@ -36,9 +36,9 @@ export function exportCommand(args: ParsedArgs, io: CommandIo): number {
   ) {
     return usageError(io, 'export needs a recording, a link, --script FILE or --data-dir PATH')
   }
-  const plan = parseRunPlan(toRunArgs(args))
+  const plan = parseCliRunPlan(toRunArgs(args))
   if (!plan.ok) return usageError(io, plan.error)
-  const { sim } = executeRunPlan(plan.value)
+  const { sim } = executeCliRunPlan(plan.value)
   const chosen = selectMembers(sim, getFlag(args, 'member') ?? 'all')
   if (!chosen.ok) return usageError(io, chosen.error)
   const written: ExportedMember[] = []
@@ -48,7 +48,7 @@ export function exportCommand(args: ParsedArgs, io: CommandIo): number {
     written.push(one.value)
   }
   const alone = chosen.value.length === 1 && sim.members.length > 1
-  const commands = chosen.value.map((member) => bootCommand(sim, member, alone))
+  const commands = chosen.value.map((member) => realEtcdBootCommand(sim, member, alone))
   io.out(
     args.flags.has('json')
       ? `${JSON.stringify({ members: written })}\n`

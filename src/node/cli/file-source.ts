@@ -3,7 +3,7 @@ import { fstatSync, openSync, readSync } from 'node:fs'
 import type { ByteSource } from '../../base/byte-source.ts'
 
 /** Opens a file for reading in slices. Adds its descriptor to `open`, and the caller must close it. */
-export function openFileSource(path: string, open: number[]): ByteSource {
+export function openFileByteSource(path: string, open: number[]): ByteSource {
   const file = openSync(path, 'r')
   open.push(file)
   const { size } = fstatSync(file)

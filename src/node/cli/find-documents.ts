@@ -6,7 +6,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 const SKIPPED = /^(node_modules|\.git)$/
 
 /** Expands `paths` into a list of files. Directories are searched recursively for file names that match `pattern`. */
-export function findDocuments(paths: readonly string[], pattern: RegExp): Result<readonly string[]> {
+export function findDocumentFiles(paths: readonly string[], pattern: RegExp): Result<readonly string[]> {
   const files: string[] = []
   for (const path of paths) {
     try {

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { type Lang, detectLang, LANGS, isLang } from '../../base/lang.ts'
 import { searchGuide } from '../../model/search/search-guide.ts'
 import { guideTexts } from '../../web/i18n/en/guide.ts'
-import { BUG_CATALOG_PAGE, pageNameToSource } from '../../model/story/source.ts'
+import { BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
-import { getLanguage } from '../../web/i18n/translator.ts'
+import { getLanguagePack } from '../../web/i18n/translator.ts'
 
 /**
  * One search result. `kind` is `saying` (a known error), `term`, `playlist`, or the URL key that opens the story `id`.
@@ -19,7 +19,7 @@ interface SearchRow {
 }
 
 /** Runs `etcdscope find`: prints the results of the app's search, best first. Exits with 1 if there are none. */
-export function findCommand(args: ParsedArgs, io: CommandIo): number {
+export function searchGuideCommand(args: ParsedArgs, io: CommandIo): number {
   const given = args.positional.join(' ')
   const text = given === '-' ? readFileSync(0, 'utf8') : given
   if (text.trim() === '') return usageError(io, 'find needs a text: a question, a flag, or what etcd printed')
@@ -39,10 +39,10 @@ export function findCommand(args: ParsedArgs, io: CommandIo): number {
  */
 function searchRows(text: string, lang: Lang): readonly SearchRow[] {
   const found = searchGuide(text, readGuide(detectLang(text)))
-  const { catalogs, glossary: terms } = getLanguage(lang)
+  const { catalogs, glossary: terms } = getLanguagePack(lang)
   const stories = found.stories.flatMap((name) => {
     const card = readGuide(lang).cards.get(name)
-    const { id, kind } = pageNameToSource(name)
+    const { id, kind } = pageNameToStoryRef(name)
     return card === undefined
       ? []
       : [

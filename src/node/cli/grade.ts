@@ -1,24 +1,24 @@
 import { ok, type Result } from '../../base/result.ts'
-import { gradeAttempt } from '../../sim/story/grade-run.ts'
+import { gradeExerciseAttempt } from '../../sim/story/grade-run.ts'
 import { formatPos } from '../../model/position-text.ts'
 import {
   gradeSubmissionLine,
   formatGradesCsv,
   sanitizeText,
-  secondsTaken,
+  secondsToSolve,
   describeInvalidSubmission,
   type SubmittedRun,
   type GradedSubmission,
 } from '../../model/story/attempts.ts'
-import { findPage, decodeLinkedStory } from '../../model/story/guide.ts'
-import type { StorySource } from '../../model/story/source.ts'
-import type { Grade } from '../../model/story/story.ts'
+import { findStoryMarkdown, decodeStoryFromUrl } from '../../model/story/guide.ts'
+import type { StoryUrlRef } from '../../model/story/source.ts'
+import type { ExerciseGrade } from '../../model/story/story.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
 import { readTextFile } from './recording-source.ts'
 
-interface GradeRow extends Pick<Grade, 'solved' | 'actions' | 'differs'> {
+interface GradeRow extends Pick<ExerciseGrade, 'solved' | 'actions' | 'differs'> {
   /** For each condition of the goal, whether it held when the submission came closest to solving it. */
   readonly parts: readonly boolean[]
   /** The student's name: the text before the link on its line. */
@@ -53,9 +53,10 @@ export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<num
   return solutions.some(({ problem }) => problem !== null) ? 1 : 0
 }
 
-function gradeRun(source: StorySource, run: SubmittedRun | null): Result<Grade> {
-  const page = source.kind === 'story' ? decodeLinkedStory(source) : findPage(readGuide('en'), source)
-  return page.ok ? gradeAttempt(page.value.text, run) : page
+function gradeRun(source: StoryUrlRef, run: SubmittedRun | null): Result<ExerciseGrade> {
+  const page =
+    source.kind === 'story' ? decodeStoryFromUrl(source) : findStoryMarkdown(readGuide('en'), source)
+  return page.ok ? gradeExerciseAttempt(page.value.text, run) : page
 }
 
 function toGradeRow({ attempt: { studentName, link, task }, grade }: GradedSubmission): GradeRow {
@@ -67,7 +68,7 @@ function toGradeRow({ attempt: { studentName, link, task }, grade }: GradedSubmi
     exercise: task === '' ? null : task,
     solved,
     at: at === null ? null : formatPos(at),
-    seconds: result && secondsTaken(result),
+    seconds: result && secondsToSolve(result),
     actions,
     differs,
     parts: result?.closest?.parts ?? [],
@@ -84,9 +85,9 @@ function formatRow({ attempt: { studentName, link, task }, grade }: GradedSubmis
   return `${sanitizeText(`${name.padEnd(38)} ${task.padEnd(24)} ${outcome}`)}\n`
 }
 
-function formatOutcome(grade: Grade): string {
+function formatOutcome(grade: ExerciseGrade): string {
   const actions = `${grade.actions} ${grade.actions === 1 ? 'action' : 'actions'}`
-  if (grade.solved) return `solved after ${secondsTaken(grade)?.toFixed(1)} s in ${actions}`
+  if (grade.solved) return `solved after ${secondsToSolve(grade)?.toFixed(1)} s in ${actions}`
   const met = grade.goals.filter((_, index) => grade.closest?.parts[index] === true).map(({ text }) => text)
   return `not solved (${actions})${met.length === 0 ? '' : `; met: ${met.join(', ')}`}`
 }

@@ -1,7 +1,7 @@
 import { parseEDNString } from 'edn-data'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import type { Operation } from '../../sim/linearizability/operation.ts'
+import type { HistoryOperation } from '../../sim/linearizability/operation.ts'
 
 /** One invocation or completion in a client history, independent of the file format. */
 interface HistoryEntry {
@@ -33,13 +33,13 @@ const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'] satisfies rea
  * in the file. In a log, a failed compare-and-swap means that the value was different, as Porcupine assumes. In EDN it
  * means only that nothing changed.
  */
-export function parseHistory(text: string): Result<readonly Operation[]> {
+export function parseJepsenHistory(text: string): Result<readonly HistoryOperation[]> {
   const isEdn = /^\s*[;[({#]/.test(text)
   const entries = isEdn ? parseEdnEntries(text) : ok(parseLogEntries(text))
   if (!entries.ok) return entries
   const exchanges = pairEntries(entries.value)
   if (!exchanges.ok) return exchanges
-  const operations: Operation[] = []
+  const operations: HistoryOperation[] = []
   for (const exchange of exchanges.value) {
     const operation = toOperation(exchange, isEdn)
     if (!operation.ok) return err(`entry ${exchange.at}: ${operation.error}`)
@@ -121,7 +121,7 @@ function pairEntries(entries: readonly (HistoryEntry | null)[]): Result<readonly
   return ok(exchanges)
 }
 
-function toOperation({ call, at, response, end }: Exchange, isEdn: boolean): Result<Operation> {
+function toOperation({ call, at, response, end }: Exchange, isEdn: boolean): Result<HistoryOperation> {
   const { functionName } = call
   const isOk = response?.type === 'ok'
   const { key, value, version } = unpackValue(isOk ? response : call)

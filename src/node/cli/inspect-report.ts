@@ -2,11 +2,11 @@ import {
   type InspectAdvice,
   adviceForWarning,
   adviceForBackup,
-  formatVerdictDetails,
-  formatVerdictHeadline,
-  findWarningNeedingPlan,
+  formatBootVerdictDetails,
+  formatBootVerdictHeadline,
+  findWarningNeedingRecovery,
   adviceForSpaceUsage,
-  formatSpaceHeadline,
+  formatDbSpaceHeadline,
   dbSpaceBreakdown,
   type InspectTranslator,
   formatReleaseBootResult,
@@ -14,26 +14,26 @@ import {
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import type {
   InspectedMember,
-  OpenedFilesView,
+  InspectedFilesReport,
   SpaceUsageView,
-  BootVerdictView,
+  BootVerdictSummary,
 } from '../../model/protocol/view/inspect.ts'
 import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
 
 /** Formats the Inspect page's findings about a set of data files as plain text. */
-export function formatInspectReport(opened: OpenedFilesView, space: SpaceUsageView | null): string {
+export function formatInspectReport(opened: InspectedFilesReport, space: SpaceUsageView | null): string {
   const t = createCatalogTranslator('inspect', 'en')
   const { verdict, backup } = opened
-  const head = formatVerdictHeadline(opened, t)
+  const head = formatBootVerdictHeadline(opened, t)
   const advice = [
     ...(backup === null ? [] : [adviceForBackup(backup, t)]),
     ...(verdict?.warnings ?? []).map((warning) => adviceForWarning(warning, opened, t)),
   ]
   const parts = [
     opened.members.flatMap(memberLine),
-    [head, ...formatVerdictDetails(opened, t)],
+    [head, ...formatBootVerdictDetails(opened, t)],
     ...advice.map((one) => adviceLines(one, head)),
-    backup === null && findWarningNeedingPlan(verdict?.warnings ?? []) === undefined
+    backup === null && findWarningNeedingRecovery(verdict?.warnings ?? []) === undefined
       ? []
       : ['inspect --plan simulates the recovery, and prints its commands for each machine.'],
     verdict === null ? [] : releaseLines(verdict, t),
@@ -51,7 +51,7 @@ function memberLine({ dir, wal, memberId }: InspectedMember): readonly string[] 
   return [`${dir}: member ${memberId}, term ${term}, commit ${commit}, ${entries} entries to ${lastIndex}`]
 }
 
-function releaseLines(verdict: BootVerdictView, t: InspectTranslator): readonly string[] {
+function releaseLines(verdict: BootVerdictSummary, t: InspectTranslator): readonly string[] {
   return MINOR_VERSIONS.flatMap((release) => {
     const { fatal } = verdict.byRelease[release]
     const line = `  ${release}  ${formatReleaseBootResult(verdict, release, t)}`
@@ -65,7 +65,7 @@ function spaceLines(space: SpaceUsageView, t: InspectTranslator): readonly strin
   const advice = adviceForSpaceUsage(space, t)
   const parts = dbSpaceBreakdown(space).map(([part, bytes]) => t(`${part}Bytes`, { bytes }))
   return [
-    formatSpaceHeadline(space, t),
+    formatDbSpaceHeadline(space, t),
     `${t('fileIs', { size })} ${parts.join(', ')}`,
     ...prefixes.slice(0, MAX_LISTED_PREFIXES).map((one) => `  ${t('bytes', one)}  ${one.prefix}`),
     ...(advice === null ? [] : adviceLines(advice, '')),

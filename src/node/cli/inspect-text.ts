@@ -2,15 +2,19 @@ import { readFileSync } from 'node:fs'
 
 import { describeDiagnosedCluster } from '../../web/i18n/diagnosis-summary.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { diagnoseText } from '../../model/diagnose/diagnose-text.ts'
-import { reportedMemberName, summarizeCluster, type Diagnosis } from '../../model/diagnose/diagnosis.ts'
+import { diagnosePastedText } from '../../model/diagnose/diagnose-text.ts'
+import {
+  diagnosedMemberName,
+  summarizeDiagnosedCluster,
+  type PastedTextDiagnosis,
+} from '../../model/diagnose/diagnosis.ts'
 import { KNOWN_ERRORS } from '../../model/diagnose/known-errors.ts'
 import { usageError, type CommandIo } from './io.ts'
 
 /**
  * Runs `inspect --text FILE` (`-` for stdin), which diagnoses etcdctl output, a log, an error message or an alert name.
  */
-export function inspectText(path: string, json: boolean, io: CommandIo): number {
+export function inspectTextCommand(path: string, json: boolean, io: CommandIo): number {
   let text: string
   try {
     text = readFileSync(path === '-' ? 0 : path, 'utf8')
@@ -18,7 +22,7 @@ export function inspectText(path: string, json: boolean, io: CommandIo): number 
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
     return usageError(io, `${path}: it cannot be read (${code})`)
   }
-  const diagnosis = diagnoseText(text)
+  const diagnosis = diagnosePastedText(text)
   if (!diagnosis.ok) {
     const problem = t(diagnosis.error)
     if (json) io.out(`${JSON.stringify({ problem })}\n`)
@@ -33,8 +37,8 @@ export function inspectText(path: string, json: boolean, io: CommandIo): number 
   return 0
 }
 
-function diagnosisToJson(diagnosis: Diagnosis): unknown {
-  const { voters, quorum, up, leader, behind, releases } = summarizeCluster(diagnosis)
+function diagnosisToJson(diagnosis: PastedTextDiagnosis): unknown {
+  const { voters, quorum, up, leader, behind, releases } = summarizeDiagnosedCluster(diagnosis)
   const spare = Math.max(0, up - quorum)
   return {
     cluster: {
@@ -42,7 +46,7 @@ function diagnosisToJson(diagnosis: Diagnosis): unknown {
       quorum,
       up,
       may_fail: spare,
-      leader: leader === null ? null : reportedMemberName(leader),
+      leader: leader === null ? null : diagnosedMemberName(leader),
       releases,
     },
     members: diagnosis.members.map((member, i) => ({ ...member, behind: behind[i] ?? null })),
@@ -59,8 +63,8 @@ function diagnosisToJson(diagnosis: Diagnosis): unknown {
 
 const t = createCatalogTranslator('diagnosis', 'en')
 
-function formatDiagnosis(diagnosis: Diagnosis): string {
-  const { behind, leader } = summarizeCluster(diagnosis)
+function formatDiagnosis(diagnosis: PastedTextDiagnosis): string {
+  const { behind, leader } = summarizeDiagnosedCluster(diagnosis)
   const members = diagnosis.members.map((member, i) => {
     const lag = behind[i] ?? null
     const state = [
@@ -69,7 +73,7 @@ function formatDiagnosis(diagnosis: Diagnosis): string {
       member.learner ? t('learner') : '',
       member.responds === false ? t('silent') : lag === null ? '' : t('behind', { n: lag }),
     ]
-    return `  ${reportedMemberName(member)}  ${state.filter((word) => word !== '').join(', ')}`.trimEnd()
+    return `  ${diagnosedMemberName(member)}  ${state.filter((word) => word !== '').join(', ')}`.trimEnd()
   })
   const parts = [
     [...describeDiagnosedCluster(diagnosis, t), ...members],

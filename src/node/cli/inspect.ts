@@ -1,17 +1,17 @@
 import { closeSync } from 'node:fs'
 
-import type { DataFile } from '../../etcd/datadir/data-file.ts'
-import { buildInspection, openDataDirs, type OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
+import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
+import { buildDataDirInspection, openDataDirs, type OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
 import { printBigJson } from '../../base/big-json.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SpaceUsageView } from '../../model/protocol/view/inspect.ts'
 import { buildInspectOverview } from '../../worker/inspect/opened-view.ts'
 import { getFlag, type ParsedArgs, parseReleaseFlag } from './args.ts'
-import { buildSpaceView } from '../../worker/inspect/space.ts'
+import { buildDbSpaceUsage } from '../../worker/inspect/space.ts'
 import { planAndTestRecovery } from '../../worker/inspect/recovery.ts'
 import { dataDirName, readDataFiles } from './data-files.ts'
 import { formatInspectReport } from './inspect-report.ts'
-import { inspectText } from './inspect-text.ts'
+import { inspectTextCommand } from './inspect-text.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
 
@@ -22,7 +22,7 @@ import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
 export function inspectCommand(args: ParsedArgs, io: CommandIo): number {
   const paths = args.positional
   const text = getFlag(args, 'text') ?? (paths[0] === '-' ? '-' : null)
-  if (text !== null) return inspectText(text, args.flags.has('json'), io)
+  if (text !== null) return inspectTextCommand(text, args.flags.has('json'), io)
   if (paths.length === 0) return usageError(io, 'inspect needs a data dir, an archive or a file')
   const release = parseReleaseFlag(args)
   if (!release.ok) return usageError(io, release.error)
@@ -41,7 +41,7 @@ interface InspectOptions {
   /** Whether to also print a recovery plan. */
   readonly plan: boolean
   /** The release whose boot behavior to predict, or null for the release that wrote the data. */
-  readonly release: Release | null
+  readonly release: EtcdRelease | null
 }
 
 function inspectPaths(
@@ -50,7 +50,7 @@ function inspectPaths(
   open: number[],
   io: CommandIo,
 ): number {
-  const files: DataFile[] = []
+  const files: DataDirFile[] = []
   for (const path of paths) {
     const read = readDataFiles(path, open)
     if (typeof read === 'string') return usageError(io, `${path}: ${read}`)
@@ -59,7 +59,7 @@ function inspectPaths(
   }
   const opened = openDataDirs(files, dataDirName(paths[0] ?? ''), release)
   if (!opened.ok) return reportProblem(io, json, opened.error)
-  const { dirs, verdict, problem, backup } = buildInspection(opened.value)
+  const { dirs, verdict, problem, backup } = buildDataDirInspection(opened.value)
   const plan = wantsPlan ? planAndTestRecovery(opened.value) : null
   if (json) {
     const more = {
@@ -77,7 +77,7 @@ function inspectPaths(
 
 /** Returns the space usage of the largest readable db, or null if there is none. */
 function largestDb({ members }: OpenedDataDirs): SpaceUsageView | null {
-  const spaces = members.flatMap((member) => (member.db?.ok === true ? [buildSpaceView(member, 0)] : []))
+  const spaces = members.flatMap((member) => (member.db?.ok === true ? [buildDbSpaceUsage(member, 0)] : []))
   return spaces.toSorted((a, b) => b.size - a.size)[0] ?? null
 }
 

@@ -8,7 +8,7 @@ export interface SeedRange {
 }
 
 /** Describes how to combine the reports of parallel jobs into one. */
-export interface ReportReducer<R> {
+export interface JobReportMerger<R> {
   readonly empty: R
   merge(a: R, b: R): R
   /** Returns true if the report is conclusive, so that no more seeds need to run. */
@@ -42,7 +42,7 @@ export async function runSeedsInParallel<R>(
   command: readonly string[],
   seeds: SeedRange,
   jobs: number,
-  reducer: ReportReducer<R>,
+  reducer: JobReportMerger<R>,
 ): Promise<R | null> {
   const count = seeds.last - seeds.first + 1
   const share = Math.ceil(count / jobs)

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs'
 
 import type { Lang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { parseHash, storySourceFromHash, type HashState } from '../../web/api/url-state.ts'
+import { parseUrlHash, storyRefFromUrlHash, type UrlHashState } from '../../web/api/url-state.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { loadTranslations, getLanguage } from '../../web/i18n/translator.ts'
+import { loadTranslations, getLanguagePack } from '../../web/i18n/translator.ts'
 import { buildHexPalettes } from '../prerender/palette.ts'
-import { momentPosterScene, stepPosterScene } from '../prerender/poster-scene.ts'
+import { runMomentPosterContent, storyStepPosterContent } from '../prerender/poster-scene.ts'
 import { START_POS } from '../../model/position.ts'
-import { findPage } from '../../model/story/guide.ts'
+import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { renderPoster, type PosterContent, type SvgPoster } from '../../web/ui/embed-dialog/poster.ts'
-import { buildStills } from '../../worker/guide/stills.ts'
+import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { readGuide } from './read-guide.ts'
 
 /** Renders the poster for the moment that a URL hash opens, sized for a frame with the given width-to-height ratio. */
@@ -19,7 +19,7 @@ export async function renderLinkPoster(
   hash: string,
   ratio: number,
 ): Promise<Result<SvgPoster & { readonly isFullDetail: boolean }>> {
-  const { state } = parseHash(hash)
+  const { state } = parseUrlHash(hash)
   const { embed, selection } = state
   const isFullDetail =
     embed !== null &&
@@ -38,28 +38,30 @@ export async function renderLinkPoster(
 }
 
 function posterSceneFromHash(
-  state: HashState,
+  state: UrlHashState,
   isFullDetail: boolean,
 ): Result<PosterContent & { readonly lang: Lang }> {
-  const source = storySourceFromHash(state)
+  const source = storyRefFromUrlHash(state)
   if (source === null) {
     const runs = state.recording === null ? [] : [{ recording: state.recording }]
-    const [still] = buildStills({ runs, steps: [{ run: 0, pos: state.at ?? START_POS }] })
+    const [still] = buildStoryStillFrames({ runs, steps: [{ run: 0, pos: state.at ?? START_POS }] })
     return still === undefined
       ? err('this link names no run')
-      : ok({ ...momentPosterScene(still, isFullDetail), lang: state.lang ?? 'en' })
+      : ok({ ...runMomentPosterContent(still, isFullDetail), lang: state.lang ?? 'en' })
   }
-  const page = findPage(readGuide(state.lang ?? 'en'), source)
+  const page = findStoryMarkdown(readGuide(state.lang ?? 'en'), source)
   if (!page.ok) return page
   const played = playStory(page.value.text, { seed: 1 })
   if (!played.ok) return err(formatStoryError(played.error))
   const { runs, steps, lang, task } = played.value
   const step = steps[(state.step ?? 1) - 1]
   const [still] =
-    step === undefined ? [] : buildStills({ runs, steps: [{ run: step.run, pos: task?.begins ?? step.pos }] })
+    step === undefined
+      ? []
+      : buildStoryStillFrames({ runs, steps: [{ run: step.run, pos: task?.begins ?? step.pos }] })
   if (step === undefined || still === undefined) return err(`step is a number from 1 to ${steps.length}`)
   return ok({
-    ...stepPosterScene(step, still, isFullDetail, { lang, terms: getLanguage(lang).glossary }),
+    ...storyStepPosterContent(step, still, isFullDetail, { lang, terms: getLanguagePack(lang).glossary }),
     lang,
   })
 }

@@ -1,32 +1,32 @@
 import { writeFileSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { posterPath } from '../../embed/element/frame-url.ts'
-import { formatElementSnippet } from '../../embed/element/snippet.ts'
-import { parseHash } from '../../web/api/url-state.ts'
-import { formatFingerprint, ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
+import { storyPosterPath } from '../../embed/element/frame-url.ts'
+import { formatEmbedElementHtml } from '../../embed/element/snippet.ts'
+import { parseUrlHash } from '../../web/api/url-state.ts'
+import { formatLinkFingerprint, ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import type { Pos } from '../../model/position.ts'
 import { parsePos, formatPos } from '../../model/position-text.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
-import { findPage } from '../../model/story/guide.ts'
-import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { findStoryMarkdown } from '../../model/story/guide.ts'
+import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
 import { renderLinkPoster } from './link-poster.ts'
 import { readTextFile } from './recording-source.ts'
-import { executeRunPlan, parseRunPlan } from './run.ts'
-import { fingerprintAt } from './fingerprint-at.ts'
+import { executeCliRunPlan, parseCliRunPlan } from './run.ts'
+import { linkFingerprintAt } from './fingerprint-at.ts'
 
 /** Flags that map to URL parameters of the same name. */
 const VIEW_FLAGS = ['embed', 'controls', 'lock', 'layers', 'select', 'panel', 'lang', 'theme'] as const
 const STORY_FLAGS = ['scene', 'lesson', 'exercise'] as const
 
 /** Runs `etcdscope link`: prints the URL of a moment in a run, or an HTML snippet that embeds it. */
-export async function linkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const named = storyParams(args)
   const run = named ?? runParams(args)
   if (!run.ok) return usageError(io, run.error)
@@ -36,7 +36,7 @@ export async function linkCommand(args: ParsedArgs, io: CommandIo): Promise<numb
   })
   const [first = '', ...rest] = run.value
   const hash = [first, ...viewParams, ...rest].join('&')
-  const [error] = parseHash(hash).errors
+  const [error] = parseUrlHash(hash).errors
   if (error !== undefined) return usageError(io, formatUserError(error))
   const base = getFlag(args, 'base') ?? ''
   const link = `${base}#${hash}`
@@ -71,7 +71,7 @@ async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string
     name === null || ratio !== 3 / 2 || args.flags.has('select')
       ? null
       : base +
-        posterPath(
+        storyPosterPath(
           getFlag(args, 'lang') ?? 'en',
           name,
           getFlag(args, 'step') ?? 1,
@@ -86,7 +86,7 @@ async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string
     if (value !== null && key !== 'panel') attributes.set(key === 'embed' ? 'parts' : key, value)
   }
   return ok(
-    formatElementSnippet(`${base}etcd-scope.js`, attributes, {
+    formatEmbedElementHtml(`${base}etcd-scope.js`, attributes, {
       ...picture.value,
       src: file ?? builtPoster ?? picture.value.src,
     }),
@@ -103,12 +103,12 @@ function storyParams(args: ParsedArgs): Result<readonly string[]> | null {
   const file = storyFile(args)
   if (file !== null) {
     const text = readTextFile(file)
-    return text.ok ? ok([`story=${encodeLinkText(text.value)}`, ...step]) : text
+    return text.ok ? ok([`story=${compressTextForUrl(text.value)}`, ...step]) : text
   }
   const kind = STORY_FLAGS.find((one) => args.flags.has(one))
   if (kind === undefined) return null
   const id = getFlag(args, kind) ?? ''
-  const found = findPage(readGuide('en'), { kind, id })
+  const found = findStoryMarkdown(readGuide('en'), { kind, id })
   if (!found.ok) return found
   return ok([`${kind}=${id}`, ...step])
 }
@@ -116,10 +116,10 @@ function storyParams(args: ParsedArgs): Result<readonly string[]> | null {
 function runParams(args: ParsedArgs): Result<readonly string[]> {
   if (args.positional.length === 0 && !args.flags.has('script') && !args.flags.has('seed'))
     return err('link needs --script FILE, --scene NAME, --seed N, a story or a recording')
-  const plan = parseRunPlan(args)
+  const plan = parseCliRunPlan(args)
   if (!plan.ok) return plan
   const ends = new Map<number, Pos>()
-  const { recording } = executeRunPlan(plan.value, (line, pos) => ends.set(line, pos))
+  const { recording } = executeCliRunPlan(plan.value, (line, pos) => ends.set(line, pos))
   const at = resolvePosition(getFlag(args, 'at'), ends, plan.value.until ?? recording.end ?? null)
   if (!at.ok) return at
   return ok(recordingToUrlParams(recording, at.value))
@@ -129,11 +129,11 @@ function runParams(args: ParsedArgs): Result<readonly string[]> {
  * Returns the URL parameters that open a recording at `at`, including the fingerprint that detects a changed replay.
  */
 export function recordingToUrlParams(recording: Recording, at: Pos): readonly string[] {
-  const off = getDisabledRules(recording.config)
+  const off = getDisabledSafetyRules(recording.config)
   return [
     `v=1&t=${formatPos(at)}`,
     `engine=${ETCDSCOPE_VERSION}`,
-    `expect=${formatFingerprint(fingerprintAt(recording, at))}`,
+    `expect=${formatLinkFingerprint(linkFingerprintAt(recording, at))}`,
     ...(off.length === 0 ? [] : [`off=${off.join()}`]),
     `r=${encodeRecording(recording)}`,
   ]

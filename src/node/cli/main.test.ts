@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { defaultConfig, SAFETY_RULES } from '../../model/recording/config.ts'
+import { defaultClusterConfig, SAFETY_RULES } from '../../model/recording/config.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { COMMANDS, main } from './main.ts'
+import { CLI_COMMANDS, main } from './main.ts'
 import type { RunReport } from './run-report.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 
@@ -107,7 +107,7 @@ test('a recording plays until 5 s after its last input', async () => {
   const recording: Recording = {
     version: RECORDING_VERSION,
     seed: 1,
-    config: defaultConfig(3),
+    config: defaultClusterConfig(3),
     inputs: [{ pos: { at: 4_000_000, seq: 0 }, input: { kind: 'crash', member: 'n2' } }],
   }
   const path = file('one.json', JSON.stringify(recording))
@@ -193,7 +193,7 @@ test('--version prints the version, and no command prints the help and exits wit
   expect([exit, err]).toEqual([2, expect.stringContaining('check-history')])
 })
 
-test.each(COMMANDS)(
+test.each(CLI_COMMANDS)(
   'the help of $usage has an example, and its examples use only its own flags',
   async ({ usage, options, examples, acceptsAnyFlag }) => {
     const [name = ''] = usage.split(' ')

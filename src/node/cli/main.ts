@@ -1,17 +1,17 @@
 import { checkDocsCommand } from './check-docs.ts'
-import { checkHistoryCommand } from './check-history.ts'
+import { checkLinearizabilityCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
 import { LANGS } from '../../base/lang.ts'
-import { runProgram, type CommandSpec } from './program.ts'
-import { exportCommand } from './export.ts'
-import { findCommand } from './find.ts'
+import { runCliProgram, type CliCommandSpec } from './program.ts'
+import { exportDataDirsCommand } from './export.ts'
+import { searchGuideCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
 import { inspectCommand } from './inspect.ts'
 import type { CommandIo } from './io.ts'
-import { linkCommand } from './link.ts'
-import { runCommand } from './run.ts'
-import { storyCommand } from './story.ts'
-import { swarmCommand } from './swarm.ts'
+import { shareLinkCommand } from './link.ts'
+import { runSimulationCommand } from './run.ts'
+import { verifyStoriesCommand } from './story.ts'
+import { swarmFuzzCommand } from './swarm.ts'
 import { loadTranslations } from '../../web/i18n/translator.ts'
 
 const JSON_FLAG = { '--json': 'print the result as JSON' }
@@ -31,7 +31,7 @@ const DATA_DIR_FLAGS = {
   '--force-new-cluster <name>': 'with --data-dir: start this member as a new one-member cluster',
 }
 
-export const COMMANDS: readonly CommandSpec[] = [
+export const CLI_COMMANDS: readonly CliCommandSpec[] = [
   {
     usage: 'run [recording-or-link]',
     description: 'Simulate a cluster, and print its final state and trace hash.',
@@ -44,7 +44,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['run --seed 7 --members 5 --until 10s', 'run "#seed=7&t=5s" --json'],
-    run: runCommand,
+    run: runSimulationCommand,
   },
   {
     usage: 'swarm [merge-and-reports...]',
@@ -61,7 +61,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['swarm --seeds 1..5 --time 10s', 'swarm --off list', 'swarm merge a.json b.json'],
-    run: swarmCommand,
+    run: swarmFuzzCommand,
   },
   {
     usage: 'export [recording-or-link]',
@@ -75,7 +75,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['export --seed 7 --at 5s --out cluster'],
-    run: exportCommand,
+    run: exportDataDirsCommand,
   },
   {
     usage: 'inspect [paths...]',
@@ -100,7 +100,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['story two-leaders', 'story my-story.md'],
-    run: storyCommand,
+    run: verifyStoriesCommand,
   },
   {
     usage: 'find [text...]',
@@ -108,7 +108,7 @@ export const COMMANDS: readonly CommandSpec[] = [
     options: { ...LANG_FLAG, ...JSON_FLAG },
     examples: ['find "two clients hold the same lock"', 'find --snapshot-count'],
     acceptsAnyFlag: true,
-    run: findCommand,
+    run: searchGuideCommand,
   },
   {
     usage: 'grade [links...]',
@@ -146,7 +146,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...JSON_FLAG,
     },
     examples: ['link --scene two-leaders --step 2', 'link --seed 7 --at 2s --embed stage --html'],
-    run: linkCommand,
+    run: shareLinkCommand,
   },
   {
     usage: 'check-links [paths...]',
@@ -171,7 +171,7 @@ export const COMMANDS: readonly CommandSpec[] = [
     description: 'Check a Jepsen or Porcupine history for linearizability.',
     options: JSON_FLAG,
     examples: ['check-history history.edn'],
-    run: checkHistoryCommand,
+    run: checkLinearizabilityCommand,
   },
 ]
 
@@ -179,5 +179,5 @@ export const COMMANDS: readonly CommandSpec[] = [
 export async function main(argv: readonly string[], io: CommandIo): Promise<number> {
   await Promise.all(LANGS.map(loadTranslations))
   const description = 'Simulate, fuzz and inspect etcd clusters.'
-  return runProgram({ name: 'etcdscope', description, commands: COMMANDS }, argv, io)
+  return runCliProgram({ name: 'etcdscope', description, commands: CLI_COMMANDS }, argv, io)
 }

@@ -5,7 +5,7 @@ import type { ParsedArgs } from './args.ts'
 import type { CommandIo } from './io.ts'
 
 /** A subcommand, with everything that its `--help` prints. */
-export interface CommandSpec {
+export interface CliCommandSpec {
   /** The name and the arguments, in Commander's syntax: `run [recording]`. */
   readonly usage: string
   readonly description: string
@@ -19,14 +19,18 @@ export interface CommandSpec {
   run(args: ParsedArgs, io: CommandIo): number | Promise<number>
 }
 
-export interface ProgramSpec {
+export interface CliProgramSpec {
   readonly name: string
   readonly description: string
-  readonly commands: readonly CommandSpec[]
+  readonly commands: readonly CliCommandSpec[]
 }
 
 /** Parses a command line and runs its subcommand. Returns the exit code: 0 on success, 1 if a check failed, 2 for bad usage. */
-export async function runProgram(spec: ProgramSpec, argv: readonly string[], io: CommandIo): Promise<number> {
+export async function runCliProgram(
+  spec: CliProgramSpec,
+  argv: readonly string[],
+  io: CommandIo,
+): Promise<number> {
   let exitCode = 0
   const program = new Command(spec.name)
     .description(spec.description)
@@ -76,7 +80,7 @@ export async function runProgram(spec: ProgramSpec, argv: readonly string[], io:
 }
 
 /** Runs a program with this process's arguments and standard streams, and sets the exit code. */
-export async function runAsProcess(
+export async function runCliAsProcess(
   program: (argv: readonly string[], io: CommandIo) => Promise<number>,
 ): Promise<void> {
   // The reader may close the pipe early: `etcdscope run … | head`.

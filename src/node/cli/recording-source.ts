@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { findPage } from '../../model/story/guide.ts'
+import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { STORY_KINDS } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { readGuide } from './read-guide.ts'
-import { type ClusterConfig, defaultPageConfig } from '../../model/recording/config.ts'
+import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
 import type { Pos } from '../../model/position.ts'
 import { parsePos } from '../../model/position-text.ts'
 import { formatUrlError } from '../../model/recording/url-error-text.ts'
@@ -15,7 +15,7 @@ import { decodeRecording } from '../../model/recording/decode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
-import { applySetting, validateConfig } from '../../model/recording/settings.ts'
+import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
 
 const MAX_FILE_BYTES = 16 * 1024 * 1024
 
@@ -58,7 +58,7 @@ const LINK_KEYS = [
 ]
 
 /** A recording given on the command line, and the position that its link names, if any. */
-export interface RecordingSource {
+export interface LoadedRecordingArg {
   readonly recording: Recording
   readonly at: Pos | null
   /** Warnings about parts of the link that were ignored. */
@@ -66,7 +66,7 @@ export interface RecordingSource {
 }
 
 /** Loads a recording from a CLI argument: a link, the bare value of its `r` parameter, or the path of a JSON file. */
-export function loadRecordingSource(text: string): Result<RecordingSource> {
+export function loadRecordingArg(text: string): Result<LoadedRecordingArg> {
   const hash = text.indexOf('#')
   if (hash >= 0) return fromHash(text.slice(hash + 1))
   if (/^(v=1&|r=)/.test(text)) return fromHash(text)
@@ -100,7 +100,7 @@ export function readJsonFile(path: string): Result<unknown> {
   }
 }
 
-function fromJson(path: string, text: string): Result<RecordingSource> {
+function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
   let value: unknown
   try {
     value = JSON.parse(text)
@@ -121,7 +121,7 @@ export function parseLinkParams(link: string): ReadonlyMap<string, string> {
   return keys
 }
 
-function fromHash(hash: string): Result<RecordingSource> {
+function fromHash(hash: string): Result<LoadedRecordingArg> {
   const keys = parseLinkParams(hash)
   const notes = [...keys.keys()]
     .filter((key) => !LINK_KEYS.includes(key) && !key.startsWith('set.'))
@@ -142,7 +142,7 @@ function fromHash(hash: string): Result<RecordingSource> {
   return recording.ok ? ok({ recording: recording.value, at: at.value, notes }) : recording
 }
 
-function fromLink(r: string, at: Pos | null): Result<RecordingSource> {
+function fromLink(r: string, at: Pos | null): Result<LoadedRecordingArg> {
   const recording = decodeRecording(r)
   return recording.ok ? ok({ recording: recording.value, at }) : err(formatUrlError(recording.error))
 }
@@ -153,14 +153,18 @@ function parseDigits(text: string): number {
 }
 
 /** Resolves the story step or assignment start that the URL parameters name. Returns null if they name no story. */
-function fromGuide(keys: ReadonlyMap<string, string>): Result<RecordingSource> | null {
+function fromGuide(keys: ReadonlyMap<string, string>): Result<LoadedRecordingArg> | null {
   const options = { seed: parseDigits(keys.get('seed') ?? '1') }
   if (!Number.isSafeInteger(options.seed)) return err('seed is a whole number from 0')
   const kind = STORY_KINDS.find((key) => keys.has(key))
   const list = keys.get('playlist')
   if (kind === undefined && list === undefined) return null
   const id = kind === undefined ? '' : (keys.get(kind) ?? '')
-  const page = findPage(readGuide('en'), { kind: kind ?? 'scene', id, ...(list !== undefined && { list }) })
+  const page = findStoryMarkdown(readGuide('en'), {
+    kind: kind ?? 'scene',
+    id,
+    ...(list !== undefined && { list }),
+  })
   if (!page.ok) return page
   const played = playStory(page.value.text, options)
   return played.ok
@@ -169,7 +173,7 @@ function fromGuide(keys: ReadonlyMap<string, string>): Result<RecordingSource> |
 }
 
 /** Returns the recording and position of a story step, numbered from 1 as in URLs. */
-function atStep({ runs, steps, task }: PlayedStory, number: number): Result<RecordingSource> {
+function atStep({ runs, steps, task }: PlayedStory, number: number): Result<LoadedRecordingArg> {
   const step = steps[number - 1]
   const run = step === undefined ? undefined : runs[step.run]
   if (step === undefined || run === undefined) return err(`step is a number from 1 to ${steps.length}`)
@@ -192,13 +196,13 @@ function fromSettings(keys: ReadonlyMap<string, string>): Result<Recording> {
   if (!Number.isInteger(members) || members < 1 || members > 9)
     return err('members is a whole number from 1 to 9')
   if (!Number.isSafeInteger(seed) || seed < 0) return err('seed is a whole number from 0')
-  let config: ClusterConfig = defaultPageConfig(members, release.value)
+  let config: ClusterConfig = defaultAppClusterConfig(members, release.value)
   for (const [key, value] of settings) {
-    const changed = applySetting(config, key.slice(4), value)
+    const changed = applyClusterSetting(config, key.slice(4), value)
     if (!changed.ok) return changed
     config = changed.value
   }
-  const error = validateConfig(config)
+  const error = validateClusterConfig(config)
   return error === null ? ok({ version: RECORDING_VERSION, seed, config, inputs: [] }) : err(error)
 }
 

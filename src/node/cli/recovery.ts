@@ -1,22 +1,22 @@
 import type { Json } from '../../base/big-json.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { formatRecoveryCommands, summarizeRecoveryPlan } from '../../web/i18n/inspect-report.ts'
+import { formatRecoveryCommands, describeRecoveryPlan } from '../../web/i18n/inspect-report.ts'
 import { usesMarkCompacted } from '../../model/data-dirs/recovery-plan.ts'
-import type { RecoveryView } from '../../model/protocol/view/inspect.ts'
+import type { SimulatedRecoveryPlan } from '../../model/protocol/view/inspect.ts'
 
 /** Formats a recovery plan as shell commands, together with the result of simulating it. */
-export function formatRecoveryPlan(recovery: RecoveryView): string {
+export function formatRecoveryPlan(recovery: SimulatedRecoveryPlan): string {
   const { plan } = recovery
   const t = createCatalogTranslator('inspect', 'en')
   const way = [
     ...(plan.strategy === 'restore' ? [] : [t(`way-${plan.strategy}`)]),
-    ...summarizeRecoveryPlan(recovery, t),
+    ...describeRecoveryPlan(recovery, t),
     ...(usesMarkCompacted(plan) ? [t('tellsOfLoss')] : []),
   ].join('\n')
   return `${way}\n\n${formatRecoveryCommands(plan, t)}\n`
 }
 
-export function recoveryPlanToJson({ plan, trial }: RecoveryView): Json {
+export function recoveryPlanToJson({ plan, trial }: SimulatedRecoveryPlan): Json {
   const steps = plan.steps.map(({ action, member, on, command }) => ({ does: action, member, on, command }))
   if ('problem' in trial) return { way: plan.strategy, steps, played: { problem: trial.problem } }
   const { members, revision, keys } = trial

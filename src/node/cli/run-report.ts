@@ -1,12 +1,12 @@
-import type { Role } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/pb/raft-state.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { LineResult } from '../../sim/script/lab-runner.ts'
+import type { LabLineResult } from '../../sim/script/lab-runner.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import type { Pos } from '../../model/position.ts'
 import { formatSimTime, formatPos } from '../../model/position-text.ts'
-import type { Violation } from '../../sim/cluster/checkers/checker.ts'
+import type { InvariantViolation } from '../../sim/cluster/checkers/checker.ts'
 
 /** The output of `etcdscope run --json`. */
 export interface RunReport {
@@ -17,7 +17,7 @@ export interface RunReport {
   readonly leader: string | null
   readonly term: number
   readonly revision: number
-  readonly members: readonly MemberReport[]
+  readonly members: readonly RunReportMember[]
   /**
    * The invariant violations. `rule` lists the safety rules disabled in this run, separated by commas, or is null if
    * none is.
@@ -31,13 +31,13 @@ export interface RunReport {
   readonly rulesOff: readonly string[]
   /** Members that exited with a fatal error, each with its last log line. */
   readonly died: readonly { readonly member: string; readonly at: string; readonly line: string }[]
-  readonly client: readonly LineResult[]
+  readonly client: readonly LabLineResult[]
 }
 
-export interface MemberReport {
+export interface RunReportMember {
   readonly name: string
   readonly id: string
-  readonly role: Role | 'down'
+  readonly role: RaftRole | 'down'
   readonly alive: boolean
   readonly term: number
   readonly commit: number
@@ -49,8 +49,8 @@ export interface MemberReport {
 export function buildRunReport(
   sim: Simulation,
   at: Pos,
-  violations: readonly Violation[],
-  client: readonly LineResult[],
+  violations: readonly InvariantViolation[],
+  client: readonly LabLineResult[],
 ): RunReport {
   const members = sim.members.map(memberReport)
   const running = members.filter((_, i) => sim.members[i]?.status === 'running')
@@ -70,7 +70,7 @@ export function buildRunReport(
       at: formatSimTime(violatedAt),
       rule,
     })),
-    rulesOff: getDisabledRules(sim.config),
+    rulesOff: getDisabledSafetyRules(sim.config),
     died: sim.trace.since(sim.trace.firstRetainedId).flatMap((event) => {
       if (event.kind !== 'stopped' || event.why !== 'fatal') return []
       return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
@@ -109,7 +109,7 @@ function indent(text: string): string {
   return text.replace(/^(?=.)/gm, '  ')
 }
 
-function memberReport(member: SimMember): MemberReport {
+function memberReport(member: SimMember): RunReportMember {
   const { name, status, server, diskState } = member
   const id = idToHex(member.id)
   if (server === null) {

@@ -1,35 +1,35 @@
 import { writeFileSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { LabRunner } from '../../sim/script/lab-runner.ts'
-import { Player } from '../../sim/cluster/player.ts'
+import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { defaultConfig, withRelease, type ClusterConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig, configWithRelease, type ClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RELEASE } from '../../model/releases/releases.ts'
-import { parseLabScript, type LabLine } from '../../model/script/lab-script.ts'
-import { END_OF_INSTANT, endOfInstant, type Pos } from '../../model/position.ts'
+import { parseLabScript, type LabScriptLine } from '../../model/script/lab-script.ts'
+import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import { validateDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
 import { parsePos } from '../../model/position-text.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
-import { applyAssignment, validateConfig } from '../../model/recording/settings.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
+import { applyKeyValueSetting, validateClusterConfig } from '../../model/recording/settings.ts'
 import { getFlag, parseReleaseFlag, parseIntegerFlag, type ParsedArgs } from './args.ts'
-import { readDataDirs } from './data-dir-run.ts'
+import { loadConfigFromDataDirs } from './data-dir-run.ts'
 import { usageError, type CommandIo } from './io.ts'
-import { loadRecordingSource, readTextFile, type RecordingSource } from './recording-source.ts'
+import { loadRecordingArg, readTextFile, type LoadedRecordingArg } from './recording-source.ts'
 import { saveMetrics } from './save-metrics.ts'
 import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/fuzz/invariant-monitor.ts'
 
-const DEFAULT_UNTIL = endOfInstant(30_000_000)
+const DEFAULT_UNTIL = posAtEndOfInstant(30_000_000)
 const AFTER_LAST_INPUT = 5_000_000
 /** Default cluster size in the CLI. The app defaults to five. */
 const DEFAULT_MEMBERS = 3
 
 interface RunPlan {
   readonly recording: Recording
-  readonly script: readonly LabLine[] | null
+  readonly script: readonly LabScriptLine[] | null
   /** Position at which to stop, or null to stop at the end of the script. */
   readonly until: Pos | null
   readonly notes: readonly string[]
@@ -39,11 +39,11 @@ interface RunPlan {
  * Runs `etcdscope run`: simulates a recording, a script or just a seed, and prints a report. Exits with 1 if an
  * invariant is violated.
  */
-export function runCommand(args: ParsedArgs, io: CommandIo): number {
-  const plan = parseRunPlan(args)
+export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
+  const plan = parseCliRunPlan(args)
   if (!plan.ok) return usageError(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
-  const { report, recording, sim } = executeRunPlan(plan.value)
+  const { report, recording, sim } = executeCliRunPlan(plan.value)
   const save = getFlag(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
@@ -59,7 +59,7 @@ export function runCommand(args: ParsedArgs, io: CommandIo): number {
   return report.violations.length > 0 ? 1 : 0
 }
 
-export interface RunResult {
+export interface CliRunResult {
   readonly report: RunReport
   readonly recording: Recording
   /** The simulation in its final state. */
@@ -70,11 +70,11 @@ export interface RunResult {
  * Simulates a run plan to its end. The returned recording includes the script's inputs. `onLineEnd` receives the
  * position at which each script line finished.
  */
-export function executeRunPlan(
+export function executeCliRunPlan(
   { recording, script, until }: RunPlan,
   onLineEnd?: (line: number, at: Pos) => void,
-): RunResult {
-  const player = Player.start(recording)
+): CliRunResult {
+  const player = RecordingPlayer.start(recording)
   const watch = new InvariantMonitor(player.sim)
   if (script === null) {
     const end = until ?? DEFAULT_UNTIL
@@ -82,11 +82,11 @@ export function executeRunPlan(
     const report = buildRunReport(player.sim, end, watch.violations, [])
     return { report, recording: { ...recording, end }, sim: player.sim }
   }
-  player.runTo(endOfInstant(0), watch.observe)
+  player.runTo(posAtEndOfInstant(0), watch.observe)
   const last = recording.inputs.at(-1)
   if (last !== undefined)
-    player.runTo({ at: last.pos.at, seq: Math.min(last.pos.seq + 1, END_OF_INSTANT) }, watch.observe)
-  const runner = new LabRunner(player.sim, watch.observe, until ?? undefined)
+    player.runTo({ at: last.pos.at, seq: Math.min(last.pos.seq + 1, END_OF_INSTANT_SEQ) }, watch.observe)
+  const runner = new LabScriptRunner(player.sim, watch.observe, until ?? undefined)
   const results = runner.runScript(script, onLineEnd)
   const inputs = [...recording.inputs, ...runner.inputs]
   const end = until !== null && runner.stopped ? until : runner.pos
@@ -95,7 +95,7 @@ export function executeRunPlan(
 }
 
 /** Builds a run plan (recording, script and end position) from the arguments of `run`. */
-export function parseRunPlan(args: ParsedArgs): Result<RunPlan> {
+export function parseCliRunPlan(args: ParsedArgs): Result<RunPlan> {
   if (args.positional.length > 1) return err('give only one recording or link')
   const scriptPath = getFlag(args, 'script')
   const text = scriptPath === null ? ok(null) : readTextFile(scriptPath)
@@ -120,7 +120,7 @@ export function parseRunPlan(args: ParsedArgs): Result<RunPlan> {
 
 function resolveEndPos(
   args: ParsedArgs,
-  { recording, at }: RecordingSource,
+  { recording, at }: LoadedRecordingArg,
   given: boolean,
   scripted: boolean,
 ): Result<Pos | null> {
@@ -131,20 +131,20 @@ function resolveEndPos(
   if (!given) return ok(DEFAULT_UNTIL)
   if (recording.end !== undefined) return ok(recording.end)
   const last = recording.inputs.at(-1)
-  return ok(endOfInstant((last?.pos.at ?? 0) + AFTER_LAST_INPUT))
+  return ok(posAtEndOfInstant((last?.pos.at ?? 0) + AFTER_LAST_INPUT))
 }
 
-function sourceFromArgument(args: ParsedArgs, given: string): Result<RecordingSource> {
+function sourceFromArgument(args: ParsedArgs, given: string): Result<LoadedRecordingArg> {
   const conflictingFlag = ['seed', 'release', 'members', 'set', 'data-dir', 'force-new-cluster'].find(
     (name) => args.flags.has(name),
   )
   if (conflictingFlag !== undefined)
     return err(`a recording has its own seed and settings: leave --${conflictingFlag} out`)
-  return loadRecordingSource(given)
+  return loadRecordingArg(given)
 }
 
 /** Builds an empty recording from the flags, applying `--set` first and then the script's own header. */
-function sourceFromFlags(args: ParsedArgs, script: string): Result<RecordingSource> {
+function sourceFromFlags(args: ParsedArgs, script: string): Result<LoadedRecordingArg> {
   const seed = parseIntegerFlag(args, 'seed', 0, Number.MAX_SAFE_INTEGER)
   if (!seed.ok) return seed
   const members = parseIntegerFlag(args, 'members', 1, 9)
@@ -153,13 +153,13 @@ function sourceFromFlags(args: ParsedArgs, script: string): Result<RecordingSour
   if (!cluster.ok) return cluster
   let config = cluster.value
   for (const assignment of args.flags.get('set') ?? []) {
-    const changed = applyAssignment(config, assignment)
+    const changed = applyKeyValueSetting(config, assignment)
     if (!changed.ok) return changed
     config = changed.value
   }
-  const header = parseScriptHeader(script, config)
+  const header = parseLabScriptHeader(script, config)
   if (!header.ok) return header
-  const problem = validateConfig(header.value.config)
+  const problem = validateClusterConfig(header.value.config)
   if (problem !== null) return err(problem)
   return ok({
     recording: {
@@ -180,12 +180,12 @@ function configFromFlags(args: ParsedArgs, members: number | null): Result<Clust
   if (!release.ok) return release
   if (paths.length === 0) {
     return alone === null
-      ? ok(defaultConfig(members ?? DEFAULT_MEMBERS, release.value ?? DEFAULT_RELEASE))
+      ? ok(defaultClusterConfig(members ?? DEFAULT_MEMBERS, release.value ?? DEFAULT_RELEASE))
       : err('--force-new-cluster names the member of a --data-dir that starts alone')
   }
-  const dirs = readDataDirs(paths, alone)
+  const dirs = loadConfigFromDataDirs(paths, alone)
   if (members === null)
-    return dirs.ok && release.value !== null ? ok(withRelease(dirs.value, release.value)) : dirs
+    return dirs.ok && release.value !== null ? ok(configWithRelease(dirs.value, release.value)) : dirs
   return err('data dirs have their own members: leave --members out')
 }
 

@@ -1,7 +1,7 @@
-import { runAsProcess } from './program.ts'
+import { runCliAsProcess } from './program.ts'
 import { main } from './main.ts'
 
 /** Entry point of the `etcdscope` process. */
 export function start(): Promise<void> {
-  return runAsProcess(main)
+  return runCliAsProcess(main)
 }

@@ -5,10 +5,10 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import { partsToPlainText } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
-import { findPage } from '../../model/story/guide.ts'
+import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
-import { pageNameToSource } from '../../model/story/source.ts'
-import type { StoryCaption } from '../../model/story/story.ts'
+import { pageNameToStoryRef } from '../../model/story/source.ts'
+import type { PlayedStoryCaption } from '../../model/story/story.ts'
 import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
@@ -17,7 +17,7 @@ import { readGuide } from './read-guide.ts'
  * Runs `etcdscope story`: plays Markdown stories and verifies their claims against the simulation. With no arguments,
  * checks all built-in stories.
  */
-export function storyCommand(args: ParsedArgs, io: CommandIo): number {
+export function verifyStoriesCommand(args: ParsedArgs, io: CommandIo): number {
   const shift = parseIntegerFlag(args, 'seed-shift', 0, Number.MAX_SAFE_INTEGER - 1000)
   if (!shift.ok) return usageError(io, shift.error)
   const release = parseReleaseFlag(args)
@@ -53,7 +53,7 @@ function readStory(file: string, lang: Lang): Result<string> {
     const guide = readGuide(lang)
     const card =
       guide.cards.get(file) ?? guide.cards.get(`lesson-${file}`) ?? guide.cards.get(`exercise-${file}`)
-    const found = card === undefined ? findPage(guide, pageNameToSource(file)) : ok(card)
+    const found = card === undefined ? findStoryMarkdown(guide, pageNameToStoryRef(file)) : ok(card)
     return found.ok ? ok(found.value.text) : found
   }
   try {
@@ -103,7 +103,7 @@ function checkToJson(
 }
 
 function captionTexts(
-  { say, note, values }: StoryCaption,
+  { say, note, values }: PlayedStoryCaption,
   lang: StoryCheckResult['lang'],
 ): { readonly say: string; readonly note: string } {
   return {
@@ -112,6 +112,6 @@ function captionTexts(
   }
 }
 
-function seconds({ pos }: StoryCaption): number {
+function seconds({ pos }: PlayedStoryCaption): number {
   return pos.at / 1_000_000
 }

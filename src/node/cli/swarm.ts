@@ -1,9 +1,9 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { shellQuote } from '../../base/shell-quote.ts'
-import { defaultConfig, SAFETY_RULES, type ClusterConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig, SAFETY_RULES, type ClusterConfig } from '../../model/recording/config.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { parseMicros, formatSimTime } from '../../model/position-text.ts'
-import { parseConfig } from '../../model/recording/recording-parse.ts'
+import { parseDurationToMicros, formatSimTime } from '../../model/position-text.ts'
+import { parseClusterConfig } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import {
   getFlag,
@@ -15,18 +15,18 @@ import {
 import { usageError, type CommandIo } from './io.ts'
 import { parseSeedRange, runSeedsInParallel, type SeedRange } from './jobs.ts'
 import { readJsonFile, readTextFile } from './recording-source.ts'
-import { biasForRulesOff, RULE_DESCRIPTIONS } from '../../sim/fuzz/bias.ts'
+import { fuzzBiasForDisabledRules, SAFETY_RULE_DESCRIPTIONS } from '../../sim/fuzz/bias.ts'
 import {
-  hasFindings,
+  hasFuzzFindings,
   mergeFuzzReports,
-  mergeReportFiles,
+  mergeFuzzReportFiles,
   EMPTY_FUZZ_REPORT,
   type FuzzReport,
   type FuzzViolation,
 } from '../../sim/fuzz/report.ts'
-import { describeViolations } from './describe-violations.ts'
+import { buildViolationRepros } from './describe-violations.ts'
 import { runFuzzSeed, type FuzzOptions, type FuzzOutcome } from '../../sim/fuzz/fuzz-run.ts'
-import { hitTwoOutcomesBug } from '../../sim/fuzz/two-outcomes.ts'
+import { hitTxnDivergenceBug } from '../../sim/fuzz/two-outcomes.ts'
 
 interface SwarmPlan extends FuzzOptions {
   readonly seeds: SeedRange
@@ -37,13 +37,13 @@ interface SwarmPlan extends FuzzOptions {
  * Runs `etcdscope swarm`: fuzzes many seeds with random faults, checking all invariants at every step, and then checks
  * that each cluster converges after healing.
  */
-export async function swarmCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+export async function swarmFuzzCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   if (args.positional[0] === 'merge') return mergeReports(args, io)
   if (args.flags.get('off')?.includes('list') === true) {
     if (args.flags.has('json')) {
-      const rules = SAFETY_RULES.map((name) => ({ name, promise: RULE_DESCRIPTIONS[name] }))
+      const rules = SAFETY_RULES.map((name) => ({ name, promise: SAFETY_RULE_DESCRIPTIONS[name] }))
       io.out(`${JSON.stringify({ rules })}\n`)
-    } else for (const rule of SAFETY_RULES) io.out(`${rule.padEnd(24)} ${RULE_DESCRIPTIONS[rule]}\n`)
+    } else for (const rule of SAFETY_RULES) io.out(`${rule.padEnd(24)} ${SAFETY_RULE_DESCRIPTIONS[rule]}\n`)
     return 0
   }
   const plan = parseSwarmPlan(args)
@@ -51,7 +51,8 @@ export async function swarmCommand(args: ParsedArgs, io: CommandIo): Promise<num
   const { seeds, jobs, rulesOff } = plan.value
   const json = args.flags.has('json')
   if (!json)
-    for (const rule of rulesOff) io.err(`without ${rule}; bias: ${biasForRulesOff([rule]).description}\n`)
+    for (const rule of rulesOff)
+      io.err(`without ${rule}; bias: ${fuzzBiasForDisabledRules([rule]).description}\n`)
   const report =
     jobs > 1 && seeds.last > seeds.first
       ? await runSeedsInParallel(['swarm', ...forwardedFlags(args)], seeds, jobs, {
@@ -59,35 +60,39 @@ export async function swarmCommand(args: ParsedArgs, io: CommandIo): Promise<num
           merge: mergeFuzzReports,
           isConclusive: ({ violations }) => rulesOff.length > 0 && violations.length > 0,
         })
-      : runSeeds(seeds, plan.value, json ? null : io)
+      : fuzzSeedRange(seeds, plan.value, json ? null : io)
   if (report === null) {
     io.err('etcdscope: a fuzzing job failed\n')
     return 1
   }
   io.out(json ? `${JSON.stringify(report)}\n` : formatSwarmReport(report, forwardedFlags(args)))
   if (rulesOff.length > 0) return report.violations.length > 0 ? 0 : 1
-  return hasFindings(report) ? 1 : 0
+  return hasFuzzFindings(report) ? 1 : 0
 }
 
 /** Runs `swarm merge FILE…`, which combines reports saved with `--json`. */
 function mergeReports(args: ParsedArgs, io: CommandIo): number {
   const [, ...paths] = args.positional
   if (paths.length === 0) return usageError(io, 'swarm merge needs files that swarm --json printed')
-  const report = mergeReportFiles(paths, readTextFile)
+  const report = mergeFuzzReportFiles(paths, readTextFile)
   if (!report.ok) return usageError(io, report.error)
   io.out(args.flags.has('json') ? `${JSON.stringify(report.value)}\n` : formatSwarmReport(report.value, null))
-  return hasFindings(report.value) ? 1 : 0
+  return hasFuzzFindings(report.value) ? 1 : 0
 }
 
 /**
  * Fuzzes a range of seeds in this process, printing each failure to `io` if given. With a safety rule off, stops at the
  * first violation.
  */
-export function runSeeds({ first, last }: SeedRange, options: FuzzOptions, io: CommandIo | null): FuzzReport {
+export function fuzzSeedRange(
+  { first, last }: SeedRange,
+  options: FuzzOptions,
+  io: CommandIo | null,
+): FuzzReport {
   let report = EMPTY_FUZZ_REPORT
   for (let seed = first; seed <= last; seed++) {
     const plain = runFuzzSeed(seed, { ...options, stopsAtViolation: true })
-    const isKnown = hitTwoOutcomesBug(plain)
+    const isKnown = hitTxnDivergenceBug(plain)
     const isComplete = plain.violations.length === 0 || options.rulesOff.length > 0
     const outcome = isComplete ? plain : runFuzzSeed(seed, { ...options, avoidTwoOutcomes: isKnown })
     if (io !== null) printFailures(outcome, io)
@@ -106,7 +111,7 @@ function outcomeToReport(outcome: FuzzOutcome, { rulesOff }: FuzzOptions): Omit<
   return {
     runs: 1,
     events,
-    violations: describeViolations(seed, recording, violations),
+    violations: buildViolationRepros(seed, recording, violations),
     unconverged: converged || stoppedEarly ? [] : [seed],
     faults,
   }
@@ -145,7 +150,7 @@ function parseSwarmPlan(args: ParsedArgs): Result<SwarmPlan> {
 }
 
 function parseRunDuration(text: string): Result<SimMicros> {
-  const micros = parseMicros(text)
+  const micros = parseDurationToMicros(text)
   return micros.ok && micros.value > 3_600_000_000 ? err('--time is at most 60m') : micros
 }
 
@@ -165,7 +170,7 @@ function readConfigFile(path: string | null): Result<ClusterConfig | null> {
   if ('dataDirs' in settings) return err(`${path}: fuzzing starts with empty disks, not with dataDirs`)
   const release = parseRelease(typeof settings.release === 'string' ? settings.release : DEFAULT_RELEASE)
   if (!release.ok) return err(`${path}: ${release.error}`)
-  const config = parseConfig({ ...defaultConfig(members, release.value), ...settings })
+  const config = parseClusterConfig({ ...defaultClusterConfig(members, release.value), ...settings })
   return config.ok ? config : err(`${path}: ${config.error}`)
 }
 

@@ -6,19 +6,19 @@ import { readGuide } from '../cli/read-guide.ts'
 import { loadGlossary } from '../../web/i18n/story-texts.ts'
 import { loadTranslations } from '../../web/i18n/translator.ts'
 import {
-  renderStoryFiles,
-  renderIndexFiles,
+  prerenderStoryFiles,
+  prerenderGuideIndexFiles,
   listPrerenderedStories,
-  type GuideFile,
+  type PrerenderedFile,
   type PrerenderOptions,
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
-import { staticFileName } from './story-pages.ts'
+import { staticStoryBaseName } from './story-pages.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
 let options: PrerenderOptions
-let files: readonly GuideFile[]
-let lists: readonly GuideFile[]
+let files: readonly PrerenderedFile[]
+let lists: readonly PrerenderedFile[]
 
 beforeAll(async () => {
   await loadTranslations('zh')
@@ -27,8 +27,8 @@ beforeAll(async () => {
     { guide: readGuide('zh'), glossary: await loadGlossary('zh') },
   ]
   options = { languages, palettes: buildHexPalettes(css), site: 'https://example.org/' }
-  files = renderStoryFiles('two-copies', options)
-  lists = renderIndexFiles(options)
+  files = prerenderStoryFiles('two-copies', options)
+  lists = prerenderGuideIndexFiles(options)
 })
 
 const fileAt = (path: string): string => [...files, ...lists].find((file) => file.path === path)?.text ?? ''
@@ -64,7 +64,7 @@ test('every color in a poster has a dark theme override', () => {
 })
 
 test('page names are unique, and every link between pages resolves', () => {
-  const names = [...listPrerenderedStories(readGuide('en')).map(staticFileName), 'index']
+  const names = [...listPrerenderedStories(readGuide('en')).map(staticStoryBaseName), 'index']
   expect(new Set(names).size).toBe(names.length)
   const pages = [...files, ...lists].filter(({ path }) => path.endsWith('.html'))
   const links = pages.flatMap(({ text }) =>
@@ -77,7 +77,7 @@ test('page names are unique, and every link between pages resolves', () => {
 })
 
 test('a bug gets a card with both releases in one image and its catalog text', () => {
-  const card = renderStoryFiles('bug-lone-write', { ...options, languages: options.languages.slice(0, 1) })
+  const card = prerenderStoryFiles('bug-lone-write', { ...options, languages: options.languages.slice(0, 1) })
   const [picture, words] = ['svg', 'js'].map(
     (end) => card.find(({ path }) => path === `guide/en/bug-lone-write-card.${end}`)?.text,
   )

@@ -1,28 +1,33 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { BUG_CARD_STEP, posterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
-import { parseStory, playOutline } from '../../sim/story/play-story.ts'
+import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
+import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
 import { partsToPlainText } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
-import { formatStoryError, proseToText, type StoryPage } from '../../model/story/page.ts'
+import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import { renderPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
-import { buildStills } from '../../worker/guide/stills.ts'
+import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import type { SafeHtml } from './html.ts'
-import { buildIndexPage } from './index-page.ts'
+import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
-import { stepPosterScene } from './poster-scene.ts'
-import { staticFileName, hasStaticPage, buildStoryPage, renderStoryChapter } from './story-pages.ts'
-import { buildPosterScript } from './story-poster.ts'
+import { storyStepPosterContent } from './poster-scene.ts'
+import {
+  staticStoryBaseName,
+  hasStaticPage,
+  buildStaticStoryPage,
+  renderStoryChapter,
+} from './story-pages.ts'
+import { buildLoadingPosterScript } from './story-poster.ts'
 import { renderTwoRunsPoster } from './two-runs-poster.ts'
-import { getLanguage } from '../../web/i18n/translator.ts'
+import { getLanguagePack } from '../../web/i18n/translator.ts'
 
 /** A generated static file, with its path relative to the site root. */
-export interface GuideFile {
+export interface PrerenderedFile {
   readonly path: string
   readonly text: string
 }
@@ -44,11 +49,11 @@ export function listPrerenderedStories({ cards }: Guide): readonly string[] {
  * Plays one story and returns its static page, posters and scripts in every language that has it. Throws if the story
  * fails to parse or play.
  */
-export function renderStoryFiles(
+export function prerenderStoryFiles(
   name: string,
   { languages, palettes, site }: PrerenderOptions,
-): readonly GuideFile[] {
-  const id = staticFileName(name)
+): readonly PrerenderedFile[] {
+  const id = staticStoryBaseName(name)
   return languages.flatMap(({ guide, glossary }) => {
     const { lang } = guide
     const card = guide.cards.get(name)
@@ -62,14 +67,14 @@ export function renderStoryFiles(
     const captions = story.steps.map(({ say, values }) =>
       partsToPlainText(proseToTextParts(say, values, lang)),
     )
-    const stills = buildStills(story)
+    const stills = buildStoryStillFrames(story)
     const posters = stills.flatMap((still, index) =>
       ([null, 'all'] as const).map((layers) => {
         const stop = story.steps[index] as StoryStep
-        const scene = stepPosterScene(stop, still, layers === 'all', glossary)
+        const scene = storyStepPosterContent(stop, still, layers === 'all', glossary)
         const posterOptions = { lang, palettes, ratio: 3 / 2, selected: null }
         return {
-          path: posterPath(lang, id, index + 1, layers),
+          path: storyPosterPath(lang, id, index + 1, layers),
           text: renderTwoRunsPoster(story, stop, scene, palettes) ?? renderPoster(scene, posterOptions).svg,
         }
       }),
@@ -77,12 +82,12 @@ export function renderStoryFiles(
     return [
       {
         path: `guide/${lang}/${id}.html`,
-        text: renderGuidePage(buildStoryPage(card, page, story, guide, renderChapter), site),
+        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide, renderChapter), site),
       },
       captionsFile(lang, id, captions),
       ...stills.map((still, step) => ({
         path: posterScriptPath(lang, id, step + 1),
-        text: buildPosterScript(name, story, step, still),
+        text: buildLoadingPosterScript(name, story, step, still),
       })),
       ...posters,
       ...bugCardFiles(name, story, guide, posters),
@@ -93,17 +98,17 @@ export function renderStoryFiles(
 function playGuideStory(
   { name, text }: GuidePageInfo,
   lang: Lang,
-): { readonly page: StoryPage; readonly story: PlayedStory } {
+): { readonly page: ParsedStoryPage; readonly story: PlayedStory } {
   const opened = parseStory(text)
   if (!opened.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(opened.error)}`)
   const { page, outline } = opened.value
-  const played = playOutline(page, outline, { seed: 1 })
+  const played = playParsedStory(page, outline, { seed: 1 })
   if (!played.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(played.error.fault)}`)
   return { page, story: played.value }
 }
 
 /** Builds the script that supplies a story's captions to `<etcd-scope>`. */
-function captionsFile(lang: Lang, id: string, texts: readonly string[]): GuideFile {
+function captionsFile(lang: Lang, id: string, texts: readonly string[]): PrerenderedFile {
   const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(texts)}\n`
   return { path: captionsScriptPath(lang, id), text }
 }
@@ -116,12 +121,12 @@ function bugCardFiles(
   name: string,
   { steps }: PlayedStory,
   guide: Guide,
-  posters: readonly GuideFile[],
-): readonly GuideFile[] {
+  posters: readonly PrerenderedFile[],
+): readonly PrerenderedFile[] {
   const { lang } = guide
   const row = parseBugCatalogPage(guide).rows.find((one) => one.name === name)
   if (row === undefined) return []
-  const path = posterPath(lang, name, steps.findIndex(({ beside }) => beside !== null) + 1)
+  const path = storyPosterPath(lang, name, steps.findIndex(({ beside }) => beside !== null) + 1)
   const { text } = defined(
     posters.find((one) => one.path === path),
     'the story of a bug has two runs',
@@ -130,26 +135,28 @@ function bugCardFiles(
   const texts = [
     title,
     proseToText(description),
-    getLanguage(lang).catalogs.bugCatalog[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
+    getLanguagePack(lang).catalogs.bugCatalog[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
       releases,
     }),
     String(entry.bug.issue),
   ]
   return [
-    { path: posterPath(lang, name, BUG_CARD_STEP), text },
-    captionsFile(lang, `${name}-${BUG_CARD_STEP}`, texts),
+    { path: storyPosterPath(lang, name, BUG_COVER_FILE_SUFFIX), text },
+    captionsFile(lang, `${name}-${BUG_COVER_FILE_SUFFIX}`, texts),
   ]
 }
 
 /** Builds the guide's index page for each language, and `sitemap.xml` if the site URL is known. */
-export function renderIndexFiles({ languages, site }: PrerenderOptions): readonly GuideFile[] {
+export function prerenderGuideIndexFiles({ languages, site }: PrerenderOptions): readonly PrerenderedFile[] {
   const lists = languages.map(({ guide }) => ({
     path: `guide/${guide.lang}/index.html`,
-    text: renderGuidePage(buildIndexPage(guide), site),
+    text: renderGuidePage(buildGuideIndexPage(guide), site),
   }))
   if (site === null) return lists
   const pages = languages.flatMap(({ guide }) =>
-    ['index', ...listPrerenderedStories(guide).map(staticFileName)].map((name) => `${guide.lang}/${name}`),
+    ['index', ...listPrerenderedStories(guide).map(staticStoryBaseName)].map(
+      (name) => `${guide.lang}/${name}`,
+    ),
   )
   const urls = [site, ...pages.map((page) => `${site}guide/${page}.html`)].map(
     (url) => `<url><loc>${url}</loc></url>`,

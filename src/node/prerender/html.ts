@@ -1,4 +1,4 @@
-import type { TextPart } from '../../web/i18n/text-part.ts'
+import type { RichTextPart } from '../../web/i18n/text-part.ts'
 
 /** A string of markup that is inserted into templates without escaping. */
 export interface SafeHtml {
@@ -33,7 +33,7 @@ function escapeHtml(text: string): string {
 }
 
 /** Renders a caption as HTML, with strong parts in `<b>` and keys and writes in `<code>`. */
-export function captionToHtml(parts: readonly TextPart[]): SafeHtml {
+export function captionToHtml(parts: readonly RichTextPart[]): SafeHtml {
   return html`${parts.map((part) => {
     const text =
       part.kind === 'key' || part.kind === 'write' ? html`<code>${part.text}</code>` : html`${part.text}`

@@ -1,10 +1,10 @@
 import type { Guide } from '../../model/story/guide.ts'
 import { html } from './html.ts'
-import { createGuidePageTranslator, type GuidePage } from './page-template.ts'
+import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { storyHref } from './story-pages.ts'
 
 /** Builds the guide's index page, which links to every story by section. */
-export function buildIndexPage({ lang, groups, cards }: Guide): GuidePage {
+export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuidePage {
   const t = createGuidePageTranslator(lang)
   return {
     name: 'index',

@@ -1,6 +1,6 @@
 import { type Lang, LANGUAGES, LANGS, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
-import { createCatalogTranslator, getLanguage } from '../../web/i18n/translator.ts'
+import { createCatalogTranslator, getLanguagePack } from '../../web/i18n/translator.ts'
 import { html, type SafeHtml } from './html.ts'
 
 export type GuidePageTranslator = CatalogTranslator<'guidePages'>
@@ -10,7 +10,7 @@ export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
 }
 
 /** The content and metadata of a static guide page, which is written to `guide/<lang>/`. */
-export interface GuidePage {
+export interface StaticGuidePage {
   readonly name: string
   readonly lang: Lang
   readonly title: string
@@ -28,14 +28,14 @@ export interface GuidePage {
  * if `site` is null.
  */
 export function renderGuidePage(
-  { name, lang, title, description, liveHash, hasPreviewImage, body }: GuidePage,
+  { name, lang, title, description, liveHash, hasPreviewImage, body }: StaticGuidePage,
   site: string | null,
 ): string {
   const t = createGuidePageTranslator(lang)
   const at = (of: Lang): string => `${site ?? ''}guide/${of}/${name}.html`
   const card = !hasPreviewImage ? null : `${site ?? ''}guide/cards/${name}.png`
   const absoluteUrlTags = html`<link rel="canonical" href="${at(lang)}" />
-    ${LANGS.map((one) => html`<link rel="alternate" hreflang="${getLanguage(one).locale.hreflang}" href="${at(one)}" />`)}
+    ${LANGS.map((one) => html`<link rel="alternate" hreflang="${getLanguagePack(one).locale.hreflang}" href="${at(one)}" />`)}
     <meta property="og:url" content="${at(lang)}" />
     ${card === null ? '' : html`<meta property="og:image" content="${card}" /><meta name="twitter:card" content="summary_large_image" />`}`
   const page = html`<!doctype html>

@@ -1,31 +1,36 @@
 import { type Lang, LANGUAGES, detectLang } from '../../base/lang.ts'
-import { posterPath } from '../../embed/element/frame-url.ts'
-import { partsToPlainText, type TextPart } from '../../web/i18n/text-part.ts'
+import { storyPosterPath } from '../../embed/element/frame-url.ts'
+import { partsToPlainText, type RichTextPart } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import type { CaptionValues } from '../../model/story/caption-value.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
-import type { StoryBlock, ListBlock, StoryPage, Prose } from '../../model/story/page.ts'
-import { linkedPageName, BUG_CATALOG_PAGE, pageNameToSource } from '../../model/story/source.ts'
-import { allCaptions, type PlayedStory } from '../../model/story/story.ts'
+import type {
+  StoryMarkdownBlock,
+  StoryListBlock,
+  ParsedStoryPage,
+  StoryProse,
+} from '../../model/story/page.ts'
+import { guidePageNameFromHref, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
+import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
-import { createGuidePageTranslator, type GuidePage } from './page-template.ts'
+import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { DEFAULT_POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
 
 /** Returns whether a guide story gets a static page. Exercises do not, because their source contains the solutions. */
 export function hasStaticPage(name: string): boolean {
-  const { kind } = pageNameToSource(name)
+  const { kind } = pageNameToStoryRef(name)
   return kind === 'scene' || kind === 'lesson'
 }
 
 /** Returns the base name of a story's static files, which for a lesson omits the `lesson-` prefix. */
-export function staticFileName(name: string): string {
-  return pageNameToSource(name).id
+export function staticStoryBaseName(name: string): string {
+  return pageNameToStoryRef(name).id
 }
 
 /** Returns the URL with which a static page links to a story: its static page if it has one, and otherwise the app. */
 export function storyHref(name: string, lang: Lang): string {
-  const { kind, id } = pageNameToSource(name)
-  return hasStaticPage(name) ? `${staticFileName(name)}.html` : `../../#${kind}=${id}&lang=${lang}`
+  const { kind, id } = pageNameToStoryRef(name)
+  return hasStaticPage(name) ? `${staticStoryBaseName(name)}.html` : `../../#${kind}=${id}&lang=${lang}`
 }
 
 /** Renders another story by name, as a chapter of a playlist page. */
@@ -34,16 +39,16 @@ export type ChapterRenderer = (name: string) => SafeHtml
 /**
  * Builds a story's static page: its text with values filled in from the run, a poster per step, and collapsed answers.
  */
-export function buildStoryPage(
+export function buildStaticStoryPage(
   card: GuidePageInfo,
-  page: StoryPage,
+  page: ParsedStoryPage,
   story: PlayedStory,
   guide: Guide,
   renderChapter: ChapterRenderer,
-): GuidePage {
+): StaticGuidePage {
   const { lang } = guide
   const t = createGuidePageTranslator(lang)
-  const { kind, id } = pageNameToSource(card.name)
+  const { kind, id } = pageNameToStoryRef(card.name)
   const searchTerms = card.search.filter(
     (word) => LANGUAGES[detectLang(word)].script === LANGUAGES[lang].script,
   )
@@ -87,7 +92,7 @@ export function buildStoryPage(
  * Renders a story's body as a chapter of a longer page. Quiz questions stay, but follow-up branches and the live embed
  * are omitted.
  */
-export function renderStoryChapter(card: GuidePageInfo, page: StoryPage, story: PlayedStory): SafeHtml {
+export function renderStoryChapter(card: GuidePageInfo, page: ParsedStoryPage, story: PlayedStory): SafeHtml {
   return new StoryRenderer(card, story, false, () => html``).blocks(page.blocks)
 }
 
@@ -103,11 +108,11 @@ class StoryRenderer {
     private readonly chapter: ChapterRenderer,
   ) {}
 
-  blocks(blocks: readonly StoryBlock[]): SafeHtml {
+  blocks(blocks: readonly StoryMarkdownBlock[]): SafeHtml {
     return html`${blocks.map((block) => this.block(block))}`
   }
 
-  private block(block: StoryBlock): SafeHtml {
+  private block(block: StoryMarkdownBlock): SafeHtml {
     switch (block.kind) {
       case 'lab':
         return html``
@@ -133,15 +138,15 @@ class StoryRenderer {
     }
   }
 
-  private paragraph(prose: Prose, line: number): SafeHtml {
+  private paragraph(prose: StoryProse, line: number): SafeHtml {
     const { story, card } = this
     const { lang } = story
-    this.facts = allCaptions(story).find((said) => said.line === line)?.values ?? this.facts
+    this.facts = allStoryCaptions(story).find((said) => said.line === line)?.values ?? this.facts
     const stepIndex = story.steps.findIndex((stop) => stop.line === line)
     if (stepIndex < 0) return html`<p>${this.renderProse(prose)}</p>`
-    const { kind, id } = pageNameToSource(card.name)
+    const { kind, id } = pageNameToStoryRef(card.name)
     const picture = html`<img
-      src="../../${posterPath(lang, id, stepIndex + 1)}"
+      src="../../${storyPosterPath(lang, id, stepIndex + 1)}"
       width="${DEFAULT_POSTER_SIZE.width}"
       height="${DEFAULT_POSTER_SIZE.height}"
       alt="${createGuidePageTranslator(lang)('picture', { said: partsToPlainText(this.parts(prose)) })}"
@@ -157,12 +162,12 @@ class StoryRenderer {
   }
 
   /** Renders a list. Quiz answers and follow-up questions become `<details>` that expand to show their outcome. */
-  private list({ items, ordered }: ListBlock): SafeHtml {
+  private list({ items, ordered }: StoryListBlock): SafeHtml {
     const { facts, story, card } = this
     const t = createGuidePageTranslator(story.lang)
     // A playlist renders each of its stories in order, each followed by its transition text.
     if (card.links !== null && ordered)
-      return html`${items.map(({ prose, blocks }) => html`<section>${this.chapter(linkedPageName(prose[0]?.href ?? '') ?? '')}${this.blocks(blocks)}</section>`)}`
+      return html`${items.map(({ prose, blocks }) => html`<section>${this.chapter(guidePageNameFromHref(prose[0]?.href ?? '') ?? '')}${this.blocks(blocks)}</section>`)}`
     if (!this.isMainStory && items.every(({ right, blocks }) => right === null && blocks.length > 0))
       return html``
     const rows = items.map(({ prose, right, blocks }) => {
@@ -188,14 +193,14 @@ class StoryRenderer {
         </ul>`
   }
 
-  private parts(prose: Prose): readonly TextPart[] {
+  private parts(prose: StoryProse): readonly RichTextPart[] {
     return proseToTextParts(prose, this.facts, this.story.lang)
   }
 
-  private renderProse(prose: Prose): SafeHtml {
+  private renderProse(prose: StoryProse): SafeHtml {
     return html`${this.parts(prose).map((part) => {
       if (part.href === undefined) return captionToHtml([part])
-      const name = linkedPageName(part.href)
+      const name = guidePageNameFromHref(part.href)
       return html`<a href="${name === null ? part.href : storyHref(name, this.story.lang)}"
         >${captionToHtml([part])}</a
       >`

@@ -3,15 +3,15 @@ import { partsToPlainText } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import { FULL_DETAIL } from '../../model/protocol/view/layers.ts'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import type { StageSize } from '../../web/scene/layout-constraints.ts'
 import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
 import { escapeXml, marksToSvg } from '../../web/scene/to-svg-string.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
-import { getLessonDetail } from '../../web/ui/kit/lesson-layers.ts'
-import { sceneTexts } from '../../web/ui/stage/scene-texts.ts'
+import { getLessonDetailLevel } from '../../web/ui/kit/lesson-layers.ts'
+import { getStageTexts } from '../../web/ui/stage/scene-texts.ts'
 
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
 const STAGE_SIZES = {
@@ -24,15 +24,20 @@ const STAGE_SIZES = {
  * Builds the script that shows a story step's title, image and caption while the app loads. `step` counts from 0, and
  * `still` is that step's frame.
  */
-export function buildPosterScript(name: string, story: PlayedStory, step: number, still: StillFrame): string {
+export function buildLoadingPosterScript(
+  name: string,
+  story: PlayedStory,
+  step: number,
+  still: StillFrame,
+): string {
   const { title, lang, steps, runs } = story
   const stop = steps[step]
   const config = runs[stop?.run ?? 0]?.recording.config
   if (stop === undefined || config === undefined) throw new Error(`${name} has no step ${step + 1}`)
-  const reducedDetail = getLessonDetail(name, step)
-  const shown = reducedDetail ?? FULL_DETAIL
+  const reducedDetail = getLessonDetailLevel(name, step)
+  const shown = reducedDetail ?? FULL_DETAIL_LEVEL
   const say = proseToTextParts(stop.say, stop.values, lang)
-  const labels = sceneTexts(getTranslator(lang), getDisabledRules(config), shown)
+  const labels = getStageTexts(getTranslator(lang), getDisabledSafetyRules(config), shown)
   const renderSvg = (size: StageSize): string => {
     // No image if a question hides the members, or if the step shows two runs side by side.
     if (stop.sideView.view === 'only clients' || stop.beside !== null) return ''

@@ -3,11 +3,11 @@ import type { Lang } from '../../base/lang.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../../web/i18n/side-by-side-summary.ts'
 import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import { isFullDetail, type DetailLevel } from '../../model/protocol/view/layers.ts'
-import { OVERLAY_Z, transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
+import { isFullDetail, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
+import { OVERLAY_Z_INDEX, transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
 import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
 import { estimateTextWidth } from '../../web/scene/text-width.ts'
-import type { RunPair } from '../../model/story/side-by-side.ts'
+import type { ComparedValuePair } from '../../model/story/side-by-side.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import {
   marksToThemedSvg,
@@ -15,16 +15,16 @@ import {
   type ThemePalettes,
   type PosterContent,
 } from '../../web/ui/embed-dialog/poster.ts'
-import { sceneTexts } from '../../web/ui/stage/scene-texts.ts'
-import { buildStills } from '../../worker/guide/stills.ts'
+import { getStageTexts } from '../../web/ui/stage/scene-texts.ts'
+import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 
 /** Heights in px of the header with the run names and of the footer with their outcomes. */
 const [HEADER_HEIGHT, FOOTER_HEIGHT] = [44, 66]
 const PAD = 16
 /** The detail that fits in half a poster: member names, stored keys and values, and the leader icon. */
-const COMPACT_DETAIL: DetailLevel = { layers: ['list', 'value', 'name', 'crown'], named: null }
+const COMPACT_DETAIL: StageDetailLevel = { layers: ['list', 'value', 'name', 'crown'], named: null }
 /** A z-index above anything that either half draws outside its own bounds. */
-const z = OVERLAY_Z * 2
+const z = OVERLAY_Z_INDEX * 2
 
 /**
  * Renders a step that compares two runs as one SVG, showing only their most significant difference. The scene argument
@@ -39,7 +39,7 @@ export function renderTwoRunsPoster(
   const { beside } = stop
   const config = runs[stop.run]?.recording.config
   if (beside === null || config === undefined) return null
-  const [second] = buildStills({
+  const [second] = buildStoryStillFrames({
     runs: [{ recording: beside.recording }],
     steps: [{ ...stop, run: 0 }],
   })
@@ -55,9 +55,9 @@ export function renderTwoRunsPoster(
 }
 
 function twoRunsMarks(
-  stills: RunPair<StillFrame>,
-  labels: RunPair<RunPaneSummary>,
-  shown: DetailLevel,
+  stills: ComparedValuePair<StillFrame>,
+  labels: ComparedValuePair<RunPaneSummary>,
+  shown: StageDetailLevel,
   lang: Lang,
 ): readonly Mark[] {
   const { width, height } = DEFAULT_POSTER_SIZE
@@ -68,7 +68,13 @@ function twoRunsMarks(
     const still = isFullDetail(shown)
       ? stills[side]
       : { ...stills[side], world: { ...world, clients: [] }, flights: [] }
-    const scene = buildStillFrameScene(still, null, half, sceneTexts(getTranslator(lang), [], shown), shown)
+    const scene = buildStillFrameScene(
+      still,
+      null,
+      half,
+      getStageTexts(getTranslator(lang), [], shown),
+      shown,
+    )
     return [
       ...transformMarks(scene, side * half.width, HEADER_HEIGHT, 1),
       ...transformMarks(labelMarks(labels[side], half.width, height), side * half.width, 0, 1),

@@ -5,15 +5,15 @@ import { readBackend } from '../../etcd/server/storage/backend-image.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import type { Simulation } from './simulation.ts'
 import {
-  sendRequest,
-  createCluster,
-  eventsOf,
+  sendRequestAndWait,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  get,
+  getAndWait,
   leaderOf,
-  put,
-  runFor,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 
@@ -21,11 +21,11 @@ const BIG = 'x'.repeat(3000)
 /** Config for tests that expect etcd 3.4's log lines. */
 const ETCD_3_4 = { release: '3.4.23' } as const
 
-function filledCluster(puts: number, changes: Parameters<typeof createCluster>[2] = {}): Simulation {
-  const sim = createCluster(3, 2, changes)
+function filledCluster(puts: number, changes: Parameters<typeof createTestCluster>[2] = {}): Simulation {
+  const sim = createTestCluster(3, 2, changes)
   const { name } = runUntilLeader(sim)
-  for (let i = 0; i < puts; i++) put(sim, name, `k${i % 10}`, BIG)
-  runFor(sim, 1)
+  for (let i = 0; i < puts; i++) putAndWait(sim, name, `k${i % 10}`, BIG)
+  runSimFor(sim, 1)
   return sim
 }
 
@@ -34,7 +34,7 @@ function sizes(sim: Simulation, name: string): { readonly total: number; readonl
 }
 
 function logLines(sim: Simulation, part: string): readonly string[] {
-  return eventsOf(sim, 'log-line').flatMap(({ member, text }) =>
+  return traceEventsOfKind(sim, 'log-line').flatMap(({ member, text }) =>
     text.includes(part) ? [`${member}: ${text}`] : [],
   )
 }
@@ -46,18 +46,18 @@ describe('compaction', () => {
     const full = sizes(sim, name)
     const others = followerNames(sim).map((other) => [other, sizes(sim, other).total] as const)
     const revision = server?.kv.rev ?? 0
-    sendRequest(sim, name, { verb: 'compaction', revision, physical: true })
-    expect(eventsOf(sim, 'compacted')).toMatchObject([{ member: name, revision, auto: false }])
+    sendRequestAndWait(sim, name, { verb: 'compaction', revision, physical: true })
+    expect(traceEventsOfKind(sim, 'compacted')).toMatchObject([{ member: name, revision, auto: false }])
     // Pages freed by the last commit count as in use until the next commit.
-    put(sim, name, 'small', '1')
-    runFor(sim, 1)
+    putAndWait(sim, name, 'small', '1')
+    runSimFor(sim, 1)
     const compacted = sizes(sim, name)
     expect(compacted.total).toBeGreaterThanOrEqual(full.total)
     expect(compacted.inUse).toBeLessThan(full.inUse / 2)
-    expect(sendRequest(sim, name, { verb: 'defragment' }).status).toBe('ok')
+    expect(sendRequestAndWait(sim, name, { verb: 'defragment' }).status).toBe('ok')
     expect(sizes(sim, name).total).toBeLessThan(full.total / 2)
     const { total: before } = compacted
-    expect(eventsOf(sim, 'defragmented')).toMatchObject([
+    expect(traceEventsOfKind(sim, 'defragmented')).toMatchObject([
       { member: name, stage: 'begun' },
       { member: name, stage: 'done', before, after: sizes(sim, name).total },
     ])
@@ -71,19 +71,19 @@ describe('compaction', () => {
     for (let i = 0; i < 30; i++) {
       const op = (k: number) => ({ verb: 'put', key: `t${i}-${k}`, value: 'v' }) as const
       const ops = Array.from({ length: 100 }, (_, k) => op(k))
-      sendRequest(sim, name, { verb: 'txn', compare: [], success: ops, failure: [] })
+      sendRequestAndWait(sim, name, { verb: 'txn', compare: [], success: ops, failure: [] })
     }
-    sendRequest(sim, name, { verb: 'del', key: 't', span: { kind: 'prefix' } })
-    runFor(sim, 1)
+    sendRequestAndWait(sim, name, { verb: 'del', key: 't', span: { kind: 'prefix' } })
+    runSimFor(sim, 1)
     const revision = leaderOf(sim).server?.kv.rev ?? 0
-    sendRequest(sim, name, { verb: 'compaction', revision, physical: false })
+    sendRequestAndWait(sim, name, { verb: 'compaction', revision, physical: false })
     const [other = ''] = followerNames(sim)
-    runUntil(sim, () => sim.member(other).server?.kv.isCompacting === true)
+    runSimUntil(sim, () => sim.member(other).server?.kv.isCompacting === true)
     sim.apply({ kind: 'crash', member: other })
     const found = readBackend(sim.member(other).disk.read(DB_PATH))
     expect(found.ok && [found.value.kv.compactRev, found.value.kv.finishedCompactRev]).toEqual([revision, -1])
     sim.apply({ kind: 'restart', member: other })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(logLines(sim, 'scheduled compaction').filter((line) => line.startsWith(other))).toEqual([
       `${other}: mvcc: resume scheduled compaction at ${revision}`,
       `${other}: mvcc: finished scheduled compaction at ${revision}`,
@@ -104,15 +104,15 @@ describe('defragmentation', () => {
     const [slow = '', other = ''] = followerNames(sim)
     const { name } = leaderOf(sim)
     sim.apply({ kind: 'client', client: 'c2', request: { verb: 'defragment' }, to: [slow] })
-    runFor(sim, 0.1)
+    runSimFor(sim, 0.1)
     const before = sim.pos.at
-    expect(get(sim, other, 'k1', true).status).toBe('ok')
+    expect(getAndWait(sim, other, 'k1', true).status).toBe('ok')
     expect(sim.pos.at - before).toBeLessThan(100_000)
-    expect(get(sim, slow, 'k1', true).status).toBe('ok')
+    expect(getAndWait(sim, slow, 'k1', true).status).toBe('ok')
     expect(sim.pos.at - before).toBeGreaterThan(1_000_000)
-    put(sim, name, 'later', 'v')
-    runFor(sim, 3)
-    expect(get(sim, slow, 'later', true).text).toBe('later\nv')
+    putAndWait(sim, name, 'later', 'v')
+    runSimFor(sim, 3)
+    expect(getAndWait(sim, slow, 'later', true).text).toBe('later\nv')
     expect(logLines(sim, 'v3rpc')).toEqual([
       `${slow}: etcdserver/api/v3rpc: starting to defragment the storage backend...`,
       `${slow}: etcdserver/api/v3rpc: finished defragmenting the storage backend`,
@@ -123,7 +123,7 @@ describe('defragmentation', () => {
     const sim = filledCluster(40, { fsyncMs: 300 })
     const [slow = ''] = followerNames(sim)
     sim.apply({ kind: 'client', client: 'c2', request: { verb: 'defragment' }, to: [slow] })
-    runFor(sim, 0.1)
+    runSimFor(sim, 0.1)
     const applied = sim.member(slow).server?.applied
     for (const value of ['1', '2']) {
       sim.apply({
@@ -133,23 +133,23 @@ describe('defragmentation', () => {
         to: [leaderOf(sim).name],
       })
     }
-    runFor(sim, 0.7)
+    runSimFor(sim, 0.7)
     expect(sim.member(slow).server?.applied).toBe(applied)
     const copy = sim.clone()
-    for (const run of [sim, copy]) runFor(run, 5)
+    for (const run of [sim, copy]) runSimFor(run, 5)
     expect(copy.hash()).toBe(sim.hash())
-    expect(get(sim, slow, 'a', true).text).toBe('a\n2')
+    expect(getAndWait(sim, slow, 'a', true).text).toBe('a\n2')
     expect(new Set(sim.members.map(({ server }) => server?.kv.hashKv())).size).toBe(1)
   })
 })
 
 describe('auto-compaction', () => {
   it('periodic mode: once per period, the leader compacts to the revision of one period ago', () => {
-    const sim = createCluster(3, 2, { ...ETCD_3_4, autoCompactionRetention: '10s' })
+    const sim = createTestCluster(3, 2, { ...ETCD_3_4, autoCompactionRetention: '10s' })
     runUntilLeader(sim)
     for (let second = 0; second < 32; second++) {
-      put(sim, leaderOf(sim).name, 'a', String(second))
-      runFor(sim, 1)
+      putAndWait(sim, leaderOf(sim).name, 'a', String(second))
+      runSimFor(sim, 1)
     }
     const { name } = leaderOf(sim)
     const compactorLines = logLines(sim, 'compactor: ')
@@ -166,31 +166,31 @@ describe('auto-compaction', () => {
   })
 
   it('revision mode: every five minutes, all but the newest revisions are compacted', () => {
-    const sim = createCluster(3, 2, {
+    const sim = createTestCluster(3, 2, {
       ...ETCD_3_4,
       autoCompactionMode: 'revision',
       autoCompactionRetention: '5',
     })
     runUntilLeader(sim)
-    for (let i = 0; i < 20; i++) put(sim, leaderOf(sim).name, 'a', String(i))
-    runFor(sim, 310)
+    for (let i = 0; i < 20; i++) putAndWait(sim, leaderOf(sim).name, 'a', String(i))
+    runSimFor(sim, 310)
     expect(sim.members.map(({ server }) => server?.kv.compactRev)).toEqual([16, 16, 16])
     expect(logLines(sim, 'Starting')).toEqual([
       `${leaderOf(sim).name}: compactor: Starting auto-compaction at revision 16 (retention: 5 revisions)`,
     ])
-    runFor(sim, 300)
+    runSimFor(sim, 300)
     expect(logLines(sim, 'Starting').length).toBe(1)
   })
 })
 
 it('a torn db commit leaves a file that opens at the previous commit', () => {
-  const sim = createCluster(3, 2, { workload: 100 })
+  const sim = createTestCluster(3, 2, { workload: 100 })
   runUntilLeader(sim)
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   const [victim = ''] = followerNames(sim)
   for (let i = 0; i < 5; i++) {
     const { disk } = sim.member(victim)
-    runUntil(sim, () => disk.unsyncedBytes(DB_PATH) > 0 && sim.member(victim).sync !== null)
+    runSimUntil(sim, () => disk.unsyncedBytes(DB_PATH) > 0 && sim.member(victim).sync !== null)
     const copy = sim.clone()
     const written = sim.member(victim).server?.backend.consistentIndex ?? 0
     copy.apply({ kind: 'torn-write', member: victim })
@@ -199,9 +199,9 @@ it('a torn db commit leaves a file that opens at the previous commit', () => {
     expect(found.ok && found.value.consistentIndex).toBeLessThan(written)
     expect(found.ok && found.value.consistentIndex).toBeGreaterThan(written - 30)
     copy.apply({ kind: 'restart', member: victim })
-    runFor(copy, 4)
+    runSimFor(copy, 4)
     const behind = copy.member(victim).server?.applied ?? 0
     expect(behind).toBeGreaterThan(written)
-    runFor(sim, 0.3)
+    runSimFor(sim, 0.3)
   }
 })

@@ -3,20 +3,20 @@ import { ID_NONE } from '../../base/id64.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
-import { getReleaseBehavior, type Release } from '../../model/releases/releases.ts'
+import { getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { cancelRequest } from '../../etcd/server/server.ts'
-import { newClient, NO_STREAM_RESPONSES, type SimRequest } from './client.ts'
-import type { Cluster } from './cluster.ts'
+import { createSimClient, NO_STREAM_RESPONSES, type SimRequest } from './client.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimFlight } from './flight.ts'
-import { driveServer } from './member-host.ts'
+import { withMemberServer } from './member-host.ts'
 import { sendClientMessage } from './network.ts'
-import { scheduleReconnect, nextResumeRevision, pickEndpoint } from './reconnect.ts'
+import { scheduleReconnect, nextWatchResumeRevision, pickEndpoint } from './reconnect.ts'
 import {
-  endRequest,
-  findRequest,
+  endClientRequest,
+  findClientRequest,
   receiveStreamResponse,
-  storeRequest,
+  upsertClientRequest,
   cancelRequestTasks,
 } from './requests.ts'
 
@@ -25,7 +25,7 @@ const COMMAND_TIMEOUT_MICROS = 5_000_000
 const DEADLINE_TEXT = 'context deadline exceeded'
 const SERVER_TIMEOUT_TEXT = 'etcdserver: request timed out'
 /** Returns the error text for a request that timed out on the server before there was a leader to propose it to. */
-const noLeaderTimeoutText = (release: Release): string =>
+const noLeaderTimeoutText = (release: EtcdRelease): string =>
   `rpc error: code = ${getReleaseBehavior(release).countsDeadlines ? 'DeadlineExceeded' : 'Unknown'} desc = context deadline exceeded`
 /** Maximum number of attempts by the client library before it returns the last error. */
 const MAX_ATTEMPTS = 100
@@ -34,8 +34,8 @@ const NEVER: SimMicros = Number.MAX_SAFE_INTEGER
 const INTERRUPTED_TEXT = 'interrupted'
 
 /** Sends a client request to the first running member in `to`, or to the first one listed if none is running. */
-export function beginRequest(
-  cluster: Cluster,
+export function beginClientRequest(
+  cluster: SimClusterState,
   client: Name,
   what: ClientRequest,
   to: readonly Name[],
@@ -75,7 +75,7 @@ export function beginRequest(
     id,
     accepted: running !== undefined,
   }
-  storeRequest(cluster, client, opened)
+  upsertClientRequest(cluster, client, opened)
   if (deadline < NEVER) cluster.schedule(deadline, id, { kind: 'client-timeout', request })
   if (running === undefined) scheduleReconnect(cluster, request)
   sendClientMessage(cluster, client, target, request, null)
@@ -85,7 +85,7 @@ export function beginRequest(
  * Returns the server-side request timeout on the given member's clock. DIFF(etcd): it starts when the client sends, and
  * expires at the client.
  */
-function serverTimeout(cluster: Cluster, target: Name): SimMicros {
+function serverTimeout(cluster: SimClusterState, target: Name): SimMicros {
   return cluster.member(target).clock.toSimDuration(serverRequestTimeout(cluster.config))
 }
 
@@ -106,24 +106,24 @@ function hasServerTimeout({ verb }: ClientRequest): boolean {
 }
 
 /** Handles a reply that has reached its client. */
-export function receiveReply(cluster: Cluster, flight: SimFlight): void {
-  const open = findRequest(cluster, flight.request)
+export function receiveClientReply(cluster: SimClusterState, flight: SimFlight): void {
+  const open = findClientRequest(cluster, flight.request)
   if (open?.opened.state !== 'waiting') return
   const { client, opened } = open
   const answer = defined(flight.reply, 'a reply carries a response')
   if (answer.status === 'ok' && !answer.last) {
-    const resumesAt = nextResumeRevision(opened, answer.response)
+    const resumesAt = nextWatchResumeRevision(opened, answer.response)
     receiveStreamResponse(cluster, client, { ...opened, resumesAt }, answer.response, answer.revision)
     if (answer.response.kind === 'lease-keep-alive') scheduleRenewal(cluster, opened, answer.response.ttl)
     return
   }
   cancelRequestTasks(cluster, flight.request)
   if (answer.status === 'error') {
-    endRequest(cluster, client, opened, { ...answer, response: null, revision: 0 })
+    endClientRequest(cluster, client, opened, { ...answer, response: null, revision: 0 })
     return
   }
   const { response, revision } = answer
-  endRequest(cluster, client, opened, { status: 'ok', response, error: null, revision })
+  endClientRequest(cluster, client, opened, { status: 'ok', response, error: null, revision })
   if (response.kind === 'lease-grant') cluster.lastLease = response.id
   if (response.kind === 'snapshot' && opened.what.verb === 'snapshot') {
     saveClientFile(cluster, client, opened.what.path, response.blob)
@@ -131,29 +131,29 @@ export function receiveReply(cluster: Cluster, flight: SimFlight): void {
 }
 
 /** Stores a file in a client's working directory. */
-export function saveClientFile(cluster: Cluster, name: Name, path: string, bytes: Uint8Array): void {
-  const client = cluster.clients.get(name) ?? newClient(name)
+export function saveClientFile(cluster: SimClusterState, name: Name, path: string, bytes: Uint8Array): void {
+  const client = cluster.clients.get(name) ?? createSimClient(name)
   const files = new Map(client.files).set(path, bytes)
   cluster.clients = new Map(cluster.clients).set(name, { ...client, files })
 }
 
 /** Handles a request's timeout and cancels it on the server. If it was already proposed, it may still be committed. */
-export function timeOutRequest(cluster: Cluster, request: number): void {
-  const open = findRequest(cluster, request)
+export function timeOutRequest(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   const { accepted, to, what, sentAt, deadline, clientDeadline } = open.opened
   const hasLeader = cluster.member(to).server?.nodeLead !== ID_NONE
   const byServer = accepted && hasServerTimeout(what) && deadline < clientDeadline
   const { release } = cluster.config
   if (byServer && cluster.at < clientDeadline && !canServerTimeOut(cluster, to, request)) {
-    storeRequest(cluster, open.client, { ...open.opened, deadline: clientDeadline })
+    upsertClientRequest(cluster, open.client, { ...open.opened, deadline: clientDeadline })
     return cluster.schedule(clientDeadline, cluster.cause, { kind: 'client-timeout', request })
   }
   // A client that was stalled may have no time left to retry.
   if (byServer && !hasLeader && cluster.at < clientDeadline && getReleaseBehavior(release).retriesUnproposed)
     return retryRequest(cluster, open.client, open.opened)
   const attemptsExhausted = deadline - sentAt === MAX_ATTEMPTS * serverRequestTimeout(cluster.config)
-  endRequest(cluster, open.client, open.opened, {
+  endClientRequest(cluster, open.client, open.opened, {
     status: accepted ? 'timeout' : 'unavailable',
     response: null,
     error:
@@ -164,14 +164,14 @@ export function timeOutRequest(cluster: Cluster, request: number): void {
           : DEADLINE_TEXT,
     revision: 0,
   })
-  driveServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
+  withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
 }
 
 /**
  * Returns true if the server can time the request out: it has received it and is not paused. DIFF(etcd): a server that
  * only gets to it later never times it out, so the client waits for its own deadline.
  */
-function canServerTimeOut(cluster: Cluster, member: Name, request: number): boolean {
+function canServerTimeOut(cluster: SimClusterState, member: Name, request: number): boolean {
   const isInFlight = [...cluster.flights.values()].some(
     (one) => one.type === 'ClientRequest' && one.request === request,
   )
@@ -181,34 +181,34 @@ function canServerTimeOut(cluster: Cluster, member: Name, request: number): bool
 /**
  * Retries a request that was never proposed and so cannot be applied twice, as etcd's client does until its deadline.
  */
-function retryRequest(cluster: Cluster, client: Name, opened: SimRequest): void {
+function retryRequest(cluster: SimClusterState, client: Name, opened: SimRequest): void {
   const { request, what, to, clientDeadline } = opened
-  driveServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
+  withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
   const deadline = Math.min(cluster.at + serverTimeout(cluster, to), clientDeadline)
   cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, noLeader: true })
-  storeRequest(cluster, client, { ...opened, deadline })
+  upsertClientRequest(cluster, client, { ...opened, deadline })
   cluster.schedule(deadline, cluster.cause, { kind: 'client-timeout', request })
   sendClientMessage(cluster, client, to, request, null)
 }
 
 /** Cancels a pending request, as Ctrl-C does. */
-export function interruptRequest(cluster: Cluster, request: number): void {
-  const open = findRequest(cluster, request)
+export function interruptRequest(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   cancelRequestTasks(cluster, request)
   const ending = { status: 'error', response: null, error: INTERRUPTED_TEXT, revision: 0 } as const
-  endRequest(cluster, open.client, open.opened, ending)
-  driveServer(cluster, cluster.member(open.opened.to), (server) => cancelRequest(server, request))
+  endClientRequest(cluster, open.client, open.opened, ending)
+  withMemberServer(cluster, cluster.member(open.opened.to), (server) => cancelRequest(server, request))
 }
 
 /** Sends the next keep-alive on a lease keep-alive stream. */
-export function sendKeepAlive(cluster: Cluster, request: number): void {
-  const open = findRequest(cluster, request)
+export function sendKeepAlive(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
   if (open?.opened.state === 'waiting') sendClientMessage(cluster, open.client, open.opened.to, request, null)
 }
 
 /** Schedules the next keep-alive after a third of the TTL, as etcd's client does, replacing any already scheduled. */
-function scheduleRenewal(cluster: Cluster, { request }: SimRequest, ttl: number): void {
+function scheduleRenewal(cluster: SimClusterState, { request }: SimRequest, ttl: number): void {
   cluster.queue.retain((task) => task.kind !== 'client-renewal' || task.request !== request)
   const at = cluster.at + Math.floor((ttl * 1_000_000) / 3)
   cluster.schedule(at, cluster.cause, { kind: 'client-renewal', request })

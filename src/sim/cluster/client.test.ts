@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest'
 
-import { newClient, withRequest, type SimClient, type SimRequest } from './client.ts'
+import { createSimClient, clientWithRequest, type SimClient, type SimRequest } from './client.ts'
 
 function request(number: number, byUser: boolean, state: SimRequest['state']): SimRequest {
   return { request: number, byUser, state } as SimRequest
 }
 
 function retainedAfter(requests: readonly SimRequest[]): readonly number[] {
-  return requests.reduce<SimClient>(withRequest, newClient('c1')).requests.map((one) => one.request)
+  return requests
+    .reduce<SimClient>(clientWithRequest, createSimClient('c1'))
+    .requests.map((one) => one.request)
 }
 
 test('old finished requests are evicted, while pending ones are kept regardless of age', () => {

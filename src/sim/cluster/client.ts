@@ -3,7 +3,7 @@ import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { ReplyStatus } from '../../model/events/trace.ts'
-import type { Task } from './task.ts'
+import type { SimTask } from './task.ts'
 
 /** A request and its outcome, as seen by the client. Immutable. */
 export interface SimRequest {
@@ -67,10 +67,10 @@ export interface SimClient {
   /** Files that the client has saved, by path. */
   readonly files: ReadonlyMap<string, Uint8Array>
   /** Tasks that came due while the client was stalled, in order, or null if it is not stalled. */
-  readonly deferredTasks: readonly Task[] | null
+  readonly deferredTasks: readonly SimTask[] | null
 }
 
-export function newClient(name: Name): SimClient {
+export function createSimClient(name: Name): SimClient {
   return { name, requests: [], files: new Map(), deferredTasks: null }
 }
 
@@ -91,7 +91,7 @@ export function findRequestIndex(requests: readonly SimRequest[], request: numbe
 }
 
 /** Returns a copy of the client with the request added or replaced, evicting old finished requests. */
-export function withRequest(client: SimClient, request: SimRequest): SimClient {
+export function clientWithRequest(client: SimClient, request: SimRequest): SimClient {
   const index = findRequestIndex(client.requests, request.request)
   const requests = client.requests.slice()
   if (index < 0) requests.push(request)

@@ -1,8 +1,8 @@
 import { defined } from '../../base/assert.ts'
-import { clusterId, type Member } from '../../model/pb/membership.ts'
+import { computeClusterId, type Member } from '../../model/pb/membership.ts'
 import { clusterIdOf, initialMembers, membersFromInitialCluster } from '../../etcd/server/initial-members.ts'
 import { readWalIds } from '../../etcd/wal/wal-ids.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
 /**
@@ -14,7 +14,7 @@ import type { SimMember } from './member.ts'
  * Adopts the member and cluster IDs from the WAL, as etcd does. Returns false if it is the WAL of a removed member
  * whose name was reused.
  */
-export function adoptIdsFromWal(cluster: Cluster, member: SimMember): boolean {
+export function adoptIdsFromWal(cluster: SimClusterState, member: SimMember): boolean {
   const ids = readWalIds(member.disk)
   const { id, clusterId: own } = member.identity
   if (ids === null || (ids.nodeId === id && ids.clusterId === own)) return true
@@ -33,7 +33,7 @@ export function hasRemovedMembersWal({ identity, priorIncarnations, disk }: SimM
  * Derives the IDs of a member with an empty disk from its flags, or else the config. Returns the initial members sorted
  * by ID, or none if it is joining.
  */
-export function adoptIdsFromFlags(cluster: Cluster, member: SimMember): readonly Member[] {
+export function adoptIdsFromFlags(cluster: SimClusterState, member: SimMember): readonly Member[] {
   const { flags, joins, etcdName } = member.identity
   if (joins) return []
   const { config } = cluster
@@ -43,7 +43,8 @@ export function adoptIdsFromFlags(cluster: Cluster, member: SimMember): readonly
     founders.find((one) => one.name === etcdName),
     'a bootstrapping member is in the initial cluster',
   )
-  const derivedClusterId = flags === null ? clusterIdOf(config) : clusterId(founders.map(({ id }) => id))
+  const derivedClusterId =
+    flags === null ? clusterIdOf(config) : computeClusterId(founders.map(({ id }) => id))
   if (own.id !== member.id || derivedClusterId !== member.identity.clusterId)
     cluster.updateIdentity(member, { id: own.id, clusterId: derivedClusterId })
   return founders
@@ -55,7 +56,7 @@ export function adoptIdsFromFlags(cluster: Cluster, member: SimMember): readonly
  * known.
  */
 export function registerCluster(
-  cluster: Cluster,
+  cluster: SimClusterState,
   { identity }: SimMember,
   members: readonly Member[],
   applied: number,
@@ -81,8 +82,8 @@ export function registerCluster(
 /**
  * Returns the machine that used to have this member ID but now belongs to another cluster, and so will ignore `from`.
  */
-export function findForeignMachine(
-  cluster: Cluster,
+export function findMachineInOtherCluster(
+  cluster: SimClusterState,
   from: SimMember,
   id: Member['id'],
 ): SimMember | undefined {

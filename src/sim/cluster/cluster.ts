@@ -2,7 +2,7 @@ import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { type DataDirs, getDataDirs } from '../../model/data-dirs/data-dirs.ts'
+import { type ImportedDataDirs, getDataDirs } from '../../model/data-dirs/data-dirs.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventData } from '../../model/events/trace.ts'
@@ -11,16 +11,16 @@ import { clusterIdOf, initialMemberId } from '../../etcd/server/initial-members.
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { ServerHost } from '../../etcd/server/server-host.ts'
 import type { SimClient } from './client.ts'
-import { diskFromFiles, startsWithRun } from './initial-disk.ts'
+import { diskFromFiles, shouldAutoStartMember } from './initial-disk.ts'
 import type { SimFlight } from './flight.ts'
-import { SimLinks } from './links.ts'
+import { SimNetworkLinks } from './links.ts'
 import { SimMember, type MemberIdentity } from './member.ts'
-import { TASK_RANKS, createTaskQueue, type Task, type TaskPayload } from './task.ts'
+import { SIM_TASK_PRIORITIES, createTaskQueue, type SimTask, type SimTaskPayload } from './task.ts'
 import { TraceHash } from './trace-hash.ts'
 import { TraceLog } from './trace-log.ts'
 
 /** One random number generator per subsystem, so that an extra draw in the network cannot change election timing. */
-export interface RandomStreams {
+export interface SubsystemRngs {
   readonly root: Rng
   readonly network: Rng
   readonly clients: Rng
@@ -37,7 +37,7 @@ export interface WorkloadState {
  * The complete mutable state of a simulation, with its two primitives: scheduling a task and emitting a trace event.
  * Contains no simulation logic; `Simulation` is its public interface.
  */
-export class Cluster {
+export class SimClusterState {
   at: SimMicros = 0
   seq = 0
   /** Number of steps executed so far. */
@@ -91,18 +91,18 @@ export class Cluster {
   private constructor(
     readonly seed: number,
     readonly config: ClusterConfig,
-    readonly rngs: RandomStreams,
-    readonly links: SimLinks,
+    readonly rngs: SubsystemRngs,
+    readonly links: SimNetworkLinks,
   ) {
     this.minVoters = config.initialCluster.length
     this.configuredTo = new Map([[clusterIdOf(config), config.initialCluster.length]])
   }
 
-  static create(seed: number, config: ClusterConfig): Cluster {
+  static create(seed: number, config: ClusterConfig): SimClusterState {
     const root = Rng.fromSeed(seed)
     const rngs = { root, network: root.fork('network'), clients: root.fork('clients') }
-    const links = new SimLinks(config.latencyMs * 1000, config.jitterMs * 1000, config.lossPermille)
-    const cluster = new Cluster(seed, config, rngs, links)
+    const links = new SimNetworkLinks(config.latencyMs * 1000, config.jitterMs * 1000, config.lossPermille)
+    const cluster = new SimClusterState(seed, config, rngs, links)
     const ticks = root.fork('ticks')
     const tickMicros = config.heartbeatMs * 1000
     cluster.members = config.initialCluster.map(({ name, clientURLs }, index) => {
@@ -115,7 +115,7 @@ export class Cluster {
     if (dirs !== null) cluster.loadDataDirs(dirs)
     cluster.indexMembers()
     for (const { name } of cluster.members) {
-      if (config.autoStart && startsWithRun(dirs, name))
+      if (config.autoStart && shouldAutoStartMember(dirs, name))
         cluster.schedule(0, -1, { kind: 'start', member: name })
     }
     return cluster
@@ -125,14 +125,14 @@ export class Cluster {
    * Populates the disks from existing data dirs. Their history is unknown, so the run is marked as tampered for the
    * checkers.
    */
-  private loadDataDirs(dirs: DataDirs): void {
+  private loadDataDirs(dirs: ImportedDataDirs): void {
     const { members, confChangeIndex } = dirs
     for (const [i, { id, unstarted, membership, files }] of members.entries()) {
       const member = defined(this.members[i], 'every data dir belongs to a member')
       member.identity = { ...member.identity, id, joins: unstarted }
       member.membershipStatus = membership
       member.disk = diskFromFiles(files)
-      if (files.length > 0 && !startsWithRun(dirs, member.name))
+      if (files.length > 0 && !shouldAutoStartMember(dirs, member.name))
         member.diskState = readPersistedRaftState(member.disk)
     }
     this.configuredTo = new Map([[clusterIdOf(this.config), confChangeIndex]])
@@ -140,10 +140,10 @@ export class Cluster {
     this.tampered = true
   }
 
-  clone(): Cluster {
+  clone(): SimClusterState {
     const { root, network, clients } = this.rngs
     const rngs = { root: root.clone(), network: network.clone(), clients: clients.clone() }
-    const copy = new Cluster(this.seed, this.config, rngs, this.links.clone())
+    const copy = new SimClusterState(this.seed, this.config, rngs, this.links.clone())
     copy.at = this.at
     copy.seq = this.seq
     copy.steps = this.steps
@@ -257,16 +257,16 @@ export class Cluster {
     return this.stepFirst < 0 ? this.stepCause : this.stepFirst
   }
 
-  schedule(at: SimMicros, cause: number, facts: TaskPayload): void {
+  schedule(at: SimMicros, cause: number, facts: SimTaskPayload): void {
     assert(at >= this.at, 'a task cannot be scheduled in the past')
-    this.queue.push({ at, rank: TASK_RANKS[facts.kind], order: this.order++, cause, ...facts })
+    this.queue.push({ at, rank: SIM_TASK_PRIORITIES[facts.kind], order: this.order++, cause, ...facts })
   }
 
   scheduleTick(member: SimMember): void {
     const { nextTickAt, index, name } = member
     this.queue.push({
       at: nextTickAt,
-      rank: TASK_RANKS.tick,
+      rank: SIM_TASK_PRIORITIES.tick,
       order: index,
       cause: -1,
       kind: 'tick',
@@ -275,11 +275,11 @@ export class Cluster {
   }
 
   scheduleFlight(at: SimMicros, kind: 'arrive' | 'die', flight: number, to: Name, cause: number): void {
-    this.queue.push({ at, rank: TASK_RANKS.arrive, order: this.order++, cause, kind, flight, to })
+    this.queue.push({ at, rank: SIM_TASK_PRIORITIES.arrive, order: this.order++, cause, kind, flight, to })
   }
 
   /** Requeues a task that could not run when it was due. */
-  reschedule(task: Task, at: SimMicros): void {
+  reschedule(task: SimTask, at: SimMicros): void {
     this.queue.push({ ...task, at, order: this.order++ })
   }
 

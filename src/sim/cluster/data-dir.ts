@@ -23,7 +23,7 @@ export function dataDirFiles({ disk }: SimMember): readonly DiskFileCopy[] {
  * Returns the shell command that starts a real etcd on the member's exported data dir. Set `alone` if the other
  * members' dirs are absent: it adds --force-new-cluster.
  */
-export function bootCommand(sim: Simulation, member: SimMember, alone: boolean): string {
+export function realEtcdBootCommand(sim: Simulation, member: SimMember, alone: boolean): string {
   const { name } = member
   const { peerURLs, clientURLs } = memberUrls(sim, member)
   const client = clientURLs.join(',')

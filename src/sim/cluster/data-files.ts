@@ -3,7 +3,7 @@ import { Disk } from '../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import { readWalIds } from '../../etcd/wal/wal-ids.ts'
 import { saveClientFile } from './client-requests.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
 /**
@@ -56,7 +56,7 @@ export function clientDataDirs({ clients }: Pick<FileOwners, 'clients'>): Readon
 
 /** Writes files into a directory, completely and durably. No process may be running on that directory. */
 export function writeDirFiles(
-  cluster: Cluster,
+  cluster: SimClusterState,
   client: Name,
   dir: string,
   files: readonly { readonly path: string; readonly bytes: Uint8Array }[],
@@ -77,7 +77,12 @@ export function writeDirFiles(
 }
 
 /** Sets the data dir for a member's next start: one it used before, one created by a client tool, or an empty one. */
-export function switchDataDir(cluster: Cluster, member: SimMember, dir: string, client: Name | null): void {
+export function switchDataDir(
+  cluster: SimClusterState,
+  member: SimMember,
+  dir: string,
+  client: Name | null,
+): void {
   if (dir === member.dataDir) return
   const made = client === null ? new Map<string, Uint8Array>() : listFilesUnder(cluster, client, dir)
   const before = member.otherDirs.get(dir)
@@ -96,7 +101,7 @@ export function switchDataDir(cluster: Cluster, member: SimMember, dir: string, 
 }
 
 /** Refreshes a stopped member's cached disk state after the files in its data dir were replaced. */
-export function onDataDirChanged(cluster: Cluster, member: SimMember): void {
+export function onDataDirChanged(cluster: SimClusterState, member: SimMember): void {
   member.diskState = readPersistedRaftState(member.disk)
   member.lastKvStore = null
   member.diskTampered = true

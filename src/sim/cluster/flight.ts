@@ -1,8 +1,8 @@
-import type { FileContent } from '../../etcd/disk/disk.ts'
+import type { LazyDbFileContent } from '../../etcd/disk/disk.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { DropReason, FlightType } from '../../model/events/sent-event.ts'
+import type { MessageDropReason, FlightMessageType } from '../../model/events/sent-event.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { ServerResponse } from '../../etcd/server/server-host.ts'
 
@@ -14,19 +14,19 @@ export interface SimFlight {
   readonly sent: TraceEventOf<'sent'>
   /** Trace ID of the message's `sent` event. */
   readonly sentId: number
-  readonly type: FlightType
+  readonly type: FlightMessageType
   readonly from: Name
   readonly to: Name
   readonly sentAt: SimMicros
   readonly arrivesAt: SimMicros
   /** Time at which the message is dropped, or -1 if it is due to arrive. */
   readonly diesAt: SimMicros
-  readonly why: DropReason | null
+  readonly why: MessageDropReason | null
   readonly delayed: boolean
   /** The Raft message, or null for client traffic. */
   readonly message: Message | null
   /** For a MsgSnap, the leader's backend db, which is sent along with it. Otherwise null. */
-  readonly db: FileContent | null
+  readonly db: LazyDbFileContent | null
   /** Number of the client request that this message carries or replies to, or 0. */
   readonly request: number
   /** The server's response if this is a reply to a client, or else null. */

@@ -3,18 +3,18 @@ import type { Name } from '../../model/name.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { transferLeadership } from '../../etcd/server/server.ts'
-import type { Cluster } from './cluster.ts'
-import { driveServer } from './member-host.ts'
+import type { SimClusterState } from './cluster.ts'
+import { withMemberServer } from './member-host.ts'
 import { connectedSince } from './members.ts'
 import type { SimMember } from './member.ts'
 import { stopProcess } from './process-exit.ts'
-import type { Task } from './task.ts'
+import type { SimTask } from './task.ts'
 
 /**
  * Returns the deadline for one shutdown phase (draining clients or transferring leadership): etcd's request timeout
  * from now.
  */
-function shutdownDeadline(cluster: Cluster, { clock }: SimMember): SimMicros {
+function shutdownDeadline(cluster: SimClusterState, { clock }: SimMember): SimMicros {
   return cluster.at + clock.toSimDuration(serverRequestTimeout(cluster.config))
 }
 
@@ -22,7 +22,7 @@ function shutdownDeadline(cluster: Cluster, { clock }: SimMember): SimMicros {
  * Begins a graceful shutdown (SIGTERM). While clients have watch or keep-alive streams open, the process keeps running,
  * for at most 7 s by default, but accepts no new clients (embed's `stopServers`, gRPC's GracefulStop).
  */
-export function beginGracefulStop(cluster: Cluster, member: SimMember): void {
+export function beginGracefulStop(cluster: SimClusterState, member: SimMember): void {
   if (member.isDraining) return
   const clients = streamingClients(cluster, member)
   if (clients.length === 0) return transferAndStop(cluster, member)
@@ -33,7 +33,7 @@ export function beginGracefulStop(cluster: Cluster, member: SimMember): void {
 }
 
 /** Returns the clients that have an open stream to this member. */
-function streamingClients(cluster: Cluster, { name }: SimMember): readonly Name[] {
+function streamingClients(cluster: SimClusterState, { name }: SimMember): readonly Name[] {
   return [...cluster.clients.values()]
     .filter(({ requests }) =>
       requests.some(
@@ -48,7 +48,7 @@ function streamingClients(cluster: Cluster, { name }: SimMember): readonly Name[
  * Stops a member. A leader first transfers leadership to the voter it has been connected to longest (etcdserver
  * `Stop`).
  */
-function transferAndStop(cluster: Cluster, member: SimMember): void {
+function transferAndStop(cluster: SimClusterState, member: SimMember): void {
   const { server } = member
   if (server?.isLeader !== true) return stopProcess(cluster, member, 'clean')
   const [successor] = server.membership.voters
@@ -59,15 +59,15 @@ function transferAndStop(cluster: Cluster, member: SimMember): void {
     })
     .sort((a, b) => a.since - b.since)
   if (successor === undefined) return stopProcess(cluster, member, 'clean')
-  driveServer(cluster, member, (leader, host) => transferLeadership(leader, successor.peer.id, host))
+  withMemberServer(cluster, member, (leader, host) => transferLeadership(leader, successor.peer.id, host))
   scheduleStop(cluster, member, 'successor', shutdownDeadline(cluster, member))
 }
 
 /** Continues a graceful shutdown if the clients have disconnected, leadership has moved, or the deadline has passed. */
 export function pollGracefulStop(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
-  { waitsFor, giveUpAt }: Extract<Task, { readonly kind: 'stop' }>,
+  { waitsFor, giveUpAt }: Extract<SimTask, { readonly kind: 'stop' }>,
 ): void {
   const isBlocked =
     waitsFor === 'clients' ? streamingClients(cluster, member).length > 0 : member.server?.isLeader === true
@@ -78,7 +78,7 @@ export function pollGracefulStop(
 
 /** Schedules the next shutdown check. etcd polls once per tick. */
 function scheduleStop(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
   waitsFor: 'clients' | 'successor',
   giveUpAt: SimMicros,

@@ -1,11 +1,11 @@
 import { entrySize } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { EntrySummary } from '../../model/events/trace.ts'
-import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { MemoryStorage } from '../../etcd/raft/storage.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
-import { createNameResolver } from './raft-trace.ts'
+import { createMemberNameResolver } from './raft-trace.ts'
 
 /** Limits on how much of an imported log is emitted with entry texts, which the page retains indefinitely. */
 const MAX_ENTRIES = 2000
@@ -15,13 +15,13 @@ const MAX_BYTES = 512 * 1024
  * Emits `appended` events for the tail of a log that was on disk when the run began, skipping indexes that another
  * member's log has covered.
  */
-export function emitInitialLog(cluster: Cluster, member: SimMember): void {
+export function emitInitialLogEntries(cluster: SimClusterState, member: SimMember): void {
   if (member.server === null) return
-  const nameOf = createNameResolver((id) => cluster.resolveId(id))
+  const nameOf = createMemberNameResolver((id) => cluster.resolveId(id))
   const entries = logTail(member.server.node.storage, highestPeerIndex(cluster, member))
   let run: EntrySummary[] = []
   for (const [i, entry] of entries.entries()) {
-    run.push(summarizeEntry(entry, nameOf))
+    run.push(summarizeEntryPayload(entry, nameOf))
     const { term, index } = entry
     if (entries[i + 1]?.term === term) continue
     const first = index - run.length + 1
@@ -31,7 +31,7 @@ export function emitInitialLog(cluster: Cluster, member: SimMember): void {
   }
 }
 
-function highestPeerIndex(cluster: Cluster, member: SimMember): number {
+function highestPeerIndex(cluster: SimClusterState, member: SimMember): number {
   const others = cluster.members.filter((other) => other !== member)
   return Math.max(0, ...others.map(({ server }) => server?.node.storage.lastIndex() ?? 0))
 }

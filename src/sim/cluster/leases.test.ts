@@ -1,27 +1,28 @@
 import { describe, expect, test } from 'vitest'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 import { id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Simulation } from './simulation.ts'
 import {
-  sendRequest,
-  createCluster,
-  eventsOf,
+  sendRequestAndWait,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
   leaderOf,
-  put,
-  runFor,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 
 const LEASE = 'beef'
 
 function withLease(ttl: number, seed = 1, changes: Partial<ClusterConfig> = {}): Simulation {
-  const sim = createCluster(3, seed, changes)
+  const sim = createTestCluster(3, seed, changes)
   const { name } = runUntilLeader(sim)
-  sendRequest(sim, name, { verb: 'lease-grant', ttl, id: LEASE })
-  for (const key of ['k2', 'k1']) sendRequest(sim, name, { verb: 'put', key, value: 'v', lease: LEASE })
+  sendRequestAndWait(sim, name, { verb: 'lease-grant', ttl, id: LEASE })
+  for (const key of ['k2', 'k1'])
+    sendRequestAndWait(sim, name, { verb: 'put', key, value: 'v', lease: LEASE })
   return sim
 }
 
@@ -34,15 +35,15 @@ const revisions = (sim: Simulation): readonly number[] => sim.members.map(({ ser
 describe('a lease', () => {
   test('expires on the leader, and its keys are deleted on all members in one revision', () => {
     const sim = withLease(3)
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
     const [before] = revisions(sim)
-    runFor(sim, 4)
+    runSimFor(sim, 4)
     expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
     expect(revisions(sim)).toEqual([0, 0, 0].map(() => (before ?? 0) + 1))
     const rows = [...(leaderOf(sim).server?.kv.changes((before ?? 0) + 1) ?? [])]
     expect(rows.map(([, row]) => row.kind)).toEqual(['delete', 'delete'])
-    expect(eventsOf(sim, 'lease-expired')).toMatchObject([
+    expect(traceEventsOfKind(sim, 'lease-expired')).toMatchObject([
       { member: leaderOf(sim).name, lease: LEASE, ttl: 3, keys: 2 },
     ])
   })
@@ -51,8 +52,8 @@ describe('a lease', () => {
     const sim = withLease(3, 1, { checkQuorum: false })
     const { name } = leaderOf(sim)
     for (const other of followerNames(sim)) sim.apply({ kind: 'crash', member: other })
-    runFor(sim, 12)
-    expect(eventsOf(sim, 'lease-expired')).toMatchObject([{ member: name, lease: LEASE, keys: 2 }])
+    runSimFor(sim, 12)
+    expect(traceEventsOfKind(sim, 'lease-expired')).toMatchObject([{ member: name, lease: LEASE, keys: 2 }])
     expect(revocations(sim)).toBeGreaterThan(1)
   })
 
@@ -61,46 +62,48 @@ describe('a lease', () => {
     const [follower = ''] = followerNames(sim)
     const request = { verb: 'lease-keep-alive', id: LEASE, once: false } as const
     sim.apply({ kind: 'client', client: 'c1', request, to: [follower] })
-    runFor(sim, 12)
+    runSimFor(sim, 12)
     expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
-    const received = eventsOf(sim, 'client-heard')
+    const received = traceEventsOfKind(sim, 'client-heard')
     expect(received.length).toBeGreaterThan(9)
     const open = received[0]?.request ?? 0
     sim.apply({ kind: 'interrupt', client: 'c1', request: open })
-    runFor(sim, 5)
+    runSimFor(sim, 5)
     expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
   })
 
   test('is reset to its full TTL by a new leader', () => {
     const sim = withLease(5)
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     sim.apply({ kind: 'crash', member: leaderOf(sim).name })
     runUntilLeader(sim)
-    runFor(sim, 4.5)
+    runSimFor(sim, 4.5)
     const alive = (): boolean => leaseKeyCounts(sim).filter((keys) => keys === 2).length === 2
     expect(alive()).toBe(true)
-    expect(eventsOf(sim, 'leases-restarted')).toMatchObject([{ member: leaderOf(sim).name, leases: 1 }])
-    runUntil(sim, () => !alive(), 5)
+    expect(traceEventsOfKind(sim, 'leases-restarted')).toMatchObject([
+      { member: leaderOf(sim).name, leases: 1 },
+    ])
+    runSimUntil(sim, () => !alive(), 5)
   })
 
   test('is recovered with its keys by a member that restarts', () => {
     const sim = withLease(100)
     const [follower = ''] = followerNames(sim)
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     sim.apply({ kind: 'crash', member: follower })
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     sim.apply({ kind: 'restart', member: follower })
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
-    sendRequest(sim, follower, { verb: 'lease-revoke', id: LEASE })
-    runFor(sim, 1)
+    sendRequestAndWait(sim, follower, { verb: 'lease-revoke', id: LEASE })
+    runSimFor(sim, 1)
     expect(leaseKeyCounts(sim)).toEqual([-1, -1, -1])
   })
 
   test('does not expire without a leader', () => {
     const sim = withLease(2)
     for (const name of followerNames(sim)) sim.apply({ kind: 'crash', member: name })
-    runFor(sim, 10)
+    runSimFor(sim, 10)
     expect(leaseKeyCounts(sim).filter((keys) => keys === 2)).toHaveLength(1)
   })
 })
@@ -108,7 +111,7 @@ describe('a lease', () => {
 test('any member returns the leader’s remaining TTL under its own member ID', () => {
   const sim = withLease(100)
   for (const name of [leaderOf(sim).name, ...followerNames(sim)]) {
-    sendRequest(sim, name, { verb: 'lease-timetolive', id: LEASE, keys: true })
+    sendRequestAndWait(sim, name, { verb: 'lease-timetolive', id: LEASE, keys: true })
     const response = sim.clients[0]?.requests.at(-1)?.response
     expect(response).toMatchObject({
       kind: 'lease-timetolive',
@@ -141,12 +144,12 @@ test('a run with leases and watches continues identically from a clone taken at 
           request: { verb: 'put', key: 'k9', value: 'v' },
           to: ['n1'],
         })
-      runFor(run, 0.31)
+      runSimFor(run, 0.31)
     }
-    expect(snapshotState(copy)).toEqual(snapshotState(sim))
+    expect(deepSnapshotObject(copy)).toEqual(deepSnapshotObject(sim))
     expect(copy.hash()).toBe(sim.hash())
   }
-  expect(eventsOf(sim, 'client-heard').map(({ text }) => text.split('\n')[0])).toEqual([
+  expect(traceEventsOfKind(sim, 'client-heard').map(({ text }) => text.split('\n')[0])).toEqual([
     '',
     'PUT',
     'PUT',
@@ -155,11 +158,11 @@ test('a run with leases and watches continues identically from a clone taken at 
 })
 
 test('a watch on an isolated member receives nothing until the partition heals, then catches up', () => {
-  const sim = createCluster(3, 4)
+  const sim = createTestCluster(3, 4)
   const { name } = runUntilLeader(sim)
   const [follower = ''] = followerNames(sim)
-  put(sim, name, 'a', '1')
-  runFor(sim, 1)
+  putAndWait(sim, name, 'a', '1')
+  runSimFor(sim, 1)
   const request = {
     verb: 'watch',
     key: 'a',
@@ -169,40 +172,50 @@ test('a watch on an isolated member receives nothing until the partition heals, 
     progressNotify: false,
   } as const
   sim.apply({ kind: 'client', client: 'c1', request, to: [follower] })
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   const others = sim.members.map((member) => member.name).filter((other) => other !== follower)
   sim.apply({ kind: 'partition', groups: [[follower], others] })
-  put(sim, name, 'a', '2')
-  put(sim, name, 'a', '3')
-  const received = (): readonly string[] => eventsOf(sim, 'client-heard').map(({ text }) => text)
+  putAndWait(sim, name, 'a', '2')
+  putAndWait(sim, name, 'a', '3')
+  const received = (): readonly string[] => traceEventsOfKind(sim, 'client-heard').map(({ text }) => text)
   expect(received()).toEqual([''])
   sim.apply({ kind: 'heal' })
-  runFor(sim, 5)
+  runSimFor(sim, 5)
   expect(received()).toEqual(['', 'PUT\na\n2', 'PUT\na\n3'])
 })
 
 test('a full backend raises an alarm on all members and rejects writes until there is space again', () => {
   // With the db size of 3.4 and this quota, a put passes the check at the API and fails the one at apply time.
-  const sim = createCluster(3, 1, { release: '3.4.23', quotaBytes: 60_000 })
+  const sim = createTestCluster(3, 1, { release: '3.4.23', quotaBytes: 60_000 })
   const { name } = runUntilLeader(sim)
   const big = 'x'.repeat(10_000)
-  const statuses = ['a', 'b', 'c', 'd', 'e'].map((key) => put(sim, name, key, big).status)
+  const statuses = ['a', 'b', 'c', 'd', 'e'].map((key) => putAndWait(sim, name, key, big).status)
   expect(statuses.at(-1)).toBe('error')
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   // The put failed at apply time, so each member raises an alarm for its own backend.
   expect(sim.members.map(({ server }) => server?.api.alarms.length)).toEqual([3, 3, 3])
   const alarmEvents = (): readonly unknown[] =>
-    eventsOf(sim, 'alarm').map(({ subject, raised, left }) => [subject, raised, left])
+    traceEventsOfKind(sim, 'alarm').map(({ subject, raised, left }) => [subject, raised, left])
   expect(new Set(alarmEvents())).toHaveLength(3)
   const [follower = ''] = followerNames(sim)
-  expect(put(sim, follower, 's', 'small').text).toBe('Error: etcdserver: mvcc: database space exceeded')
-  sendRequest(sim, name, { verb: 'del', key: 'a', span: { kind: 'from-key' } })
-  sendRequest(sim, name, { verb: 'compaction', revision: leaderOf(sim).server?.kv.rev ?? 0, physical: false })
-  for (const member of sim.members) sendRequest(sim, member.name, { verb: 'defragment' })
+  expect(putAndWait(sim, follower, 's', 'small').text).toBe(
+    'Error: etcdserver: mvcc: database space exceeded',
+  )
+  sendRequestAndWait(sim, name, { verb: 'del', key: 'a', span: { kind: 'from-key' } })
+  sendRequestAndWait(sim, name, {
+    verb: 'compaction',
+    revision: leaderOf(sim).server?.kv.rev ?? 0,
+    physical: false,
+  })
+  for (const member of sim.members) sendRequestAndWait(sim, member.name, { verb: 'defragment' })
   for (const alarm of leaderOf(sim).server?.api.alarms ?? []) {
-    sendRequest(sim, name, { verb: 'alarm-disarm', id: alarm.memberId.replace(/^0+/, ''), alarm: 'NOSPACE' })
+    sendRequestAndWait(sim, name, {
+      verb: 'alarm-disarm',
+      id: alarm.memberId.replace(/^0+/, ''),
+      alarm: 'NOSPACE',
+    })
   }
-  expect(put(sim, name, 's', 'small').status).toBe('ok')
+  expect(putAndWait(sim, name, 's', 'small').status).toBe('ok')
   expect(alarmEvents()).toHaveLength(6)
-  expect(eventsOf(sim, 'alarm').at(-1)).toMatchObject({ raised: false, left: 0 })
+  expect(traceEventsOfKind(sim, 'alarm').at(-1)).toMatchObject({ raised: false, left: 0 })
 })

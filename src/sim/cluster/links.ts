@@ -3,7 +3,7 @@ import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** Selects the next message of a given type on one link, to be dropped or duplicated. */
-export interface MessageFilter {
+export interface MessageFaultFilter {
   readonly type: MessageType
   readonly from: Name
   readonly to: Name
@@ -16,11 +16,11 @@ export const UNREACHABLE_AFTER_MICROS = 5_000_000
  * State of the links between members: reachability, latency and loss. Does not track messages. Each direction is keyed
  * as `from>to`.
  */
-export class SimLinks {
+export class SimNetworkLinks {
   groups: readonly (readonly Name[])[] | null = null
   cuts: readonly { readonly from: Name; readonly to: Name }[] = []
-  dropNext: readonly MessageFilter[] = []
-  duplicateNext: readonly MessageFilter[] = []
+  dropNext: readonly MessageFaultFilter[] = []
+  duplicateNext: readonly MessageFaultFilter[] = []
   lossPermille: number
   jitterMicros: SimMicros
   private readonly baseMicros: SimMicros
@@ -128,8 +128,8 @@ export class SimLinks {
     return true
   }
 
-  clone(): SimLinks {
-    const copy = new SimLinks(this.baseMicros, this.jitterMicros, this.lossPermille)
+  clone(): SimNetworkLinks {
+    const copy = new SimNetworkLinks(this.baseMicros, this.jitterMicros, this.lossPermille)
     copy.groups = this.groups
     copy.cuts = this.cuts
     copy.dropNext = this.dropNext

@@ -3,25 +3,25 @@ import { expect, it } from 'vitest'
 import { formatLogFields } from '../../model/events/log-fields.ts'
 import { MINOR_VERSIONS, resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
 import {
-  createCluster,
-  eventsOf,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  put,
-  runFor,
+  putAndWait,
+  runSimFor,
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 
 /** Returns the log lines of a single member that takes a snapshot, excluding those of the Raft library. */
 function linesOf(release: ReleaseName): readonly string[] {
-  const sim = createCluster(1, 1, {
+  const sim = createTestCluster(1, 1, {
     release: resolveRelease(release),
     snapshotCount: 10,
     snapshotCatchUpEntries: 2,
   })
   runUntilLeader(sim)
-  for (let i = 0; i < 12; i++) put(sim, 'n1', `k${i}`, 'v')
-  runFor(sim, 1)
-  return eventsOf(sim, 'log-line')
+  for (let i = 0; i < 12; i++) putAndWait(sim, 'n1', `k${i}`, 'v')
+  runSimFor(sim, 1)
+  return traceEventsOfKind(sim, 'log-line')
     .filter(({ text, fields }) => fields !== undefined || /^(etcdserver|snap|mvcc)/.test(text))
     .map(({ text, fields = [] }) => `${text} ${formatLogFields(fields)}`.trim())
 }
@@ -61,11 +61,11 @@ it('logs a snapshot with each release’s wording', () => {
 
 it('uses the level of the log format: JSON logs warn when a peer becomes inactive', () => {
   const levels = MINOR_VERSIONS.map((release) => {
-    const sim = createCluster(3, 1, { release: resolveRelease(release) })
+    const sim = createTestCluster(3, 1, { release: resolveRelease(release) })
     runUntilLeader(sim)
     sim.apply({ kind: 'crash', member: followerNames(sim)[0] ?? '' })
-    runFor(sim, 10)
-    const lines = eventsOf(sim, 'log-line').filter(({ text }) => text.includes('became inactive'))
+    runSimFor(sim, 10)
+    const lines = traceEventsOfKind(sim, 'log-line').filter(({ text }) => text.includes('became inactive'))
     return new Set(lines.map(({ level }) => level))
   })
   expect(levels).toEqual([new Set(['INFO']), new Set(['WARN']), new Set(['WARN']), new Set(['WARN'])])
@@ -74,15 +74,15 @@ it('uses the level of the log format: JSON logs warn when a peer becomes inactiv
 it('logs each release’s warning when a slow disk delays the leader’s heartbeats, and not before', () => {
   const late = /heartbeat on time|likely overloaded/
   const [older, newer] = (['3.4', '3.7'] as const).map((release) => {
-    const sim = createCluster(3, 1, { release: resolveRelease(release) })
+    const sim = createTestCluster(3, 1, { release: resolveRelease(release) })
     runUntilLeader(sim)
-    runFor(sim, 5)
-    expect(eventsOf(sim, 'log-line').filter(({ text }) => late.test(text))).toEqual([])
+    runSimFor(sim, 5)
+    expect(traceEventsOfKind(sim, 'log-line').filter(({ text }) => late.test(text))).toEqual([])
     const leader = sim.leader()?.name ?? ''
     sim.apply({ kind: 'slow-disk', member: leader, micros: 300_000 })
-    put(sim, leader, 'k', 'v')
-    runFor(sim, 1)
-    const [first, second] = eventsOf(sim, 'log-line').filter(({ text }) => late.test(text))
+    putAndWait(sim, leader, 'k', 'v')
+    runSimFor(sim, 1)
+    const [first, second] = traceEventsOfKind(sim, 'log-line').filter(({ text }) => late.test(text))
     expect(first?.member).toBe(leader)
     return [first, second].map((line) => `${line?.text ?? ''} ${formatLogFields(line?.fields ?? [])}`.trim())
   })
@@ -99,13 +99,13 @@ it('logs each release’s warning when a slow disk delays the leader’s heartbe
 
 it('logs an alarm only in the releases that do so', () => {
   const raised = MINOR_VERSIONS.map((release) => {
-    const sim = createCluster(1, 1, { release: resolveRelease(release), quotaBytes: 30_000 })
+    const sim = createTestCluster(1, 1, { release: resolveRelease(release), quotaBytes: 30_000 })
     runUntilLeader(sim)
     for (let i = 0; i < 8; i++) {
-      put(sim, 'n1', `k${i}`, 'v'.repeat(4000))
-      runFor(sim, 1)
+      putAndWait(sim, 'n1', `k${i}`, 'v'.repeat(4000))
+      runSimFor(sim, 1)
     }
-    return eventsOf(sim, 'log-line').filter(({ text }) => /^(etcdserver: )?alarm/.test(text)).length
+    return traceEventsOfKind(sim, 'log-line').filter(({ text }) => /^(etcdserver: )?alarm/.test(text)).length
   })
   expect(raised).toEqual([1, 1, 0, 0])
 })

@@ -1,11 +1,11 @@
 import { idToHex } from '../../base/id64.ts'
 import { getReleaseBehavior, valueForRelease } from '../../model/releases/releases.ts'
-import { LOCAL_MEMBER_ID, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
-import type { Cluster } from './cluster.ts'
+import { LOCAL_MEMBER_ID_PLACEHOLDER, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
 /** Emits a server log line as a trace event, in the log format of the member's release. */
-export function emitLogLine(cluster: Cluster, member: SimMember, line: ServerLogLine): void {
+export function emitLogLine(cluster: SimClusterState, member: SimMember, line: ServerLogLine): void {
   const { name, id } = member
   const release = member.release ?? cluster.config.release
   if (getReleaseBehavior(release).logs === 'plain') {
@@ -16,7 +16,7 @@ export function emitLogLine(cluster: Cluster, member: SimMember, line: ServerLog
     line.msg === null || typeof line.msg === 'string' ? line.msg : valueForRelease(line.msg, release)
   if (text === null) return
   const fields = line.fields.map(
-    ([field, value]) => [field, value === LOCAL_MEMBER_ID ? idToHex(id) : value] as const,
+    ([field, value]) => [field, value === LOCAL_MEMBER_ID_PLACEHOLDER ? idToHex(id) : value] as const,
   )
   const level = line.jsonLevel ?? line.level
   cluster.emit({ kind: 'log-line', member: name, level, text, fields })

@@ -2,29 +2,29 @@ import { uniqueMachineName } from '../../model/input/machine-name.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
 import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ResponseHeader } from '../../model/pb/rpcpb.ts'
-import type { MemberRequest } from '../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { compareReleases, type Release } from '../../model/releases/releases.ts'
+import { compareReleases, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { FileContent } from '../../etcd/disk/disk.ts'
+import type { LazyDbFileContent } from '../../etcd/disk/disk.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
 import { alarmMemberName } from '../../etcd/server/payload.ts'
 import { reportUnreachable } from '../../etcd/server/server.ts'
 import type {
-  PeerHash,
-  PeerReleases,
-  AppliedEvent,
+  PeerKvHash,
+  PeerVersionRange,
+  EntryAppliedEvent,
   ServerResponse,
-  ServerEvent,
+  ServerTraceEvent,
   ServerHost,
-  ServerTimer,
+  ServerTimerKind,
 } from '../../etcd/server/server-host.ts'
-import { headerFactory } from '../../etcd/server/rpc/header.ts'
+import { responseHeaderFactory } from '../../etcd/server/rpc/header.ts'
 import { buildHashKvResponse } from '../../etcd/server/rpc/maintenance.ts'
 import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
 import {
@@ -34,20 +34,20 @@ import {
   onConfChangeApplied,
   canReach,
 } from './members.ts'
-import { sendMessage, sendClientMessage } from './network.ts'
+import { sendRaftMessage, sendClientMessage } from './network.ts'
 import { exitWithFatalError } from './process-exit.ts'
-import { createNameResolver, raftEventToTrace } from './raft-trace.ts'
+import { createMemberNameResolver, raftEventToTrace } from './raft-trace.ts'
 import { findWaitingClient } from './requests.ts'
-import { scheduleTearIfArmed } from './torn-write.ts'
-import { describeEntry, findTracedEntries } from './describe-entry.ts'
+import { scheduleTornWriteIfArmed } from './torn-write.ts'
+import { summarizeEntry, findTracedEntrySummaries } from './summarize-entry.ts'
 import { startWorkload } from './workload-schedule.ts'
 
 /**
  * Calls `act` synchronously on a member's server, if it has one. Then reports unreachable peers to the server and
  * handles fatal exits.
  */
-export function driveServer(
-  cluster: Cluster,
+export function withMemberServer(
+  cluster: SimClusterState,
   member: SimMember,
   act: (server: ServerState, host: ServerHost) => void,
 ): void {
@@ -77,10 +77,10 @@ class MemberHost implements ServerHost {
   private readonly nameOf: (id: Id64) => Name
 
   constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: SimClusterState,
     private readonly member: SimMember,
   ) {
-    this.nameOf = createNameResolver((id) => cluster.resolveId(id))
+    this.nameOf = createMemberNameResolver((id) => cluster.resolveId(id))
   }
 
   /** The current time on the machine's local clock. */
@@ -102,13 +102,13 @@ class MemberHost implements ServerHost {
    * truncated.
    */
   private readonly describeEntries: Parameters<typeof raftEventToTrace>[3] = (event) => {
-    if (event.kind === 'truncated') return findTracedEntries(this.cluster.trace, event.entries)
+    if (event.kind === 'truncated') return findTracedEntrySummaries(this.cluster.trace, event.entries)
     return event.kind === 'proposal-dropped' || event.own
-      ? event.entries.map((entry) => describeEntry(this.cluster, entry))
+      ? event.entries.map((entry) => summarizeEntry(this.cluster, entry))
       : []
   }
 
-  event(event: ServerEvent): void {
+  event(event: ServerTraceEvent): void {
     const member = this.member.name
     if (event.kind === 'believed') {
       const lead = event.lead === ID_NONE ? null : this.nameOf(event.lead)
@@ -141,7 +141,7 @@ class MemberHost implements ServerHost {
   }
 
   /** Emits the effect of an entry once, for the first member that applies it. */
-  private emitAppliedOnce(event: AppliedEvent): void {
+  private emitAppliedOnce(event: EntryAppliedEvent): void {
     const { cluster, member } = this
     const entry = `${event.term}·${event.index}`
     if (cluster.reportedEffects.has(entry)) return
@@ -168,11 +168,11 @@ class MemberHost implements ServerHost {
   }
 
   send(messages: readonly Message[]): void {
-    for (const m of messages) sendMessage(this.cluster, this.member, m)
+    for (const m of messages) sendRaftMessage(this.cluster, this.member, m)
   }
 
-  sendSnapshot(message: Message, db: FileContent): void {
-    sendMessage(this.cluster, this.member, message, db)
+  sendSnapshot(message: Message, db: LazyDbFileContent): void {
+    sendRaftMessage(this.cluster, this.member, message, db)
   }
 
   exitFatally(text: string): void {
@@ -189,7 +189,7 @@ class MemberHost implements ServerHost {
     member.sync = { startedAt: cluster.at, doneAt }
     // The last emitted event is the write being synced.
     cluster.schedule(doneAt, cluster.trace.length - 1, { kind: 'disk-done', member: member.name })
-    scheduleTearIfArmed(cluster, member)
+    scheduleTornWriteIfArmed(cluster, member)
   }
 
   respond(request: number, answer: ServerResponse): void {
@@ -197,25 +197,25 @@ class MemberHost implements ServerHost {
     if (client !== null) sendClientMessage(this.cluster, this.member.name, client, request, answer)
   }
 
-  setTimer(at: SimMicros, timer: ServerTimer): void {
+  setTimer(at: SimMicros, timer: ServerTimerKind): void {
     const { cluster, member } = this
     // A slow clock holds each reading for several microseconds, so the converted time may be in the past.
     const due = Math.max(cluster.at, member.clock.toSimTime(at))
     cluster.schedule(due, cluster.cause, { kind: 'server-timer', member: member.name, timer })
   }
 
-  clearTimer(timer: ServerTimer): void {
+  clearTimer(timer: ServerTimerKind): void {
     const { name } = this.member
     this.cluster.queue.retain(
       (task) => task.kind !== 'server-timer' || task.member !== name || task.timer !== timer,
     )
   }
 
-  queryPeerVersions(): PeerReleases | null {
+  queryPeerVersions(): PeerVersionRange | null {
     const { links, members, config } = this.cluster
     const { name, server } = this.member
     let longest = 0
-    const releases: Release[] = [server?.options.etcd.release ?? config.release]
+    const releases: EtcdRelease[] = [server?.options.etcd.release ?? config.release]
     for (const peer of members) {
       if (peer === this.member || server?.membership.member(peer.id) === undefined) continue
       if (!listensOnAdvertisedUrl(this.member, peer)) return null
@@ -230,7 +230,7 @@ class MemberHost implements ServerHost {
     return { micros, oldest: inOrder[0] ?? config.release, newest: inOrder.at(-1) ?? config.release }
   }
 
-  peerHashes(revision: number): readonly PeerHash[] {
+  peerHashes(revision: number): readonly PeerKvHash[] {
     const { cluster, member } = this
     return (member.server?.membership.members ?? []).flatMap(({ id }) => {
       const peer = cluster.memberById(id)
@@ -244,7 +244,7 @@ class MemberHost implements ServerHost {
 
   peerHeader(id: Id64): ResponseHeader | null {
     const server = this.cluster.memberById(id)?.server ?? null
-    return server === null ? null : headerFactory(server)(server.kv.rev)
+    return server === null ? null : responseHeaderFactory(server)(server.kv.rev)
   }
 
   connectedSince(id: Id64): SimMicros | null {
@@ -284,7 +284,7 @@ class MemberHost implements ServerHost {
 }
 
 /** Returns the name of the member that a membership request targets, or '' for `member list`. */
-function targetMemberName(what: MemberRequest, nameOf: (id: Id64) => Name): Name {
+function targetMemberName(what: MembershipRequest, nameOf: (id: Id64) => Name): Name {
   if (what.verb === 'member-add') return what.name
   const id = what.verb === 'member-list' ? undefined : parseId64(what.id)
   return id === undefined ? '' : nameOf(id)

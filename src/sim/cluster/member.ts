@@ -1,19 +1,19 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { ClusterFlags } from '../../model/recording/initial-cluster.ts'
+import type { ClusterBootstrapFlags } from '../../model/recording/initial-cluster.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ServerFlags } from '../../model/recording/server-settings.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 import type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import { MachineClock } from './machine-clock.ts'
-import type { Task } from './task.ts'
+import type { SimTask } from './task.ts'
 
 export type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
 
-export type MemberStatus = 'running' | 'paused' | 'down'
+export type MemberProcessStatus = 'running' | 'paused' | 'down'
 
 /** A member's role after the latest membership change applied by any member. */
 export type MembershipStatus = 'voter' | 'learner' | 'removed'
@@ -31,12 +31,12 @@ export interface MemberIdentity {
   /** True if the member was added at runtime, so its first process joins with an empty log. */
   readonly joins: boolean
   /** Cluster flags that the user gave at the last start, or null to use the cluster config. */
-  readonly flags: ClusterFlags | null
+  readonly flags: ClusterBootstrapFlags | null
 }
 
 /** A simulated machine: a name, a disk and, while it is up, an etcd process. */
 export class SimMember {
-  status: MemberStatus = 'down'
+  status: MemberProcessStatus = 'down'
   disk = new Disk()
   server: ServerState | null = null
   /** Raft state read from the disk while the member is down. */
@@ -55,7 +55,7 @@ export class SimMember {
   /** True if the latest process was started with `--unsafe-no-fsync`. */
   skipsFsync = false
   /** Tasks that came due while the process was paused, in order. */
-  deferredTasks: readonly Task[] = []
+  deferredTasks: readonly SimTask[] = []
   membershipStatus: MembershipStatus = 'voter'
   /** Peer URLs that the process listens on, as given at startup. */
   listenPeerUrls: readonly string[] = []
@@ -66,7 +66,7 @@ export class SimMember {
   /** Server flags that apply to this member only. */
   flags: ServerFlags = {}
   /** etcd release for the member's next start, or null to use the cluster's. */
-  release: Release | null = null
+  release: EtcdRelease | null = null
   /** True if the process is stopping in order to be restarted, as in an upgrade. */
   restartsAfterStop = false
   /** True if the process is shutting down: it accepts no new clients and waits for open streams to end. */

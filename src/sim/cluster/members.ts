@@ -5,7 +5,7 @@ import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import { UNREACHABLE_AFTER_MICROS } from './links.ts'
 import type { SimMember } from './member.ts'
 
@@ -14,7 +14,7 @@ import type { SimMember } from './member.ts'
  * recent cut or a paused peer is not noticed yet, and most newer releases take minutes to notice. DIFF(etcd): here they
  * never do.
  */
-export function connectedSince(cluster: Cluster, one: SimMember, other: SimMember): SimMicros | null {
+export function connectedSince(cluster: SimClusterState, one: SimMember, other: SimMember): SimMicros | null {
   const { links } = cluster
   if (!hasPeerReadTimeout(cluster, one)) {
     if (one.status === 'down' || other.status === 'down') return null
@@ -56,19 +56,19 @@ function bothRunningSince(one: SimMember, other: SimMember): SimMicros | null {
 }
 
 /** Returns true if the member's release closes a peer connection that stays silent. */
-export function hasPeerReadTimeout({ config }: Cluster, { release }: SimMember): boolean {
+export function hasPeerReadTimeout({ config }: SimClusterState, { release }: SimMember): boolean {
   return !getReleaseBehavior(release ?? config.release).has('no-peer-read-timeout')
 }
 
 /** Returns true if both members are running and the link between them is up in both directions. */
-export function canReach({ links }: Cluster, one: SimMember, other: SimMember): boolean {
+export function canReach({ links }: SimClusterState, one: SimMember, other: SimMember): boolean {
   const isLinkUp = !links.isCut(one.name, other.name) && !links.isCut(other.name, one.name)
   return one.status === 'running' && other.status === 'running' && isLinkUp
 }
 
 /** Returns the running member that listens on a peer URL, if `from` can reach it in both directions. */
-export function findReachableByUrl(
-  { links, members }: Cluster,
+export function findReachableMemberByUrl(
+  { links, members }: SimClusterState,
   from: SimMember,
   url: string,
 ): SimMember | undefined {
@@ -98,7 +98,7 @@ export function listensOnAdvertisedUrl(from: SimMember, to: SimMember): boolean 
  * Handles a configuration change applied by member `by`. Its first application on any member also updates the machines.
  */
 export function onConfChangeApplied(
-  cluster: Cluster,
+  cluster: SimClusterState,
   by: SimMember,
   index: number,
   changes: readonly MemberChange[],
@@ -128,7 +128,12 @@ export function onConfChangeApplied(
   })
 }
 
-function applyMemberChange(cluster: Cluster, by: SimMember, change: MemberChange, state: ConfState): void {
+function applyMemberChange(
+  cluster: SimClusterState,
+  by: SimMember,
+  change: MemberChange,
+  state: ConfState,
+): void {
   const { index, id, kind } = change
   const subject = cluster.memberById(id) ?? addMachine(cluster, by, change)
   subject.membershipStatus =
@@ -146,7 +151,7 @@ function applyMemberChange(cluster: Cluster, by: SimMember, change: MemberChange
 }
 
 /** Returns true if the name belongs to a client or to a machine that cannot be reused. */
-export function isNameTaken(cluster: Cluster, name: Name): boolean {
+export function isNameTaken(cluster: SimClusterState, name: Name): boolean {
   const known = cluster.find(name)
   return cluster.clients.has(name) || (known !== undefined && !isMachineReusable(known))
 }
@@ -159,7 +164,7 @@ export function isMachineReusable({ membershipStatus, status }: SimMember): bool
 /**
  * Creates the machine for a new member, on the same side of any partition as the member that first applied the change.
  */
-function addMachine(cluster: Cluster, by: SimMember, { id }: MemberChange): SimMember {
+function addMachine(cluster: SimClusterState, by: SimMember, { id }: MemberChange): SimMember {
   const wanted = cluster.machineNames.get(id) ?? id
   const known = cluster.find(wanted)
   const name = known === undefined || isMachineReusable(known) ? wanted : id

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
 import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import type { MemberRequest } from '../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { endOfInstant } from '../../model/position.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import {
-  sendRequest,
-  createCluster,
-  eventsOf,
+  sendRequestAndWait,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  get,
+  getAndWait,
   leaderOf,
-  put,
-  runFor,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
   runWithCheckers,
 } from '../../../tests/support/runs.ts'
@@ -35,14 +35,14 @@ const ETCD_3_4 = { release: '3.4.23' } as const
 
 /** Returns a cluster that has run long enough for every connection to pass the 5 s health check. */
 function settledCluster(members = 3, changes: Partial<ClusterConfig> = {}): Simulation {
-  const sim = createCluster(members, 1, changes)
+  const sim = createTestCluster(members, 1, changes)
   runUntilLeader(sim)
-  runFor(sim, 6)
+  runSimFor(sim, 6)
   return sim
 }
 
-function change(sim: Simulation, request: MemberRequest, to: Name = leaderOf(sim).name): string {
-  const { status, text } = sendRequest(sim, to, request)
+function change(sim: Simulation, request: MembershipRequest, to: Name = leaderOf(sim).name): string {
+  const { status, text } = sendRequestAndWait(sim, to, request)
   return `${status}: ${text.split('\n')[0] ?? ''}`
 }
 
@@ -55,27 +55,27 @@ function firstFollower(sim: Simulation): Name {
 describe('an added member', () => {
   it('counts toward the quorum immediately, joins with an empty log and catches up', () => {
     const sim = settledCluster()
-    put(sim, 'n1', 'a', '1')
+    putAndWait(sim, 'n1', 'a', '1')
     expect(change(sim, ADD_N4)).toMatch(/^ok: Member [0-9a-f]{16} added to cluster [ 0-9a-f]{16}$/)
     const n4 = sim.member('n4')
     expect([n4.unstarted, n4.status, n4.membershipStatus]).toEqual([true, 'down', 'voter'])
-    expect(eventsOf(sim, 'configured')).toMatchObject([
+    expect(traceEventsOfKind(sim, 'configured')).toMatchObject([
       { change: 'added', subject: 'n4', voters: 4, learners: 0 },
     ])
-    expect(sendRequest(sim, 'n1', { verb: 'member-list' }).text).toContain(
+    expect(sendRequestAndWait(sim, 'n1', { verb: 'member-list' }).text).toContain(
       `${idOf(sim, 'n4')}, unstarted, , http://127.0.0.1:42380, , false`,
     )
     sim.apply({ kind: 'start', member: 'n4' })
-    runUntil(sim, () => n4.server?.applied === leaderOf(sim).server?.applied)
-    expect(get(sim, 'n4', 'a', true).value).toBe('1')
-    runFor(sim, 1)
-    expect(sendRequest(sim, 'n4', { verb: 'member-list' }).text).toContain(
+    runSimUntil(sim, () => n4.server?.applied === leaderOf(sim).server?.applied)
+    expect(getAndWait(sim, 'n4', 'a', true).value).toBe('1')
+    runSimFor(sim, 1)
+    expect(sendRequestAndWait(sim, 'n4', { verb: 'member-list' }).text).toContain(
       `${idOf(sim, 'n4')}, started, n4, http://127.0.0.1:42380, http://127.0.0.1:42379, false`,
     )
     expect(n4.server?.node.status().voters.length).toBe(4)
     sim.apply({ kind: 'crash', member: 'n4' })
     sim.apply({ kind: 'restart', member: 'n4' })
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     expect(n4.server?.membership.members).toEqual(leaderOf(sim).server?.membership.members)
   })
 
@@ -84,12 +84,12 @@ describe('an added member', () => {
     expect(change(sim, { ...ADD_N4, peerURLs: ['http://127.0.0.1:2380'] })).toBe(
       'error: Error: etcdserver: Peer URLs already exists',
     )
-    expect(eventsOf(sim, 'configured')).toEqual([])
-    const [rejected, ...more] = eventsOf(sim, 'member-refused')
+    expect(traceEventsOfKind(sim, 'configured')).toEqual([])
+    const [rejected, ...more] = traceEventsOfKind(sim, 'member-refused')
     expect(rejected).toMatchObject({ reason: 'peer-url-exists', subject: 'n4', missing: [] })
     expect(rejected?.index).toBeGreaterThan(0)
     expect(more).toEqual([])
-    expect(put(sim, 'n1', 'a', '1').status).toBe('ok')
+    expect(putAndWait(sim, 'n1', 'a', '1').status).toBe('ok')
   })
 
   it('is rejected by 3.4 while another added member has not started and so is not connected', () => {
@@ -112,7 +112,7 @@ describe('an added member', () => {
   })
 
   it('is rejected in the first five seconds, when no connection is old enough', () => {
-    const sim = createCluster(3)
+    const sim = createTestCluster(3)
     runUntilLeader(sim)
     expect(change(sim, ADD_N4)).toBe('error: Error: etcdserver: unhealthy cluster')
   })
@@ -121,13 +121,13 @@ describe('an added member', () => {
 describe('a learner', () => {
   it('has no vote, serves only serializable reads, and can be promoted once it has caught up', () => {
     const sim = settledCluster()
-    for (let i = 0; i < 12; i++) put(sim, 'n1', 'a', String(i))
+    for (let i = 0; i < 12; i++) putAndWait(sim, 'n1', 'a', String(i))
     change(sim, ADD_LEARNER)
     const promote = { verb: 'member-promote', id: idOf(sim, 'n4') } as const
     expect(change(sim, promote)).toBe(
       'error: Error: etcdserver: can only promote a learner member which is in sync with leader',
     )
-    expect(eventsOf(sim, 'member-refused')[0]).toMatchObject({
+    expect(traceEventsOfKind(sim, 'member-refused')[0]).toMatchObject({
       subject: 'n4',
       reason: 'learner-not-ready',
       match: 0,
@@ -137,9 +137,9 @@ describe('a learner', () => {
       'error: Error: etcdserver: too many learner members in cluster',
     )
     sim.apply({ kind: 'start', member: 'n4' })
-    runFor(sim, 2)
-    expect(get(sim, 'n4', 'a', true).value).toBe('11')
-    expect(get(sim, 'n4', 'a').text).toBe('Error: etcdserver: rpc not supported for learner')
+    runSimFor(sim, 2)
+    expect(getAndWait(sim, 'n4', 'a', true).value).toBe('11')
+    expect(getAndWait(sim, 'n4', 'a').text).toBe('Error: etcdserver: rpc not supported for learner')
     expect(leaderOf(sim).server?.node.status().voters.length).toBe(3)
     expect(change(sim, promote, firstFollower(sim))).toContain('promoted in cluster')
     expect(leaderOf(sim).server?.node.status().voters.length).toBe(4)
@@ -153,11 +153,11 @@ describe('a removed member', () => {
     const gone = firstFollower(sim)
     const remove = { verb: 'member-remove', id: idOf(sim, gone) } as const
     expect(change(sim, remove)).toContain('removed from cluster')
-    runFor(sim, 2)
-    expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: gone, why: 'removed' }])
+    runSimFor(sim, 2)
+    expect(traceEventsOfKind(sim, 'stopped')).toMatchObject([{ member: gone, why: 'removed' }])
     expect(sim.member(gone).membershipStatus).toBe('removed')
     expect(change(sim, remove)).toBe('error: Error: etcdserver: member not found')
-    expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
+    expect(putAndWait(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
   })
 
   it('that missed its removal is rejected by its peers and then stops', () => {
@@ -166,8 +166,8 @@ describe('a removed member', () => {
     sim.apply({ kind: 'crash', member: gone })
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, gone) })).toContain('removed from cluster')
     sim.apply({ kind: 'restart', member: gone })
-    runFor(sim, 5)
-    expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: gone }])
+    runSimFor(sim, 5)
+    expect(traceEventsOfKind(sim, 'stopped')).toMatchObject([{ member: gone }])
   })
 
   it('does not stop the member that forwards its last proposal', () => {
@@ -176,22 +176,22 @@ describe('a removed member', () => {
     const [gone = '', next = ''] = followerNames(sim)
     sim.apply({ kind: 'latency', from: gone, to: old, micros: 600_000 })
     sim.apply({ kind: 'client', client: 'c2', request: { verb: 'put', key: 'a', value: '1' }, to: [gone] })
-    runFor(sim, 0.05)
+    runSimFor(sim, 0.05)
     sim.apply({ kind: 'transfer', member: next })
-    runFor(sim, 0.1)
+    runSimFor(sim, 0.1)
     // The proposal reaches the old leader before it learns of the removal.
     sim.apply({ kind: 'latency', from: next, to: old, micros: 800_000 })
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, gone) })).toContain('removed from cluster')
-    runFor(sim, 3)
-    expect(eventsOf(sim, 'stopped').map(({ member }) => member)).toEqual([gone])
+    runSimFor(sim, 3)
+    expect(traceEventsOfKind(sim, 'stopped').map(({ member }) => member)).toEqual([gone])
   })
 
   it('can be the leader, and the others then elect a new one', () => {
     const sim = settledCluster()
     const old = leaderOf(sim).name
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, old) })).toContain('removed from cluster')
-    runUntil(sim, () => sim.leader() !== null && leaderOf(sim).name !== old)
-    expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
+    runSimUntil(sim, () => sim.leader() !== null && leaderOf(sim).name !== old)
+    expect(putAndWait(sim, leaderOf(sim).name, 'a', '1').status).toBe('ok')
   })
 })
 
@@ -199,14 +199,14 @@ it('with two voters, the remaining one needs the removed one’s vote if it miss
   const sim = settledCluster(2, { strictReconfigCheck: false })
   const gone = leaderOf(sim).name
   const [left = ''] = followerNames(sim)
-  const request: MemberRequest = { verb: 'member-remove', id: idOf(sim, gone) }
+  const request: MembershipRequest = { verb: 'member-remove', id: idOf(sim, gone) }
   sim.apply({ kind: 'client', client: 'c1', request, to: [gone] })
-  runUntil(sim, () => eventsOf(sim, 'configured').length > 0)
+  runSimUntil(sim, () => traceEventsOfKind(sim, 'configured').length > 0)
   sim.apply({ kind: 'partition', groups: [[gone], [left]] })
-  runFor(sim, 8)
+  runSimFor(sim, 8)
   expect([sim.member(gone).status, sim.leader()]).toEqual(['down', null])
   sim.apply({ kind: 'heal' })
-  runUntil(
+  runSimUntil(
     sim,
     () => {
       if (sim.member(gone).status === 'down') sim.apply({ kind: 'restart', member: gone })
@@ -214,9 +214,9 @@ it('with two voters, the remaining one needs the removed one’s vote if it miss
     },
     30,
   )
-  runFor(sim, 2)
+  runSimFor(sim, 2)
   expect(sim.member(left).server?.node.status().voters).toEqual([sim.member(left).id])
-  expect(put(sim, left, 'a', '1').status).toBe('ok')
+  expect(putAndWait(sim, left, 'a', '1').status).toBe('ok')
 })
 
 it('the last voter can never be removed, where etcd would panic', () => {
@@ -225,14 +225,14 @@ it('the last voter can never be removed, where etcd would panic', () => {
   expect(remove()).toBe('error: Error: etcdserver: removed all voters')
   expect(change(sim, ADD_LEARNER)).toContain('added')
   expect(remove()).toBe('error: Error: etcdserver: removed all voters')
-  expect(put(sim, 'n1', 'a', '1').status).toBe('ok')
+  expect(putAndWait(sim, 'n1', 'a', '1').status).toBe('ok')
 })
 
 describe('three voters with one down', () => {
   it('removing it and then adding a replacement keeps the cluster writable throughout', () => {
     const sim = settledCluster()
     const dead = firstFollower(sim)
-    const writes = (): string => put(sim, leaderOf(sim).name, 'a', '1').status
+    const writes = (): string => putAndWait(sim, leaderOf(sim).name, 'a', '1').status
     sim.apply({ kind: 'crash', member: dead })
     expect(writes()).toBe('ok')
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, dead) })).toContain('removed')
@@ -240,7 +240,7 @@ describe('three voters with one down', () => {
     expect(change(sim, ADD_N4)).toContain('added')
     expect(writes()).toBe('ok')
     sim.apply({ kind: 'start', member: 'n4' })
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     expect(writes()).toBe('ok')
     const { voters } = leaderOf(sim).server?.node.status() ?? { voters: [] }
     expect(voters.length).toBe(3)
@@ -252,7 +252,7 @@ describe('three voters with one down', () => {
     const dead = firstFollower(sim)
     sim.apply({ kind: 'crash', member: dead })
     expect(change(sim, ADD_N4)).toBe('error: Error: etcdserver: unhealthy cluster')
-    expect(eventsOf(sim, 'member-refused')).toMatchObject([
+    expect(traceEventsOfKind(sim, 'member-refused')).toMatchObject([
       {
         member: leaderOf(sim).name,
         subject: 'n4',
@@ -277,7 +277,7 @@ describe('three voters with one down', () => {
     const { name } = leaderOf(sim)
     // The old quorum commits the addition. After that, three of four are needed and only two are running.
     expect(change(sim, ADD_N4)).toContain('added')
-    expect(put(sim, name, 'a', '1').status).toBe('timeout')
+    expect(putAndWait(sim, name, 'a', '1').status).toBe('timeout')
   })
 })
 
@@ -296,21 +296,21 @@ describe('a member re-added under the same name', () => {
     expect(inputErrorMessage(sim, { kind: 'client', client: 'c1', request: again, to: ['n1'] })).toBe(
       'n3 was removed and still runs',
     )
-    runFor(sim, 6)
+    runSimFor(sim, 6)
     return sim
   }
 
   it('gets a new ID, starts on an empty data dir and catches up', () => {
     const sim = without3()
     const old = idOf(sim, 'n3')
-    put(sim, 'n1', 'a', '1')
+    putAndWait(sim, 'n1', 'a', '1')
     expect(change(sim, again, leaderOf(sim).name)).toContain('added')
     expect(idOf(sim, 'n3')).not.toBe(old)
     expect([sim.member('n3').membershipStatus, sim.member('n3').unstarted]).toEqual(['voter', true])
     sim.apply({ kind: 'wipe', member: 'n3' })
     sim.apply({ kind: 'start', member: 'n3' })
-    runUntil(sim, () => sim.member('n3').server?.applied === leaderOf(sim).server?.applied)
-    expect(get(sim, 'n3', 'a', true).value).toBe('1')
+    runSimUntil(sim, () => sim.member('n3').server?.applied === leaderOf(sim).server?.applied)
+    expect(getAndWait(sim, 'n3', 'a', true).value).toBe('1')
     expect(sim.members.length).toBe(3)
   })
 
@@ -318,7 +318,7 @@ describe('a member re-added under the same name', () => {
     const sim = without3()
     expect(change(sim, again, leaderOf(sim).name)).toContain('added')
     sim.apply({ kind: 'start', member: 'n3' })
-    expect(eventsOf(sim, 'stopped').at(-1)).toMatchObject({
+    expect(traceEventsOfKind(sim, 'stopped').at(-1)).toMatchObject({
       member: 'n3',
       why: 'fatal',
       text: 'the member has been permanently removed from the cluster',
@@ -329,9 +329,9 @@ describe('a member re-added under the same name', () => {
     const sim = without3(ETCD_3_4)
     sim.apply({ kind: 'wipe', member: 'n3' })
     sim.apply({ kind: 'restart', member: 'n3' })
-    runUntil(sim, () => sim.member('n3').status === 'down')
-    expect(eventsOf(sim, 'stopped').at(-1)).toMatchObject({ member: 'n3', why: 'removed' })
-    const lines = eventsOf(sim, 'log-line').filter(({ member }) => member === 'n3')
+    runSimUntil(sim, () => sim.member('n3').status === 'down')
+    expect(traceEventsOfKind(sim, 'stopped').at(-1)).toMatchObject({ member: 'n3', why: 'removed' })
+    const lines = traceEventsOfKind(sim, 'log-line').filter(({ member }) => member === 'n3')
     expect(lines.map(({ text }) => text)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^rafthttp: failed to dial .* \(the member has been permanently removed/),
@@ -341,10 +341,10 @@ describe('a member re-added under the same name', () => {
   })
 
   it('can be re-added any number of times, because removed members do not count toward the limit', () => {
-    const sim = createCluster(1)
+    const sim = createTestCluster(1)
     runUntilLeader(sim)
     for (let i = 0; i < 18; i++) {
-      runFor(sim, 1)
+      runSimFor(sim, 1)
       const learner = { ...ADD_N4, name: 'x', learner: true }
       expect(change(sim, learner, 'n1')).toContain('added')
       expect(change(sim, { verb: 'member-remove', id: idOf(sim, 'x') }, 'n1')).toContain('removed')
@@ -357,36 +357,36 @@ describe('a promotion sent to a member without a leader', () => {
     const sim = settledCluster()
     change(sim, ADD_LEARNER)
     sim.apply({ kind: 'start', member: 'n4' })
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     const old = leaderOf(sim).name
     const asked = firstFollower(sim)
     sim.apply({ kind: 'crash', member: old })
-    runUntil(sim, () => sim.member(asked).server?.lead === ID_NONE)
+    runSimUntil(sim, () => sim.member(asked).server?.lead === ID_NONE)
     const promote = { verb: 'member-promote', id: idOf(sim, 'n4') } as const
-    const { status, text } = sendRequest(sim, asked, promote)
+    const { status, text } = sendRequestAndWait(sim, asked, promote)
     expect(`${status}: ${text}`).toContain('promoted in cluster')
   })
 })
 
 describe('a member’s peer URLs', () => {
   it('are where snapshots are sent, so a member whose URLs changed gets none until it restarts', () => {
-    const sim = createCluster(3, 1, { ...ETCD_3_4, snapshotCount: 20, snapshotCatchUpEntries: 5 })
+    const sim = createTestCluster(3, 1, { ...ETCD_3_4, snapshotCount: 20, snapshotCatchUpEntries: 5 })
     runUntilLeader(sim)
-    runFor(sim, 6)
+    runSimFor(sim, 6)
     const far = firstFollower(sim)
     const moved = { verb: 'member-update', id: idOf(sim, far), peerURLs: ['http://10.9.9.9:2380'] } as const
     sim.apply({
       kind: 'partition',
       groups: [[far], sim.members.map(({ name }) => name).filter((n) => n !== far)],
     })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(change(sim, moved)).toContain('updated')
-    for (let i = 0; i < 60; i++) put(sim, leaderOf(sim).name, 'a', String(i))
+    for (let i = 0; i < 60; i++) putAndWait(sim, leaderOf(sim).name, 'a', String(i))
     sim.apply({ kind: 'heal' })
-    runFor(sim, 6)
-    expect(eventsOf(sim, 'snapshot-sent').length).toBeGreaterThan(0)
-    expect(eventsOf(sim, 'snapshot-received')).toEqual([])
-    expect(eventsOf(sim, 'log-line').map(({ text }) => text)).toContainEqual(
+    runSimFor(sim, 6)
+    expect(traceEventsOfKind(sim, 'snapshot-sent').length).toBeGreaterThan(0)
+    expect(traceEventsOfKind(sim, 'snapshot-received')).toEqual([])
+    expect(traceEventsOfKind(sim, 'log-line').map(({ text }) => text)).toContainEqual(
       expect.stringMatching(
         /^rafthttp: database snapshot \[index: \d+, to: [0-9a-f]+\] failed to be sent out/,
       ),
@@ -394,8 +394,8 @@ describe('a member’s peer URLs', () => {
     // After a restart it listens on the updated URL.
     sim.apply({ kind: 'stop', member: far })
     sim.apply({ kind: 'restart', member: far })
-    runUntil(sim, () => sim.member(far).server?.applied === leaderOf(sim).server?.applied)
-    expect(eventsOf(sim, 'snapshot-received').length).toBe(1)
+    runSimUntil(sim, () => sim.member(far).server?.applied === leaderOf(sim).server?.applied)
+    expect(traceEventsOfKind(sim, 'snapshot-received').length).toBe(1)
   })
 })
 
@@ -405,16 +405,16 @@ describe('a leadership transfer', () => {
     const [to = '', other = ''] = followerNames(sim)
     const { name } = leaderOf(sim)
     sim.apply({ kind: 'pause', member: to })
-    put(sim, name, 'a', '1')
+    putAndWait(sim, name, 'a', '1')
     sim.apply({ kind: 'transfer', member: to })
     expect(sim.member(name).server?.node.status().leadTransferee).toBe(sim.member(to).id)
-    expect(put(sim, name, 'a', '2').text).toContain('raft proposal dropped')
-    runUntil(sim, () => eventsOf(sim, 'transfer').length === 2, 3)
-    expect(eventsOf(sim, 'transfer')).toMatchObject([
+    expect(putAndWait(sim, name, 'a', '2').text).toContain('raft proposal dropped')
+    runSimUntil(sim, () => traceEventsOfKind(sim, 'transfer').length === 2, 3)
+    expect(traceEventsOfKind(sim, 'transfer')).toMatchObject([
       { member: name, to, stage: 'begun' },
       { member: name, to, stage: 'aborted' },
     ])
-    expect([leaderOf(sim).name, put(sim, other, 'a', '3').status]).toEqual([name, 'ok'])
+    expect([leaderOf(sim).name, putAndWait(sim, other, 'a', '3').status]).toEqual([name, 'ok'])
   })
 })
 
@@ -423,13 +423,13 @@ it('each server logs its lifecycle with etcd’s messages', () => {
   const gone = firstFollower(sim)
   const { name } = leaderOf(sim)
   sim.apply({ kind: 'crash', member: gone })
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   change(sim, ADD_N4)
   change(sim, { verb: 'member-remove', id: idOf(sim, gone) })
   sim.apply({ kind: 'restart', member: gone })
-  runFor(sim, 5)
+  runSimFor(sim, 5)
   const linesOf = (member: Name): readonly string[] =>
-    eventsOf(sim, 'log-line')
+    traceEventsOfKind(sim, 'log-line')
       .filter((event) => event.member === member)
       .map(({ level, text }) => `${level} ${text}`)
   const self = idOf(sim, name)
@@ -469,38 +469,38 @@ it('a leader transfers leadership to the named member', () => {
   const sim = settledCluster()
   const next = firstFollower(sim)
   sim.apply({ kind: 'transfer', member: next })
-  runUntil(sim, () => sim.leader()?.name === next, 2)
-  expect(put(sim, next, 'a', '1').status).toBe('ok')
+  runSimUntil(sim, () => sim.leader()?.name === next, 2)
+  expect(putAndWait(sim, next, 'a', '1').status).toBe('ok')
 })
 
 it('adding and removing members violates no invariant, and a clone runs identically', () => {
-  const sim = createCluster(3)
-  const client = (at: number, request: MemberRequest): RecordedInput => ({
-    pos: endOfInstant(at * 1_000_000),
+  const sim = createTestCluster(3)
+  const client = (at: number, request: MembershipRequest): RecordedInput => ({
+    pos: posAtEndOfInstant(at * 1_000_000),
     input: { kind: 'client', client: 'c1', request, to: ['n1', 'n2', 'n3'] },
   })
   const changes: readonly RecordedInput[] = [
     client(8, ADD_N4),
-    { pos: endOfInstant(9_000_000), input: { kind: 'start', member: 'n4' } },
+    { pos: posAtEndOfInstant(9_000_000), input: { kind: 'start', member: 'n4' } },
     client(15, { verb: 'member-remove', id: idOf(sim, 'n1') }),
     client(24, { verb: 'member-remove', id: idOf(sim, 'n2') }),
   ]
   const copy = sim.clone()
   expect(runWithCheckers(sim, 30_000_000, changes)).toEqual([])
   runWithCheckers(copy, 30_000_000, changes)
-  expect(eventsOf(sim, 'configured').map(({ voters }) => voters)).toEqual([4, 3, 2])
+  expect(traceEventsOfKind(sim, 'configured').map(({ voters }) => voters)).toEqual([4, 3, 2])
   expect(leaderOf(sim).server?.node.status().voters).toEqual(
     [sim.member('n3').id, sim.member('n4').id].sort(),
   )
   expect(copy.hash()).toBe(sim.hash())
-  expect(snapshotState(copy)).toEqual(snapshotState(sim))
+  expect(deepSnapshotObject(copy)).toEqual(deepSnapshotObject(sim))
 })
 
 it('a paused process keeps its connections but accepts no new ones', () => {
   const sim = settledCluster(3, { release: '3.5.36' })
   const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', member: Name): void => {
     sim.apply({ kind, member })
-    runFor(sim, 6)
+    runSimFor(sim, 6)
   }
   act('crash', 'n1')
   act('pause', 'n3')
@@ -517,9 +517,9 @@ it.each(['3.4.23', '3.5.37'] as const)(
   (release) => {
     const sim = settledCluster(3, { release })
     sim.apply({ kind: 'pause', member: 'n3' })
-    runFor(sim, 4)
+    runSimFor(sim, 4)
     expect(sim.connectedSince('n2', 'n3')).not.toBe(null)
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     expect(sim.connectedSince('n2', 'n3')).toBe(null)
     sim.apply({ kind: 'resume', member: 'n3' })
     expect(sim.connectedSince('n2', 'n3')).toBe(sim.pos.at)

@@ -2,33 +2,33 @@ import { defined } from '../../base/assert.ts'
 import type { Message } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { DropReason } from '../../model/events/sent-event.ts'
+import type { MessageDropReason } from '../../model/events/sent-event.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import type { FileContent } from '../../etcd/disk/disk.ts'
+import type { LazyDbFileContent } from '../../etcd/disk/disk.ts'
 import type { ServerResponse } from '../../etcd/server/server-host.ts'
 import { extractRequestId } from '../../etcd/server/payload.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimFlight } from './flight.ts'
 import type { SimMember } from './member.ts'
 import { UNREACHABLE_AFTER_MICROS } from './links.ts'
 import { listensOnAdvertisedUrl, hasPeerReadTimeout } from './members.ts'
-import { findForeignMachine } from './cluster-identity.ts'
+import { findMachineInOtherCluster } from './cluster-identity.ts'
 
 /** Sends a Raft message. Its arrival time, and whether it is lost, are decided at send time. */
-export function sendMessage(
-  cluster: Cluster,
+export function sendRaftMessage(
+  cluster: SimClusterState,
   from: SimMember,
   m: Message,
-  db: FileContent | null = null,
+  db: LazyDbFileContent | null = null,
 ): void {
-  const to = cluster.memberById(m.to) ?? findForeignMachine(cluster, from, m.to)
+  const to = cluster.memberById(m.to) ?? findMachineInOtherCluster(cluster, from, m.to)
   if (to === undefined || to === from) return
   const { links, at } = cluster
   const jitter = drawJitter(cluster.rngs.network, links.jitterMicros)
   const arrivesAt = links.reserveArrival(from.name, to.name, at, jitter)
   const lost = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
   const cutAt = links.cutAt(from.name, to.name)
-  const why: DropReason | null = links.consumeFilter('dropNext', m.type, from.name, to.name)
+  const why: MessageDropReason | null = links.consumeFilter('dropNext', m.type, from.name, to.name)
     ? 'reader'
     : cutAt !== null
       ? 'cut'
@@ -74,7 +74,7 @@ export function sendMessage(
 const DUPLICATE_DELAY: SimMicros = 10_000
 
 /** Delivers an in-flight message a second time. Raft must tolerate the duplicate. */
-export function duplicateFlight(cluster: Cluster, id: number): void {
+export function duplicateFlight(cluster: SimClusterState, id: number): void {
   const flight = defined(cluster.flights.get(id), 'a duplicated message is in flight')
   const { at, seq, cause, nextId } = cluster
   const arrivesAt = flight.arrivesAt + DUPLICATE_DELAY
@@ -94,7 +94,7 @@ export function duplicateFlight(cluster: Cluster, id: number): void {
 
 /** Sends a client request or a member's reply. Client traffic is not affected by partitions or message loss. */
 export function sendClientMessage(
-  cluster: Cluster,
+  cluster: SimClusterState,
   from: Name,
   to: Name,
   request: number,
@@ -132,25 +132,29 @@ export function sendClientMessage(
 }
 
 /** Drops an in-flight message now and emits a `dropped` event. */
-export function dropFlight(cluster: Cluster, id: number, why: DropReason): void {
+export function dropFlight(cluster: SimClusterState, id: number, why: MessageDropReason): void {
   const flight = defined(cluster.flights.get(id), 'a dropped message was in flight')
   const { sentId, type, from, to, sentAt, request } = flight
   cluster.flights.delete(id)
   cluster.emit({ kind: 'dropped', msg: id, sent: sentId, type, from, to, why })
-  if (type === 'ClientRequest') return notifyRelayLost(cluster, cluster.find(from), request)
+  if (type === 'ClientRequest') return notifyForwardedRequestLost(cluster, cluster.find(from), request)
   if (type !== 'MsgSnap') return
   // A refused connection is noticed immediately, a silent one only when it times out.
   reportSnapshot(cluster, flight, why === 'down' ? cluster.at : sentAt + UNREACHABLE_AFTER_MICROS, false)
 }
 
 /** Notifies a member immediately that a request it forwarded was lost. Clients are handled in `reconnect.ts`. */
-export function notifyRelayLost(cluster: Cluster, member: SimMember | undefined, request: number): void {
+export function notifyForwardedRequestLost(
+  cluster: SimClusterState,
+  member: SimMember | undefined,
+  request: number,
+): void {
   if (member === undefined || member.status === 'down') return
   cluster.schedule(cluster.at, cluster.cause, { kind: 'relay-lost', request, member: member.name })
 }
 
 /** Reports a delivered snapshot's status to its sender, at the time the response would arrive. */
-export function acknowledgeSnapshot(cluster: Cluster, flight: SimFlight, kept: boolean): void {
+export function acknowledgeSnapshot(cluster: SimClusterState, flight: SimFlight, kept: boolean): void {
   const { links, at } = cluster
   const { from, to } = flight
   const isCut = links.isCut(to, from)
@@ -158,7 +162,12 @@ export function acknowledgeSnapshot(cluster: Cluster, flight: SimFlight, kept: b
   reportSnapshot(cluster, flight, answeredAt, kept && !isCut)
 }
 
-function reportSnapshot(cluster: Cluster, { from, to }: SimFlight, at: SimMicros, arrived: boolean): void {
+function reportSnapshot(
+  cluster: SimClusterState,
+  { from, to }: SimFlight,
+  at: SimMicros,
+  arrived: boolean,
+): void {
   if (cluster.member(from).status === 'down') return
   const peer = cluster.member(to).id
   cluster.schedule(Math.max(at, cluster.at), cluster.cause, {
@@ -170,7 +179,7 @@ function reportSnapshot(cluster: Cluster, { from, to }: SimFlight, at: SimMicros
 }
 
 /** Drops the messages on a newly cut link that have not passed its midpoint. `cause` is the trace ID of the cut. */
-export function dropFlightsOnLink(cluster: Cluster, from: Name, to: Name, cause: number): void {
+export function dropFlightsOnLink(cluster: SimClusterState, from: Name, to: Name, cause: number): void {
   for (const flight of [...cluster.flights.values()]) {
     if (flight.from !== from || flight.to !== to || flight.diesAt >= 0) continue
     const middle = midpoint(flight.sentAt, flight.arrivesAt)
@@ -182,7 +191,7 @@ export function dropFlightsOnLink(cluster: Cluster, from: Name, to: Name, cause:
 }
 
 /** Removes a message's pending arrival or drop from the task queue and from paused members' deferred tasks. */
-export function unscheduleFlight(cluster: Cluster, flight: number): void {
+export function unscheduleFlight(cluster: SimClusterState, flight: number): void {
   cluster.queue.retain((task) => !('flight' in task) || task.flight !== flight)
   for (const member of cluster.members) {
     if (member.deferredTasks.length === 0) continue
@@ -193,7 +202,7 @@ export function unscheduleFlight(cluster: Cluster, flight: number): void {
 }
 
 function startFlight(
-  cluster: Cluster,
+  cluster: SimClusterState,
   sent: TraceEventOf<'sent'>,
   incarnation: number,
   payload: Pick<SimFlight, 'message' | 'db' | 'reply'>,

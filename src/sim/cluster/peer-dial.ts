@@ -1,14 +1,14 @@
 import type { Name } from '../../model/input/input.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import {
-  dialFailedAfterRemovalLine,
-  requestIgnoredLine,
-  rejectedStreamLine,
-  clusterIdMismatchLine,
-  type MemberIdentity,
+  dialFailedAfterRemovalLogLine,
+  ignoredByOtherClusterLogLine,
+  removedPeerRejectedLogLine,
+  clusterIdMismatchLogLine,
+  type LoggedMemberIdentity,
 } from '../../etcd/server/server-log.ts'
-import type { Cluster } from './cluster.ts'
-import { driveServer } from './member-host.ts'
+import type { SimClusterState } from './cluster.ts'
+import { withMemberServer } from './member-host.ts'
 import type { SimMember } from './member.ts'
 import { canReach } from './members.ts'
 import { dropFlight } from './network.ts'
@@ -17,7 +17,7 @@ import { dropFlight } from './network.ts'
  * Simulates a member and its peers redialing their streams. A peer that knows the caller was removed responds 410 Gone
  * and the caller stops, so a removed member finds out on first contact.
  */
-export function dialPeers(cluster: Cluster, member: SimMember): void {
+export function dialPeers(cluster: SimClusterState, member: SimMember): void {
   for (const peer of cluster.members) {
     dial(cluster, member, peer)
     dial(cluster, peer, member)
@@ -25,11 +25,11 @@ export function dialPeers(cluster: Cluster, member: SimMember): void {
 }
 
 /** Redials between all members, after links have been restored. */
-export function dialAllPeers(cluster: Cluster): void {
+export function dialAllPeers(cluster: SimClusterState): void {
   for (const member of cluster.members) for (const peer of cluster.members) dial(cluster, member, peer)
 }
 
-function dial(cluster: Cluster, caller: SimMember, peer: SimMember): void {
+function dial(cluster: SimClusterState, caller: SimMember, peer: SimMember): void {
   if (caller === peer || peer.server?.membership.isRemoved(caller.id) !== true) return
   if (caller.server?.membership.member(peer.id) === undefined || !canReach(cluster, caller, peer)) return
   rejectRemovedMember(cluster, peer, caller, cluster.at + cluster.links.latencyMicros(caller.name, peer.name))
@@ -37,7 +37,7 @@ function dial(cluster: Cluster, caller: SimMember, peer: SimMember): void {
 
 /** Rejects a removed member with 410 Gone and schedules it to stop. `at` is when its dial or message arrives. */
 export function rejectRemovedMember(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
   sender: SimMember | undefined,
   at = cluster.at,
@@ -48,32 +48,32 @@ export function rejectRemovedMember(
     .sorted()
     .some((task) => task.kind === 'server-timer' && task.timer === 'stop' && task.member === sender.name)
   if (stopping) return
-  driveServer(cluster, member, (_, host) => host.log(rejectedStreamLine(sender.id)))
-  driveServer(cluster, sender, (_, host) => host.log(dialFailedAfterRemovalLine(member.id)))
+  withMemberServer(cluster, member, (_, host) => host.log(removedPeerRejectedLogLine(sender.id)))
+  withMemberServer(cluster, sender, (_, host) => host.log(dialFailedAfterRemovalLogLine(member.id)))
   // Messages sent to it earlier arrive first, such as the commit of its own removal.
   const arrivesAt = links.reserveArrival(member.name, sender.name, at, 0)
   cluster.schedule(arrivesAt, cause, { kind: 'server-timer', member: sender.name, timer: 'stop' })
 }
 
 /** Returns true if the sender belongs to a different cluster than `member`. */
-export function isFromOtherCluster(cluster: Cluster, from: Name, member: SimMember): boolean {
+export function isFromOtherCluster(cluster: SimClusterState, from: Name, member: SimMember): boolean {
   return cluster.find(from)?.identity.clusterId !== member.identity.clusterId
 }
 
 /** Drops a message from another cluster. Both sides log the cluster ID mismatch. */
-export function dropForeignMessage(
-  cluster: Cluster,
+export function dropOtherClusterMessage(
+  cluster: SimClusterState,
   member: SimMember,
   sender: SimMember,
   flight: number,
 ): void {
-  const describePeer = ({ id, identity, release }: SimMember): MemberIdentity => {
+  const describePeer = ({ id, identity, release }: SimMember): LoggedMemberIdentity => {
     const { version } = getReleaseBehavior(release ?? cluster.config.release)
     return { id, cluster: identity.clusterId, version }
   }
   const [own, peer] = [describePeer(member), describePeer(sender)]
   dropFlight(cluster, flight, 'stranger')
-  driveServer(cluster, member, (_, host) => host.log(clusterIdMismatchLine(peer, own)))
+  withMemberServer(cluster, member, (_, host) => host.log(clusterIdMismatchLogLine(peer, own)))
   if (sender.status === 'running')
-    driveServer(cluster, sender, (_, host) => host.log(requestIgnoredLine(own, peer)))
+    withMemberServer(cluster, sender, (_, host) => host.log(ignoredByOtherClusterLogLine(own, peer)))
 }

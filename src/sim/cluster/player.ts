@@ -20,7 +20,7 @@ interface Keyframe {
  * Plays a recording, running each input right after the step at its position. Seeks using keyframes: immutable clones
  * of past states that share unchanged data.
  */
-export class Player {
+export class RecordingPlayer {
   private constructor(
     readonly recording: Recording,
     private current: Simulation,
@@ -29,9 +29,9 @@ export class Player {
     private keyframes: readonly Keyframe[],
   ) {}
 
-  static start(recording: Recording): Player {
+  static start(recording: Recording): RecordingPlayer {
     const sim = Simulation.create(recording.seed, recording.config)
-    return new Player(recording, sim.clone(), 0, [{ sim, inputsDone: 0 }])
+    return new RecordingPlayer(recording, sim.clone(), 0, [{ sim, inputsDone: 0 }])
   }
 
   /** The simulation at the current position. Step it only through the player, so that inputs run at their positions. */
@@ -100,7 +100,7 @@ export class Player {
    * Returns a player at position `at` for another recording with the same seed and config. Reuses the keyframes that
    * both have in common.
    */
-  fork(recording: Recording, at: Pos): Player {
+  fork(recording: Recording, at: Pos): RecordingPlayer {
     const [one, other] = [this.recording.inputs, recording.inputs]
     const shared = one.findIndex((input, i) => other[i] !== input && !sameInput(input, other[i]))
     const common = shared < 0 ? one.length : shared
@@ -117,13 +117,13 @@ export class Player {
     const start = isUsable(here)
       ? here
       : defined(usable[0], 'the start is common to all recordings of a seed')
-    const player = new Player(recording, start.sim.clone(), start.inputsDone, usable)
+    const player = new RecordingPlayer(recording, start.sim.clone(), start.inputsDone, usable)
     player.seek(at)
     return player
   }
 
-  clone(): Player {
-    return new Player(this.recording, this.current.clone(), this.done, this.keyframes)
+  clone(): RecordingPlayer {
+    return new RecordingPlayer(this.recording, this.current.clone(), this.done, this.keyframes)
   }
 
   private dueInput(): RecordedInput | null {

@@ -1,18 +1,18 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
-import { Disk, type SurvivingBytes } from '../../etcd/disk/disk.ts'
+import { Disk, type CrashSurvivingBytes } from '../../etcd/disk/disk.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { recoverFromDisk, type RecoveredState } from '../../etcd/server/start/recover.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import type { EntrySummary } from '../../model/events/trace.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import type { SimMember } from './member.ts'
 import { Simulation } from './simulation.ts'
-import { LabRunner } from '../script/lab-runner.ts'
+import { LabScriptRunner } from '../script/lab-runner.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
-import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 /**
  * A long three-member run that exercises every kind of disk write: entries, votes, db commits, WAL rotation, snapshots,
@@ -77,7 +77,7 @@ interface PowerCut {
   readonly member: string
   readonly operation: string
   readonly disk: Disk
-  readonly surviving: readonly SurvivingBytes[]
+  readonly surviving: readonly CrashSurvivingBytes[]
 }
 
 afterEach(() => vi.restoreAllMocks())
@@ -100,7 +100,7 @@ class WatchedRun {
   readonly kinds = new Set<string>()
   readonly operations = new Set<string>()
   cases = 0
-  private readonly sim = Simulation.create(7, { ...defaultConfig(3), ...SETTINGS })
+  private readonly sim = Simulation.create(7, { ...defaultClusterConfig(3), ...SETTINGS })
   private durable = new Map<string, DurableState>()
   private readonly entries = new Map<string, EntrySummary>()
   private readonly snapshots = new Set<string>()
@@ -114,7 +114,7 @@ class WatchedRun {
     for (const name of OPERATIONS) this.spy(name)
     const lines = parseLabScript(script)
     if (!lines.ok) throw new Error(lines.error)
-    const runner = new LabRunner(this.sim, () => this.afterStep())
+    const runner = new LabScriptRunner(this.sim, () => this.afterStep())
     for (const line of lines.value) runner.runLine(line)
     const failed = runner.results().filter(({ line, exit }) => exit !== 0 && !line.includes('put'))
     expect(failed).toEqual([])
@@ -134,7 +134,7 @@ class WatchedRun {
     const member = this.sim.members.find((one) => one.disk === disk)?.name
     if (member === undefined) return
     this.operations.add(operation)
-    const cut = (surviving: readonly SurvivingBytes[]): unknown =>
+    const cut = (surviving: readonly CrashSurvivingBytes[]): unknown =>
       this.cuts.push({ member, operation, disk: disk.clone(), surviving })
     cut([])
     const [path, bytes] = args
@@ -206,7 +206,7 @@ class WatchedRun {
       return `commit ${hardState.commit} was never reached`
     for (const entry of entries) {
       const known = this.entries.get(`${entry.index}/${entry.term}`)
-      const facts = summarizeEntry(entry, (id) => this.sim.memberById(id)?.name ?? id)
+      const facts = summarizeEntryPayload(entry, (id) => this.sim.memberById(id)?.name ?? id)
       if (known === undefined || known.key !== facts.key || known.value !== facts.value)
         return `entry ${entry.index} of term ${entry.term} differs from what was written`
     }
@@ -238,7 +238,7 @@ function findLostState(
   return null
 }
 
-const rng = Rng.fromSeed(FIRST_SEED)
+const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
 
 /** Returns the lengths of a write's surviving prefix to test: the frame header, half, all, and random ones. */
 function survivingLengths(bytes: number): readonly number[] {

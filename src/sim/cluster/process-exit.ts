@@ -1,25 +1,25 @@
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import { emitLogLine } from './log-lines.ts'
 import { assert } from '../../base/assert.ts'
-import type { StopReason } from '../../model/events/trace.ts'
-import type { SurvivingBytes } from '../../etcd/disk/disk.ts'
+import type { ProcessStopReason } from '../../model/events/trace.ts'
+import type { CrashSurvivingBytes } from '../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import { stopServer } from '../../etcd/server/server.ts'
-import { fatalLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
+import { fatalLogLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { PersistedRaftState, SimMember } from './member.ts'
-import { dropFlight, notifyRelayLost } from './network.ts'
-import { breakConnections } from './reconnect.ts'
+import { dropFlight, notifyForwardedRequestLost } from './network.ts'
+import { breakClientConnections } from './reconnect.ts'
 
 /** Time between a process stopping for an upgrade and its replacement starting. */
 const RESTART_DELAY_MICROS = 1_000_000
 
 /** Cuts a member's power: the process ends and unsynced writes are lost, except for the bytes listed in `surviving`. */
 export function crashProcess(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
-  surviving: readonly SurvivingBytes[] = [],
+  surviving: readonly CrashSurvivingBytes[] = [],
 ): void {
   const { name, server } = member
   assert(server !== null, 'only a process can crash')
@@ -32,7 +32,11 @@ export function crashProcess(
 }
 
 /** Shuts a member's process down cleanly. */
-export function stopProcess(cluster: Cluster, member: SimMember, why: Exclude<StopReason, 'fatal'>): void {
+export function stopProcess(
+  cluster: SimClusterState,
+  member: SimMember,
+  why: Exclude<ProcessStopReason, 'fatal'>,
+): void {
   const { server } = member
   assert(server !== null, 'only a process can stop')
   stopServer(server)
@@ -48,7 +52,7 @@ export function stopProcess(cluster: Cluster, member: SimMember, why: Exclude<St
  * log.
  */
 export function exitWithFatalError(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
   line: string,
   lines?: readonly ServerLogLine[],
@@ -56,11 +60,11 @@ export function exitWithFatalError(
   const { name } = member
   const text = formatFatalLogLine(line, member.release ?? cluster.config.release)
   cluster.emit({ kind: 'stopped', member: name, why: 'fatal', text })
-  for (const one of lines ?? [fatalLine(text)]) emitLogLine(cluster, member, one)
+  for (const one of lines ?? [fatalLogLine(text)]) emitLogLine(cluster, member, one)
   endProcess(cluster, member, readPersistedRaftState(member.disk))
 }
 
-function endProcess(cluster: Cluster, member: SimMember, kept: PersistedRaftState): void {
+function endProcess(cluster: SimClusterState, member: SimMember, kept: PersistedRaftState): void {
   const { name, server } = member
   member.status = 'down'
   member.server = null
@@ -73,11 +77,12 @@ function endProcess(cluster: Cluster, member: SimMember, kept: PersistedRaftStat
   const { deferredTasks } = member
   member.deferredTasks = []
   cluster.queue.retain((task) => !('member' in task) || task.member !== name)
-  breakConnections(cluster, member)
+  breakClientConnections(cluster, member)
   for (const task of deferredTasks) if (task.kind === 'arrive') dropFlight(cluster, task.flight, 'down')
   // Notify members that forwarded requests which this one had not responded to yet.
   for (const { incoming } of server?.api.pendingForwards ?? [])
-    if (incoming.via !== null) notifyRelayLost(cluster, cluster.memberById(incoming.via), incoming.request)
+    if (incoming.via !== null)
+      notifyForwardedRequestLost(cluster, cluster.memberById(incoming.via), incoming.request)
 }
 
 /** Counts the entries, written or only in memory, that did not survive on disk. */

@@ -4,23 +4,23 @@ import type { Name } from '../../model/input/input.ts'
 import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { bootstrapEntries } from '../../etcd/server/initial-members.ts'
-import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
-import { runServer, startServer } from '../../etcd/server/server.ts'
-import { MEMBER_REMOVED_ERROR, MEMBER_REMOVED_LINES } from '../../etcd/server/server-log.ts'
-import type { Cluster } from './cluster.ts'
-import { emitInitialLog } from './initial-log.ts'
+import { runServerStartupTasks, startServer } from '../../etcd/server/server.ts'
+import { MEMBER_REMOVED_ERROR, MEMBER_REMOVED_LOG_LINES } from '../../etcd/server/server-log.ts'
+import type { SimClusterState } from './cluster.ts'
+import { emitInitialLogEntries } from './initial-log.ts'
 import { dialPeers } from './peer-dial.ts'
-import { driveServer } from './member-host.ts'
+import { withMemberServer } from './member-host.ts'
 import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
 import { exitWithFatalError } from './process-exit.ts'
-import { createNameResolver } from './raft-trace.ts'
-import type { Task } from './task.ts'
+import { createMemberNameResolver } from './raft-trace.ts'
+import type { SimTask } from './task.ts'
 import { registerCluster, adoptIdsFromFlags, adoptIdsFromWal } from './cluster-identity.ts'
 
 /** Starts a member's process. It bootstraps if the disk has no WAL, and otherwise recovers from the WAL. */
-export function startProcess(cluster: Cluster, member: SimMember, forceNewCluster = false): void {
+export function startProcess(cluster: SimClusterState, member: SimMember, forceNewCluster = false): void {
   assert(member.status === 'down', 'only a member that is down can start')
   const restart = hasWal(member.disk)
   // A newly added member, even on a reused machine, has no durable state to lose yet.
@@ -83,9 +83,9 @@ export function startProcess(cluster: Cluster, member: SimMember, forceNewCluste
   )
   if (initialMembers.length > 0)
     emitBootstrapEntries(cluster, member, initialMembers, begins || member.index === 0)
-  if (restart && member.incarnation === 1) emitInitialLog(cluster, member)
+  if (restart && member.incarnation === 1) emitInitialLogEntries(cluster, member)
   for (const line of lines) emitLogLine(cluster, member, line)
-  driveServer(cluster, member, (started, host) => runServer(started, restart, host))
+  withMemberServer(cluster, member, (started, host) => runServerStartupTasks(started, restart, host))
   if (member.server === null) return
   scheduleTick(cluster, member)
   dialPeers(cluster, member)
@@ -95,15 +95,15 @@ export function startProcess(cluster: Cluster, member: SimMember, forceNewCluste
  * Fails a start on a removed member's data dir whose name has been reused: etcd takes its ID from the WAL. DIFF(etcd):
  * it learns of its removal from its peers; here it exits immediately, even if none is reachable.
  */
-function exitAsRemoved(cluster: Cluster, member: SimMember): void {
+function exitAsRemoved(cluster: SimClusterState, member: SimMember): void {
   member.status = 'down'
-  exitWithFatalError(cluster, member, MEMBER_REMOVED_ERROR, MEMBER_REMOVED_LINES)
+  exitWithFatalError(cluster, member, MEMBER_REMOVED_ERROR, MEMBER_REMOVED_LOG_LINES)
 }
 
 /**
  * Returns the peer URLs to listen on: those in the leader's member list, or else the member's previous or initial ones.
  */
-function listenUrlsFor(cluster: Cluster, member: SimMember): readonly string[] {
+function listenUrlsFor(cluster: SimClusterState, member: SimMember): readonly string[] {
   const leader = cluster.members.find(({ server }) => server?.isLeader === true)
   const advertised = leader?.server?.membership.member(member.id)?.peerURLs
   const first = cluster.config.initialCluster.find(({ name }) => name === member.name)?.peerURLs ?? []
@@ -114,7 +114,7 @@ function listenUrlsFor(cluster: Cluster, member: SimMember): readonly string[] {
  * Returns true if a reachable peer reports that this member has published its client URLs (etcd's
  * `isMemberBootstrapped`).
  */
-function isMemberBootstrapped(cluster: Cluster, member: SimMember): boolean {
+function isMemberBootstrapped(cluster: SimClusterState, member: SimMember): boolean {
   return cluster.members.some(({ name, status, server }) => {
     if (name === member.name || status !== 'running' || server === null) return false
     const { links } = cluster
@@ -124,14 +124,14 @@ function isMemberBootstrapped(cluster: Cluster, member: SimMember): boolean {
 }
 
 /** Pauses a process. It keeps its memory, and incoming messages queue up. */
-export function pauseProcess(cluster: Cluster, member: SimMember): void {
+export function pauseProcess(cluster: SimClusterState, member: SimMember): void {
   member.status = 'paused'
   member.lastPause = { from: cluster.at, until: null }
   cluster.queue.retain((task) => task.kind !== 'tick' || task.member !== member.name)
   cluster.emit({ kind: 'paused', member: member.name })
 }
 
-export function resumeProcess(cluster: Cluster, member: SimMember): void {
+export function resumeProcess(cluster: SimClusterState, member: SimMember): void {
   member.status = 'running'
   if (member.lastPause !== null) member.lastPause = { ...member.lastPause, until: cluster.at }
   cluster.emit({ kind: 'resumed', member: member.name })
@@ -139,27 +139,27 @@ export function resumeProcess(cluster: Cluster, member: SimMember): void {
   member.deferredTasks = []
   // Forwarded proposals wait in their own queue (rafthttp's propc), so the member learns the current leader before it
   // handles them.
-  const isProposal = (task: Task): boolean =>
+  const isProposal = (task: SimTask): boolean =>
     task.kind === 'arrive' && cluster.flights.get(task.flight)?.type === 'MsgProp'
   for (const task of deferredTasks) if (!isProposal(task)) cluster.reschedule(task, cluster.at)
   for (const task of deferredTasks) if (isProposal(task)) cluster.reschedule(task, cluster.at)
   scheduleTick(cluster, member)
 }
 
-export function scheduleTick(cluster: Cluster, member: SimMember): void {
+export function scheduleTick(cluster: SimClusterState, member: SimMember): void {
   member.nextTickAt = member.tickAfter(cluster.at)
   cluster.scheduleTick(member)
 }
 
 /** Emits the bootstrap entries. They are the same on all members, so only the first member's event lists them. */
 function emitBootstrapEntries(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
   founders: readonly Member[],
   isFirst: boolean,
 ): void {
   const entries = bootstrapEntries(founders)
-  const nameOf = createNameResolver((id) => cluster.resolveId(id))
+  const nameOf = createMemberNameResolver((id) => cluster.resolveId(id))
   cluster.emit({
     kind: 'appended',
     member: member.name,
@@ -167,11 +167,11 @@ function emitBootstrapEntries(
     last: entries.length,
     term: 1,
     own: false,
-    entries: isFirst ? entries.map((entry) => summarizeEntry(entry, nameOf)) : [],
+    entries: isFirst ? entries.map((entry) => summarizeEntryPayload(entry, nameOf)) : [],
   })
 }
 
 /** Returns the names of the members that are running or paused, in member order. */
-export function runningMemberNames(cluster: Cluster): readonly Name[] {
+export function runningMemberNames(cluster: SimClusterState): readonly Name[] {
   return cluster.members.filter(({ status }) => status !== 'down').map(({ name }) => name)
 }

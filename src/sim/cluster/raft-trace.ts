@@ -58,7 +58,7 @@ export function raftEventToTrace(
 }
 
 /** Returns a function that maps a member ID to its name, or to the ID in hex if it is unknown. */
-export function createNameResolver(
+export function createMemberNameResolver(
   names: (id: Id64) => { readonly name: Name } | undefined,
 ): (id: Id64) => Name {
   return (id) => names(id)?.name ?? idToHex(id)

@@ -2,10 +2,10 @@ import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimRequest } from './client.ts'
-import type { Cluster } from './cluster.ts'
-import type { MemberStatus, SimMember } from './member.ts'
+import type { SimClusterState } from './cluster.ts'
+import type { MemberProcessStatus, SimMember } from './member.ts'
 import { sendClientMessage } from './network.ts'
-import { endRequest, findRequest, storeRequest, cancelRequestTasks } from './requests.ts'
+import { endClientRequest, findClientRequest, upsertClientRequest, cancelRequestTasks } from './requests.ts'
 
 /** Interval between a client's reconnection attempts (gRPC's initial backoff). */
 const RECONNECT_MICROS = 1_000_000
@@ -27,14 +27,14 @@ const NON_RETRYABLE_VERBS: readonly ClientRequest['verb'][] = [
  * Picks the first running member for a new connection. Falls back to a paused one, whose kernel still accepts
  * connections.
  */
-export function pickEndpoint(cluster: Cluster, names: readonly Name[]): Name | undefined {
-  const first = (status: MemberStatus): Name | undefined =>
+export function pickEndpoint(cluster: SimClusterState, names: readonly Name[]): Name | undefined {
+  const first = (status: MemberProcessStatus): Name | undefined =>
     names.find((name) => cluster.member(name).status === status && !cluster.member(name).isDraining)
   return first('running') ?? first('paused')
 }
 
 /** Breaks the client connections of a process that has exited. Each client notices after the link latency. */
-export function breakConnections(cluster: Cluster, member: SimMember): void {
+export function breakClientConnections(cluster: SimClusterState, member: SimMember): void {
   for (const { name: client, requests } of cluster.clients.values()) {
     const at = cluster.at + cluster.links.latencyMicros(member.name, client)
     for (const { request, to, state, accepted } of requests) {
@@ -48,14 +48,14 @@ export function breakConnections(cluster: Cluster, member: SimMember): void {
  * Handles a request whose member went away. A write fails with an unknown outcome. Other requests are retried on
  * another member, or on the same one once it is back, and streams resume where they left off.
  */
-export function reconnectRequest(cluster: Cluster, request: number): void {
-  const open = findRequest(cluster, request)
+export function retryRequestAfterDisconnect(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   const { client, opened } = open
   if (opened.accepted && NON_RETRYABLE_VERBS.includes(opened.what.verb)) {
     cancelRequestTasks(cluster, request)
     const ending = { status: 'lost', response: null, error: CLOSING_TEXT, revision: 0 } as const
-    return endRequest(cluster, client, opened, ending)
+    return endClientRequest(cluster, client, opened, ending)
   }
   // Cancel the old stream's pending keep-alive, which would duplicate the new stream's.
   if (isStreamingRequest(opened.what)) cancelRequestTasks(cluster, request)
@@ -64,17 +64,17 @@ export function reconnectRequest(cluster: Cluster, request: number): void {
   // While no member is reachable, only the first attempt is traced.
   if (opened.accepted || to !== undefined)
     cluster.emit({ kind: 'client-retry', client, request, what, from, to: to ?? null, noLeader: false })
-  storeRequest(cluster, client, { ...opened, to: to ?? opened.to, accepted: to !== undefined })
+  upsertClientRequest(cluster, client, { ...opened, to: to ?? opened.to, accepted: to !== undefined })
   if (to !== undefined) return sendClientMessage(cluster, client, to, request, null)
   scheduleReconnect(cluster, request)
 }
 
-export function scheduleReconnect(cluster: Cluster, request: number): void {
+export function scheduleReconnect(cluster: SimClusterState, request: number): void {
   cluster.schedule(cluster.at + RECONNECT_MICROS, cluster.cause, { kind: 'client-reconnect', request })
 }
 
 /** Returns the request to send to the server. A reopened watch starts at its resume revision. */
-export function requestToSend({ what, resumesAt }: SimRequest): ClientRequest {
+export function requestWithResumeRevision({ what, resumesAt }: SimRequest): ClientRequest {
   return what.verb === 'watch' ? { ...what, revision: resumesAt } : what
 }
 
@@ -83,7 +83,7 @@ export function requestToSend({ what, resumesAt }: SimRequest): ClientRequest {
  * event, but *at* the header revision of a response without events, so an event of that revision can be delivered
  * twice.
  */
-export function nextResumeRevision({ resumesAt }: SimRequest, response: ApiResponse): number {
+export function nextWatchResumeRevision({ resumesAt }: SimRequest, response: ApiResponse): number {
   if (response.kind !== 'watch') return resumesAt
   const last = response.events.at(-1)
   if (last !== undefined) return last.kv.modRevision + 1

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { revisionHeader } from '../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import { emptyWatchResponse } from '../../etcd/server/rpc/watch.ts'
-import { formatReply } from './reply-text.ts'
+import { formatReplyAsEtcdctl } from './reply-text.ts'
 
 const WATCH: WatchRequest = {
   verb: 'watch',
@@ -15,12 +15,12 @@ const WATCH: WatchRequest = {
 }
 
 test('a watch canceled by compaction ends with etcdctl’s error message', () => {
-  const response = emptyWatchResponse(revisionHeader(5))
-  expect(formatReply(WATCH, response)).toBe('')
-  expect(formatReply(WATCH, { ...response, canceled: true, compactRevision: 4 })).toBe(
+  const response = emptyWatchResponse(revisionOnlyResponseHeader(5))
+  expect(formatReplyAsEtcdctl(WATCH, response)).toBe('')
+  expect(formatReplyAsEtcdctl(WATCH, { ...response, canceled: true, compactRevision: 4 })).toBe(
     'watch was canceled (etcdserver: mvcc: required revision has been compacted)',
   )
-  expect(formatReply(WATCH, { ...response, canceled: true, cancelReason: 'why not' })).toBe(
+  expect(formatReplyAsEtcdctl(WATCH, { ...response, canceled: true, cancelReason: 'why not' })).toBe(
     'watch was canceled (why not)',
   )
 })

@@ -10,7 +10,7 @@ import {
 } from '../../etcd/etcdctl/print-simple.ts'
 
 /** Formats a response as etcdctl prints it, without the trailing newline. */
-export function formatReply(what: ClientRequest, response: ApiResponse): string {
+export function formatReplyAsEtcdctl(what: ClientRequest, response: ApiResponse): string {
   const end = response.kind === 'watch' && response.canceled ? formatWatchCanceled(response) : ''
   return `${formatResponseSimple(response, { ...DEFAULT_PRINT_OPTIONS, subject: subjectOf(what) })}${end}`.replace(
     /\n$/,
@@ -19,7 +19,7 @@ export function formatReply(what: ClientRequest, response: ApiResponse): string 
 }
 
 /** Returns the first value of a range response, the member list of a membership response as JSON, or else null. */
-export function replyValue(response: ApiResponse): string | null {
+export function extractReplyValue(response: ApiResponse): string | null {
   switch (response.kind) {
     case 'range':
       return response.kvs[0] === undefined ? null : decodeUtf8(response.kvs[0].value)

@@ -1,13 +1,19 @@
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ReplyStatus } from '../../model/events/trace.ts'
-import { appendStreamResponse, newClient, findRequestIndex, withRequest, type SimRequest } from './client.ts'
-import type { Cluster } from './cluster.ts'
-import { formatReply, replyValue } from './reply-text.ts'
+import {
+  appendStreamResponse,
+  createSimClient,
+  findRequestIndex,
+  clientWithRequest,
+  type SimRequest,
+} from './client.ts'
+import type { SimClusterState } from './cluster.ts'
+import { formatReplyAsEtcdctl, extractReplyValue } from './reply-text.ts'
 
 /** Returns the client that is waiting for this request, or null if the request has ended. */
-export function findWaitingClient(cluster: Cluster, request: number): Name | null {
-  const open = findRequest(cluster, request)
+export function findWaitingClient(cluster: SimClusterState, request: number): Name | null {
+  const open = findClientRequest(cluster, request)
   return open?.opened.state === 'waiting' ? open.client : null
 }
 
@@ -20,19 +26,19 @@ export interface RequestOutcome {
 }
 
 /** Completes a pending request: emits `client-done` and stores the outcome with the client. */
-export function endRequest(
-  cluster: Cluster,
+export function endClientRequest(
+  cluster: SimClusterState,
   client: Name,
   opened: SimRequest,
   outcome: RequestOutcome,
 ): void {
   const { request, what } = opened
   const { status, response, error, revision } = outcome
-  const text = response === null ? `Error: ${error ?? ''}` : formatReply(what, response)
-  const value = response === null ? null : replyValue(response)
+  const text = response === null ? `Error: ${error ?? ''}` : formatReplyAsEtcdctl(what, response)
+  const value = response === null ? null : extractReplyValue(response)
   cluster.emit({ kind: 'client-done', client, request, status, what, text, revision, value })
   const ended = { state: status, doneAt: cluster.at, text, revision, value, response, error }
-  storeRequest(cluster, client, { ...opened, ...ended })
+  upsertClientRequest(cluster, client, { ...opened, ...ended })
   const { workload, members } = cluster
   // On failure the workload moves to the next member, once, no matter how many of its requests are pending on this one.
   if (!opened.byUser && status !== 'ok' && members[workload.to]?.name === opened.to)
@@ -41,24 +47,38 @@ export function endRequest(
 
 /** Records a response on a stream that stays open, and emits `client-heard`. */
 export function receiveStreamResponse(
-  cluster: Cluster,
+  cluster: SimClusterState,
   client: Name,
   opened: SimRequest,
   response: ApiResponse,
   revision: number,
 ): void {
   const { request, what, received } = opened
-  cluster.emit({ kind: 'client-heard', client, request, what, text: formatReply(what, response), revision })
-  storeRequest(cluster, client, { ...opened, revision, received: appendStreamResponse(received, response) })
+  cluster.emit({
+    kind: 'client-heard',
+    client,
+    request,
+    what,
+    text: formatReplyAsEtcdctl(what, response),
+    revision,
+  })
+  upsertClientRequest(cluster, client, {
+    ...opened,
+    revision,
+    received: appendStreamResponse(received, response),
+  })
 }
 
 /** Adds or updates a request in its client's list, creating the client if needed. */
-export function storeRequest(cluster: Cluster, name: Name, request: SimRequest): void {
-  const client = cluster.clients.get(name) ?? newClient(name)
-  cluster.clients = new Map(cluster.clients).set(name, withRequest(client, request))
+export function upsertClientRequest(cluster: SimClusterState, name: Name, request: SimRequest): void {
+  const client = cluster.clients.get(name) ?? createSimClient(name)
+  cluster.clients = new Map(cluster.clients).set(name, clientWithRequest(client, request))
 }
 
-export function findRequest(cluster: Cluster, request: number): { client: Name; opened: SimRequest } | null {
+export function findClientRequest(
+  cluster: SimClusterState,
+  request: number,
+): { client: Name; opened: SimRequest } | null {
   for (const { name, requests } of cluster.clients.values()) {
     const opened = requests[findRequestIndex(requests, request)]
     if (opened !== undefined) return { client: name, opened }
@@ -67,7 +87,7 @@ export function findRequest(cluster: Cluster, request: number): { client: Name; 
 }
 
 /** Cancels a request's pending timeout, keep-alive and reconnect tasks. */
-export function cancelRequestTasks(cluster: Cluster, request: number): void {
+export function cancelRequestTasks(cluster: SimClusterState, request: number): void {
   cluster.queue.retain(
     (task) => !task.kind.startsWith('client-') || !('request' in task) || task.request !== request,
   )

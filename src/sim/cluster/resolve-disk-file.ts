@@ -1,16 +1,16 @@
 import type { Disk } from '../../etcd/disk/disk.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
-import { listSegments } from '../../etcd/wal/segments.ts'
+import { listWalSegments } from '../../etcd/wal/segments.ts'
 
 /**
  * Resolves a fault's file argument to a path: `wal` and `snap` mean the newest such file, `db` the backend, and
  * anything else is a path. Returns null if it does not exist.
  */
-export function resolveDiskFile(disk: Disk, file: string): string | null {
+export function resolveDiskFilePath(disk: Disk, file: string): string | null {
   switch (file) {
     case 'wal':
-      return listSegments(disk).at(-1)?.path ?? null
+      return listWalSegments(disk).at(-1)?.path ?? null
     case 'snap':
       return disk.paths().findLast(isSnapFile) ?? null
     case 'db':

@@ -1,32 +1,32 @@
 import { assertNever, defined } from '../../base/assert.ts'
-import { receiveReply, sendKeepAlive, timeOutRequest } from './client-requests.ts'
+import { receiveClientReply, sendKeepAlive, timeOutRequest } from './client-requests.ts'
 import {
   receiveMessage,
   receiveSnapshot,
-  reportSnapshot,
+  reportSnapshotDelivery,
   handleFsyncDone,
   handleClientRequest,
   tickServer,
   handleServerTimer,
 } from '../../etcd/server/server.ts'
 import { getDataDirs } from '../../model/data-dirs/data-dirs.ts'
-import type { Cluster } from './cluster.ts'
-import { dropForeignMessage, isFromOtherCluster, rejectRemovedMember } from './peer-dial.ts'
-import { driveServer } from './member-host.ts'
+import type { SimClusterState } from './cluster.ts'
+import { dropOtherClusterMessage, isFromOtherCluster, rejectRemovedMember } from './peer-dial.ts'
+import { withMemberServer } from './member-host.ts'
 import type { SimMember } from './member.ts'
 import { acknowledgeSnapshot, dropFlight } from './network.ts'
 import { stopProcess } from './process-exit.ts'
 import { startProcess } from './process-lifecycle.ts'
-import { requestToSend, reconnectRequest } from './reconnect.ts'
-import { findRequest } from './requests.ts'
+import { requestWithResumeRevision, retryRequestAfterDisconnect } from './reconnect.ts'
+import { findClientRequest } from './requests.ts'
 import { deferIfClientStalled } from './stalled-clients.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
-import type { Task } from './task.ts'
+import type { SimTask } from './task.ts'
 import { crashWithTornWrite } from './torn-write.ts'
-import { runWorkload } from './workload.ts'
+import { sendNextWorkloadPut } from './workload.ts'
 
 /** Runs a scheduled task within a step that has already begun. */
-export function runTask(cluster: Cluster, task: Task): void {
+export function runSimTask(cluster: SimClusterState, task: SimTask): void {
   if (deferIfClientStalled(cluster, task)) return
   switch (task.kind) {
     case 'tick':
@@ -48,7 +48,7 @@ export function runTask(cluster: Cluster, task: Task): void {
     case 'client-renewal':
       return sendKeepAlive(cluster, task.request)
     case 'client-reconnect':
-      return reconnectRequest(cluster, task.request)
+      return retryRequestAfterDisconnect(cluster, task.request)
     case 'relay-lost':
       return retryRelay(cluster, cluster.member(task.member), task)
     case 'server-timer':
@@ -60,19 +60,19 @@ export function runTask(cluster: Cluster, task: Task): void {
     case 'tear':
       return crashWithTornWrite(cluster, cluster.member(task.member))
     case 'workload':
-      return runWorkload(cluster)
+      return sendNextWorkloadPut(cluster)
     default:
       return assertNever(task)
   }
 }
 
-function tick(cluster: Cluster, member: SimMember): void {
+function tick(cluster: SimClusterState, member: SimMember): void {
   member.nextTickAt = cluster.at + member.tickMicros
   cluster.scheduleTick(member)
-  driveServer(cluster, member, tickServer)
+  withMemberServer(cluster, member, tickServer)
 }
 
-function arrive(cluster: Cluster, task: Task, id: number): void {
+function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
   const flight = defined(cluster.flights.get(id), 'an arriving message was in flight')
   const { sentId: sent, type, from, to, message, request } = flight
   const member = cluster.find(to)
@@ -83,16 +83,16 @@ function arrive(cluster: Cluster, task: Task, id: number): void {
   if (
     member?.isDraining === true &&
     message === null &&
-    findRequest(cluster, request)?.opened.accepted !== true
+    findClientRequest(cluster, request)?.opened.accepted !== true
   )
     return dropFlight(cluster, id, 'down')
   if (message !== null && member !== undefined && isFromOtherCluster(cluster, from, member)) {
-    return dropForeignMessage(cluster, member, cluster.member(from), id)
+    return dropOtherClusterMessage(cluster, member, cluster.member(from), id)
   }
   cluster.flights.delete(id)
   const { at, seq, cause } = cluster
   cluster.emitStamped({ id: cluster.nextId, at, seq, cause, kind: 'received', msg: id, sent, type, from, to })
-  if (member === undefined) return receiveReply(cluster, flight)
+  if (member === undefined) return receiveClientReply(cluster, flight)
   if (message !== null && member.server?.membership.isRemoved(message.from) === true) {
     // A forwarded proposal keeps its originator's ID, so do not reject a member that only forwarded it.
     const sender = cluster.find(from)
@@ -102,62 +102,76 @@ function arrive(cluster: Cluster, task: Task, id: number): void {
   const { db } = flight
   if (message !== null && db !== null) {
     let kept = true
-    driveServer(cluster, member, (server, host) => {
+    withMemberServer(cluster, member, (server, host) => {
       kept = receiveSnapshot(server, message, db, host)
     })
     return acknowledgeSnapshot(cluster, flight, kept)
   }
-  driveServer(cluster, member, (server, host) => {
+  withMemberServer(cluster, member, (server, host) => {
     if (message !== null) return receiveMessage(server, message, host)
-    const open = findRequest(cluster, request)
+    const open = findClientRequest(cluster, request)
     // The client may have given up while its request was in flight.
     if (open?.opened.state !== 'waiting') return
     const via = cluster.find(from)?.id ?? null
     handleClientRequest(
       server,
-      { request, what: requestToSend(open.opened), via, token: open.opened.token },
+      { request, what: requestWithResumeRevision(open.opened), via, token: open.opened.token },
       host,
     )
   })
 }
 
 /** Forwards a lost request again, to the current leader. */
-function retryRelay(cluster: Cluster, member: SimMember, task: Extract<Task, { kind: 'relay-lost' }>): void {
+function retryRelay(
+  cluster: SimClusterState,
+  member: SimMember,
+  task: Extract<SimTask, { kind: 'relay-lost' }>,
+): void {
   if (member.status === 'paused') return defer(member, task)
-  const open = findRequest(cluster, task.request)
+  const open = findClientRequest(cluster, task.request)
   if (open?.opened.state !== 'waiting') return
   const { what, token } = open.opened
   const incoming = { request: task.request, what, via: null, token }
-  driveServer(cluster, member, (server, host) => handleClientRequest(server, incoming, host))
+  withMemberServer(cluster, member, (server, host) => handleClientRequest(server, incoming, host))
 }
 
-function diskDone(cluster: Cluster, member: SimMember, task: Task): void {
+function diskDone(cluster: SimClusterState, member: SimMember, task: SimTask): void {
   if (member.status === 'paused') return defer(member, task)
   member.sync = null
-  driveServer(cluster, member, handleFsyncDone)
+  withMemberServer(cluster, member, handleFsyncDone)
 }
 
 function fireServerTimer(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
-  task: Extract<Task, { kind: 'server-timer' }>,
+  task: Extract<SimTask, { kind: 'server-timer' }>,
 ): void {
   if (member.status === 'paused') return defer(member, task)
-  driveServer(cluster, member, (server, host) => handleServerTimer(server, task.timer, host))
+  withMemberServer(cluster, member, (server, host) => handleServerTimer(server, task.timer, host))
   if (task.timer === 'stop') stopProcess(cluster, member, 'removed')
 }
 
-function continueStop(cluster: Cluster, member: SimMember, task: Extract<Task, { kind: 'stop' }>): void {
+function continueStop(
+  cluster: SimClusterState,
+  member: SimMember,
+  task: Extract<SimTask, { kind: 'stop' }>,
+): void {
   if (member.status === 'paused') return defer(member, task)
   pollGracefulStop(cluster, member, task)
 }
 
-function snapReport(cluster: Cluster, member: SimMember, task: Extract<Task, { kind: 'snap-report' }>): void {
+function snapReport(
+  cluster: SimClusterState,
+  member: SimMember,
+  task: Extract<SimTask, { kind: 'snap-report' }>,
+): void {
   if (member.status === 'paused') return defer(member, task)
-  driveServer(cluster, member, (server, host) => reportSnapshot(server, task.peer, task.arrived, host))
+  withMemberServer(cluster, member, (server, host) =>
+    reportSnapshotDelivery(server, task.peer, task.arrived, host),
+  )
 }
 
 /** Defers a task until the paused process resumes. */
-function defer(member: SimMember, task: Task): void {
+function defer(member: SimMember, task: SimTask): void {
   member.deferredTasks = [...member.deferredTasks, task]
 }

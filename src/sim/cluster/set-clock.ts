@@ -1,8 +1,8 @@
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
 /** Sets the speed of a member's clock, in percent, and reschedules its pending server timers to match. */
-export function setClockSpeed(cluster: Cluster, member: SimMember, percent: number): void {
+export function setClockSpeed(cluster: SimClusterState, member: SimMember, percent: number): void {
   const before = member.clock
   member.clock = before.withSpeed(percent, cluster.at)
   member.tickMicros = Math.round((cluster.config.heartbeatMs * 100_000) / percent)

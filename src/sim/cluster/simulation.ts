@@ -3,19 +3,19 @@ import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { START_POS, type Pos, type SimMicros } from '../../model/position.ts'
-import type { ActionError } from '../../model/recording/user-error.ts'
-import type { ServerTimer } from '../../etcd/server/server-host.ts'
+import type { InputRejection } from '../../model/recording/user-error.ts'
+import type { ServerTimerKind } from '../../etcd/server/server-host.ts'
 import type { SimClient } from './client.ts'
-import { Cluster } from './cluster.ts'
+import { SimClusterState } from './cluster.ts'
 import { listFilesUnder, clientDataDirs, readClientFile } from './data-files.ts'
-import { applyInput, validateInput } from './faults/index.ts'
+import { applySimInput, validateSimInput } from './faults/index.ts'
 import type { SimFlight } from './flight.ts'
 import { findLeader } from './leader.ts'
-import type { SimLinks } from './links.ts'
+import type { SimNetworkLinks } from './links.ts'
 import type { SimMember } from './member.ts'
 import { HEALTH_INTERVAL_MICROS } from '../../etcd/server/membership/reconfig-check.ts'
 import { connectedSince } from './members.ts'
-import { runTask } from './run-task.ts'
+import { runSimTask } from './run-task.ts'
 import type { TraceLog } from './trace-log.ts'
 
 /**
@@ -25,10 +25,10 @@ import type { TraceLog } from './trace-log.ts'
  */
 export class Simulation {
   /** `cluster` is internal to this folder. Other code uses the accessors below. */
-  private constructor(readonly cluster: Cluster) {}
+  private constructor(readonly cluster: SimClusterState) {}
 
   static create(seed: number, config: ClusterConfig): Simulation {
-    return new Simulation(Cluster.create(seed, config))
+    return new Simulation(SimClusterState.create(seed, config))
   }
 
   /** Returns an independent copy that shares all immutable data. */
@@ -59,7 +59,7 @@ export class Simulation {
   step(): void {
     const task = defined(this.cluster.queue.pop(), 'a step is scheduled')
     this.cluster.beginStep(task.at, task.cause)
-    runTask(this.cluster, task)
+    runSimTask(this.cluster, task)
   }
 
   /** Applies an input as a step of the current instant. Throws if the input is invalid. */
@@ -67,7 +67,7 @@ export class Simulation {
     const error = this.validate(input)
     assert(error === null, `an applied input must be valid: ${error?.why ?? ''}`)
     this.cluster.beginStep(this.cluster.at, -1)
-    applyInput(this.cluster, input)
+    applySimInput(this.cluster, input)
   }
 
   /** Executes a no-op step in the current instant, in place of a recorded input that is invalid here. */
@@ -89,8 +89,8 @@ export class Simulation {
   }
 
   /** Returns the reason an input cannot be applied now, or null if it is valid. */
-  validate(input: Input): ActionError | null {
-    return validateInput(this.cluster, input)
+  validate(input: Input): InputRejection | null {
+    return validateSimInput(this.cluster, input)
   }
 
   /** Returns a hash of all trace events so far, as 16 hex digits. */
@@ -151,7 +151,7 @@ export class Simulation {
     return this.cluster.lastLease
   }
 
-  get links(): SimLinks {
+  get links(): SimNetworkLinks {
     return this.cluster.links
   }
 
@@ -161,7 +161,7 @@ export class Simulation {
   }
 
   /** Returns the time at which a member's server timer fires, or null if it is not set. */
-  timerDueAt(member: Name, timer: ServerTimer): SimMicros | null {
+  timerDueAt(member: Name, timer: ServerTimerKind): SimMicros | null {
     const tasks = this.cluster.queue.sorted()
     const due = tasks.find(
       (task) => task.kind === 'server-timer' && task.member === member && task.timer === timer,

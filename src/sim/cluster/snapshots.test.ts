@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
 import { idToHex } from '../../base/id64.ts'
 import { decodeSnapFile } from '../../etcd/snap/snap-file.ts'
@@ -7,16 +7,16 @@ import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import type { SimMember } from './member.ts'
 import type { Simulation } from './simulation.ts'
 import {
-  sendRequest,
-  createCluster,
-  eventsOf,
+  sendRequestAndWait,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  get,
+  getAndWait,
   leaderOf,
-  put,
-  randomInputs,
-  runFor,
-  runUntil,
+  putAndWait,
+  randomFaultsAndRequests,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
   runWithCheckers,
 } from '../../../tests/support/runs.ts'
@@ -24,15 +24,15 @@ import {
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 1024 }
 
 function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
-  const sim = createCluster(members, 1, { ...SMALL, ...changes })
+  const sim = createTestCluster(members, 1, { ...SMALL, ...changes })
   runUntilLeader(sim)
   write(sim, puts)
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   return sim
 }
 
 function write(sim: Simulation, puts: number): void {
-  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i % 7}`, `v${sim.trace.length}`)
+  for (let i = 0; i < puts; i++) putAndWait(sim, leaderOf(sim).name, `k${i % 7}`, `v${sim.trace.length}`)
 }
 
 const names = (member: SimMember, ending: string): string[] =>
@@ -44,8 +44,10 @@ const names = (member: SimMember, ending: string): string[] =>
 describe('a single member', () => {
   it('takes a snapshot once more than snapshotCount entries are applied, like etcd with a count of 10', () => {
     const sim = clusterWithWrites(1, 42)
-    expect(eventsOf(sim, 'snapshot-taken').map(({ index }) => index)).toEqual([11, 22, 33, 44])
-    expect(eventsOf(sim, 'snapshot-saved').map(({ compacted }) => compacted)).toEqual([6, 17, 28, 39])
+    expect(traceEventsOfKind(sim, 'snapshot-taken').map(({ index }) => index)).toEqual([11, 22, 33, 44])
+    expect(traceEventsOfKind(sim, 'snapshot-saved').map(({ compacted }) => compacted)).toEqual([
+      6, 17, 28, 39,
+    ])
     expect(leaderOf(sim).server?.node.storage.firstIndex()).toBe(40)
     expect(names(leaderOf(sim), '.snap')).toEqual([
       'snap/0000000000000002-000000000000000b.snap',
@@ -79,18 +81,18 @@ describe('a single member', () => {
     sim.apply({ kind: 'crash', member: 'n1' })
     const { length } = sim.trace
     sim.apply({ kind: 'restart', member: 'n1' })
-    expect(eventsOf(sim, 'started', length)[0]).toMatchObject({ restart: true })
+    expect(traceEventsOfKind(sim, 'started', length)[0]).toMatchObject({ restart: true })
     expect(member!.server!.node.storage.firstIndex()).toBe(45)
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(member!.server!.applied).toBeGreaterThan(applied)
     expect(member!.server!.kv.hashKv(kv.rev)).toBe(kv.hashKv())
-    expect(eventsOf(sim, 'applied', length).every(({ index }) => index > applied - 2)).toBe(true)
+    expect(traceEventsOfKind(sim, 'applied', length).every(({ index }) => index > applied - 2)).toBe(true)
   })
 
   it('purges old WAL and snapshot files every 30 s', () => {
     const sim = clusterWithWrites(1, 200, { maxWals: 2, maxSnapshots: 3 })
-    runFor(sim, 31)
-    const purged = eventsOf(sim, 'purged').map(({ path }) => path)
+    runSimFor(sim, 31)
+    const purged = traceEventsOfKind(sim, 'purged').map(({ path }) => path)
     expect(
       purged.some((path) => path.endsWith('.wal')) && purged.some((path) => path.endsWith('.snap')),
     ).toBe(true)
@@ -98,7 +100,7 @@ describe('a single member', () => {
     expect(names(leaderOf(sim), '.wal').length).toBe(2)
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(leaderOf(sim).server?.kv.rev).toBe(201)
   })
 })
@@ -116,34 +118,34 @@ describe('a follower that is behind the compacted log', () => {
 
   it('receives a snapshot and then matches the other members', () => {
     const { sim, name, since } = laggingFollower()
-    runUntil(sim, () => eventsOf(sim, 'snapshot-restored', since).length > 0)
-    runFor(sim, 2)
-    const [sent] = eventsOf(sim, 'snapshot-sent', since)
-    const [restored] = eventsOf(sim, 'snapshot-restored', since)
+    runSimUntil(sim, () => traceEventsOfKind(sim, 'snapshot-restored', since).length > 0)
+    runSimFor(sim, 2)
+    const [sent] = traceEventsOfKind(sim, 'snapshot-sent', since)
+    const [restored] = traceEventsOfKind(sim, 'snapshot-restored', since)
     expect(sent).toMatchObject({ member: leaderOf(sim).name, to: name })
     expect(sent!.first).toBeGreaterThan(12)
     expect(restored).toMatchObject({ member: name, index: sent!.index, term: sent!.term })
-    expect(eventsOf(sim, 'sent', since).filter(({ type }) => type === 'MsgSnap').length).toBe(1)
+    expect(traceEventsOfKind(sim, 'sent', since).filter(({ type }) => type === 'MsgSnap').length).toBe(1)
     expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
     expect(sim.member(name).server?.membership.members).toEqual(leaderOf(sim).server?.membership.members)
     expect(names(sim.member(name), '.snap.db')).toEqual([])
-    put(sim, name, 'after', 'all')
-    expect(get(sim, name, 'after').value).toBe('all')
+    putAndWait(sim, name, 'after', 'all')
+    expect(getAndWait(sim, name, 'after').value).toBe('all')
   })
 
   it('restarts from the snapshot it received', () => {
     const { sim, name, since } = laggingFollower()
-    runUntil(sim, () => eventsOf(sim, 'snapshot-restored', since).length > 0)
+    runSimUntil(sim, () => traceEventsOfKind(sim, 'snapshot-restored', since).length > 0)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   })
 
   it('catches up even if it crashes at any step of the transfer', () => {
     const { sim, name, since } = laggingFollower()
     const moments: Simulation[] = []
-    while (eventsOf(sim, 'snapshot-restored', since).length === 0) {
+    while (traceEventsOfKind(sim, 'snapshot-restored', since).length === 0) {
       moments.push(sim.clone())
       sim.step()
     }
@@ -151,7 +153,7 @@ describe('a follower that is behind the compacted log', () => {
       if (moment.member(name).status === 'down') continue
       moment.apply({ kind: 'crash', member: name })
       moment.apply({ kind: 'restart', member: name })
-      runFor(moment, 12)
+      runSimFor(moment, 12)
       expect(moment.member(name).server?.kv.hashKv()).toBe(leaderOf(moment).server?.kv.hashKv())
     }
     expect(moments.length).toBeGreaterThan(5)
@@ -160,47 +162,50 @@ describe('a follower that is behind the compacted log', () => {
   it('receives another snapshot if the first is lost', () => {
     const { sim, name } = laggingFollower()
     sim.apply({ kind: 'drop-next', type: 'MsgSnap', from: leaderOf(sim).name, to: name })
-    runFor(sim, 12)
-    expect(eventsOf(sim, 'dropped').filter(({ type }) => type === 'MsgSnap').length).toBe(1)
+    runSimFor(sim, 12)
+    expect(traceEventsOfKind(sim, 'dropped').filter(({ type }) => type === 'MsgSnap').length).toBe(1)
     expect(sim.member(name).server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   })
 })
 
 it('a member that joins after the first snapshot catches up through a snapshot', () => {
   const sim = clusterWithWrites(3, 30)
-  runFor(sim, 6)
+  runSimFor(sim, 6)
   const peerURLs = ['http://127.0.0.1:42380']
   expect(
-    sendRequest(sim, leaderOf(sim).name, { verb: 'member-add', name: 'n4', peerURLs, learner: false }).status,
+    sendRequestAndWait(sim, leaderOf(sim).name, { verb: 'member-add', name: 'n4', peerURLs, learner: false })
+      .status,
   ).toBe('ok')
   sim.apply({ kind: 'start', member: 'n4' })
-  runUntil(sim, () => eventsOf(sim, 'snapshot-restored').length > 0)
-  runFor(sim, 3)
+  runSimUntil(sim, () => traceEventsOfKind(sim, 'snapshot-restored').length > 0)
+  runSimFor(sim, 3)
   const joined = sim.member('n4')
   expect(joined.server?.kv.hashKv()).toBe(leaderOf(sim).server?.kv.hashKv())
   expect(joined.server?.membership.members.length).toBe(4)
 })
 
 it('a clone taken at any step continues like the original', () => {
-  const sim = createCluster(3, 5, { ...SMALL, workload: 8 })
+  const sim = createTestCluster(3, 5, { ...SMALL, workload: 8 })
   for (let i = 0; i < 6; i++) {
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     const clone = sim.clone()
-    runFor(sim, 4)
-    runFor(clone, 4)
+    runSimFor(sim, 4)
+    runSimFor(clone, 4)
     expect(clone.hash()).toBe(sim.hash())
-    expect(snapshotState(clone)).toEqual(snapshotState(sim))
+    expect(deepSnapshotObject(clone)).toEqual(deepSnapshotObject(sim))
   }
 })
 
 it('no checker reports a violation on random runs with snapshots', () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const sim = createCluster(seed % 2 === 0 ? 3 : 5, seed, {
+    const sim = createTestCluster(seed % 2 === 0 ? 3 : 5, seed, {
       ...SMALL,
       snapshotCatchUpEntries: seed % 3,
       workload: 8,
     })
-    expect(runWithCheckers(sim, 14_000_000, randomInputs(seed, sim.members.length, 10))).toEqual([])
-    expect(eventsOf(sim, 'snapshot-saved').length).toBeGreaterThan(3)
+    expect(runWithCheckers(sim, 14_000_000, randomFaultsAndRequests(seed, sim.members.length, 10))).toEqual(
+      [],
+    )
+    expect(traceEventsOfKind(sim, 'snapshot-saved').length).toBeGreaterThan(3)
   }
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { LabRunner } from '../script/lab-runner.ts'
+import { LabScriptRunner } from '../script/lab-runner.ts'
 import { Simulation } from './simulation.ts'
 
 const HOLDS_A_LOCK = `wait until leader
@@ -21,7 +21,7 @@ stall c1 off
 wait 2s
 `)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, defaultConfig(3)))
+  const runner = new LabScriptRunner(Simulation.create(1, defaultClusterConfig(3)))
   runner.runScript(lines.value)
   const outputs = runner.results().map(({ stdout }) => stdout)
   expect(outputs.filter((text) => text === 'A\n')).toHaveLength(1)
@@ -41,7 +41,7 @@ stall c1 off
 wait 1s
 `)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, defaultConfig(3, '3.7')))
+  const runner = new LabScriptRunner(Simulation.create(1, defaultClusterConfig(3, '3.7')))
   runner.runScript(lines.value)
   expect(
     runner

@@ -1,12 +1,12 @@
 import { defined } from '../../base/assert.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimClient } from './client.ts'
-import type { Cluster } from './cluster.ts'
-import { findRequest } from './requests.ts'
-import type { Task } from './task.ts'
+import type { SimClusterState } from './cluster.ts'
+import { findClientRequest } from './requests.ts'
+import type { SimTask } from './task.ts'
 
 /** Stalls a client's process, or resumes it and reschedules the tasks that came due in the meantime. */
-export function stallClient(cluster: Cluster, name: Name, stalled: boolean): void {
+export function setClientStalled(cluster: SimClusterState, name: Name, stalled: boolean): void {
   const client = defined(cluster.clients.get(name), 'a stalled client has sent a request before')
   const { deferredTasks } = client
   if ((deferredTasks !== null) === stalled) return
@@ -15,7 +15,7 @@ export function stallClient(cluster: Cluster, name: Name, stalled: boolean): voi
 }
 
 /** Defers a task if it belongs to a stalled client. Returns true if it did. */
-export function deferIfClientStalled(cluster: Cluster, task: Task): boolean {
+export function deferIfClientStalled(cluster: SimClusterState, task: SimTask): boolean {
   const name = taskOwner(cluster, task)
   const client = name === null ? undefined : cluster.clients.get(name)
   if (client === undefined || client.deferredTasks === null) return false
@@ -24,14 +24,14 @@ export function deferIfClientStalled(cluster: Cluster, task: Task): boolean {
 }
 
 /** Returns the name of the client or message receiver that would run a task, or null for a member's own task. */
-function taskOwner(cluster: Cluster, task: Task): Name | null {
+function taskOwner(cluster: SimClusterState, task: SimTask): Name | null {
   switch (task.kind) {
     case 'arrive':
       return task.to
     case 'client-timeout':
     case 'client-renewal':
     case 'client-reconnect':
-      return findRequest(cluster, task.request)?.client ?? null
+      return findClientRequest(cluster, task.request)?.client ?? null
     case 'workload':
       return cluster.config.workloadClient
     default:
@@ -39,6 +39,6 @@ function taskOwner(cluster: Cluster, task: Task): Name | null {
   }
 }
 
-function storeClient(cluster: Cluster, client: SimClient): void {
+function storeClient(cluster: SimClusterState, client: SimClient): void {
   cluster.clients = new Map(cluster.clients).set(client.name, client)
 }

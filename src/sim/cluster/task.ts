@@ -1,5 +1,5 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { ServerTimer } from '../../etcd/server/server-host.ts'
+import type { ServerTimerKind } from '../../etcd/server/server-host.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Heap } from '../../base/heap.ts'
@@ -8,16 +8,16 @@ import { Heap } from '../../base/heap.ts'
  * A scheduled simulator task. Tasks run in order of `at`, `rank` and `order`; `cause` is the trace ID of the event that
  * scheduled it.
  */
-export type Task = TaskSchedule & TaskPayload
+export type SimTask = SimTaskSchedule & SimTaskPayload
 
-export interface TaskSchedule {
+export interface SimTaskSchedule {
   readonly at: SimMicros
   readonly rank: number
   readonly order: number
   readonly cause: number
 }
 
-export type TaskPayload =
+export type SimTaskPayload =
   | { readonly kind: 'start'; readonly member: Name }
   | { readonly kind: 'disk-done'; readonly member: Name }
   | { readonly kind: 'arrive'; readonly flight: number; readonly to: Name }
@@ -28,7 +28,7 @@ export type TaskPayload =
   | { readonly kind: 'client-reconnect'; readonly request: number }
   /** A member notices that a request it forwarded was lost. */
   | { readonly kind: 'relay-lost'; readonly request: number; readonly member: Name }
-  | { readonly kind: 'server-timer'; readonly member: Name; readonly timer: ServerTimer }
+  | { readonly kind: 'server-timer'; readonly member: Name; readonly timer: ServerTimerKind }
   /** The sender of a snapshot learns whether it arrived. `peer` is the receiver's ID. */
   | { readonly kind: 'snap-report'; readonly member: Name; readonly peer: Id64; readonly arrived: boolean }
   /** A stopping process checks whether its clients have disconnected or leadership has moved. */
@@ -44,7 +44,7 @@ export type TaskPayload =
   | { readonly kind: 'tick'; readonly member: Name }
 
 /** Execution order of task kinds within one instant, lowest first. */
-export const TASK_RANKS: Readonly<Record<Task['kind'], number>> = {
+export const SIM_TASK_PRIORITIES: Readonly<Record<SimTask['kind'], number>> = {
   start: 0,
   'disk-done': 1,
   arrive: 2,
@@ -61,11 +61,11 @@ export const TASK_RANKS: Readonly<Record<Task['kind'], number>> = {
   tick: 4,
 }
 
-export function createTaskQueue(): Heap<Task> {
-  return new Heap<Task>(runsBefore)
+export function createTaskQueue(): Heap<SimTask> {
+  return new Heap<SimTask>(runsBefore)
 }
 
-function runsBefore(a: Task, b: Task): boolean {
+function runsBefore(a: SimTask, b: SimTask): boolean {
   if (a.at !== b.at) return a.at < b.at
   if (a.rank !== b.rank) return a.rank < b.rank
   return a.order < b.order

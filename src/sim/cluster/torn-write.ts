@@ -1,16 +1,16 @@
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import type { Cluster } from './cluster.ts'
+import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 import { crashProcess } from './process-exit.ts'
 
 /** Cuts the power now if an fsync is in progress, and otherwise in the middle of the next one. */
-export function tearNextWrite(cluster: Cluster, member: SimMember): void {
+export function armTornWrite(cluster: SimClusterState, member: SimMember): void {
   if (member.sync !== null) crashWithTornWrite(cluster, member)
   else member.tearNextSync = true
 }
 
 /** Called when an fsync begins. If a torn write is armed, schedules the power failure for halfway through it. */
-export function scheduleTearIfArmed(cluster: Cluster, member: SimMember): void {
+export function scheduleTornWriteIfArmed(cluster: SimClusterState, member: SimMember): void {
   if (!member.tearNextSync) return
   member.tearNextSync = false
   const middle = cluster.at + Math.floor(member.effectiveFsyncMicros / 2)
@@ -24,7 +24,7 @@ const SECTOR_BYTES = 512
  * repair expects. DIFF(etcd): a write within one sector is atomic on a real disk, but is torn in the middle here to
  * make it visible.
  */
-export function crashWithTornWrite(cluster: Cluster, member: SimMember): void {
+export function crashWithTornWrite(cluster: SimClusterState, member: SimMember): void {
   if (member.server === null) return
   const { disk } = member
   const unsynced = disk

@@ -1,16 +1,17 @@
 import { assertNever } from '../../base/assert.ts'
-import { EVENT_SPECS } from '../../model/events/event-specs.ts'
-import type { TraceEvent, TraceKind } from '../../model/events/trace.ts'
+import { TRACE_EVENT_SPECS } from '../../model/events/event-specs.ts'
+import type { TraceEvent, TraceEventKind } from '../../model/events/trace.ts'
 
 /**
- * The hashed fields of each event kind, from `EVENT_SPECS`. A kind is hashed by name, so the order of that table does
+ * The hashed fields of each event kind, from `TRACE_EVENT_SPECS`. A kind is hashed by name, so the order of that table does
  * not matter.
  */
-const FIELDS: ReadonlyMap<TraceKind, { readonly word: number; readonly fields: readonly string[] }> = new Map(
-  Object.entries(EVENT_SPECS).flatMap(([kind, { hashed }]) =>
-    hashed === null ? [] : [[kind as TraceKind, { word: fnv(kind), fields: hashed }]],
-  ),
-)
+const FIELDS: ReadonlyMap<TraceEventKind, { readonly word: number; readonly fields: readonly string[] }> =
+  new Map(
+    Object.entries(TRACE_EVENT_SPECS).flatMap(([kind, { hashed }]) =>
+      hashed === null ? [] : [[kind as TraceEventKind, { word: fnv(kind), fields: hashed }]],
+    ),
+  )
 
 /** Cache of string hashes. Only short strings, such as names and types, recur and are cached. */
 const STRING_HASHES = new Map<string, number>()

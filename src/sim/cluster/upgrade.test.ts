@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
 import { Simulation } from './simulation.ts'
-import { runFor, runTo } from '../../../tests/support/runs.ts'
+import { runSimFor, runSimTo } from '../../../tests/support/runs.ts'
 
 const NAMES = ['n1', 'n2', 'n3']
 
 function clusterOn(release: ReleaseName, snapshotCount = 10_000): Simulation {
-  const sim = Simulation.create(7, { ...defaultConfig(3, release), workload: 20, snapshotCount })
-  runTo(sim, 4)
+  const sim = Simulation.create(7, { ...defaultClusterConfig(3, release), workload: 20, snapshotCount })
+  runSimTo(sim, 4)
   return sim
 }
 
@@ -17,7 +17,7 @@ function clusterOn(release: ReleaseName, snapshotCount = 10_000): Simulation {
 function upgrade(sim: Simulation, release: ReleaseName, names = NAMES): void {
   for (const member of names) {
     sim.apply({ kind: 'upgrade', member, release: resolveRelease(release) })
-    runFor(sim, 8)
+    runSimFor(sim, 8)
   }
 }
 
@@ -72,13 +72,13 @@ test('a documented downgrade lowers the cluster version, replaces the members an
   const downgrade = (action: 'validate' | 'enable', version: string): string => {
     const request = { verb: 'downgrade', action, version } as const
     sim.apply({ kind: 'client', client: 'c1', request, to: ['n1'] })
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     return sim.clients.find(({ name }) => name === 'c1')?.requests.at(-1)?.text ?? ''
   }
   expect(downgrade('validate', '3.5')).toContain('invalid downgrade target version')
   expect(downgrade('enable', '3.6')).toContain('cluster version 3.7')
   expect(downgrade('enable', '3.6')).toContain('has a downgrade job in progress')
-  runFor(sim, 6)
+  runSimFor(sim, 6)
   expect(versions(sim)).toEqual(['3.6.0', '3.6.0', '3.6.0'])
   expect(storageVersions(sim)).toEqual(['3.6.0', '3.6.0', '3.6.0'])
   upgrade(sim, '3.6')

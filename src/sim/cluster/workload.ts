@@ -1,5 +1,5 @@
-import { beginRequest } from './client-requests.ts'
-import type { Cluster } from './cluster.ts'
+import { beginClientRequest } from './client-requests.ts'
+import type { SimClusterState } from './cluster.ts'
 import { scheduleWorkload } from './workload-schedule.ts'
 
 const WORKLOAD_KEYS = 10
@@ -8,7 +8,7 @@ const WORKLOAD_KEYS = 10
  * Sends one workload put, such as `put k3 13`. Stays with one member until a request to it fails, then moves to the
  * next running one.
  */
-export function runWorkload(cluster: Cluster): void {
+export function sendNextWorkloadPut(cluster: SimClusterState): void {
   const { members } = cluster
   const sent = cluster.workload.sent + 1
   const to = pickTargetIndex(cluster)
@@ -18,10 +18,10 @@ export function runWorkload(cluster: Cluster): void {
   if (name === undefined) return
   const value = String(sent).padEnd(cluster.config.workloadBytes, '.')
   const what = { verb: 'put', key: `k${sent % WORKLOAD_KEYS}`, value } as const
-  beginRequest(cluster, cluster.config.workloadClient, what, [name], false)
+  beginClientRequest(cluster, cluster.config.workloadClient, what, [name], false)
 }
 
-function pickTargetIndex(cluster: Cluster): number {
+function pickTargetIndex(cluster: SimClusterState): number {
   const { members, workload } = cluster
   for (let i = 0; i < members.length; i++) {
     const index = (workload.to + i) % members.length

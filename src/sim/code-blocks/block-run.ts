@@ -1,31 +1,37 @@
-import type { CommandOutput, BlockResult, BlockNote } from '../../model/doc-blocks.ts'
+import type { CommandOutput, CodeBlockResult, CodeBlockNote } from '../../model/doc-blocks.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { parseShellScript } from '../shell/parse.ts'
-import { ShellLimitError, Shell, type ShellTask, type ShellState, type WaitReason } from '../shell/shell.ts'
-import { UnsupportedShellError, IncompleteInputError } from '../shell/syntax.ts'
-import type { PageCluster } from './page-cluster.ts'
-import { BlockStoppedError, type ProgramCaller, type PagePrograms } from './page-programs.ts'
-import type { BlockStep } from './parse-code-block.ts'
-import type { PageSubstitutions } from './substitutions.ts'
+import {
+  ShellLimitError,
+  Shell,
+  type ShellCoroutine,
+  type ShellState,
+  type ShellYieldReason,
+} from '../shell/shell.ts'
+import { UnsupportedShellError, IncompleteShellInputError } from '../shell/syntax.ts'
+import type { DocsPageCluster } from './page-cluster.ts'
+import { CodeBlockStoppedError, type ShellProgramCaller, type DocsShellPrograms } from './page-programs.ts'
+import type { CodeBlockCommand } from './parse-code-block.ts'
+import type { DocsAddressAndIdMapper } from './substitutions.ts'
 
 /** The cluster, shell and programs shared by all code blocks of a documentation page. */
-export interface PageEnvironment {
-  readonly cluster: PageCluster
+export interface DocsPageEnvironment {
+  readonly cluster: DocsPageCluster
   readonly shell: ShellState
-  readonly programs: PagePrograms
-  readonly substitutions: PageSubstitutions
+  readonly programs: DocsShellPrograms
+  readonly substitutions: DocsAddressAndIdMapper
 }
 
 /**
  * A step to run for a code block. `quiet` marks a setup step that is not part of the block; only its errors and notes
  * are shown.
  */
-export type RunStep = BlockStep & { readonly quiet?: true; readonly note?: BlockNote }
+export type CodeBlockRunStep = CodeBlockCommand & { readonly quiet?: true; readonly note?: CodeBlockNote }
 
 interface Task {
-  readonly running: ShellTask
+  readonly running: ShellCoroutine
   readonly jobIds: Set<number>
-  wait: WaitReason
+  wait: ShellYieldReason
 }
 
 const LOG_LINE = /^(?:\{"level":"(?:info|warn)"|\d{4}-\d\d-\d\d[T ]\S+(?:\t(?:info|warn)\t| [IW] \|))/
@@ -38,7 +44,7 @@ const EXIT_STOPPED = 130
  * One execution of a code block. Runs its steps in order; a long-running command such as a watch continues alongside
  * the later ones.
  */
-export class BlockRun {
+export class CodeBlockExecution {
   readonly lines: CommandOutput[] = []
   /** Time span from the block's first request to the last moment one was pending, or null if it has sent none. */
   requestSpan: { readonly from: SimMicros; to: SimMicros } | null = null
@@ -48,11 +54,11 @@ export class BlockRun {
   private pendingPlaceholder: { readonly placeholder: string; readonly line: CommandOutput } | null = null
 
   constructor(
-    private readonly page: PageEnvironment,
-    private steps: RunStep[],
+    private readonly page: DocsPageEnvironment,
+    private steps: CodeBlockRunStep[],
   ) {}
 
-  get state(): BlockResult['state'] {
+  get state(): CodeBlockResult['state'] {
     const waits = this.tasks.map(({ wait }) => wait)
     if (waits.includes('secret')) return 'secret'
     if (this.pendingPlaceholder !== null || waits.includes('reads') || waits.includes('listens'))
@@ -125,7 +131,7 @@ export class BlockRun {
     else jobs.writeStdin(jobId, text)
   }
 
-  private addLine({ text, kind, printed: expectedOutput, remarks, quiet }: RunStep): CommandOutput {
+  private addLine({ text, kind, printed: expectedOutput, remarks, quiet }: CodeBlockRunStep): CommandOutput {
     const own =
       quiet === true
         ? { command: '', expectedOutput: '', remarks: '' }
@@ -135,13 +141,13 @@ export class BlockRun {
     return line
   }
 
-  private begin(step: RunStep): void {
+  private begin(step: CodeBlockRunStep): void {
     const { cluster, programs, substitutions } = this.page
     const line = this.addLine(step)
-    const note = (one: BlockNote): void => void line.pieces.push({ to: 'note', note: one })
+    const note = (one: CodeBlockNote): void => void line.pieces.push({ to: 'note', note: one })
     if (step.note !== undefined) note(step.note)
     let output = ''
-    const caller: ProgramCaller = {
+    const caller: ShellProgramCaller = {
       jobIds: new Set(),
       isStopped: () => this.isStopped,
       note,
@@ -163,7 +169,7 @@ export class BlockRun {
           line.pieces.push({ to: LOG_LINE.test(one) ? 'log' : 'err', text: one })
       },
     }
-    const spawn = (running: ShellTask): void => {
+    const spawn = (running: ShellCoroutine): void => {
       this.tasks.push({ running: reportErrors(running, note), jobIds: caller.jobIds, wait: 'busy' })
     }
     const shell = new Shell(this.page.shell, {
@@ -171,10 +177,10 @@ export class BlockRun {
       spawn,
       reportUnsupported: (what, passed) => note({ kind: 'lacks', what, passed }),
     })
-    function* script(): ShellTask {
+    function* script(): ShellCoroutine {
       return yield* shell.run(parseShellScript(step.text), streams)
     }
-    function* runStep(): ShellTask {
+    function* runStep(): ShellCoroutine {
       line.exit = yield* reportErrors(script(), note)
       substitutions.learn(step.text, step.printed + step.remarks, output)
       return line.exit
@@ -184,13 +190,13 @@ export class BlockRun {
 }
 
 /** Runs a command, converting interrupts and shell errors into an exit code and a note for the user. */
-function* reportErrors(running: ShellTask, note: (note: BlockNote) => void): ShellTask {
+function* reportErrors(running: ShellCoroutine, note: (note: CodeBlockNote) => void): ShellCoroutine {
   try {
     return yield* running
   } catch (error) {
-    if (error instanceof BlockStoppedError) return EXIT_STOPPED
+    if (error instanceof CodeBlockStoppedError) return EXIT_STOPPED
     if (error instanceof ShellLimitError) note({ kind: 'endless' })
-    else if (error instanceof UnsupportedShellError || error instanceof IncompleteInputError)
+    else if (error instanceof UnsupportedShellError || error instanceof IncompleteShellInputError)
       note({ kind: 'lacks', what: error.message, passed: false })
     else throw error
     return EXIT_NOT_RUN

@@ -1,11 +1,11 @@
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
-import type { Release } from '../../model/releases/releases.ts'
-import { EtcdctlJobs } from '../script/etcdctl-jobs.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { EtcdctlJobRunner } from '../script/etcdctl-jobs.ts'
 import { inputErrorMessage } from '../script/input-error-message.ts'
-import { isWaitGoalReached } from '../script/wait-goals.ts'
+import { isWaitConditionMet } from '../script/wait-goals.ts'
 import { Simulation } from '../cluster/simulation.ts'
 
 const SEED = 1
@@ -17,14 +17,14 @@ const HEALTHY_WITHIN: SimMicros = 20_000_000
  * The cluster behind a documentation page: three healthy members on one machine. It matches etcd's Procfile, so its IDs
  * are those in etcd's docs.
  */
-export class PageCluster {
+export class DocsPageCluster {
   readonly sim: Simulation
-  readonly jobs: EtcdctlJobs
+  readonly jobs: EtcdctlJobRunner
   private readonly inputs: RecordedInput[] = []
 
-  constructor(release: Release) {
+  constructor(release: EtcdRelease) {
     this.sim = Simulation.create(SEED, {
-      ...defaultConfig(CLIENT_PORTS.length, release),
+      ...defaultClusterConfig(CLIENT_PORTS.length, release),
       initialCluster: CLIENT_PORTS.map((port, i) => ({
         name: `infra${i + 1}`,
         peerURLs: [`http://127.0.0.1:${i + 1}2380`],
@@ -35,7 +35,7 @@ export class PageCluster {
       jitterMs: 0,
       fsyncMs: 1,
     })
-    this.jobs = new EtcdctlJobs(this.sim, (input) => this.tryApply(input))
+    this.jobs = new EtcdctlJobRunner(this.sim, (input) => this.tryApply(input))
     while (!this.isSettled && this.now < HEALTHY_WITHIN) this.step(HEALTHY_WITHIN)
   }
 
@@ -47,7 +47,7 @@ export class PageCluster {
   get isSettled(): boolean {
     const { sim } = this
     return (
-      isWaitGoalReached('healthy', sim) &&
+      isWaitConditionMet('healthy', sim) &&
       sim.members.every((one) => one.membershipStatus !== 'removed' || one.status === 'down')
     )
   }

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 
-import type { BlockResult } from '../../model/doc-blocks.ts'
-import { PageSession } from './page-session.ts'
+import type { CodeBlockResult } from '../../model/doc-blocks.ts'
+import { DocsPageSession } from './page-session.ts'
 import { parseCodeBlock } from './parse-code-block.ts'
 
-const sessionOf = (...texts: string[]): PageSession =>
-  new PageSession(
+const sessionOf = (...texts: string[]): DocsPageSession =>
+  new DocsPageSession(
     texts.map((text) => ({ text, runnable: text.includes('etcdctl'), before: null })),
     '3.6.17',
   )
 
-function outputOf(answers: readonly BlockResult[], block: number): string {
+function outputOf(answers: readonly CodeBlockResult[], block: number): string {
   const pieces = answers.find((one) => one.block === block)?.lines.flatMap((line) => line.pieces) ?? []
   return pieces
     .map((one) => (one.to === 'note' ? `(${one.note.kind})` : one.to === 'log' ? '(log)' : one.text))

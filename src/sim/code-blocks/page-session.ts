@@ -1,18 +1,18 @@
 import {
   ETCD_COMMAND_PATTERN,
-  type BlockAction,
-  type BlockResult,
-  type DocBlock,
+  type CodeBlockAction,
+  type CodeBlockResult,
+  type DocsCodeBlock,
 } from '../../model/doc-blocks.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { ShellState } from '../shell/shell.ts'
-import { BlockRun, type PageEnvironment, type RunStep } from './block-run.ts'
-import { CLIENT_PORTS, PageCluster } from './page-cluster.ts'
-import { PagePrograms } from './page-programs.ts'
+import { CodeBlockExecution, type DocsPageEnvironment, type CodeBlockRunStep } from './block-run.ts'
+import { CLIENT_PORTS, DocsPageCluster } from './page-cluster.ts'
+import { DocsShellPrograms } from './page-programs.ts'
 import { parseCodeBlock } from './parse-code-block.ts'
-import { PageSubstitutions } from './substitutions.ts'
+import { DocsAddressAndIdMapper } from './substitutions.ts'
 
 /** Idle time after which every watch is assumed to have received all its events. */
 const IDLE_MICROS: SimMicros = 150_000
@@ -28,7 +28,7 @@ const SETUP_LINE =
 const MAX_REPLAY_BYTES = 200_000
 
 interface StartedRun {
-  readonly run: BlockRun
+  readonly run: CodeBlockExecution
   readonly number: number
   readonly skipped: readonly number[]
 }
@@ -37,8 +37,8 @@ interface StartedRun {
  * Runs the code blocks of a documentation page against one cluster, in any order. Each action returns once all commands
  * are idle.
  */
-export class PageSession {
-  private readonly page: PageEnvironment
+export class DocsPageSession {
+  private readonly page: DocsPageEnvironment
   /** The latest run of each block, by block index. */
   private readonly started = new Map<number, StartedRun>()
   /** Setup already applied: variables from blocks without a Run button, and wrappers' `data-before` commands. */
@@ -48,19 +48,19 @@ export class PageSession {
   private runs = 0
 
   constructor(
-    private readonly blocks: readonly DocBlock[],
-    release: Release,
+    private readonly blocks: readonly DocsCodeBlock[],
+    release: EtcdRelease,
   ) {
-    const cluster = new PageCluster(release)
-    const substitutions = new PageSubstitutions(cluster.sim, blocks.map(({ text }) => text).join('\n'))
+    const cluster = new DocsPageCluster(release)
+    const substitutions = new DocsAddressAndIdMapper(cluster.sim, blocks.map(({ text }) => text).join('\n'))
     const shell = new ShellState()
     const all = CLIENT_PORTS.map((port) => `localhost:${port}`)
     shell.variables.set('ENDPOINTS', all.join()).set('ENDPOINT', all[0] ?? '')
-    this.page = { cluster, substitutions, shell, programs: new PagePrograms(cluster, substitutions) }
+    this.page = { cluster, substitutions, shell, programs: new DocsShellPrograms(cluster, substitutions) }
   }
 
   /** Performs a user action on a block. Returns the results of all blocks that have run. */
-  act(act: BlockAction): readonly BlockResult[] {
+  act(act: CodeBlockAction): readonly CodeBlockResult[] {
     const run = this.started.get(act.block)?.run
     if (act.action === 'type') run?.type(act.text)
     else {
@@ -96,7 +96,7 @@ export class PageSession {
 
   private start(block: number): void {
     const { text = '', before = null } = this.blocks[block] ?? {}
-    const steps: RunStep[] = []
+    const steps: CodeBlockRunStep[] = []
     for (const [i, earlier] of this.blocks.slice(0, block).entries()) {
       if (earlier.runnable || !this.isNew(`block ${i}`)) continue
       for (const step of parseCodeBlock(earlier.text))
@@ -108,7 +108,7 @@ export class PageSession {
     const skipped = matters
       ? missed.map((i) => this.blocks.slice(0, i + 1).filter(({ runnable }) => runnable).length)
       : []
-    const run = new BlockRun(this.page, [...steps, ...parseCodeBlock(text)])
+    const run = new CodeBlockExecution(this.page, [...steps, ...parseCodeBlock(text)])
     this.started.set(block, { run, number: ++this.runs, skipped })
   }
 
@@ -148,7 +148,7 @@ export class PageSession {
   }
 }
 
-function changesSomething(block: DocBlock | undefined): boolean {
+function changesSomething(block: DocsCodeBlock | undefined): boolean {
   if (block === undefined) return false
   return (
     block.before !== null ||
@@ -157,7 +157,7 @@ function changesSomething(block: DocBlock | undefined): boolean {
 }
 
 /** Expands setup shorthand such as `put foo bar; stop infra2; sleep 5` into quiet etcdctl, goreman and shell steps. */
-function setupSteps(lines: string): readonly RunStep[] {
+function setupSteps(lines: string): readonly CodeBlockRunStep[] {
   const commands = (lines.match(/(?:"[^"]*"|'[^']*'|[^;\n])+/g) ?? [])
     .map((line) => line.trim())
     .filter(Boolean)

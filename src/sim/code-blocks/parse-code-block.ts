@@ -1,8 +1,8 @@
 import { ETCD_COMMAND_PATTERN, SHELL_PROMPT_PATTERN } from '../../model/doc-blocks.ts'
-import { isIncompleteCommand } from '../shell/parse.ts'
+import { isIncompleteShellCommand } from '../shell/parse.ts'
 
 /** A command or line of input that a documentation code block tells the user to type. */
-export interface BlockStep {
+export interface CodeBlockCommand {
   /** `aside` is a command for another terminal. `input` is stdin for the preceding command, including its newline. */
   readonly kind: 'command' | 'aside' | 'input'
   readonly text: string
@@ -24,11 +24,11 @@ const TXN_LINE = /^\s*(?:$|(?:put|get|del\w*) |\w+\(".*"\) )/
  * are commands; otherwise, lines that start with a known program or `X=` are. Output may also appear in `<<COMMENT`
  * heredocs and after `#`.
  */
-export function parseCodeBlock(text: string): readonly BlockStep[] {
+export function parseCodeBlock(text: string): readonly CodeBlockCommand[] {
   const lines = text.replaceAll('\u00a0', ' ').split(/\r?\n/)
   const prompt = detectPrompt(lines)
-  const steps: BlockStep[] = []
-  const add = (kind: BlockStep['kind'], typed: string): number =>
+  const steps: CodeBlockCommand[] = []
+  const add = (kind: CodeBlockCommand['kind'], typed: string): number =>
     steps.push({ kind, text: typed, printed: '', remarks: '' })
   const addOutput = (where: 'printed' | 'remarks', line: string): void => {
     // Output that follows a command for another terminal belongs to the command that is waiting for it.
@@ -49,7 +49,7 @@ export function parseCodeBlock(text: string): readonly BlockStep[] {
       add('input', `${stripped}\n`)
     } else if (isTyped && !/^\s*(?:#|$)/.test(stripped)) {
       let command = stripped.trimEnd()
-      while (lines.length > 0 && isIncompleteCommand(command))
+      while (lines.length > 0 && isIncompleteShellCommand(command))
         command += `\n${(lines.shift() ?? '').replace(prompt === null ? /\s+$/ : /^> ?|\s+$/g, '')}`
       add('command', command)
       if (/^[^|<]*etcdctl\b[^|<]* txn\b(?![^]*(?:[<|]|--help))/.test(command))

@@ -12,7 +12,7 @@ const LOCAL_ADDRESSES = CLIENT_PORTS.map((port) => `127.0.0.1:${port}`)
 type OnSubstitute = (written: string, own: string) => void
 
 /** Maps the addresses, IDs and tokens of the page author's cluster to those of the simulated cluster. */
-export class PageSubstitutions {
+export class DocsAddressAndIdMapper {
   private readonly addresses = new Map<string, string>()
   private readonly ids = new Map<string, string>()
   private readonly reported = new Set<string>()

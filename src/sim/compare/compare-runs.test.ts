@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { applySettingChange, type SettingChange } from '../../model/recording/setting-change.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { applySettingChange, type ComparisonSettingChange } from '../../model/recording/setting-change.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
 import { RunComparison } from './compare-runs.ts'
@@ -18,10 +18,15 @@ const PARTITION: readonly RecordedInput[] = [
 ]
 
 function runOf(inputs: readonly RecordedInput[]): Recording {
-  return { version: 1, seed: 7, config: { ...defaultConfig(5), preVote: false, release: '3.7.4' }, inputs }
+  return {
+    version: 1,
+    seed: 7,
+    config: { ...defaultClusterConfig(5), preVote: false, release: '3.7.4' },
+    inputs,
+  }
 }
 
-function compared(recording: Recording, change: SettingChange): RunComparisonResult {
+function compared(recording: Recording, change: ComparisonSettingChange): RunComparisonResult {
   const again = applySettingChange(recording, change)
   if (!again.ok) throw new Error(again.error)
   return new RunComparison(recording, again.value).upTo(UNTIL)

@@ -2,7 +2,7 @@ import { assertNever } from '../../base/assert.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { RunDivergence, RunMilestone, RunComparisonResult } from '../../model/claims/run-comparison.ts'
-import { RunTally } from './run-tally.ts'
+import { RunStatsCollector } from './run-tally.ts'
 
 /** Events whose times differ by less than this between two runs count as the same. */
 const TIME_TOLERANCE: SimMicros = 500_000
@@ -12,12 +12,12 @@ const TIME_TOLERANCE: SimMicros = 500_000
  * one stopped.
  */
 export class RunComparison {
-  private readonly a: RunTally
-  private readonly b: RunTally
+  private readonly a: RunStatsCollector
+  private readonly b: RunStatsCollector
 
   constructor(a: Recording, b: Recording) {
-    this.a = new RunTally(a)
-    this.b = new RunTally(b)
+    this.a = new RunStatsCollector(a)
+    this.b = new RunStatsCollector(b)
   }
 
   /** Returns true if this comparison is of these two recordings. */

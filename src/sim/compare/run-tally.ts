@@ -1,16 +1,16 @@
-import { formatRequest } from '../../model/input/command-text.ts'
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import { LeaderIntervalTracker } from '../../model/pacing/leader-intervals.ts'
-import { endOfInstant, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { RunStats, RunMilestone } from '../../model/claims/run-comparison.ts'
-import { Player } from '../cluster/player.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
 
 const WRITES: readonly string[] = ['put', 'del', 'txn']
 
 /** Plays a recording forward and collects its milestones and metrics, for comparing runs. */
-export class RunTally {
-  private readonly player: Player
+export class RunStatsCollector {
+  private readonly player: RecordingPlayer
   private readonly leaderPeriods: LeaderIntervalTracker
   private readonly list: RunMilestone[] = []
   private seen = 0
@@ -20,7 +20,7 @@ export class RunTally {
   private readonly written: { readonly at: SimMicros; readonly bytes: number }[] = []
 
   constructor(readonly recording: Recording) {
-    this.player = Player.start(recording)
+    this.player = RecordingPlayer.start(recording)
     this.leaderPeriods = new LeaderIntervalTracker(recording.config)
   }
 
@@ -30,7 +30,7 @@ export class RunTally {
   }
 
   playTo(until: SimMicros): void {
-    this.player.runTo(endOfInstant(until))
+    this.player.runTo(posAtEndOfInstant(until))
     const { trace } = this.player.sim
     for (const event of trace.since(this.seen)) this.observe(event)
     this.seen = trace.length
@@ -69,7 +69,7 @@ export class RunTally {
     }
     if (event.kind !== 'client-done') return
     const { client, status, what } = event
-    this.list.push({ kind: 'answered', at, client, text: formatRequest(what), status })
+    this.list.push({ kind: 'answered', at, client, text: formatRequestAsEtcdctl(what), status })
     if (WRITES.includes(what.verb))
       this.writes.push({ at, ok: status === 'ok', known: status === 'ok' || status === 'error' })
   }

@@ -2,13 +2,13 @@ import type { Rng } from '../../base/rng.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { healingInputs } from './chaos.ts'
+import { inputsToHealAllFaults } from './chaos.ts'
 
 /**
  * One move of a scripted attack. It is made once `isReady` holds; the attack is abandoned if that takes longer than
  * `timeout`.
  */
-export interface AttackMove {
+export interface FuzzAttackStep {
   readonly isReady: (sim: Simulation) => boolean
   readonly timeout: SimMicros
   /** The input to apply. Skipped if it is invalid at that time. */
@@ -19,7 +19,7 @@ export interface AttackMove {
  * Builds a fault sequence that violates an invariant when its Raft rule is off, with random members and timing. Returns
  * null if it does not apply now.
  */
-export type Attack = (rng: Rng, sim: Simulation) => readonly AttackMove[] | null
+export type FuzzAttack = (rng: Rng, sim: Simulation) => readonly FuzzAttackStep[] | null
 
 const MS: SimMicros = 1000
 const MOVE_TIMEOUT: SimMicros = 3_000_000
@@ -28,19 +28,19 @@ const MOVE_TIMEOUT: SimMicros = 3_000_000
  * Elects two leaders in one term: a voter votes for the first, forgets its vote in a crash, and votes for the second,
  * which was partitioned away.
  */
-export const voteTwiceAttack: Attack = (rng, sim) => {
+export const voteTwiceAttack: FuzzAttack = (rng, sim) => {
   const members = shuffleThreeMembers(rng, sim)
   if (members === null) return null
   const [first, voter, second] = members
   return [
-    moveNow({ kind: 'heal' }),
-    moveAfter(rng.between(100, 600) * MS, partition([first, voter], [second])),
-    moveNow({ kind: 'campaign', member: first }),
-    moveAfter(rng.between(20, 60) * MS, { kind: 'crash', member: voter }),
-    moveNow(partition([first], [voter, second])),
-    moveNow({ kind: 'restart', member: voter }),
-    moveAfter(rng.between(1, 80) * MS, { kind: 'campaign', member: second }),
-    moveAfter(rng.between(200, 600) * MS, { kind: 'heal' }),
+    attackStepNow({ kind: 'heal' }),
+    attackStepAfter(rng.between(100, 600) * MS, partition([first, voter], [second])),
+    attackStepNow({ kind: 'campaign', member: first }),
+    attackStepAfter(rng.between(20, 60) * MS, { kind: 'crash', member: voter }),
+    attackStepNow(partition([first], [voter, second])),
+    attackStepNow({ kind: 'restart', member: voter }),
+    attackStepAfter(rng.between(1, 80) * MS, { kind: 'campaign', member: second }),
+    attackStepAfter(rng.between(200, 600) * MS, { kind: 'heal' }),
   ]
 }
 
@@ -48,7 +48,7 @@ export const voteTwiceAttack: Attack = (rng, sim) => {
  * Figure 8 of the Raft paper, with three members: an old leader's entry reaches a majority in a later term, is counted
  * as committed, and is then overwritten by the leader of the term in between.
  */
-export const figureEightAttack: Attack = (rng, sim) => {
+export const figureEightAttack: FuzzAttack = (rng, sim) => {
   const leader = sim.leader()?.name
   const members = shuffleThreeMembers(rng, sim)
   if (leader === undefined || members === null) return null
@@ -57,20 +57,20 @@ export const figureEightAttack: Attack = (rng, sim) => {
   const lastOf = (name: Name): number => sim.member(name).server?.durableIndex ?? 0
   const old = lastOf(leader)
   return [
-    moveNow(partition([leader], [between, witness])),
-    moveNow(put(leader, `old${old}`)),
-    moveWhen((s) => durable(s, leader) > old, { kind: 'campaign', member: between }),
-    moveWhen((s) => isLeader(s, between), partition([leader], [between], [witness])),
-    moveWhen((s) => durable(s, between) > old, partition([leader, witness], [between])),
+    attackStepNow(partition([leader], [between, witness])),
+    attackStepNow(put(leader, `old${old}`)),
+    attackStepWhen((s) => durable(s, leader) > old, { kind: 'campaign', member: between }),
+    attackStepWhen((s) => isLeader(s, between), partition([leader], [between], [witness])),
+    attackStepWhen((s) => durable(s, between) > old, partition([leader, witness], [between])),
     ...campaignTwice(leader),
-    moveWhen((s) => commit(s, leader) > old, partition([leader], [between, witness])),
+    attackStepWhen((s) => commit(s, leader) > old, partition([leader], [between, witness])),
     ...campaignTwice(between),
-    moveAfter(rng.between(50, 400) * MS, { kind: 'heal' }),
+    attackStepAfter(rng.between(50, 400) * MS, { kind: 'heal' }),
   ]
 }
 
 /** Reads from an isolated leader that has not noticed yet, after the others have elected a new leader and written. */
-export const staleReadAttack: Attack = (rng, sim) => {
+export const staleReadAttack: FuzzAttack = (rng, sim) => {
   const leader = sim.leader()?.name
   const rest = sim.members.map(({ name }) => name).filter((name) => name !== leader)
   const [next] = rest
@@ -78,11 +78,11 @@ export const staleReadAttack: Attack = (rng, sim) => {
     return null
   const before = sim.trace.length
   return [
-    moveNow(partition([leader], rest)),
+    attackStepNow(partition([leader], rest)),
     ...campaignTwice(next),
-    moveNow(put(next, `new${before}`, 'c8')),
-    moveWhen((s) => done(s, 'c8'), get(leader)),
-    moveAfter(rng.between(100, 500) * MS, { kind: 'heal' }),
+    attackStepNow(put(next, `new${before}`, 'c8')),
+    attackStepWhen((s) => done(s, 'c8'), get(leader)),
+    attackStepAfter(rng.between(100, 500) * MS, { kind: 'heal' }),
   ]
 }
 
@@ -90,7 +90,7 @@ export const staleReadAttack: Attack = (rng, sim) => {
  * Crashes the leader when a majority has stored its entry but no follower knows it is committed, then sends no more
  * writes.
  */
-export const silentMajorityAttack: Attack = (rng, sim) => {
+export const crashBeforeCommitAttack: FuzzAttack = (rng, sim) => {
   const leader = sim.leader()?.name
   const follower = sim.members.find(({ name }) => name !== leader)?.name
   if (
@@ -101,17 +101,17 @@ export const silentMajorityAttack: Attack = (rng, sim) => {
     return null
   const old = durable(sim, leader)
   return [
-    ...healingInputs(sim).map(moveNow),
-    moveNow(put(leader, `last${old}`)),
-    moveWhen((s) => durable(s, follower) > old, { kind: 'crash', member: leader }),
-    moveAfter((8000 + rng.between(1, 900)) * MS, { kind: 'restart', member: leader }),
+    ...inputsToHealAllFaults(sim).map(attackStepNow),
+    attackStepNow(put(leader, `last${old}`)),
+    attackStepWhen((s) => durable(s, follower) > old, { kind: 'crash', member: leader }),
+    attackStepAfter((8000 + rng.between(1, 900)) * MS, { kind: 'restart', member: leader }),
   ]
 }
 
 /** Campaigns twice, because the votes of the first term may already be taken. */
-function campaignTwice(member: Name): readonly AttackMove[] {
+function campaignTwice(member: Name): readonly FuzzAttackStep[] {
   const campaign: Input = { kind: 'campaign', member }
-  return [moveNow(campaign), moveAfter(150 * MS, campaign)]
+  return [attackStepNow(campaign), attackStepAfter(150 * MS, campaign)]
 }
 
 function shuffleThreeMembers(rng: Rng, sim: Simulation): [Name, Name, Name] | null {
@@ -134,15 +134,15 @@ function get(to: Name): Input {
   return { kind: 'client', client: 'c9', request: { verb: 'get', key: 'a', serializable: false }, to: [to] }
 }
 
-export function moveNow(input: Input): AttackMove {
+export function attackStepNow(input: Input): FuzzAttackStep {
   return { isReady: () => true, timeout: 0, input }
 }
 
-export function moveAfter(micros: SimMicros, input: Input): AttackMove {
+export function attackStepAfter(micros: SimMicros, input: Input): FuzzAttackStep {
   return { isReady: waited(micros), timeout: micros + 200 * MS, input }
 }
 
-export function moveWhen(condition: (sim: Simulation) => boolean, input: Input): AttackMove {
+export function attackStepWhen(condition: (sim: Simulation) => boolean, input: Input): FuzzAttackStep {
   return { isReady: condition, timeout: MOVE_TIMEOUT, input }
 }
 

@@ -1,5 +1,5 @@
 import {
-  defaultConfig,
+  defaultClusterConfig,
   SAFETY_RULES,
   type ClusterConfig,
   type SafetyRule,
@@ -7,12 +7,12 @@ import {
 import type { SimMicros } from '../../model/position.ts'
 import {
   figureEightAttack,
-  silentMajorityAttack,
+  crashBeforeCommitAttack,
   staleReadAttack,
   voteTwiceAttack,
-  type Attack,
+  type FuzzAttack,
 } from './attacks.ts'
-import { CHAOS_WEIGHTS, MEMBER_WEIGHTS, type ChaosWeights } from './chaos.ts'
+import { CHAOS_WEIGHTS, MEMBERSHIP_CHAOS_WEIGHTS, type ChaosWeights } from './chaos.ts'
 
 /** Fuzzer settings that steer it toward the violation expected when a Raft rule is off. */
 export interface FuzzBias {
@@ -20,13 +20,13 @@ export interface FuzzBias {
   readonly weights: ChaosWeights
   readonly maxGap: SimMicros
   /** A scripted attack to mix in with the random inputs, or null. */
-  readonly attack: Attack | null
+  readonly attack: FuzzAttack | null
   /** Human-readable description of the bias. */
   readonly description: string
 }
 
 /** Description of each Raft rule and the invariant it protects. Printed by `--off list`. */
-export const RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
+export const SAFETY_RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
   'stale-log-vote-check':
     'a member votes only for a log at least as up-to-date as its own: leader completeness',
   'persist-vote': 'a vote is persisted before the response is sent: election safety',
@@ -52,17 +52,17 @@ const NO_BIAS: FuzzBias = {
 
 /** Three members without CheckQuorum or PreVote, so a member can grant a vote right after hearing from a leader. */
 const THREE_MEMBERS: Partial<ClusterConfig> = {
-  initialCluster: defaultConfig(3).initialCluster,
+  initialCluster: defaultClusterConfig(3).initialCluster,
   checkQuorum: false,
   preVote: false,
   lossPermille: 0,
-  snapshotCount: defaultConfig(3).snapshotCount,
+  snapshotCount: defaultClusterConfig(3).snapshotCount,
 }
 
 /** Weights that add and remove members while some are down. */
 const MEMBERS_CHANGE: ChaosWeights = {
   ...CHAOS_WEIGHTS,
-  ...MEMBER_WEIGHTS,
+  ...MEMBERSHIP_CHAOS_WEIGHTS,
   'member-add': 12,
   'member-remove': 12,
 }
@@ -121,7 +121,7 @@ const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
       'few writes; a leader that crashes just after a majority has stored its entry, then no traffic',
     config: { workload: 0 },
     weights: { ...CHAOS_WEIGHTS, put: 6 },
-    attack: silentMajorityAttack,
+    attack: crashBeforeCommitAttack,
   },
   'pre-vote': {
     description: 'pre-vote and check-quorum expected; more cuts and partitions',
@@ -140,7 +140,7 @@ const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
   },
 }
 
-export function biasForRulesOff(rulesOff: readonly SafetyRule[]): FuzzBias {
+export function fuzzBiasForDisabledRules(rulesOff: readonly SafetyRule[]): FuzzBias {
   const known = SAFETY_RULES.filter((rule) => rulesOff.includes(rule)).map((rule) => BIASES[rule])
   return known.reduce<FuzzBias>(
     (bias, part) => ({ ...bias, ...part, config: { ...bias.config, ...part.config } }),

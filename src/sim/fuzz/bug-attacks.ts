@@ -2,8 +2,14 @@ import type { Rng } from '../../base/rng.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { moveAfter, type Attack, type AttackMove, moveNow, moveWhen } from './attacks.ts'
-import { healingInputs } from './chaos.ts'
+import {
+  attackStepAfter,
+  type FuzzAttack,
+  type FuzzAttackStep,
+  attackStepNow,
+  attackStepWhen,
+} from './attacks.ts'
+import { inputsToHealAllFaults } from './chaos.ts'
 
 /** Dedicated clients. The watch and the keep-alive stream stay open after the attack ends. */
 const WATCHER = 'c9'
@@ -12,77 +18,77 @@ const WRITER = 'c7'
 const MS = 1000
 
 /** Sends a write transaction that also reads a compacted revision. */
-const readCompactedInTxn: Attack = (rng, sim) => {
+const readCompactedInTxn: FuzzAttack = (rng, sim) => {
   const { leader, revision } = leaderState(sim)
   if (leader === null || revision < 3) return null
   const put = { verb: 'put', key: 'hunted', value: `r${revision}` } as const
   const get = { verb: 'get', key: 'hunted', serializable: false, revision: revision - 1 } as const
   const txn = { verb: 'txn', compare: [], success: [put, get], failure: [] } as const
   return [
-    moveNow(clientInput(leader, { verb: 'compaction', revision, physical: false })),
-    moveAfter(rng.between(50, 300) * MS, clientInput(randomVoter(rng, sim), txn)),
+    attackStepNow(clientInput(leader, { verb: 'compaction', revision, physical: false })),
+    attackStepAfter(rng.between(50, 300) * MS, clientInput(randomVoter(rng, sim), txn)),
   ]
 }
 
 /** Returns true if the input is a transaction that reads a past revision, as `readCompactedInTxn` sends. */
-export function readsOldRevision(input: Input): boolean {
+export function isTxnReadingOldRevision(input: Input): boolean {
   if (input.kind !== 'client' || input.request.verb !== 'txn') return false
   return input.request.success.some((op) => op.verb === 'get' && (op.revision ?? 0) > 0)
 }
 
 /** Compacts away a delete that is the newest revision, then crashes the leader. */
-const compactLastDelete: Attack = (rng, sim) => {
+const compactLastDelete: FuzzAttack = (rng, sim) => {
   const { leader, revision } = leaderState(sim)
   if (leader === null) return null
   return [
-    moveNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'v' })),
-    moveWhen(isWriterIdle, clientInput(leader, { verb: 'del', key: 'hunted' })),
-    moveWhen(
+    attackStepNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'v' })),
+    attackStepWhen(isWriterIdle, clientInput(leader, { verb: 'del', key: 'hunted' })),
+    attackStepWhen(
       isWriterIdle,
       clientInput(leader, { verb: 'compaction', revision: revision + 2, physical: false }),
     ),
-    moveAfter(rng.between(20, 90) * MS, { kind: 'crash', member: leader }),
-    moveAfter(rng.between(100, 900) * MS, { kind: 'restart', member: leader }),
+    attackStepAfter(rng.between(20, 90) * MS, { kind: 'crash', member: leader }),
+    attackStepAfter(rng.between(100, 900) * MS, { kind: 'restart', member: leader }),
   ]
 }
 
 /** Crashes a member as soon as it has acknowledged a write. */
-const crashAfterAck: Attack = (rng, sim) => {
+const crashAfterAck: FuzzAttack = (rng, sim) => {
   const member = randomVoter(rng, sim)
   return [
-    moveNow({ kind: 'slow-disk', member, micros: rng.pick([4, 60]) * MS }),
-    moveNow(clientInput(member, { verb: 'put', key: 'hunted', value: `c${sim.pos.at}` })),
-    moveWhen(isWriterIdle, { kind: 'crash', member }),
-    moveNow({ kind: 'slow-disk', member, micros: 4 * MS }),
-    moveAfter(rng.between(100, 2000) * MS, { kind: 'restart', member }),
+    attackStepNow({ kind: 'slow-disk', member, micros: rng.pick([4, 60]) * MS }),
+    attackStepNow(clientInput(member, { verb: 'put', key: 'hunted', value: `c${sim.pos.at}` })),
+    attackStepWhen(isWriterIdle, { kind: 'crash', member }),
+    attackStepNow({ kind: 'slow-disk', member, micros: 4 * MS }),
+    attackStepAfter(rng.between(100, 2000) * MS, { kind: 'restart', member }),
   ]
 }
 
 /**
  * Sends `alarm list` requests, which also append log entries, so that the next start finds a snapshot taken after them.
  */
-const listAlarmsThenCrash: Attack = (rng, sim) => {
+const listAlarmsThenCrash: FuzzAttack = (rng, sim) => {
   const member = randomVoter(rng, sim)
   const requests = Array.from({ length: rng.between(4, 12) }, () =>
-    moveWhen(isWriterIdle, clientInput(member, { verb: 'alarm-list' })),
+    attackStepWhen(isWriterIdle, clientInput(member, { verb: 'alarm-list' })),
   )
   return [
-    moveNow(clientInput(member, { verb: 'alarm-list' })),
+    attackStepNow(clientInput(member, { verb: 'alarm-list' })),
     ...requests,
-    moveWhen(isWriterIdle, { kind: 'crash', member }),
-    moveAfter(300 * MS, { kind: 'restart', member }),
+    attackStepWhen(isWriterIdle, { kind: 'crash', member }),
+    attackStepAfter(300 * MS, { kind: 'restart', member }),
   ]
 }
 
 /** Opens a watch on a member, then partitions it until it needs a snapshot to catch up. */
-const watchThroughSnapshot: Attack = (rng, sim) => {
+const watchThroughSnapshot: FuzzAttack = (rng, sim) => {
   const { leader } = leaderState(sim)
   const member = randomVoter(rng, sim)
   if (leader === null || member === leader) return null
   const rest = sim.members.map(({ name }) => name).filter((name) => name !== member)
   const put = (value: string): Input => clientInput(leader, { verb: 'put', key: 'hunted', value })
   const missed = Array.from({ length: rng.between(10, 45) }, (_, i) =>
-    moveWhen(isWriterIdle, put(`missed${i}`)),
+    attackStepWhen(isWriterIdle, put(`missed${i}`)),
   )
   const revision = rng.chance(1, 3) ? 1_000_000 : 0
   const watch = {
@@ -94,68 +100,68 @@ const watchThroughSnapshot: Attack = (rng, sim) => {
     progressNotify: false,
   } as const
   return [
-    ...(isBusy(sim, WATCHER) ? [] : [moveNow(clientInput(member, watch, WATCHER))]),
-    moveAfter(100 * MS, put('seen')),
-    moveWhen(isWriterIdle, put('seen too')),
-    moveAfter(200 * MS, { kind: 'partition', groups: [rest, [member]] }),
-    moveNow(put('missed')),
+    ...(isBusy(sim, WATCHER) ? [] : [attackStepNow(clientInput(member, watch, WATCHER))]),
+    attackStepAfter(100 * MS, put('seen')),
+    attackStepWhen(isWriterIdle, put('seen too')),
+    attackStepAfter(200 * MS, { kind: 'partition', groups: [rest, [member]] }),
+    attackStepNow(put('missed')),
     ...missed,
-    moveNow({ kind: 'heal' }),
-    moveAfter(rng.between(1000, 3000) * MS, put('later')),
+    attackStepNow({ kind: 'heal' }),
+    attackStepAfter(rng.between(1000, 3000) * MS, put('later')),
   ]
 }
 
 /** Keeps a lease alive through a follower while the leader's disk stalls for longer than an election. */
-const keepAliveWithStalledLeader: Attack = (rng, sim) => {
+const keepAliveWithStalledLeader: FuzzAttack = (rng, sim) => {
   const { leader } = leaderState(sim)
   const member = randomVoter(rng, sim)
   if (leader === null || member === leader || sim.members.length < 3 || isBusy(sim, HOLDER)) return null
   const ttl = rng.between(4, 7)
   const id = String(1000 + sim.clients.length + Math.floor(sim.pos.at / 1_000_000))
   return [
-    moveNow(clientInput(member, { verb: 'lease-grant', ttl, id })),
-    moveWhen(isWriterIdle, clientInput(member, { verb: 'lease-keep-alive', id, once: false }, HOLDER)),
-    moveAfter(rng.between(100, 900) * MS, {
+    attackStepNow(clientInput(member, { verb: 'lease-grant', ttl, id })),
+    attackStepWhen(isWriterIdle, clientInput(member, { verb: 'lease-keep-alive', id, once: false }, HOLDER)),
+    attackStepAfter(rng.between(100, 900) * MS, {
       kind: 'slow-disk',
       member: leader,
       micros: (ttl + 5) * 1_000_000,
     }),
-    moveNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'stuck' })),
-    moveAfter(200 * MS, { kind: 'slow-disk', member: leader, micros: 4 * MS }),
-    moveAfter((ttl + 7) * 1_000_000, { kind: 'heal' }),
+    attackStepNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'stuck' })),
+    attackStepAfter(200 * MS, { kind: 'slow-disk', member: leader, micros: 4 * MS }),
+    attackStepAfter((ttl + 7) * 1_000_000, { kind: 'heal' }),
   ]
 }
 
 /**
  * Delays the responses to a leader more and more, then isolates it and reads from it after a new leader has written.
  */
-const readWithDelayedResponses: Attack = (rng, sim) => {
+const readWithDelayedResponses: FuzzAttack = (rng, sim) => {
   const { leader } = leaderState(sim)
   const [next, third] = sim.members.map(({ name }) => name).filter((name) => name !== leader)
   if (leader === null || next === undefined || third === undefined || sim.members.length !== 3) return null
-  const late = (ms: number): readonly AttackMove[] =>
-    [next, third].map((from) => moveNow({ kind: 'latency', from, to: leader, micros: ms * MS }))
+  const late = (ms: number): readonly FuzzAttackStep[] =>
+    [next, third].map((from) => attackStepNow({ kind: 'latency', from, to: leader, micros: ms * MS }))
   const read = { verb: 'get', key: 'hunted', serializable: false } as const
   return [
-    moveNow({ kind: 'jitter', micros: 0 }),
-    moveNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'old' })),
-    moveAfter(300 * MS, { kind: 'heal' }),
+    attackStepNow({ kind: 'jitter', micros: 0 }),
+    attackStepNow(clientInput(leader, { verb: 'put', key: 'hunted', value: 'old' })),
+    attackStepAfter(300 * MS, { kind: 'heal' }),
     ...late(600),
-    moveAfter(800 * MS, { kind: 'heal' }),
+    attackStepAfter(800 * MS, { kind: 'heal' }),
     ...late(1200),
-    moveAfter(1400 * MS, { kind: 'heal' }),
+    attackStepAfter(1400 * MS, { kind: 'heal' }),
     ...late(2000),
-    moveAfter(2200 * MS, clientInput(third, read, 'c6')),
-    moveAfter(rng.between(3100, 3300) * MS, { kind: 'cut', from: leader, to: next }),
-    moveNow({ kind: 'cut', from: leader, to: third }),
-    moveAfter(1050 * MS, { kind: 'campaign', member: next }),
-    moveAfter(100 * MS, clientInput(next, { verb: 'put', key: 'hunted', value: `new${sim.pos.at}` })),
-    moveWhen(isWriterIdle, clientInput(leader, read, 'c5')),
-    moveAfter(3000 * MS, { kind: 'heal' }),
+    attackStepAfter(2200 * MS, clientInput(third, read, 'c6')),
+    attackStepAfter(rng.between(3100, 3300) * MS, { kind: 'cut', from: leader, to: next }),
+    attackStepNow({ kind: 'cut', from: leader, to: third }),
+    attackStepAfter(1050 * MS, { kind: 'campaign', member: next }),
+    attackStepAfter(100 * MS, clientInput(next, { verb: 'put', key: 'hunted', value: `new${sim.pos.at}` })),
+    attackStepWhen(isWriterIdle, clientInput(leader, read, 'c5')),
+    attackStepAfter(3000 * MS, { kind: 'heal' }),
   ]
 }
 
-const BUG_ATTACKS: readonly Attack[] = [
+const BUG_ATTACKS: readonly FuzzAttack[] = [
   readCompactedInTxn,
   compactLastDelete,
   crashAfterAck,
@@ -169,11 +175,11 @@ const BUG_ATTACKS: readonly Attack[] = [
  * Picks a random scenario that triggered a known etcd bug (`run/releases/bugs.ts`), with random members and timing. Run
  * it on a healed cluster. A release without the bug passes.
  */
-export const knownBugAttack: Attack = (rng, sim) => rng.pick(BUG_ATTACKS)(rng, sim)
+export const knownBugAttack: FuzzAttack = (rng, sim) => rng.pick(BUG_ATTACKS)(rng, sim)
 
 /** Returns the moves that heal the cluster and let it settle before a known-bug attack. */
-export function healAndSettleMoves(sim: Simulation): readonly AttackMove[] {
-  return [...healingInputs(sim).map(moveNow), moveAfter(1500 * MS, { kind: 'heal' })]
+export function healClusterAttackSteps(sim: Simulation): readonly FuzzAttackStep[] {
+  return [...inputsToHealAllFaults(sim).map(attackStepNow), attackStepAfter(1500 * MS, { kind: 'heal' })]
 }
 
 function leaderState(sim: Simulation): { readonly leader: Name | null; readonly revision: number } {

@@ -1,14 +1,20 @@
 import type { Rng } from '../../base/rng.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { MemberRequest } from '../../model/input/client-request.ts'
-import { faultResetInputs, randomInput } from '../../model/input/random-input.ts'
-import { INPUT_KINDS, inputSpec, type Input, type InputKind, type Name } from '../../model/input/input.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
+import { faultResetInputs, randomFuzzInput } from '../../model/input/random-input.ts'
+import {
+  SIM_INPUT_KINDS,
+  getSimInputSpec,
+  type Input,
+  type SimInputKind,
+  type Name,
+} from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 
 /** Relative frequency of each action that the fuzzer can take. */
-export type ChaosWeights = Readonly<Record<InputKind | KeyAction | MemberAction, number>>
+export type ChaosWeights = Readonly<Record<SimInputKind | KeyAction | MemberAction, number>>
 
 /** A key operation. `txn` is a compare-and-swap. */
 type KeyAction = 'put' | 'get' | 'del' | 'txn'
@@ -19,8 +25,8 @@ export const CHAOS_WEIGHTS: ChaosWeights = {
   get: 16,
   del: 5,
   txn: 8,
-  ...(Object.fromEntries(INPUT_KINDS.map((kind) => [kind, inputSpec(kind).fuzzWeight])) as Record<
-    InputKind,
+  ...(Object.fromEntries(SIM_INPUT_KINDS.map((kind) => [kind, getSimInputSpec(kind).fuzzWeight])) as Record<
+    SimInputKind,
     number
   >),
   'member-add': 0,
@@ -31,7 +37,7 @@ export const CHAOS_WEIGHTS: ChaosWeights = {
 }
 
 /** Weights to add for runs that include membership changes. */
-export const MEMBER_WEIGHTS = {
+export const MEMBERSHIP_CHAOS_WEIGHTS = {
   start: 10,
   'member-add': 4,
   'learner-add': 8,
@@ -137,7 +143,7 @@ export class ChaosGenerator {
         return kind === 'delay' ? { kind, message, micros: rng.between(1, 400) * MS } : { kind, message }
       }
       default:
-        return randomInput(kind, rng, names)
+        return randomFuzzInput(kind, rng, names)
     }
   }
 
@@ -171,7 +177,7 @@ export class ChaosGenerator {
     const client = findIdleClient(sim)
     const present = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
     if (client === null) return null
-    const toInput = (request: MemberRequest): Input => ({ kind: 'client', client, to: [to], request })
+    const toInput = (request: MembershipRequest): Input => ({ kind: 'client', client, to: [to], request })
     if (act === 'member-add' || act === 'learner-add') {
       if (present.length >= MAX_MEMBERS || sim.members.length >= 2 * MAX_MEMBERS) return null
       const name = `m${++this.introduced}`
@@ -254,12 +260,12 @@ export function findIdleClient(sim: Simulation): Name | null {
  * Returns the inputs that clear all faults: they heal the network, reset disk speeds, and resume or restart members and
  * clients.
  */
-export function healingInputs(sim: Simulation): readonly Input[] {
+export function inputsToHealAllFaults(sim: Simulation): readonly Input[] {
   const { config } = sim
   const names = sim.members.map(({ name }) => name)
   const inputs: Input[] = [
     { kind: 'heal' },
-    ...INPUT_KINDS.flatMap((kind) => faultResetInputs(kind, names)),
+    ...SIM_INPUT_KINDS.flatMap((kind) => faultResetInputs(kind, names)),
     { kind: 'jitter', micros: config.jitterMs * MS },
     ...sim.clients
       .filter(({ deferredTasks }) => deferredTasks !== null)

@@ -1,13 +1,13 @@
 import { defined } from '../../base/assert.ts'
-import { createViolation, type Violation } from '../cluster/checkers/checker.ts'
+import { createViolation, type InvariantViolation } from '../cluster/checkers/checker.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
-import type { Operation } from '../linearizability/operation.ts'
+import type { HistoryOperation } from '../linearizability/operation.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 
 /** Name of the invariant that the whole client history is linearizable. */
-export const HISTORY_INVARIANT = 'linearizable-history'
+export const LINEARIZABILITY_INVARIANT_NAME = 'linearizable-history'
 
 type ClientDoneEvent = Extract<TraceEvent, { kind: 'client-done' }>
 
@@ -18,9 +18,9 @@ type ClientDoneEvent = Extract<TraceEvent, { kind: 'client-done' }>
  */
 export class ClientHistory {
   /** Operations by request number. */
-  private readonly operations = new Map<number, Operation>()
+  private readonly operations = new Map<number, HistoryOperation>()
   /** The `client-done` event of each completed operation. */
-  private readonly responses = new Map<Operation, ClientDoneEvent>()
+  private readonly responses = new Map<HistoryOperation, ClientDoneEvent>()
 
   observe(events: readonly TraceEvent[], sim: Simulation): void {
     if (sim.tampered) return
@@ -40,7 +40,7 @@ export class ClientHistory {
   }
 
   /** Returns a violation if the history is not linearizable, or else null. */
-  violation(): Violation | null {
+  violation(): InvariantViolation | null {
     const result = checkLinearizability([...this.operations.values()])
     if (result.verdict !== 'illegal') return null
     const { smallest } = result
@@ -50,14 +50,16 @@ export class ClientHistory {
       'a violation involves a completed operation',
     )
     const detail = `no linearization explains ${smallest.map(({ client, what }) => `${client}: ${what}`).join('; ')}`
-    return createViolation(HISTORY_INVARIANT, last, { members: [], detail })
+    return createViolation(LINEARIZABILITY_INVARIANT_NAME, last, { members: [], detail })
   }
 }
 
 /**
  * Converts a request to an operation with an unknown outcome. Returns null for non-key requests and serializable reads.
  */
-function pendingOperation(what: ClientRequest): Pick<Operation, 'key' | 'what' | 'found' | 'wrote'> | null {
+function pendingOperation(
+  what: ClientRequest,
+): Pick<HistoryOperation, 'key' | 'what' | 'found' | 'wrote'> | null {
   switch (what.verb) {
     case 'get':
       return what.serializable ? null : { key: what.key, what: `get ${what.key}` }
@@ -78,7 +80,10 @@ function pendingOperation(what: ClientRequest): Pick<Operation, 'key' | 'what' |
   }
 }
 
-function completedOperation(pending: Operation, { what, value, text }: ClientDoneEvent): Operation {
+function completedOperation(
+  pending: HistoryOperation,
+  { what, value, text }: ClientDoneEvent,
+): HistoryOperation {
   if (what.verb === 'get') return { ...pending, found: value, what: `${pending.what}: ${value ?? 'nothing'}` }
   if (what.verb !== 'txn' || text.startsWith('SUCCESS')) return pending
   const { found = null, wrote: _, ...rest } = pending

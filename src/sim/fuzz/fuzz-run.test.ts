@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 
 import { main } from '../../node/cli/main.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { runFuzzSeed, type FuzzOutcome } from './fuzz-run.ts'
-import { hitTwoOutcomesBug } from './two-outcomes.ts'
-import { Player } from '../cluster/player.ts'
-import { INPUT_KINDS, inputSpec } from '../../model/input/input.ts'
-import { endOfInstant } from '../../model/position.ts'
-import { seeds } from '../../../tests/support/seeds.ts'
+import { hitTxnDivergenceBug } from './two-outcomes.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec } from '../../model/input/input.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
+import { fuzzSeeds } from '../../../tests/support/seeds.ts'
 
 const options = { micros: 6_000_000, config: null, rulesOff: [] }
 
 test('random faults violate no invariant, and every cluster recovers', () => {
   const outcomes: FuzzOutcome[] = []
-  for (const seed of seeds(60)) outcomes.push(runFuzzSeed(seed, options))
+  for (const seed of fuzzSeeds(60)) outcomes.push(runFuzzSeed(seed, options))
   expect(
     outcomes.flatMap(({ seed, violations }) =>
       violations.map(({ claim, detail }) => ({ seed, claim, detail })),
@@ -25,7 +25,7 @@ test('random faults violate no invariant, and every cluster recovers', () => {
       .map(({ seed, divergence }) => ({ seed, apart: divergence })),
   ).toEqual([])
   const kinds = new Set(outcomes.flatMap(({ faults }) => Object.keys(faults)))
-  const wanted = INPUT_KINDS.filter((kind) => inputSpec(kind).fuzzWeight > 0)
+  const wanted = SIM_INPUT_KINDS.filter((kind) => getSimInputSpec(kind).fuzzWeight > 0)
   for (const kind of [...wanted, 'start', 'member-add', 'member-remove', 'member-promote', 'restore-files'])
     expect(kinds).toContain(kind)
 })
@@ -34,7 +34,7 @@ test('a fuzz run is a recording that replays identically', () => {
   const { recording, events } = runFuzzSeed(11, options)
   const again = runFuzzSeed(11, options)
   expect(again.recording).toEqual(recording)
-  const player = Player.start(recording)
+  const player = RecordingPlayer.start(recording)
   player.runTo({ at: 120_000_000, seq: 0 })
   expect(player.sim.trace.length).toBeGreaterThanOrEqual(events)
   expect(player.inputsDone).toBe(recording.inputs.length)
@@ -43,7 +43,7 @@ test('a fuzz run is a recording that replays identically', () => {
 test('replacing members with lost or lying disks violates no invariant, and every cluster recovers', () => {
   const micros = 25_000_000
   let replaced = 0
-  for (const seed of seeds(6)) {
+  for (const seed of fuzzSeeds(6)) {
     const { recording, violations, divergence, faults } = runFuzzSeed(seed, {
       ...options,
       micros,
@@ -51,8 +51,8 @@ test('replacing members with lost or lying disks violates no invariant, and ever
     })
     expect([...violations, divergence]).toEqual([''])
     replaced += faults['member-add'] ?? 0
-    const player = Player.start(recording)
-    player.runTo(endOfInstant(micros))
+    const player = RecordingPlayer.start(recording)
+    player.runTo(posAtEndOfInstant(micros))
     // The checkers stayed active for the whole run.
     expect(player.sim.tampered).toBe(false)
   }
@@ -71,7 +71,7 @@ test.each([
 
 test('a rolling upgrade under random faults violates no invariant, and every cluster recovers', () => {
   let mixed = 0
-  for (const seed of seeds(12)) {
+  for (const seed of fuzzSeeds(12)) {
     const { recording, violations, divergence } = runFuzzSeed(seed, {
       ...options,
       micros: 15_000_000,
@@ -84,7 +84,7 @@ test('a rolling upgrade under random faults violates no invariant, and every clu
 })
 
 test('fuzzing finds the known bugs of an old patch release, and none in the newest 3.7', () => {
-  const found = (release: Release, seeds: readonly number[]): readonly string[] =>
+  const found = (release: EtcdRelease, seeds: readonly number[]): readonly string[] =>
     seeds.flatMap((seed) =>
       runFuzzSeed(seed, { micros: 40_000_000, config: null, rulesOff: [], release }).violations.map(
         ({ claim }) => claim,
@@ -97,7 +97,7 @@ test('fuzzing finds the known bugs of an old patch release, and none in the newe
 
 test('the newest 3.6 violates invariants only through etcd issue 18667', () => {
   const runOptions = { micros: 10_000_000, config: null, rulesOff: [], release: '3.6.17' } as const
-  expect(hitTwoOutcomesBug(runFuzzSeed(1, runOptions))).toBe(true)
+  expect(hitTxnDivergenceBug(runFuzzSeed(1, runOptions))).toBe(true)
   expect(runFuzzSeed(1, { ...runOptions, avoidTwoOutcomes: true })).toMatchObject({
     violations: [],
     divergence: '',
@@ -107,7 +107,7 @@ test('the newest 3.6 violates invariants only through etcd issue 18667', () => {
 test.each(['3.5', '3.6', '3.7'])(
   'a minute of random faults on the newest %s finds nothing new',
   async (release) => {
-    const range = `${seeds(1)[0]}..${seeds(1).at(-1)}`
+    const range = `${fuzzSeeds(1)[0]}..${fuzzSeeds(1).at(-1)}`
     let output = ''
     const print = (text: string): void => void (output += text)
     await main(['swarm', '--seeds', range, '--release', release, '--json'], { out: print, err: () => {} })

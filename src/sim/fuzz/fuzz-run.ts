@@ -1,27 +1,27 @@
 import { Rng } from '../../base/rng.ts'
-import type { Violation } from '../cluster/checkers/checker.ts'
+import type { InvariantViolation } from '../cluster/checkers/checker.ts'
 import type { SimMember } from '../cluster/member.ts'
 import { listensOnAdvertisedUrl } from '../cluster/members.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import { hasRemovedMembersWal } from '../cluster/cluster-identity.ts'
 import type { ClusterConfig, SafetyRule } from '../../model/recording/config.ts'
-import { defaultConfig, withRelease } from '../../model/recording/config.ts'
+import { defaultClusterConfig, configWithRelease } from '../../model/recording/config.ts'
 import { isKeyRequest } from '../../model/input/client-request.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import { ClientHistory } from './client-history.ts'
-import type { AttackMove } from './attacks.ts'
-import { biasForRulesOff } from './bias.ts'
-import { ChaosGenerator, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
-import { healAndSettleMoves, knownBugAttack, readsOldRevision } from './bug-attacks.ts'
+import type { FuzzAttackStep } from './attacks.ts'
+import { fuzzBiasForDisabledRules } from './bias.ts'
+import { ChaosGenerator, inputsToHealAllFaults, MEMBERSHIP_CHAOS_WEIGHTS } from './chaos.ts'
+import { healClusterAttackSteps, knownBugAttack, isTxnReadingOldRevision } from './bug-attacks.ts'
 import { findRestoreMismatch, runBackupRestore } from './restore.ts'
 import { DiskTamperer } from './tampering.ts'
 import { InvariantMonitor } from './invariant-monitor.ts'
 import {
   minorVersionOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
   defaultPatchRelease,
 } from '../../model/releases/releases.ts'
 
@@ -36,7 +36,7 @@ export interface FuzzOptions {
   /** Sometimes restarts a member on the next minor release, so that the cluster runs mixed versions. */
   readonly upgrade?: boolean
   /** Runs every seed on this release, and mixes in the scenarios that triggered known etcd bugs. */
-  readonly release?: Release | null
+  readonly release?: EtcdRelease | null
   /** Stops at the first violation. Defaults to true if any Raft rule is off. */
   readonly stopsAtViolation?: boolean
   /** Avoids the transaction that triggers etcd issue 18667 in releases before 3.7. */
@@ -46,7 +46,7 @@ export interface FuzzOptions {
 export interface FuzzOutcome {
   readonly seed: number
   readonly events: number
-  readonly violations: readonly Violation[]
+  readonly violations: readonly InvariantViolation[]
   readonly converged: boolean
   /** Why the cluster did not converge, or '' if it did. */
   readonly divergence: string
@@ -66,10 +66,10 @@ const NO_LEADER = 'no leader'
  */
 export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
   const rng = Rng.fromSeed(seed).fork('swarm')
-  const bias = biasForRulesOff(options.rulesOff)
-  const drawn = options.config ?? randomConfig(rng)
+  const bias = fuzzBiasForDisabledRules(options.rulesOff)
+  const drawn = options.config ?? randomClusterConfig(rng)
   const config: ClusterConfig = {
-    ...(options.release == null ? drawn : withRelease(drawn, options.release)),
+    ...(options.release == null ? drawn : configWithRelease(drawn, options.release)),
     ...(options.config === null ? bias.config : {}),
     rulesOff: options.rulesOff,
   }
@@ -89,17 +89,19 @@ export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
     input.kind === 'restart' && next !== undefined && upgrades?.chance(1, 3) === true
       ? { ...input, release: next }
       : input
-  const weights = changes ? { ...bias.weights, ...MEMBER_WEIGHTS } : bias.weights
+  const weights = changes ? { ...bias.weights, ...MEMBERSHIP_CHAOS_WEIGHTS } : bias.weights
   const chaos = new ChaosGenerator(rng, weights, bias.maxGap)
   const stopsAtViolation = options.stopsAtViolation ?? options.rulesOff.length > 0
   for (let at = chaos.nextGap(); at < options.micros; at = sim.pos.at + chaos.nextGap()) {
     run.runTo(at)
     if (stopsAtViolation && watch.violations.length > 0) break
     if (bugAttackRng?.chance(1, 15) === true) {
-      run.runMoves(healAndSettleMoves(sim))
+      run.runMoves(healClusterAttackSteps(sim))
       const moves = knownBugAttack(bugAttackRng, sim) ?? []
       run.runMoves(
-        options.avoidTwoOutcomes === true ? moves.filter(({ input }) => !readsOldRevision(input)) : moves,
+        options.avoidTwoOutcomes === true
+          ? moves.filter(({ input }) => !isTxnReadingOldRevision(input))
+          : moves,
       )
       continue
     }
@@ -115,7 +117,7 @@ export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
     const starts = input.kind === 'restart' || input.kind === 'start'
     if (tampering === null || !starts || !sim.member(input.member).diskTampered) run.apply(input)
   }
-  for (const input of healingInputs(sim)) applyRepair(input)
+  for (const input of inputsToHealAllFaults(sim)) applyRepair(input)
   /**
    * Runs until the members converge or time runs out, and returns the remaining difference. `among` selects the members
    * that may be started.
@@ -182,7 +184,7 @@ class FuzzDriver {
   }
 
   /** Makes an attack's moves in order, and gives up if one times out. */
-  runMoves(moves: readonly AttackMove[]): void {
+  runMoves(moves: readonly FuzzAttackStep[]): void {
     const { sim, watch } = this
     for (const { isReady, timeout, input } of moves) {
       const giveUpAt = sim.pos.at + timeout
@@ -241,10 +243,10 @@ function hasStaleListenUrl(leader: SimMember | null, member: SimMember): boolean
 }
 
 /** Draws a random cluster size and settings. */
-export function randomConfig(rng: Rng): ClusterConfig {
+export function randomClusterConfig(rng: Rng): ClusterConfig {
   const members = rng.pick([3, 3, 3, 5, 5, 4, 1])
   return {
-    ...defaultConfig(members),
+    ...defaultClusterConfig(members),
     preVote: rng.chance(1, 2),
     checkQuorum: rng.chance(4, 5),
     strictReconfigCheck: rng.chance(1, 2),

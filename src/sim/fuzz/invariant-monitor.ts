@@ -1,6 +1,6 @@
-import { CHECKERS } from '../cluster/checkers/index.ts'
-import { CheckerSet } from '../cluster/checkers/checker-set.ts'
-import type { Violation } from '../cluster/checkers/checker.ts'
+import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
+import { InvariantCheckerSet } from '../cluster/checkers/checker-set.ts'
+import type { InvariantViolation } from '../cluster/checkers/checker.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { ClientHistory } from './client-history.ts'
 
@@ -8,8 +8,8 @@ const KEPT_EVENTS = 4096
 
 /** Runs all invariant checkers on a simulation as it advances. Records only the first violation of each invariant. */
 export class InvariantMonitor {
-  readonly violations: Violation[] = []
-  private readonly checkers = CheckerSet.of(CHECKERS)
+  readonly violations: InvariantViolation[] = []
+  private readonly checkers = InvariantCheckerSet.of(INVARIANT_CHECKERS)
   private seen: number
 
   /** Set `evictTrace` to drop old trace events, for runs that never look back. */

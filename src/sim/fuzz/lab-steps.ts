@@ -1,17 +1,17 @@
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
-import { Player } from '../cluster/player.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { MESSAGE_TYPES } from '../../model/pb/raftpb.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { TxnRequest } from '../../model/input/client-request.ts'
-import { formatRequest } from '../../model/input/command-text.ts'
-import { formatInputLine } from '../../model/input/input-line.ts'
-import type { Input, InputOf, Name } from '../../model/input/input.ts'
+import type { ClientTxnRequest } from '../../model/input/client-request.ts'
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatInputAsLabLine } from '../../model/input/input-line.ts'
+import type { Input, SimInputOfKind, Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 
 /** A lab-script line and the time at which it runs. */
-export interface LabStep {
+export interface TimedLabLine {
   readonly at: SimMicros
   readonly line: string
   /** The leader at that time, or null. */
@@ -21,9 +21,9 @@ export interface LabStep {
 /**
  * Converts a fuzz recording's inputs up to time `end` to lab-script lines. Omits inputs that lab script cannot express.
  */
-export function recordingToLabSteps(recording: Recording, end: SimMicros): readonly LabStep[] {
-  const player = Player.start(recording)
-  const steps: LabStep[] = []
+export function recordingToTimedLabLines(recording: Recording, end: SimMicros): readonly TimedLabLine[] {
+  const player = RecordingPlayer.start(recording)
+  const steps: TimedLabLine[] = []
   for (let next = player.nextPos(); next !== null && next.at <= end; next = player.nextPos()) {
     const leader = player.sim.leader()?.name ?? null
     const input = player.step()
@@ -33,12 +33,12 @@ export function recordingToLabSteps(recording: Recording, end: SimMicros): reado
   return steps.sort((a, b) => a.at - b.at)
 }
 
-type PartialStep = Partial<LabStep> & Pick<LabStep, 'line'>
+type PartialStep = Partial<TimedLabLine> & Pick<TimedLabLine, 'line'>
 
 /** Converts an input to a line. `sim` is the state right after the input. */
 function inputToStep(input: Input, sim: Simulation): PartialStep | null {
   if (input.kind === 'client') return { line: requestLine(input, sim) }
-  const line = formatInputLine(input)
+  const line = formatInputAsLabLine(input)
   return input.kind === 'drop' ? dropToStep(input.message, sim) : line === null ? null : { line }
 }
 
@@ -55,13 +55,13 @@ function dropToStep(message: number, sim: Simulation): PartialStep | null {
   return { at, line: `drop next ${type} from ${event.from} to ${event.to}` }
 }
 
-function requestLine({ client, request, to }: InputOf<'client'>, sim: Simulation): string {
+function requestLine({ client, request, to }: SimInputOfKind<'client'>, sim: Simulation): string {
   const urls = to.flatMap((name) => sim.member(name).identity.clientURLs.slice(0, 1))
   const own = `as ${client} etcdctl --endpoints=${urls.map(normalizeHostPort).join()}`
   if (request.verb === 'txn') return `printf '${txnInput(request)}' | ${own} txn &`
   const command = sim.members.reduce(
     (text, { id, name }) => text.replace(idToHex(id), `$${name}`),
-    formatRequest(request),
+    formatRequestAsEtcdctl(request),
   )
   return `${own} ${command} &`
 }
@@ -70,8 +70,8 @@ function requestLine({ client, request, to }: InputOf<'client'>, sim: Simulation
  * Formats a transaction as etcdctl input: three sections, each ending with an empty line. Supports only value compares,
  * like the fuzzer.
  */
-function txnInput({ compare, success, failure }: TxnRequest): string {
+function txnInput({ compare, success, failure }: ClientTxnRequest): string {
   const compares = compare.map(({ key, value }) => `value("${key}") = "${value}"`)
-  const parts = [compares, success.map(formatRequest), failure.map(formatRequest)]
+  const parts = [compares, success.map(formatRequestAsEtcdctl), failure.map(formatRequestAsEtcdctl)]
   return parts.map((lines) => [...lines, ''].join('\\n')).join('\\n') + '\\n'
 }

@@ -2,13 +2,13 @@ import { idToHex } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { type ClusterConfig, type SafetyRule, withRelease } from '../../model/recording/config.ts'
+import { type ClusterConfig, type SafetyRule, configWithRelease } from '../../model/recording/config.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
-import type { Release } from '../../model/releases/releases.ts'
-import { ChaosGenerator, CHAOS_WEIGHTS, healingInputs, MEMBER_WEIGHTS } from './chaos.ts'
-import { randomConfig } from './fuzz-run.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults, MEMBERSHIP_CHAOS_WEIGHTS } from './chaos.ts'
+import { randomClusterConfig } from './fuzz-run.ts'
 
 /** Weights for faults that destroy durable data, after which the invariants no longer apply. */
 const DAMAGE_WEIGHTS = { 'flip-byte': 2, 'bit-rot': 2, wipe: 4, 'copy-dir': 6, 'restore-dir': 6 } as const
@@ -22,17 +22,20 @@ export function randomRecording(
   seed: number,
   micros: SimMicros,
   rulesOff: readonly SafetyRule[] = [],
-  release: Release | null = null,
+  release: EtcdRelease | null = null,
 ): Recording {
   const rng = Rng.fromSeed(seed).fork('why')
-  const drawn = { ...randomConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
-  const config: ClusterConfig = { ...(release === null ? drawn : withRelease(drawn, release)), rulesOff }
+  const drawn = { ...randomClusterConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
+  const config: ClusterConfig = {
+    ...(release === null ? drawn : configWithRelease(drawn, release)),
+    rulesOff,
+  }
   const sim = Simulation.create(seed, config)
   const weights = {
     ...CHAOS_WEIGHTS,
     // `rareInput` generates the transactions instead.
     txn: 0,
-    ...(rng.chance(1, 2) ? MEMBER_WEIGHTS : {}),
+    ...(rng.chance(1, 2) ? MEMBERSHIP_CHAOS_WEIGHTS : {}),
     ...(rng.chance(1, 4) ? DAMAGE_WEIGHTS : {}),
   }
   const chaos = new ChaosGenerator(rng, weights, MAX_GAP)
@@ -52,7 +55,7 @@ export function randomRecording(
     if (input !== null) act(input)
   }
   runTo(micros)
-  for (const input of healingInputs(sim)) act(input)
+  for (const input of inputsToHealAllFaults(sim)) act(input)
   return { version: RECORDING_VERSION, seed, config, inputs }
 }
 

@@ -49,12 +49,12 @@ export function mergeFuzzReports(a: FuzzReport, b: FuzzReport): FuzzReport {
 }
 
 /** Returns true if the report has a violation, an unconverged run or a seed that hit etcd issue 18667. */
-export function hasFindings({ violations, unconverged, twoOutcomes }: FuzzReport): boolean {
+export function hasFuzzFindings({ violations, unconverged, twoOutcomes }: FuzzReport): boolean {
   return violations.length + unconverged.length + twoOutcomes.length > 0
 }
 
 /** Merges saved `swarm --json` reports. A file may contain several, one per line. */
-export function mergeReportFiles(
+export function mergeFuzzReportFiles(
   paths: readonly string[],
   read: (path: string) => Result<string>,
 ): Result<FuzzReport> {

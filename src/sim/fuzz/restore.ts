@@ -9,7 +9,7 @@ import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** The operations that the backup-and-restore scenario needs from a fuzz run. */
-export interface RestoreDriver {
+export interface BackupRestoreFuzzDriver {
   readonly sim: Simulation
   apply(input: Input): void
   runTo(at: SimMicros): void
@@ -25,7 +25,7 @@ const BACKUP_TIMEOUT: SimMicros = 5_000_000
  * Saves a backup, writes more, wipes all disks and restores every voter from the backup. Returns false if no backup
  * could be saved.
  */
-export function runBackupRestore(driver: RestoreDriver, rng: Rng): boolean {
+export function runBackupRestore(driver: BackupRestoreFuzzDriver, rng: Rng): boolean {
   const { sim } = driver
   const apply = (input: Input): void => driver.apply(input)
   const to = (at: SimMicros): void => driver.runTo(at)

@@ -1,21 +1,21 @@
-import { minimizeFailing } from '../../base/minimize-failing.ts'
-import { LabRunner } from '../script/lab-runner.ts'
-import type { Violation } from '../cluster/checkers/checker.ts'
+import { minimizeFailingList } from '../../base/minimize-failing.ts'
+import { LabScriptRunner } from '../script/lab-runner.ts'
+import type { InvariantViolation } from '../cluster/checkers/checker.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import { formatDuration } from '../../model/position-text.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
-import { validateConfig } from '../../model/recording/settings.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
+import { validateClusterConfig } from '../../model/recording/settings.ts'
 import { ClientHistory } from './client-history.ts'
 import { configToSetLines } from '../../model/recording/setting-lines.ts'
-import { recordingToLabSteps, type LabStep } from './lab-steps.ts'
+import { recordingToTimedLabLines, type TimedLabLine } from './lab-steps.ts'
 import { InvariantMonitor } from './invariant-monitor.ts'
 
 /** Config for a script that sets nothing itself, as in `run --script`. */
-const DEFAULT_CONFIG = defaultConfig(3)
+const DEFAULT_CONFIG = defaultClusterConfig(3)
 
 /** A lab script that violates an invariant, with its recording. */
 export interface FailingScript {
@@ -44,7 +44,7 @@ const UNITS: readonly SimMicros[] = [1_000_000, 100_000, 10_000, 1000]
  * Shrinks a failing recording to a minimal lab script that still violates the invariant, with waits rounded as far as
  * possible. Deterministic. Returns null if lab script cannot reproduce the violation.
  */
-export function shrinkToScript(
+export function shrinkFailureToLabScript(
   recording: Recording,
   claim: string,
   violatedAt: SimMicros,
@@ -52,7 +52,7 @@ export function shrinkToScript(
   const { seed, config } = recording
   const end = violatedAt + VIOLATION_SLACK
   const tryLines = (lines: Lines): FailingScript | null =>
-    playUntilViolation(seed, textOf(lines), claim, endOfInstant(2 * end))
+    playUntilViolation(seed, textOf(lines), claim, posAtEndOfInstant(2 * end))
   let played = 0
   const violates = (lines: Lines): boolean => {
     if (played > SHRINK_BUDGET) return false
@@ -61,7 +61,7 @@ export function shrinkToScript(
     return failing !== null
   }
   const settings = configToSetLines(config, DEFAULT_CONFIG).map((text) => ({ wait: 0, text }))
-  const steps = recordingToLabSteps(recording, violatedAt)
+  const steps = recordingToTimedLabLines(recording, violatedAt)
   const tails = TAILS.map((count) => suffixLines(steps, count, end))
   const found = [...tails, withWaits(steps, 0, end)].map((lines) => [...settings, ...lines]).find(violates)
   if (found === undefined) return null
@@ -75,7 +75,7 @@ export function playUntilViolation(
   claim: string,
   until: Pos,
 ): FailingScript | null {
-  const played = playScript(seed, script, claim, until)
+  const played = playCandidateScript(seed, script, claim, until)
   const violation = played?.violations.find((one) => one.claim === claim)
   return played === null || violation === undefined
     ? null
@@ -83,7 +83,7 @@ export function playUntilViolation(
 }
 
 interface ScriptResult {
-  readonly violations: readonly Violation[]
+  readonly violations: readonly InvariantViolation[]
   readonly recording: Recording
 }
 
@@ -91,15 +91,15 @@ interface ScriptResult {
  * Plays a script as `run --script` does, until it violates `claim` or reaches `until`. Returns null if the script is
  * invalid.
  */
-export function playScript(
+export function playCandidateScript(
   seed: number,
   script: string,
   claim: string | null,
   until: Pos,
 ): ScriptResult | null {
   const lines = parseLabScript(script)
-  const opening = parseScriptHeader(script, DEFAULT_CONFIG)
-  if (!lines.ok || !opening.ok || validateConfig(opening.value.config) !== null) return null
+  const opening = parseLabScriptHeader(script, DEFAULT_CONFIG)
+  if (!lines.ok || !opening.ok || validateClusterConfig(opening.value.config) !== null) return null
   const { config } = opening.value
   const sim = Simulation.create(seed, config)
   const history = new ClientHistory()
@@ -109,7 +109,7 @@ export function playScript(
     watch.observe(sim)
     if (watch.violations.some((one) => one.claim === claim)) Object.assign(end, sim.pos)
   }
-  const runner = new LabRunner(sim, check, end)
+  const runner = new LabScriptRunner(sim, check, end)
   runner.runScript(lines.value)
   const historyViolation = history.violation()
   const { inputs } = runner
@@ -120,7 +120,7 @@ export function playScript(
 }
 
 /** Builds a script that runs the last `count` steps on a new cluster with the same leader. */
-function suffixLines(steps: readonly LabStep[], count: number, end: SimMicros): Lines {
+function suffixLines(steps: readonly TimedLabLine[], count: number, end: SimMicros): Lines {
   const [first, ...others] = steps.slice(-count)
   if (first === undefined) return []
   const transfer = first.leader === null ? '' : `transfer ${first.leader}`
@@ -132,7 +132,7 @@ function suffixLines(steps: readonly LabStep[], count: number, end: SimMicros): 
 }
 
 /** Converts steps to lines with waits, counting from `start` and adding a final wait until `end`. */
-function withWaits(steps: readonly LabStep[], start: SimMicros, end: SimMicros): Lines {
+function withWaits(steps: readonly TimedLabLine[], start: SimMicros, end: SimMicros): Lines {
   const times = [start, ...steps.map(({ at }) => at)]
   return [...steps, { at: end, line: '' }].map(({ at, line }, i) => ({
     wait: Math.max(0, at - (times[i] ?? at)),
@@ -165,7 +165,7 @@ function removeLines(lines: Lines, violates: (lines: Lines) => boolean): Lines {
     return result
   }
   return only(
-    minimizeFailing(
+    minimizeFailingList(
       lines.filter(({ text }) => text !== ''),
       (some) => violates(only(some)),
     ),

@@ -2,7 +2,7 @@ import type { Rng } from '../../base/rng.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import type { MemberRequest } from '../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { findIdleClient } from './chaos.ts'
 
@@ -62,7 +62,7 @@ function nextReplacementInput(
   )
   if (leader === null || client === null || isChangePending) return null
   const peerURLs = sim.config.initialCluster.find((one) => one.name === name)?.peerURLs ?? []
-  const request: MemberRequest =
+  const request: MembershipRequest =
     membershipStatus === 'removed'
       ? { verb: 'member-add', name, peerURLs, learner: false }
       : { verb: 'member-remove', id: idToHex(id) }

@@ -1,12 +1,12 @@
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
-import { readsOldRevision } from './bug-attacks.ts'
+import { isTxnReadingOldRevision } from './bug-attacks.ts'
 import type { FuzzOutcome } from './fuzz-run.ts'
 
 /**
  * Returns true if a run's first violation is *One transaction, two outcomes* (etcd issue 18667, unfixed before 3.7):
  * after such a transaction, one entry left members at different revisions. Any later violations are just consequences.
  */
-export function hitTwoOutcomesBug({
+export function hitTxnDivergenceBug({
   violations: [first],
   recording: { config, inputs },
 }: FuzzOutcome): boolean {
@@ -14,6 +14,6 @@ export function hitTwoOutcomesBug({
     first?.claim === 'state-machine-safety' &&
     config.rulesOff.length === 0 &&
     getReleaseBehavior(config.release).has('txn-drops-reads') &&
-    inputs.some(({ pos, input }) => pos.at < first.at && readsOldRevision(input))
+    inputs.some(({ pos, input }) => pos.at < first.at && isTxnReadingOldRevision(input))
   )
 }

@@ -1,16 +1,21 @@
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import {
-  callOne,
-  waitForEvent,
-  openStream,
+  callRpc,
+  waitForStreamOrStdin,
+  openRpcStream,
   type RpcCall,
   type CommandShell,
-  type RunningCommand,
+  type CommandCoroutine,
 } from '../../etcd/etcdctl/program.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { gatewayResponseJson, gatewayErrorJson } from './response-json.ts'
-import { handleProbe } from './probes.ts'
-import { InvalidBodyError, NonUtf8Error, parseGatewayRequest, STREAMING_ROUTES } from './parse-request.ts'
+import { handleHttpProbe } from './probes.ts'
+import {
+  InvalidBodyError,
+  NonUtf8Error,
+  parseGatewayRequest,
+  GATEWAY_STREAMING_PATHS,
+} from './parse-request.ts'
 
 interface CurlArgs {
   readonly url: string
@@ -29,8 +34,8 @@ const TIMEOUT = 60_000_000
  * Returns a simulated `curl` for the cluster. `onUnsupported` is called with any flag, path or host that is not
  * simulated.
  */
-export function createCurl(sim: Simulation, onUnsupported: (what: string) => void) {
-  return function* (argv: readonly string[], shell: CommandShell): RunningCommand {
+export function createSimulatedCurl(sim: Simulation, onUnsupported: (what: string) => void) {
+  return function* (argv: readonly string[], shell: CommandShell): CommandCoroutine {
     const unsupported = (what: string): number => {
       onUnsupported(`curl ${what}`)
       return EXIT_USAGE
@@ -54,7 +59,7 @@ export function createCurl(sim: Simulation, onUnsupported: (what: string) => voi
     const route = /^\/v3(?:beta)?\/(.*)/.exec(path)?.[1]
     if (route === undefined) {
       if (/^\/(v2|debug|config)\b/.test(path)) return unsupported(path)
-      shell.out(yield* handleProbe(sim, member, address, path, query))
+      shell.out(yield* handleHttpProbe(sim, member, address, path, query))
       return 0
     }
     if ((line.method ?? (line.body === null ? 'GET' : 'POST')) !== 'POST')
@@ -75,18 +80,18 @@ export function createCurl(sim: Simulation, onUnsupported: (what: string) => voi
   }
 }
 
-function* callGateway(route: string, call: RpcCall, shell: CommandShell): RunningCommand {
+function* callGateway(route: string, call: RpcCall, shell: CommandShell): CommandCoroutine {
   if (call.request.verb !== 'watch') {
-    const reply = yield* callOne(call)
+    const reply = yield* callRpc(call)
     if (!reply.ok) shell.out(gatewayErrorJson(reply.error, shell.release))
-    else if (STREAMING_ROUTES.includes(route))
+    else if (GATEWAY_STREAMING_PATHS.includes(route))
       shell.out(`{"result":${gatewayResponseJson(reply.response, shell.release)}}\n`)
     else shell.out(gatewayResponseJson(reply.response, shell.release))
     return 0
   }
-  yield* openStream(call)
+  yield* openRpcStream(call)
   for (;;) {
-    const next = yield* waitForEvent(false)
+    const next = yield* waitForStreamOrStdin(false)
     if (next.kind === 'end') return 0
     if (next.kind === 'item') shell.out(`{"result":${gatewayResponseJson(next.response, shell.release)}}\n`)
   }

@@ -6,11 +6,11 @@ import type {
   ClientRequest,
   DelRequest,
   GetRequest,
-  KeySpan,
+  KeyRangeOption,
   ClientPutRequest,
   TxnCompare,
   TxnOp,
-  TxnRequest,
+  ClientTxnRequest,
 } from '../../model/input/client-request.ts'
 
 /**
@@ -25,7 +25,7 @@ export class InvalidBodyError extends Error {}
 export class NonUtf8Error extends Error {}
 
 /** Gateway routes with streaming responses, each printed as one `{"result":…}` line. */
-export const STREAMING_ROUTES = ['watch', 'lease/keepalive']
+export const GATEWAY_STREAMING_PATHS = ['watch', 'lease/keepalive']
 
 /**
  * Parses the JSON body of a POST to `/v3/<route>`. Returns null for an unsupported route. Throws `InvalidBodyError` or
@@ -106,7 +106,7 @@ class JsonMessage {
     return names.find((one) => one === text) ?? names[Number(text)] ?? this.throwInvalid(name)
   }
 
-  get keys(): { readonly key: string; readonly span?: KeySpan } {
+  get keys(): { readonly key: string; readonly span?: KeyRangeOption } {
     const [key, end] = [this.bytes('key'), this.bytes('range_end')]
     return end === '' ? { key } : { key, span: end === '\0' ? { kind: 'from-key' } : { kind: 'to', end } }
   }
@@ -168,7 +168,7 @@ function compare(m: JsonMessage): TxnCompare {
   return { target, ...m.keys, result: m.oneOf('result', ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']), value }
 }
 
-function txn(m: JsonMessage): TxnRequest {
+function txn(m: JsonMessage): ClientTxnRequest {
   const each = <T>(name: string, read: (one: JsonMessage) => T): T[] =>
     m.list(name).map((one) => read(new JsonMessage(one)))
   return {

@@ -2,23 +2,23 @@ import { expect, test } from 'vitest'
 
 import { ID_NONE } from '../../base/id64.ts'
 import type { CommandShell } from '../../etcd/etcdctl/program.ts'
-import { playScript } from '../../../tests/support/play.ts'
+import { playLabScript } from '../../../tests/support/play.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { createCurl } from './curl.ts'
-import { handleProbe } from './probes.ts'
+import { createSimulatedCurl } from './curl.ts'
+import { handleHttpProbe } from './probes.ts'
 
 /** Returns a probe's response body, or its read request if it needs one. */
 const first = (sim: Simulation, name: string, path: string) =>
-  handleProbe(sim, sim.member(name), '127.0.0.1:2379', path, '').next().value
+  handleHttpProbe(sim, sim.member(name), '127.0.0.1:2379', path, '').next().value
 
 test('/health uses the server’s view of the leader, not the Raft node’s', () => {
-  const { sim } = playScript('set release=3.7\nwait until healthy')
+  const { sim } = playLabScript('set release=3.7\nwait until healthy')
   sim.member('n1').server!.lead = ID_NONE
   expect(first(sim, 'n1', '/health')).toBe('{"health":"false","reason":"RAFT NO LEADER"}\n')
 })
 
 test.each(['3.5', '3.7'])('a %s learner that has not learned of its promotion is not ready', (release) => {
-  const { sim } = playScript(`set release=${release}
+  const { sim } = playLabScript(`set release=${release}
 wait until healthy
 wait 6s
 etcdctl member add n4 --learner --peer-urls=http://127.0.0.1:42380
@@ -36,7 +36,7 @@ etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
 })
 
 test.each(['abc.7', 'Bearer abc.7'])('the gateway finds the token in "Authorization: %s"', (header) => {
-  const { sim } = playScript('wait until healthy')
+  const { sim } = playLabScript('wait until healthy')
   const line = [
     'curl',
     'localhost:2379/v3/kv/range',
@@ -45,6 +45,6 @@ test.each(['abc.7', 'Bearer abc.7'])('the gateway finds the token in "Authorizat
     '-d',
     '{"key":"YQ=="}',
   ]
-  const call = createCurl(sim, () => undefined)(line, {} as CommandShell).next().value
+  const call = createSimulatedCurl(sim, () => undefined)(line, {} as CommandShell).next().value
   expect(JSON.stringify(call)).toContain('"token":"abc.7"')
 })

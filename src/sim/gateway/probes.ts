@@ -1,25 +1,25 @@
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import { callOne, type CommandEffect, type EffectResult } from '../../etcd/etcdctl/program.ts'
+import { callRpc, type CommandIoRequest, type CommandIoResult } from '../../etcd/etcdctl/program.ts'
 import { formatMetrics } from '../../model/metrics/format-metrics.ts'
 import type { MetricFamilyName } from '../../model/metrics/families.ts'
 import { MetricsCollector } from '../../model/metrics/metrics-collector.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import { compareReleases, minorVersionOf } from '../../model/releases/release-name.ts'
-import { valueForRelease, type Release } from '../../model/releases/releases.ts'
+import { valueForRelease, type EtcdRelease } from '../../model/releases/releases.ts'
 import { reportedStorageVersion } from '../../etcd/server/storage/storage-version.ts'
 import type { SimMember } from '../cluster/member.ts'
 import { canReach } from '../cluster/members.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
-type RpcGenerator<T> = Generator<CommandEffect, T, EffectResult>
+type RpcGenerator<T> = Generator<CommandIoRequest, T, CommandIoResult>
 
 /** The patch releases that introduced `/livez` and `/readyz`. */
-const PROBES_SINCE: Partial<Record<string, Release>> = { '3.4': '3.4.29', '3.5': '3.5.11' }
+const PROBES_SINCE: Partial<Record<string, EtcdRelease>> = { '3.4': '3.4.29', '3.5': '3.5.11' }
 
 /**
  * Handles a GET for /health, /livez, /readyz, /version or /metrics on a running member, and returns the response body.
  */
-export function* handleProbe(
+export function* handleHttpProbe(
   sim: Simulation,
   member: SimMember,
   address: string,
@@ -39,7 +39,7 @@ export function* handleProbe(
     // for it.
     const endpoint = isLearner && !serializable ? reachableLeaderAddress(sim, member) : address
     if (endpoint === null) return 'context deadline exceeded'
-    const reply = yield* callOne({
+    const reply = yield* callRpc({
       request: { verb: 'get', key: 'health', serializable },
       endpoints: [endpoint],
       timeoutMicros: member.clock.toSimDuration(serverRequestTimeout(sim.config)),

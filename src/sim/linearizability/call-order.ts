@@ -1,6 +1,6 @@
 import { defined } from '../../base/assert.ts'
-import { isWrite, type Operation } from './operation.ts'
-import { RemainingOperations } from './remaining-operations.ts'
+import { isWriteOperation, type HistoryOperation } from './operation.ts'
+import { UnlinearizedOperationCounts } from './remaining-operations.ts'
 
 const HEAD = 0
 
@@ -8,12 +8,12 @@ const HEAD = 0
  * The call and response events of a history in time order, as a linked list from which the search removes and restores
  * operations. Event 2i+1 is the call of operation i, and 2i+2 is its response.
  */
-export class CallOrder {
+export class HistoryEventLinkedList {
   /** Indexes of the operations linearized so far, in order. */
   readonly done: number[] = []
   /** Counts for the operations that are not linearized yet. */
-  readonly remaining: RemainingOperations
-  private readonly operations: readonly Operation[]
+  readonly remaining: UnlinearizedOperationCounts
+  private readonly operations: readonly HistoryOperation[]
   private readonly next: Int32Array
   private readonly previous: Int32Array
   /** Equivalence keys for operations without a response: equal if they have the same effect. */
@@ -23,8 +23,8 @@ export class CallOrder {
   private readonly bits: readonly bigint[]
   private responsesLeft: number
 
-  constructor(operations: readonly Operation[]) {
-    this.operations = operations.filter((one) => one.end !== null || isWrite(one))
+  constructor(operations: readonly HistoryOperation[]) {
+    this.operations = operations.filter((one) => one.end !== null || isWriteOperation(one))
     this.kinds = this.operations.map(({ end, found, missed, wrote, added, version }) =>
       end === null ? JSON.stringify({ found, missed, wrote, added, version }) : '',
     )
@@ -34,7 +34,7 @@ export class CallOrder {
       bit <<= 1n
       return bit
     })
-    this.remaining = new RemainingOperations(this.operations)
+    this.remaining = new UnlinearizedOperationCounts(this.operations)
     this.responsesLeft = this.operations.filter(({ end }) => end !== null).length
     const events: { readonly event: number; readonly at: number }[] = []
     for (const [index, { call, end }] of this.operations.entries()) {
@@ -59,15 +59,15 @@ export class CallOrder {
     return this.responsesLeft === 0
   }
 
-  at(index: number): Operation {
-    return this.operations[index] as Operation
+  at(index: number): HistoryOperation {
+    return this.operations[index] as HistoryOperation
   }
 
   kindOf(index: number): string {
     return this.kinds[index] as string
   }
 
-  order(): readonly Operation[] {
+  order(): readonly HistoryOperation[] {
     return this.done.map((index) => this.at(index))
   }
 
@@ -91,7 +91,7 @@ export class CallOrder {
    * Linearizes every open, completed operation that `fits` accepts. It must accept only operations that leave the state
    * unchanged.
    */
-  takeAll(fits: (operation: Operation) => boolean): void {
+  takeAll(fits: (operation: HistoryOperation) => boolean): void {
     for (let event = this.after(HEAD); event % 2 === 1; event = this.after(event)) {
       const index = (event - 1) / 2
       const operation = this.at(index)
@@ -103,7 +103,7 @@ export class CallOrder {
    * Returns true if the next completed read can still see its value once operation `index` has left the key at `value`.
    */
   canSatisfyNextRead(value: string | null, index: number): boolean {
-    const writes: Operation[] = []
+    const writes: HistoryOperation[] = []
     for (let event = this.after(HEAD); event !== HEAD; event = this.after(event)) {
       const other = (event - 1) >> 1
       if (other === index) continue

@@ -3,14 +3,19 @@ import { describe, expect, test } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
 import { checkLinearizability } from './check-linearizability.ts'
-import { applyOperation, ABSENT_KEY, type KeyState, type Operation } from './operation.ts'
-import { findWriteSources } from './sources.ts'
+import {
+  applyOperationToKeyState,
+  ABSENT_KEY_STATE,
+  type ModelKeyState,
+  type HistoryOperation,
+} from './operation.ts'
+import { findObservableWrites } from './sources.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
-type Facts = Partial<Operation>
+type Facts = Partial<HistoryOperation>
 
 /** Builds an operation that lasts from `call` to `end`. A null `end` means it got no response. */
-function op(call: number, end: number | null, facts: Facts): Operation {
+function op(call: number, end: number | null, facts: Facts): HistoryOperation {
   return { client: 'c', key: 'k', what: '', call, end, ...facts }
 }
 
@@ -92,9 +97,9 @@ describe('compared with a brute-force search,', () => {
           false,
         )
         expect(
-          order.reduce<KeyState | null>(
-            (state, one) => state && applyOperation(state, one, countsVersions),
-            ABSENT_KEY,
+          order.reduce<ModelKeyState | null>(
+            (state, one) => state && applyOperationToKeyState(state, one, countsVersions),
+            ABSENT_KEY_STATE,
           ),
         ).not.toBeNull()
       }),
@@ -108,7 +113,7 @@ describe('compared with a brute-force search,', () => {
       fc.property(some, ([history, chosen]) => {
         fc.pre(hasOrder(history, false))
         const operations = history.toSorted((a, b) => a.call - b.call)
-        const { byOperation } = findWriteSources(operations)
+        const { byOperation } = findObservableWrites(operations)
         const left = new Set(operations.filter((_, i) => chosen[i]))
         for (const one of left) for (const source of byOperation.get(one) ?? []) left.add(source)
         expect(hasOrder([...left], false)).toBe(true)
@@ -127,13 +132,13 @@ test('10,000 operations from ten clients are checked in a few dozen steps each',
   expect(checkLinearizability(wrong, 640_000)).toMatchObject({ verdict: 'illegal', smallest: { length: 3 } })
 })
 
-function hasOrder(history: readonly Operation[], countsVersions: boolean): boolean {
-  const canComplete = (left: readonly Operation[], state: KeyState): boolean => {
+function hasOrder(history: readonly HistoryOperation[], countsVersions: boolean): boolean {
+  const canComplete = (left: readonly HistoryOperation[], state: ModelKeyState): boolean => {
     const firstEnd = Math.min(...left.map(({ end }) => end ?? Infinity))
     return (
       firstEnd === Infinity ||
       left.some((one) => {
-        const next = one.call > firstEnd ? null : applyOperation(state, one, countsVersions)
+        const next = one.call > firstEnd ? null : applyOperationToKeyState(state, one, countsVersions)
         return (
           next !== null &&
           canComplete(
@@ -144,14 +149,14 @@ function hasOrder(history: readonly Operation[], countsVersions: boolean): boole
       })
     )
   }
-  return canComplete(history, ABSENT_KEY)
+  return canComplete(history, ABSENT_KEY_STATE)
 }
 
 /**
  * Simulates a history on a correct register: each client sends its next request soon after a response, and one response
  * in 50 is lost.
  */
-function simulatedHistory(count: number, clients: number): readonly Operation[] {
+function simulatedHistory(count: number, clients: number): readonly HistoryOperation[] {
   const rng = Rng.fromSeed(1)
   const calls = Array.from({ length: count }, (_, i) => ({ client: i % clients, value: `v${i}` }))
   const free = Array.from({ length: clients }, () => 0)

@@ -1,13 +1,13 @@
-import type { Operation } from './operation.ts'
+import type { HistoryOperation } from './operation.ts'
 import { findLinearization } from './search.ts'
 import { findImpossibleRead, findLocalCounterexample, minimizeCounterexample } from './counterexample.ts'
-import { findWriteSources } from './sources.ts'
+import { findObservableWrites } from './sources.ts'
 
 export type LinearizabilityResult =
   /** The history is linearizable; `order` is a sequential order that produces the same responses. */
-  | { readonly verdict: 'linearizable'; readonly order: readonly Operation[] }
+  | { readonly verdict: 'linearizable'; readonly order: readonly HistoryOperation[] }
   /** The history is not linearizable; `smallest` is a minimal counterexample. */
-  | { readonly verdict: 'illegal'; readonly smallest: readonly Operation[] }
+  | { readonly verdict: 'illegal'; readonly smallest: readonly HistoryOperation[] }
   /** The search ran out of budget. */
   | { readonly verdict: 'unknown' }
 
@@ -21,10 +21,10 @@ const INITIAL_STEPS_PER_OPERATION = 64
  * its call and its response, gives the same responses. `steps` is the search budget per key.
  */
 export function checkLinearizability(
-  history: readonly Operation[],
+  history: readonly HistoryOperation[],
   steps = MAX_STEPS,
 ): LinearizabilityResult {
-  const placed: { readonly operation: Operation; readonly at: number }[] = []
+  const placed: { readonly operation: HistoryOperation; readonly at: number }[] = []
   let isUnknown = false
   // Linearizability is local, so each key is checked separately (Herlihy and Wing, 1990).
   for (const operations of groupByKey(history)) {
@@ -47,8 +47,8 @@ export function checkLinearizability(
   }
 }
 
-function checkKey(operations: readonly Operation[], steps: number): LinearizabilityResult {
-  const sources = findWriteSources(operations)
+function checkKey(operations: readonly HistoryOperation[], steps: number): LinearizabilityResult {
+  const sources = findObservableWrites(operations)
   const around = findImpossibleRead(sources)
   if (around !== null) return { verdict: 'illegal', smallest: around }
   const countsVersions = operations.some(({ version }) => version !== undefined)
@@ -62,8 +62,8 @@ function checkKey(operations: readonly Operation[], steps: number): Linearizabil
   return { verdict: 'illegal', smallest: minimizeCounterexample(operations, sources, { left: steps }) }
 }
 
-function groupByKey(history: readonly Operation[]): Iterable<readonly Operation[]> {
-  const keys = new Map<string, Operation[]>()
+function groupByKey(history: readonly HistoryOperation[]): Iterable<readonly HistoryOperation[]> {
+  const keys = new Map<string, HistoryOperation[]>()
   for (const operation of history.toSorted((a, b) => a.call - b.call)) {
     const others = keys.get(operation.key)
     if (others === undefined) keys.set(operation.key, [operation])

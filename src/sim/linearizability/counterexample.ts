@@ -1,7 +1,7 @@
-import { minimizeFailing } from '../../base/minimize-failing.ts'
-import { isWrite, type Operation } from './operation.ts'
-import { findLinearization, type SearchBudget } from './search.ts'
-import type { WriteSources } from './sources.ts'
+import { minimizeFailingList } from '../../base/minimize-failing.ts'
+import { isWriteOperation, type HistoryOperation } from './operation.ts'
+import { findLinearization, type LinearizationStepBudget } from './search.ts'
+import type { ObservableWritesByOperation } from './sources.ts'
 
 /** Initial window size in operations, and the factor by which it grows. */
 const WINDOW = 16
@@ -9,7 +9,7 @@ const WINDOW = 16
 const WINDOW_STEPS = 50_000
 
 /** Returns a counterexample built around a read of a value that no write could have left, or null if there is none. */
-export function findImpossibleRead(sources: WriteSources): readonly Operation[] | null {
+export function findImpossibleRead(sources: ObservableWritesByOperation): readonly HistoryOperation[] | null {
   const budget = { left: WINDOW_STEPS }
   for (const one of sources.impossible) {
     const part = withSources([one], sources)
@@ -23,10 +23,10 @@ export function findImpossibleRead(sources: WriteSources): readonly Operation[] 
  * it finds none within the budget.
  */
 export function findLocalCounterexample(
-  operations: readonly Operation[],
-  sources: WriteSources,
-  budget: SearchBudget,
-): readonly Operation[] | null {
+  operations: readonly HistoryOperation[],
+  sources: ObservableWritesByOperation,
+  budget: LinearizationStepBudget,
+): readonly HistoryOperation[] | null {
   for (let size = WINDOW; size < operations.length; size *= WINDOW) {
     for (let from = 0; from < operations.length && budget.left > 0; from += size / 2) {
       const part = withSources(operations.slice(from, from + size), sources)
@@ -41,22 +41,26 @@ export function findLocalCounterexample(
  * observed.
  */
 export function minimizeCounterexample(
-  operations: readonly Operation[],
-  sources: WriteSources,
-  budget: SearchBudget,
-): readonly Operation[] {
+  operations: readonly HistoryOperation[],
+  sources: ObservableWritesByOperation,
+  budget: LinearizationStepBudget,
+): readonly HistoryOperation[] {
   const showsWithoutVersions = isIllegal(operations, false, budget)
   // A version counts all earlier writes, so none can be removed.
-  const supported = (some: readonly Operation[]): readonly Operation[] =>
+  const supported = (some: readonly HistoryOperation[]): readonly HistoryOperation[] =>
     showsWithoutVersions
       ? filterSupported(some, sources)
-      : operations.filter((one) => isWrite(one) || some.includes(one))
+      : operations.filter((one) => isWriteOperation(one) || some.includes(one))
   return supported(
-    minimizeFailing(operations, (some) => isIllegal(supported(some), !showsWithoutVersions, budget)),
+    minimizeFailingList(operations, (some) => isIllegal(supported(some), !showsWithoutVersions, budget)),
   )
 }
 
-function isIllegal(operations: readonly Operation[], countsVersions: boolean, budget: SearchBudget): boolean {
+function isIllegal(
+  operations: readonly HistoryOperation[],
+  countsVersions: boolean,
+  budget: LinearizationStepBudget,
+): boolean {
   const limit = Math.min(WINDOW_STEPS, budget.left)
   const own = { left: limit }
   const { verdict } = findLinearization(operations, countsVersions, own)
@@ -64,7 +68,10 @@ function isIllegal(operations: readonly Operation[], countsVersions: boolean, bu
   return verdict === 'illegal'
 }
 
-function withSources(some: readonly Operation[], sources: WriteSources): readonly Operation[] {
+function withSources(
+  some: readonly HistoryOperation[],
+  sources: ObservableWritesByOperation,
+): readonly HistoryOperation[] {
   const all = new Set(some)
   // Iterating a Set also visits elements added during the loop, so this computes the transitive closure.
   for (const one of all) for (const source of sources.byOperation.get(one) ?? []) all.add(source)
@@ -72,7 +79,10 @@ function withSources(some: readonly Operation[], sources: WriteSources): readonl
 }
 
 /** Returns the operations whose sources are all in the list too. */
-function filterSupported(some: readonly Operation[], sources: WriteSources): readonly Operation[] {
+function filterSupported(
+  some: readonly HistoryOperation[],
+  sources: ObservableWritesByOperation,
+): readonly HistoryOperation[] {
   const left = new Set(some)
   for (let before = -1; before !== left.size;) {
     before = left.size

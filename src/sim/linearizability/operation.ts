@@ -2,7 +2,7 @@
  * One client operation on one key, with what its response reveals about the value. A register is a key that is never
  * deleted. Times come from any clock that the clients share; operations that touch at one instant are concurrent.
  */
-export interface Operation {
+export interface HistoryOperation {
   readonly client: string
   readonly key: string
   readonly call: number
@@ -26,14 +26,14 @@ export interface Operation {
 }
 
 /** The state of a key at one point. `version` stays 0 if the history has no versions. */
-export interface KeyState {
+export interface ModelKeyState {
   readonly value: string | null
   readonly version: number
 }
 
-export const ABSENT_KEY: KeyState = { value: null, version: 0 }
+export const ABSENT_KEY_STATE: ModelKeyState = { value: null, version: 0 }
 
-export function isWrite({ wrote, added }: Operation): boolean {
+export function isWriteOperation({ wrote, added }: HistoryOperation): boolean {
   return wrote !== undefined || added !== undefined
 }
 
@@ -41,17 +41,17 @@ export function isWrite({ wrote, added }: Operation): boolean {
  * Returns the key's state after an operation (the same object if unchanged), or null if the operation's response is
  * impossible in this state.
  */
-export function applyOperation(
-  state: KeyState,
-  operation: Operation,
+export function applyOperationToKeyState(
+  state: ModelKeyState,
+  operation: HistoryOperation,
   countsVersions: boolean,
-): KeyState | null {
+): ModelKeyState | null {
   const { found, missed, wrote, added, version } = operation
   if (found !== undefined && found !== state.value) return null
   if (missed !== undefined && missed === state.value) return null
   const value = wrote !== undefined ? wrote : added === undefined ? state.value : (state.value ?? '') + added
   const written = wrote === null ? 0 : state.version + 1
-  const now = countsVersions && isWrite(operation) ? written : state.version
+  const now = countsVersions && isWriteOperation(operation) ? written : state.version
   if (countsVersions && version !== undefined && version !== now) return null
   return value === state.value && now === state.version ? state : { value, version: now }
 }

@@ -1,4 +1,4 @@
-import type { Operation } from './operation.ts'
+import type { HistoryOperation } from './operation.ts'
 
 /** Numbers of remaining operations that involve one value. */
 interface ValueCounts {
@@ -12,18 +12,18 @@ interface ValueCounts {
 }
 
 /** Per-value counts of the operations not yet linearized, used to prune search branches that cannot succeed. */
-export class RemainingOperations {
+export class UnlinearizedOperationCounts {
   private readonly counts = new Map<string | null, ValueCounts>()
   /** True if the history has appends, in which case written values say little about the values read. */
   private readonly hasAppends: boolean
 
-  constructor(operations: readonly Operation[]) {
+  constructor(operations: readonly HistoryOperation[]) {
     this.hasAppends = operations.some(({ added }) => added !== undefined)
     for (const operation of operations) this.count(operation, 1)
   }
 
   /** Adds an operation to the counts (`by` = 1) or removes it (`by` = -1). */
-  count({ end, found, missed, wrote }: Operation, by: number): void {
+  count({ end, found, missed, wrote }: HistoryOperation, by: number): void {
     if (found !== undefined) this.countsFor(found)[end === null ? 'hopes' : 'looks'] += by
     if (missed !== undefined && end !== null) this.countsFor(missed).misses += by
     if (wrote !== undefined) this.countsFor(wrote).writes += by
@@ -33,14 +33,14 @@ export class RemainingOperations {
    * Returns true if `operation` would overwrite a value that a remaining operation must read and no remaining write
    * restores.
    */
-  wouldLoseValue(value: string | null, { end, found }: Operation): boolean {
+  wouldLoseValue(value: string | null, { end, found }: HistoryOperation): boolean {
     const count = this.counts.get(value)
     const own = end !== null && found === value ? 1 : 0
     return !this.hasAppends && count !== undefined && count.writes === 0 && count.looks > own
   }
 
   /** Returns true if no remaining operation reads or compares the value that this one writes. */
-  isUnobserved({ wrote }: Operation): boolean {
+  isUnobserved({ wrote }: HistoryOperation): boolean {
     if (wrote === undefined || this.hasAppends) return false
     const count = this.counts.get(wrote)
     return count === undefined || count.looks + count.hopes + count.misses === 0

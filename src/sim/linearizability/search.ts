@@ -1,18 +1,24 @@
 import { defined } from '../../base/assert.ts'
-import { applyOperation, isWrite, ABSENT_KEY, type KeyState, type Operation } from './operation.ts'
-import { CallOrder } from './call-order.ts'
+import {
+  applyOperationToKeyState,
+  isWriteOperation,
+  ABSENT_KEY_STATE,
+  type ModelKeyState,
+  type HistoryOperation,
+} from './operation.ts'
+import { HistoryEventLinkedList } from './call-order.ts'
 
 /**
  * Remaining search steps; each trial of an operation against a state costs one. Not time-based, so results are
  * deterministic.
  */
-export interface SearchBudget {
+export interface LinearizationStepBudget {
   left: number
 }
 
-export type SearchResult =
+export type LinearizationSearchResult =
   /** `order` is a sequential order that produces all the observed responses. */
-  | { readonly verdict: 'linearizable'; readonly order: readonly Operation[] }
+  | { readonly verdict: 'linearizable'; readonly order: readonly HistoryOperation[] }
   | { readonly verdict: 'illegal' }
   | { readonly verdict: 'unknown' }
 
@@ -25,9 +31,9 @@ interface ChoicePoint {
 
 interface Choice {
   readonly index: number
-  readonly next: KeyState
+  readonly next: ModelKeyState
   /** For an operation without a response, the state had it not taken effect. Otherwise null. */
-  readonly without: KeyState | null
+  readonly without: ModelKeyState | null
 }
 
 /**
@@ -35,23 +41,23 @@ interface Choice {
  * observed response. Uses the Wing and Gong algorithm with Lowe's memoization (Testing for linearizability, 2017).
  */
 export function findLinearization(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   countsVersions: boolean,
-  budget: SearchBudget,
-): SearchResult {
-  const timeline = new CallOrder(operations)
-  const step = (state: KeyState, operation: Operation): KeyState | null => {
+  budget: LinearizationStepBudget,
+): LinearizationSearchResult {
+  const timeline = new HistoryEventLinkedList(operations)
+  const step = (state: ModelKeyState, operation: HistoryOperation): ModelKeyState | null => {
     budget.left--
-    return applyOperation(state, operation, countsVersions)
+    return applyOperationToKeyState(state, operation, countsVersions)
   }
   const tried = new Map<string, bigint[]>()
   const forks: ChoicePoint[] = []
-  let state = ABSENT_KEY
-  let without: KeyState | null = null
+  let state = ABSENT_KEY_STATE
+  let without: ModelKeyState | null = null
   for (;;) {
     if (budget.left <= 0) return { verdict: 'unknown' }
     const count = timeline.done.length
-    timeline.takeAll((operation) => !isWrite(operation) && step(state, operation) === state)
+    timeline.takeAll((operation) => !isWriteOperation(operation) && step(state, operation) === state)
     if (timeline.done.length > count) without = null
     if (timeline.isEmpty) return { verdict: 'linearizable', order: timeline.order() }
     const key = `${timeline.openKey()} ${state.version}${state.value === null ? '' : `=${state.value}`}`
@@ -85,11 +91,11 @@ export function findLinearization(
  * the last write).
  */
 function choicesAt(
-  timeline: CallOrder,
-  state: KeyState,
-  without: KeyState | null,
+  timeline: HistoryEventLinkedList,
+  state: ModelKeyState,
+  without: ModelKeyState | null,
   countsVersions: boolean,
-  step: (state: KeyState, operation: Operation) => KeyState | null,
+  step: (state: ModelKeyState, operation: HistoryOperation) => ModelKeyState | null,
 ): readonly Choice[] {
   const answered: Choice[] = []
   const unanswered: Choice[] = []

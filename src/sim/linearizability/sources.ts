@@ -1,33 +1,33 @@
-import { isWrite, type Operation } from './operation.ts'
+import { isWriteOperation, type HistoryOperation } from './operation.ts'
 
 /** For each operation, the writes it may have observed, which a counterexample must include along with it. */
-export interface WriteSources {
+export interface ObservableWritesByOperation {
   /**
    * For each operation that reads, every write that may have immediately preceded it. If there is none, the latest
    * write of the value it read and one that overwrote it.
    */
-  readonly byOperation: ReadonlyMap<Operation, readonly Operation[]>
+  readonly byOperation: ReadonlyMap<HistoryOperation, readonly HistoryOperation[]>
   /** Operations that read a value that no write could have left at that time. */
-  readonly impossible: ReadonlySet<Operation>
+  readonly impossible: ReadonlySet<HistoryOperation>
 }
 
 /** Computes which writes each operation may have observed. `operations` must be in call order. */
-export function findWriteSources(operations: readonly Operation[]): WriteSources {
-  const byOperation = new Map<Operation, readonly Operation[]>()
-  const impossible = new Set<Operation>()
+export function findObservableWrites(operations: readonly HistoryOperation[]): ObservableWritesByOperation {
+  const byOperation = new Map<HistoryOperation, readonly HistoryOperation[]>()
+  const impossible = new Set<HistoryOperation>()
   /** Writes that are not yet known to be overwritten. */
-  let liveWrites: Operation[] = []
-  let open: Operation[] = []
+  let liveWrites: HistoryOperation[] = []
+  let open: HistoryOperation[] = []
   for (const operation of operations) {
     const { call, found } = operation
     const ended = open.filter(({ end }) => end !== null && end < call)
     open = open.filter(({ end }) => end === null || end >= call)
-    for (const other of ended.filter(isWrite))
+    for (const other of ended.filter(isWriteOperation))
       liveWrites = liveWrites.filter(({ end }) => end === null || end >= other.call)
     const own = liveWrites.filter((write) => mayObserve(operation, write))
     byOperation.set(operation, own)
     if (own.length === 0 && found !== undefined && found !== null) impossible.add(operation)
-    if (isWrite(operation)) {
+    if (isWriteOperation(operation)) {
       for (const other of open) {
         if (!mayObserve(other, operation)) continue
         byOperation.set(other, [...(byOperation.get(other) ?? []), operation])
@@ -45,9 +45,12 @@ export function findWriteSources(operations: readonly Operation[]): WriteSources
  * Returns the last write of the value that an operation read, and the first write that definitely overwrote it earlier.
  * Empty if the value was never written.
  */
-function replacedBefore(operation: Operation, operations: readonly Operation[]): readonly Operation[] {
+function replacedBefore(
+  operation: HistoryOperation,
+  operations: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
   const before = operations.filter(
-    (other) => isWrite(other) && other.end !== null && other.end < operation.call,
+    (other) => isWriteOperation(other) && other.end !== null && other.end < operation.call,
   )
   const old = before.findLast((write) => mayObserve(operation, write))
   const by = before.find(({ call }) => old !== undefined && old.end !== null && old.end < call)
@@ -55,7 +58,7 @@ function replacedBefore(operation: Operation, operations: readonly Operation[]):
 }
 
 /** Returns true if the operation's response is consistent with this write immediately preceding it. */
-function mayObserve({ found, missed, added }: Operation, write: Operation): boolean {
+function mayObserve({ found, missed, added }: HistoryOperation, write: HistoryOperation): boolean {
   if (found !== undefined)
     return write.added === undefined ? write.wrote === found : (found ?? '').endsWith(write.added)
   if (missed !== undefined) return write.added !== undefined || write.wrote !== missed

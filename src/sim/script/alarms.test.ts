@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { playScript, runFor, eventsOfKind } from '../../../tests/support/play.ts'
+import { playLabScript, advanceSimBy, eventsOfKind } from '../../../tests/support/play.ts'
 
 describe('the periodic corruption check', () => {
   const CHECKED = `set release=3.7
@@ -15,7 +15,7 @@ etcdctl put a 3
 wait 1s`
 
   test('on a stalled leader raises no alarm, even though the others have since written and compacted', () => {
-    const { sim, out } = playScript(`${CHECKED}
+    const { sim, out } = playLabScript(`${CHECKED}
 slow-disk n1 20s
 etcdctl put z z --endpoints=127.0.0.1:2379 &
 wait 5s
@@ -29,10 +29,10 @@ wait 25s`)
   })
 
   test('raises an alarm for a follower whose revision is ahead of the leader’s', () => {
-    const { sim } = playScript(`${CHECKED}\nwait 4s`)
+    const { sim } = playLabScript(`${CHECKED}\nwait 4s`)
     expect(eventsOfKind(sim, 'alarm')).toEqual([])
     sim.member('n2').server!.kv.rev += 1
-    runFor(sim, 4_000_000)
+    advanceSimBy(sim, 4_000_000)
     expect(eventsOfKind(sim, 'alarm')).toMatchObject([{ subject: 'n2', raised: true }])
   })
 })
@@ -44,13 +44,13 @@ wait until healthy
 ${`etcdctl put big ${'x'.repeat(12_000)}\n`.repeat(14)}wait 1s`
 
   test('are each reported unhealthy with three alarms', () => {
-    const { out } = playScript(`${FULL}\netcdctl endpoint health`)
+    const { out } = playLabScript(`${FULL}\netcdctl endpoint health`)
     expect(out.at(-1)?.match(/Active Alarm\(s\): (NOSPACE ){3}\n/g)).toHaveLength(3)
   })
 
   test('accept a put after delete, compact, alarm disarm and defrag', () => {
-    const revision = playScript(FULL).sim.member('n1').server!.kv.rev + 1
-    const { out } = playScript(`${FULL}
+    const revision = playLabScript(FULL).sim.member('n1').server!.kv.rev + 1
+    const { out } = playLabScript(`${FULL}
 etcdctl put small 1
 etcdctl del big
 etcdctl compact ${revision}

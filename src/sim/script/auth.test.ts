@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { LabRunner } from './lab-runner.ts'
+import { LabScriptRunner } from './lab-runner.ts'
 
 const SETUP = `wait until leader
 etcdctl user add root:rt
@@ -19,7 +19,9 @@ etcdctl auth enable
 function play(script: string, release: ReleaseName, config = {}): readonly string[] {
   const lines = parseLabScript(SETUP + script)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, { ...defaultConfig(3, release), fsyncMs: 1, ...config }))
+  const runner = new LabScriptRunner(
+    Simulation.create(1, { ...defaultClusterConfig(3, release), fsyncMs: 1, ...config }),
+  )
   return runner
     .runScript(lines.value)
     .filter((_, i) => lines.value[i]?.action.kind === 'etcdctl')
@@ -70,8 +72,8 @@ test('each use of --user appends an authenticate entry, and a stream appends one
 etcdctl --user=root:rt watch a &
 wait 1s`)
   if (!lines.ok) throw new Error(lines.error)
-  const sim = Simulation.create(1, defaultConfig(1, '3.7'))
-  new LabRunner(sim).runScript(lines.value)
+  const sim = Simulation.create(1, defaultClusterConfig(1, '3.7'))
+  new LabScriptRunner(sim).runScript(lines.value)
   const entries = sim.trace.since(0).flatMap((event) => (event.kind === 'appended' ? event.entries : []))
   expect(entries.filter(({ kind }) => kind === 'auth').map(({ value }) => value)).toEqual([
     'user add root',

@@ -4,25 +4,25 @@ import { toBinaryString } from '../../base/binary-string.ts'
 import { equalBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { cleanPath } from '../../base/clean-path.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import type { ClientFiles, SnapshotStatus } from '../../etcd/etcdctl/program.ts'
+import type { ClientFileSystem, SnapshotStatus } from '../../etcd/etcdctl/program.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
-import { decodeKeyRow } from '../../etcd/backend/key-rows.ts'
+import { decodeKeyBucketRow } from '../../etcd/backend/key-rows.ts'
 import { splitBackupHash } from '../../etcd/server/offline/db-file.ts'
 import { hashDbFile } from '../../etcd/server/offline/hash.ts'
 import { planStorageMigration } from '../../etcd/server/offline/migrate.ts'
-import { newestRelease } from '../cluster/newest-release.ts'
+import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Path of the backend db within a data dir. */
 const DB = 'member/snap/db'
 
 /** Implements etcdutl's file operations on the files that a client has saved in this run. */
-export function createClientFiles(
+export function createClientFileSystem(
   sim: Simulation,
   client: Name,
   apply: (input: Input) => string | null,
-): ClientFiles {
+): ClientFileSystem {
   const read = (path: string): Uint8Array | null => sim.readFile(client, cleanPath(path))
   const missing = (path: string): string => `stat ${path}: no such file or directory`
   return {
@@ -56,7 +56,7 @@ export function createClientFiles(
       const path = cleanPath(`${dir}/${DB}`)
       const bytes = read(path)
       if (bytes === null) return missing(path)
-      const plan = planStorageMigration(bytes, version, newestRelease(sim))
+      const plan = planStorageMigration(bytes, version, newestMemberRelease(sim))
       if (!plan.ok && !force) return plan.error
       const mark = plan.ok ? plan.value : version
       return apply({
@@ -100,7 +100,7 @@ function snapshotStatus(bytes: Uint8Array): SnapshotStatus | { readonly error: s
     rows += bucket.length
     for (const row of bucket) {
       hash = crc32c(row.value, crc32c(row.key, hash))
-      const read = name === 'key' ? decodeKeyRow(row) : null
+      const read = name === 'key' ? decodeKeyBucketRow(row) : null
       if (read === null) continue
       revision = read.main
       if (read.tombstone) keys.delete(toBinaryString(read.kv.key))

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs'
 import { expect, it, test } from 'vitest'
 
 import { ETCD_BUGS } from '../../model/releases/bugs.ts'
-import type { Release } from '../../model/releases/releases.ts'
-import { CHECKERS } from '../cluster/checkers/index.ts'
-import { playScript } from '../../../tests/support/play.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
+import { playLabScript } from '../../../tests/support/play.ts'
 
 /** Scripts that were also run on real servers of both releases, with the same results as here. */
 const STORIES: readonly (readonly [
   bug: keyof typeof ETCD_BUGS,
   story: string,
-  having: Release,
-  fixedIn: Release,
+  having: EtcdRelease,
+  fixedIn: EtcdRelease,
 ])[] = [
   ['txn-drops-reads', 'members-differ', '3.6.17', '3.7.0'],
   ['read-index-reuses-id', 'stale-read', '3.6.8', '3.6.9'],
@@ -22,9 +22,9 @@ const STORIES: readonly (readonly [
   ['stale-leader-revokes-leases', 'old-leader-revokes', '3.5.12', '3.5.13'],
 ]
 
-function played(story: string, release: Release): ReturnType<typeof playScript> {
+function played(story: string, release: EtcdRelease): ReturnType<typeof playLabScript> {
   const script = readFileSync(new URL(`../../../tests/fixtures/bugs/${story}.lab`, import.meta.url), 'utf8')
-  return playScript(script.replace(/^set release=.*$/m, `set release=${release}`))
+  return playLabScript(script.replace(/^set release=.*$/m, `set release=${release}`))
 }
 
 it.each(STORIES)('%s: %s violates an invariant on etcd %s, and none on %s', (bug, story, before, after) => {
@@ -33,8 +33,8 @@ it.each(STORIES)('%s: %s violates an invariant on etcd %s, and none on %s', (bug
 })
 
 test('a watch from the compaction revision receives a delete at that revision, in releases that keep it', () => {
-  const watchOutput = (release: Release): string | undefined =>
-    playScript(`set release=${release}
+  const watchOutput = (release: EtcdRelease): string | undefined =>
+    playLabScript(`set release=${release}
 set members=1
 wait until leader
 etcdctl put color red
@@ -47,8 +47,8 @@ wait 300ms`).results.at(-2)?.stdout
 })
 
 test('after alarm list requests, etcd 3.5.4 takes a snapshot that it cannot restart from', () => {
-  const last = (release: Release): ReturnType<typeof playScript> =>
-    playScript(`set release=${release}
+  const last = (release: EtcdRelease): ReturnType<typeof playLabScript> =>
+    playLabScript(`set release=${release}
 set members=1
 set snapshotCount=2
 wait until leader
@@ -65,7 +65,7 @@ wait 2s`)
 })
 
 it('each bug names its violated invariant by the checker’s name', () => {
-  const names = CHECKERS.map(({ name }) => name)
+  const names = INVARIANT_CHECKERS.map(({ name }) => name)
   expect(
     Object.values(ETCD_BUGS).filter(({ violates }) => violates !== null && !names.includes(violates)),
   ).toEqual([])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 
-import { playScript, runFor, eventsOfKind } from '../../../tests/support/play.ts'
+import { playLabScript, advanceSimBy, eventsOfKind } from '../../../tests/support/play.ts'
 
 /** Regression tests: each script once behaved differently here than on real servers (3.4.23). */
 
 describe('a leader with a slow disk', () => {
   test('sends fewer heartbeats but never stops', () => {
-    const { sim } = playScript(`set workload=2
+    const { sim } = playLabScript(`set workload=2
 wait until healthy
 transfer n1
 wait 10s
@@ -24,7 +24,7 @@ wait 30s`)
 
 describe('a connection breaks when its process exits', () => {
   test('a watch resumes when its member is back and misses nothing', () => {
-    const { results, sim } = playScript(`wait until leader
+    const { results, sim } = playLabScript(`wait until leader
 etcdctl --endpoints=127.0.0.1:2379 watch color &
 wait 500ms
 etcdctl put color blue
@@ -41,7 +41,7 @@ wait 1s`)
   })
 
   test('a kept-alive lease survives the crash of the member that served the keep-alives', () => {
-    const { out } = playScript(`wait until leader
+    const { out } = playLabScript(`wait until leader
 etcdctl lease grant 5
 etcdctl put held yes --lease=$lease
 etcdctl lease keep-alive $lease &
@@ -53,7 +53,7 @@ etcdctl --endpoints=127.0.0.1:22379,127.0.0.1:32379 get held --print-value-only`
   })
 
   test('a keep-alive forwarded to a former leader is not lost', () => {
-    const { out, sim } = playScript(`wait until healthy
+    const { out, sim } = playLabScript(`wait until healthy
 transfer n1
 wait 2s
 etcdctl lease grant 5
@@ -75,7 +75,7 @@ etcdctl --endpoints=127.0.0.1:22379 get held --print-value-only`)
   })
 
   test('a response that arrives after its member crashed does not double the keep-alive rate', () => {
-    const { sim } = playScript(`wait until healthy
+    const { sim } = playLabScript(`wait until healthy
 transfer n1
 wait 2s
 etcdctl lease grant 5
@@ -92,7 +92,7 @@ wait 20s`)
   })
 
   test('a read is retried on another member, while a write fails with an unknown outcome', () => {
-    const { out, sim } = playScript(`wait until healthy
+    const { out, sim } = playLabScript(`wait until healthy
 etcdctl get a &
 etcdctl put a 1 &
 crash n1
@@ -110,7 +110,7 @@ wait 3s`)
 
 test('on 3.4 a partition goes unnoticed for five seconds, during which a membership change times out', () => {
   const asked = (seconds: number): string | undefined =>
-    playScript(`set release=3.4
+    playLabScript(`set release=3.4
 wait until healthy
 partition n2 n3 | n1
 wait ${seconds}s
@@ -120,7 +120,7 @@ etcdctl member add n4 --peer-urls=http://127.0.0.1:42380`).out[4]
 })
 
 test('newer releases notice neither a partition nor a paused process, and attempt the membership change', () => {
-  const { out } = playScript(`set release=3.7
+  const { out } = playLabScript(`set release=3.7
 wait until healthy
 partition n1 | n2 n3
 wait 6s
@@ -135,7 +135,7 @@ etcdctl member add n4 --peer-urls=http://127.0.0.1:42380`)
 })
 
 test('a partition need not list a member that has never started', () => {
-  const { results } = playScript(`wait until healthy
+  const { results } = playLabScript(`wait until healthy
 etcdctl member add n4 --peer-urls=http://127.0.0.1:42380
 partition n1 | n2 n3
 wait 2s
@@ -145,7 +145,7 @@ etcdctl put color red`)
 })
 
 test('a removed member learns of its removal on first contact and does not form a second cluster', () => {
-  const { sim, out } = playScript(`wait until healthy
+  const { sim, out } = playLabScript(`wait until healthy
 etcdctl put color green
 stop n2
 cut n1 -> n3
@@ -164,7 +164,7 @@ etcdctl put color blue --endpoints=127.0.0.1:32379`)
 })
 
 test.each([6, 7, 9, 10])('a newly elected leader reports a lease’s TTL (seed %i)', (seed) => {
-  const { out } = playScript(
+  const { out } = playLabScript(
     `campaign n1
 wait until leader
 wait 1s
@@ -180,13 +180,13 @@ etcdctl lease timetolive $lease`,
 test('a write that exceeds the quota at apply time raises the alarm, like one rejected up front', () => {
   const put = `etcdctl put big ${'x'.repeat(12_000)}`
   const script = ['set quotaBytes=65536', 'wait until leader', 'wait 1s', put, put, put, 'wait 1s']
-  const { out } = playScript([...script, 'etcdctl alarm list'].join('\n'))
+  const { out } = playLabScript([...script, 'etcdctl alarm list'].join('\n'))
   expect(out[5]).toBe('Error: etcdserver: mvcc: database space exceeded\n')
   expect(out[7]).toMatch(/^(memberID:\d+ alarm:NOSPACE\n){3}$/)
 })
 
 test('on 3.4 a transaction has only the server’s timeout', () => {
-  const { out, sim } = playScript(String.raw`set release=3.4
+  const { out, sim } = playLabScript(String.raw`set release=3.4
 wait until healthy
 partition n1 | n2 n3
 wait 3s
@@ -198,7 +198,7 @@ printf 'ver("a") = "0"\n\nput a yes\n\nget a\n\n' | etcdctl txn --endpoints=127.
 })
 
 test('since 3.5 a transaction sent without a leader is retried until there is one', () => {
-  const { out, sim } = playScript(String.raw`set release=3.7
+  const { out, sim } = playLabScript(String.raw`set release=3.7
 wait until healthy
 partition n1 | n2 n3
 wait 3s
@@ -213,7 +213,7 @@ heal`)
 })
 
 test('the workload leaves an unresponsive member, no matter how many requests are pending on it', () => {
-  const { sim } = playScript(`set workload=4
+  const { sim } = playLabScript(`set workload=4
 wait until healthy
 transfer n1
 wait 3s
@@ -225,7 +225,7 @@ wait 30s`)
 })
 
 test('an election timeout as short as a round trip violates no invariant', () => {
-  const { violations } = playScript(
+  const { violations } = playLabScript(
     `set preVote=true
 set heartbeatMs=20
 set latencyMs=40
@@ -246,7 +246,7 @@ test.each([
   ],
   ['3.5', '', 130],
 ])('a learner on etcd %s responds to a watch with %j', (release, stderr, exit) => {
-  const { results } = playScript(`set release=${release}
+  const { results } = playLabScript(`set release=${release}
 wait until leader
 wait 5s
 etcdctl member add n4 --learner --peer-urls=http://127.0.0.1:42380
@@ -262,7 +262,7 @@ interrupt`)
 })
 
 test('a member that starts without a quorum serves no requests, not even for its own status', () => {
-  const { out } = playScript(`set release=3.7
+  const { out } = playLabScript(`set release=3.7
 wait until healthy
 crash n1
 crash n2
@@ -288,7 +288,7 @@ crash n2
 crash n3
 wait 9s
 etcdctl watch a -w json --endpoints=127.0.0.1:2379`
-  const { results } = playScript(script)
+  const { results } = playLabScript(script)
   const stderr = 'watch was canceled (etcdserver: no leader)\nError: watch is canceled by the server\n'
   expect(results[4]).toMatchObject({ stdout: '', stderr, exit: 5 })
   expect(results[8]).toMatchObject({
@@ -300,7 +300,7 @@ etcdctl watch a -w json --endpoints=127.0.0.1:2379`
 })
 
 test('without a quorum a write ends at the client’s timeout, and lease timetolive never ends', () => {
-  const { sim, results } = playScript(`set release=3.7
+  const { sim, results } = playLabScript(`set release=3.7
 wait until healthy
 transfer n1
 wait 1s
@@ -318,7 +318,7 @@ etcdctl lease timetolive $lease`)
 })
 
 test('the last member cannot be removed, and an unknown member is not found', () => {
-  const { out } = playScript(
+  const { out } = playLabScript(
     'wait until leader\nwait 1s\netcdctl member remove 1234abcd\netcdctl member remove $n1',
     1,
     1,
@@ -328,7 +328,7 @@ test('the last member cannot be removed, and an unknown member is not found', ()
 })
 
 test('a command without a timeout gives up after 100 attempts of seven seconds', () => {
-  const { out } = playScript(`set release=3.7
+  const { out } = playLabScript(`set release=3.7
 wait until healthy
 crash n2
 crash n3
@@ -341,7 +341,7 @@ wait 15s`)
 
 test('an isolated leader that is stopped gets one more election timeout for the transfer, and violates no invariant', () => {
   const played = Array.from({ length: 12 }, (_, seed) =>
-    playScript(
+    playLabScript(
       `set preVote=false
 wait until leader
 transfer n4
@@ -362,7 +362,7 @@ wait 3s`,
 })
 
 test('a write that timed out while the leader was paused can be applied after a newer one and overwrite it', () => {
-  const { out, violations } = playScript(`set release=3.7
+  const { out, violations } = playLabScript(`set release=3.7
 wait until healthy
 transfer n1
 wait 5s
@@ -381,7 +381,7 @@ etcdctl get k --endpoints=127.0.0.1:32379`)
 })
 
 test('a member stopped with an open watch runs for seven more seconds but accepts no new clients', () => {
-  const { sim, out } = playScript(`set release=3.7
+  const { sim, out } = playLabScript(`set release=3.7
 wait until healthy
 transfer n1
 wait 5s
@@ -398,7 +398,7 @@ etcdctl put color blue --endpoints=127.0.0.1:2379 --command-timeout=1s`)
 })
 
 test('a stopping member exits as soon as its last stream closes', () => {
-  const { sim } = playScript(`set release=3.7
+  const { sim } = playLabScript(`set release=3.7
 wait until healthy`)
   const watch = {
     verb: 'watch',
@@ -409,17 +409,17 @@ wait until healthy`)
     progressNotify: false,
   } as const
   sim.apply({ kind: 'client', client: 'c2', request: watch, to: ['n1'] })
-  runFor(sim, 1_000_000)
+  advanceSimBy(sim, 1_000_000)
   sim.apply({ kind: 'stop', member: 'n1' })
-  runFor(sim, 2_000_000)
+  advanceSimBy(sim, 2_000_000)
   expect(sim.member('n1').status).toBe('running')
   sim.apply({ kind: 'interrupt', client: 'c2', request: 1 })
-  runFor(sim, 500_000)
+  advanceSimBy(sim, 500_000)
   expect(sim.member('n1').status).toBe('down')
 })
 
 test('a process paused while draining its streams exits only after it resumes', () => {
-  const { sim } = playScript(`set release=3.7
+  const { sim } = playLabScript(`set release=3.7
 wait until healthy`)
   const watch = {
     verb: 'watch',
@@ -430,12 +430,12 @@ wait until healthy`)
     progressNotify: false,
   } as const
   sim.apply({ kind: 'client', client: 'c2', request: watch, to: ['n1'] })
-  runFor(sim, 1_000_000)
+  advanceSimBy(sim, 1_000_000)
   sim.apply({ kind: 'stop', member: 'n1' })
   sim.apply({ kind: 'pause', member: 'n1' })
-  runFor(sim, 9_000_000)
+  advanceSimBy(sim, 9_000_000)
   expect(sim.member('n1').status).toBe('paused')
   sim.apply({ kind: 'resume', member: 'n1' })
-  runFor(sim, 1_000_000)
+  advanceSimBy(sim, 1_000_000)
   expect(sim.member('n1').status).toBe('down')
 })

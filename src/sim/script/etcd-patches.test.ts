@@ -2,15 +2,20 @@ import { describe, expect, it } from 'vitest'
 
 import { encodeUtf8 } from '../../base/bytes.ts'
 import type { ClientRequest, TxnOp } from '../../model/input/client-request.ts'
-import { type BugName, getReleaseBehavior, type Release } from '../../model/releases/releases.ts'
+import { type BugName, getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
 import { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import { playScript, type ScriptResult, runFor, eventsOfKind } from '../../../tests/support/play.ts'
+import {
+  playLabScript,
+  type LabScriptTestResult,
+  advanceSimBy,
+  eventsOfKind,
+} from '../../../tests/support/play.ts'
 
-function played(release: Release, script: string): ScriptResult {
+function played(release: EtcdRelease, script: string): LabScriptTestResult {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`
-  return playScript(`set release=${release}\nset members=1\n${settings}`)
+  return playLabScript(`set release=${release}\nset members=1\n${settings}`)
 }
 
 const N1 = '--endpoints=127.0.0.1:2379'
@@ -35,8 +40,8 @@ const txn = (ops: string, flags = ''): string => `printf "\\n${ops}\\n\\n\\n" | 
 
 type Case = readonly [
   bug: BugName,
-  having: Release,
-  fixedIn: Release,
+  having: EtcdRelease,
+  fixedIn: EtcdRelease,
   script: string,
   before: RegExp,
   after: RegExp,
@@ -180,11 +185,11 @@ describe('requests that etcdctl cannot send', () => {
   })
 
   /** Sends a request, as user `w` if auth is enabled, and returns the outcome as JSON. */
-  function outcomeOf(release: Release, script: string, request: ClientRequest): string {
+  function outcomeOf(release: EtcdRelease, script: string, request: ClientRequest): string {
     const { sim } = played(release, script)
     const token = [...(sim.member('n1').server?.api.tokens ?? [])].find(([, user]) => user === 'w')?.[0]
     sim.apply({ kind: 'client', client: 'c2', to: ['n1'], request, ...(token !== undefined && { token }) })
-    runFor(sim, 500_000)
+    advanceSimBy(sim, 500_000)
     return JSON.stringify(sim.clients.find(({ name }) => name === 'c2')?.requests)
   }
   const known = `${USERS}\netcdctl --user=w:w get a`
@@ -215,7 +220,7 @@ describe('requests that etcdctl cannot send', () => {
 })
 
 it('an unsynced watch gets no progress notification since 3.5.8', () => {
-  const watchOutput = (release: Release): string | undefined =>
+  const watchOutput = (release: EtcdRelease): string | undefined =>
     played(
       release,
       `set jitterMs=0\nwait until leader\netcdctl put a 1\nprintf 'watch a --rev=1\\nprogress\\n' | etcdctl watch -i`,
@@ -225,7 +230,7 @@ it('an unsynced watch gets no progress notification since 3.5.8', () => {
 })
 
 it('promoting an unknown member appends no entry since 3.5.7', () => {
-  const rejectedAtIndex = (release: Release): number | undefined =>
+  const rejectedAtIndex = (release: EtcdRelease): number | undefined =>
     eventsOfKind(played(release, 'etcdctl member promote 1234').sim, 'member-refused')[0]?.index
   expect(rejectedAtIndex('3.5.6')).toBeGreaterThan(0)
   expect(rejectedAtIndex('3.5.7')).toBe(0)
@@ -242,7 +247,7 @@ etcdctl defrag ${N2}\ncrash n2\nrestart n2\nwait 2s\netcdctl get a -w fields ${N
 })
 
 describe('a promotion that 3.5.19 did not persist to the db', () => {
-  const isLearnerOn = (first: Release, then: Release, settings = ''): boolean | undefined =>
+  const isLearnerOn = (first: EtcdRelease, then: EtcdRelease, settings = ''): boolean | undefined =>
     played(
       first,
       `${settings}wait until leader\n${LEARNER}\netcdctl member promote $n2 ${N1}\netcdctl put a 1\netcdctl put a 2
@@ -263,7 +268,7 @@ wait 1s\nstop n2\nstop n1\nstart n1 --release ${then}\nstart n2 --release ${then
 })
 
 it('a member that exists only in the db is removed since 3.5.26', () => {
-  const rows = (release: Release): number => {
+  const rows = (release: EtcdRelease): number => {
     const { sim } = played(release, 'wait 1s\nstop n1')
     const dbOf = (): BoltDb => {
       const bytes = sim.member('n1').disk.read(DB_PATH)
@@ -275,7 +280,7 @@ it('a member that exists only in the db is removed since 3.5.26', () => {
     change.put('members', 'abc', encodeUtf8('{"id":2748,"peerURLs":["http://gone:2380"]}'))
     sim.member('n1').disk.replace(DB_PATH, change.commit())
     sim.apply({ kind: 'restart', member: 'n1' })
-    runFor(sim, 3_000_000)
+    advanceSimBy(sim, 3_000_000)
     return dbOf().keys('members').length
   }
   expect([rows('3.5.25'), rows('3.5.26')]).toEqual([2, 1])
@@ -283,7 +288,7 @@ it('a member that exists only in the db is removed since 3.5.26', () => {
 
 it('a learner that is listed as a voter after an update lets the last real voter be removed', () => {
   const broken = (release: string): readonly string[] =>
-    playScript(`set release=${release}
+    playLabScript(`set release=${release}
 set members=1
 wait 7s
 etcdctl member add n2 --learner --peer-urls=http://127.0.0.1:22380

@@ -5,19 +5,19 @@ import {
   InterruptedError,
   type RpcCall,
   type CommandShell,
-  type CommandEffect,
-  type CommandEvent,
-  type RunningCommand,
+  type CommandIoRequest,
+  type CommandWakeupEvent,
+  type CommandCoroutine,
   type RpcReply,
-  type EffectResult,
+  type CommandIoResult,
 } from '../../etcd/etcdctl/program.ts'
-import { runCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
+import { runEtcdCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { SimRequest } from '../cluster/client.ts'
-import { newestRelease } from '../cluster/newest-release.ts'
+import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { createClientFiles } from './client-files.ts'
+import { createClientFileSystem } from './client-files.ts'
 
 const DEFAULT_TIMEOUT: SimMicros = 5_000_000
 /** The exit code that a shell reports for a command ended by Ctrl-C. */
@@ -31,7 +31,7 @@ export interface TerminalChunk {
 }
 
 /** Records that a request was sent to member `to` at position `pos`. */
-export interface RequestRoute {
+export interface RequestSendRecord {
   readonly pos: Pos
   readonly request: number
   readonly to: Name
@@ -53,7 +53,7 @@ export interface EtcdctlJob {
   /** Numbers of the client requests that it sent, in order. */
   readonly requests: readonly number[]
   /** The members that its requests went to, with another entry for each failover. */
-  readonly asked: readonly RequestRoute[]
+  readonly asked: readonly RequestSendRecord[]
 }
 
 export interface EtcdctlJobOptions {
@@ -64,7 +64,7 @@ export interface EtcdctlJobOptions {
   /** Default endpoints (`host:port`), used if the command line names none. */
   readonly endpoints: readonly string[]
   /** The program to run. Defaults to etcdctl or etcdutl with an empty environment. */
-  readonly program?: (argv: readonly string[], shell: CommandShell) => RunningCommand
+  readonly program?: (argv: readonly string[], shell: CommandShell) => CommandCoroutine
 }
 
 /** Result of sending an RPC: a request number, a timeout because no member has that endpoint, or a rejection. */
@@ -82,7 +82,7 @@ type Waiting =
 
 interface RunningJob extends EtcdctlJob {
   readonly client: Name
-  readonly program: RunningCommand
+  readonly program: CommandCoroutine
   waiting: Waiting | null
   stdout: string
   stderr: string
@@ -92,7 +92,7 @@ interface RunningJob extends EtcdctlJob {
   unseen: boolean
   readonly pieces: TerminalChunk[]
   readonly requests: number[]
-  readonly asked: RequestRoute[]
+  readonly asked: RequestSendRecord[]
   /** Number of responses consumed so far, per stream. */
   readonly streams: Map<number, number>
   lines: string[]
@@ -103,7 +103,7 @@ interface RunningJob extends EtcdctlJob {
  * Runs etcdctl commands against a simulation: their RPCs become inputs, and the responses resume them. It is not part
  * of the simulation, so `settle` must be called after every step.
  */
-export class EtcdctlJobs {
+export class EtcdctlJobRunner {
   private readonly jobs = new Map<number, RunningJob>()
 
   /** `apply` applies an input now, or returns the reason it is invalid. */
@@ -120,19 +120,19 @@ export class EtcdctlJobs {
       else job.stderr += text
       job.pieces.push({ pos: this.sim.pos, to, text })
     }
-    const release = newestRelease(this.sim)
+    const release = newestMemberRelease(this.sim)
     const shell = {
       release,
       out: (text: string) => print('out', text),
       err: (text: string) => print('err', text),
-      files: createClientFiles(this.sim, client, this.apply),
+      files: createClientFileSystem(this.sim, client, this.apply),
       endpoints: options.endpoints,
     }
     const job: RunningJob = {
       stdout: '',
       stderr: '',
       client,
-      program: (options.program ?? runCommandLine)(argv, shell),
+      program: (options.program ?? runEtcdCommandLine)(argv, shell),
       waiting: null,
       exit: null,
       streaming: false,
@@ -224,11 +224,11 @@ export class EtcdctlJobs {
     }
   }
 
-  private resume(job: RunningJob, resumed: EffectResult | null): void {
+  private resume(job: RunningJob, resumed: CommandIoResult | null): void {
     this.advance(job, resumed === null ? job.program.next() : job.program.next(resumed))
   }
 
-  private advance(job: RunningJob, next: IteratorResult<CommandEffect, number>): void {
+  private advance(job: RunningJob, next: IteratorResult<CommandIoRequest, number>): void {
     if (next.done === true) return this.finish(job, next.value)
     this.runEffect(job, next.value)
   }
@@ -245,7 +245,7 @@ export class EtcdctlJobs {
     if (this.find(client, request)?.state === 'waiting') this.apply({ kind: 'interrupt', client, request })
   }
 
-  private runEffect(job: RunningJob, effect: CommandEffect): void {
+  private runEffect(job: RunningJob, effect: CommandIoRequest): void {
     job.reads = false
     // A job can hold a stream open, such as a lock's keep-alive, while it waits for other calls. That does not count as
     // streaming.
@@ -328,7 +328,7 @@ export class EtcdctlJobs {
     return request
   }
 
-  private pollWait(job: RunningJob): EffectResult | null {
+  private pollWait(job: RunningJob): CommandIoResult | null {
     const { waiting } = job
     if (waiting === null) return null
     if (waiting.kind === 'sleep') return this.sim.pos.at < waiting.until ? null : { kind: 'done' }
@@ -356,7 +356,7 @@ export class EtcdctlJobs {
     return { ok: false, error: request?.error ?? DEADLINE_EXCEEDED, tookMicros }
   }
 
-  private heard(job: RunningJob, stdin: boolean): CommandEvent | null {
+  private heard(job: RunningJob, stdin: boolean): CommandWakeupEvent | null {
     if (stdin) {
       const text = job.lines.shift()
       if (text !== undefined) return { kind: 'line', text }

@@ -1,15 +1,15 @@
-import { validateUnsupportedGates, validateUnsupportedFlag } from '../../etcd/etcdctl/unsupported-flags.ts'
+import { unsupportedFeatureGateError, unsupportedFlagError } from '../../etcd/etcdctl/unsupported-flags.ts'
 import type { FlagValues } from '../../etcd/etcdctl/pflag.ts'
-import type { ServerExit } from '../../etcd/etcdctl/server-command.ts'
+import type { ServerFlagParseExit } from '../../etcd/etcdctl/server-command.ts'
 import { isServerFlag, type ServerFlags, parseServerFlag } from '../../model/recording/server-settings.ts'
-import { valueForRelease, type ByRelease, type Release } from '../../model/releases/releases.ts'
+import { valueForRelease, type ByRelease, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** The server settings from an `etcd …` command line, or the reason it does not start. */
 export type ServerFlagsResult =
   | { readonly does: 'tells'; readonly flags: ServerFlags }
-  | ({ readonly does: 'dies' } & ServerExit)
+  | ({ readonly does: 'dies' } & ServerFlagParseExit)
   | { readonly does: 'refused'; readonly why: string }
 
 /** Flags that identify a server's machine and cluster, which are handled separately. */
@@ -34,10 +34,10 @@ export function extractServerFlags(
     if (IDENTITY_FLAGS.includes(flag)) continue
     const why =
       flag === 'feature-gates'
-        ? validateUnsupportedGates(value)
+        ? unsupportedFeatureGateError(value)
         : isServerFlag(flag)
           ? null
-          : validateUnsupportedFlag(flag, value, release ?? config.release, config)
+          : unsupportedFlagError(flag, value, release ?? config.release, config)
     if (why !== null) return { does: 'refused', why }
     if (!isServerFlag(flag)) continue
     const setting = parseServerFlag(flag, value)
@@ -59,7 +59,7 @@ const MISSING_ADVERTISE_URLS: ByRelease<string> = {
 }
 
 /** Checks that a member listens on the ports it advertises, which the simulator requires. Returns null if so. */
-function validateListenUrls(flags: FlagValues, release: Release): ServerFlagsResult | null {
+function validateListenUrls(flags: FlagValues, release: EtcdRelease): ServerFlagsResult | null {
   const ports = (flag: string): readonly string[] | undefined =>
     flags
       .get(flag)

@@ -1,18 +1,18 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
-import type { MemberResolver } from '../../model/input/input-fields.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
+import type { MemberNameResolver } from '../../model/input/input-fields.ts'
 import { resolveInputMembers } from '../../model/input/input-line.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import type { LabAction } from '../../model/script/lab-script.ts'
-import type { ActionError } from '../../model/recording/user-error.ts'
-import { applyAssignment } from '../../model/recording/settings.ts'
+import type { LabScriptAction } from '../../model/script/lab-script.ts'
+import type { InputRejection } from '../../model/recording/user-error.ts'
+import { applyKeyValueSetting } from '../../model/recording/settings.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /**
  * Converts a lab-script action to inputs, resolving `leader` and `follower` now. Returns none for waits and for etcdctl
  * lines, which the runner handles.
  */
-export function labActionToInputs(action: LabAction, sim: Simulation): Result<readonly Input[]> {
+export function labActionToInputs(action: LabScriptAction, sim: Simulation): Result<readonly Input[]> {
   if (action.kind === 'set') return settingToInputs(action.assignment, sim)
   return action.kind === 'input' ? resolveNames(action.input, sim) : ok([])
 }
@@ -24,7 +24,7 @@ const ROLE_ALIASES: readonly Name[] = ['leader', 'follower']
  * Per input kind, the rejection that means the requested state already holds. Such a line prints a message and
  * succeeds.
  */
-const ALREADY_SATISFIED: Readonly<Partial<Record<Input['kind'], ActionError['why']>>> = {
+const ALREADY_SATISFIED: Readonly<Partial<Record<Input['kind'], InputRejection['why']>>> = {
   restart: 'running-already',
   resume: 'not-paused',
   heal: 'not-partitioned',
@@ -34,14 +34,14 @@ const ALREADY_SATISFIED: Readonly<Partial<Record<Input['kind'], ActionError['why
 }
 
 /** Returns true if an input was rejected only because the state it asks for already holds. */
-export function isAlreadySatisfied({ kind }: Input, { why }: ActionError): boolean {
+export function isRejectedAsRedundant({ kind }: Input, { why }: InputRejection): boolean {
   return ALREADY_SATISFIED[kind] === why
 }
 
 /** Resolves the member references in an input to current member names. */
 function resolveNames(input: Input, sim: Simulation): Result<readonly Input[]> {
   let problem: string | null = null
-  const nameOf: MemberResolver = (ref, mayBeNew = false) => {
+  const nameOf: MemberNameResolver = (ref, mayBeNew = false) => {
     const isNew = mayBeNew && !ROLE_ALIASES.includes(ref) && !sim.members.some(({ name }) => name === ref)
     const name = isNew ? ok(ref) : resolveMemberRef(ref, sim)
     if (!name.ok) problem ??= name.error
@@ -70,7 +70,7 @@ export function resolveMemberRef(ref: Name, sim: Simulation): Result<Name> {
  * time.
  */
 function settingToInputs(assignment: string, sim: Simulation): Result<readonly Input[]> {
-  const config = applyAssignment(sim.config, assignment)
+  const config = applyKeyValueSetting(sim.config, assignment)
   if (!config.ok) return config
   // A leading `set` line is already part of the cluster's config.
   if (JSON.stringify(config.value) === JSON.stringify(sim.config)) return ok([])
@@ -93,7 +93,7 @@ function settingToInputs(assignment: string, sim: Simulation): Result<readonly I
         ),
       )
     default:
-      return Object.hasOwn(defaultConfig(1), key) || key === 'etcd-defaults'
+      return Object.hasOwn(defaultClusterConfig(1), key) || key === 'etcd-defaults'
         ? err(`${key} can only be set before the cluster starts: put the line first, or use --set`)
         : err(`${key} cannot be set`)
   }

@@ -2,34 +2,34 @@ import { defined } from '../../base/assert.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
-import { SCRIPT_CLIENT } from '../../model/input/client-name.ts'
+import { SCRIPT_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import type { LabAction, LabLine } from '../../model/script/lab-script.ts'
-import type { LabWord } from '../../model/script/lab-words.ts'
+import type { LabScriptAction, LabScriptLine } from '../../model/script/lab-script.ts'
+import type { LabShellWord } from '../../model/script/lab-words.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { EtcdctlJobs, EXIT_CTRL_C, type RequestRoute, type TerminalChunk } from './etcdctl-jobs.ts'
+import { EtcdctlJobRunner, EXIT_CTRL_C, type RequestSendRecord, type TerminalChunk } from './etcdctl-jobs.ts'
 import { validateSnapshotFile } from './client-files.ts'
-import { labActionToInputs, isAlreadySatisfied, resolveMemberRef } from './lab-inputs.ts'
-import { restoreCommand, planServerStart, startCommand } from './server-start.ts'
+import { labActionToInputs, isRejectedAsRedundant, resolveMemberRef } from './lab-inputs.ts'
+import { snapshotRestoreArgv, planServerStart, firstStartCommandLine } from './server-start.ts'
 import { startupErrorHint } from './start-hints.ts'
-import { isWaitGoalReached } from './wait-goals.ts'
+import { isWaitConditionMet } from './wait-goals.ts'
 
-export const MAX_WAIT_MICROS: SimMicros = 60_000_000
-export const EXIT_ERROR = 1
+export const MAX_LAB_WAIT_MICROS: SimMicros = 60_000_000
+export const LAB_LINE_EXIT_ERROR = 1
 
 /** The state of a running line from `pos` on: waiting for a response, reading stdin or listening to a stream. */
-export interface LinePhase {
+export interface RunningCommandPhase {
   readonly pos: Pos
   readonly does: 'waits' | 'reads' | 'listens'
 }
 
 /** A lab-script line that is running or has finished. */
-export interface StartedLine {
-  readonly line: LabLine
+export interface StartedLabLine {
+  readonly line: LabScriptLine
   readonly startedAt: Pos
   /** Position at which the line finished, or null while it is running. */
   readonly endedAt: Pos | null
@@ -39,9 +39,9 @@ export interface StartedLine {
   readonly stderr: string
   readonly pieces: readonly TerminalChunk[]
   readonly requests: readonly number[]
-  readonly asked: readonly RequestRoute[]
+  readonly asked: readonly RequestSendRecord[]
   /** The states that the line has gone through, in order. Never empty. */
-  readonly phases: readonly LinePhase[]
+  readonly phases: readonly RunningCommandPhase[]
   /** True while it listens to a stream, which may never end. */
   readonly streaming: boolean
   /** True while it waits for a line of stdin. */
@@ -50,7 +50,7 @@ export interface StartedLine {
   readonly refused: string | null
 }
 
-type Mutable = { -readonly [K in keyof StartedLine]: StartedLine[K] } & { waits: LineWait | null }
+type Mutable = { -readonly [K in keyof StartedLabLine]: StartedLabLine[K] } & { waits: LineWait | null }
 
 /**
  * The delay or condition that a non-etcdctl line waits for. The wait ends no later than the last step of instant `due`.
@@ -65,7 +65,7 @@ interface WaitCondition {
   readonly reached: () => boolean
   readonly what: string
   /** Returns the line's result once the condition holds. */
-  readonly ends?: () => Partial<StartedLine>
+  readonly ends?: () => Partial<StartedLabLine>
 }
 
 /**
@@ -76,22 +76,22 @@ export class LabLineExecutor {
   private readonly started: Mutable[] = []
   /** Unfinished lines in order, so that the cost of a step does not grow with the script's length. */
   private readonly open = new Map<number, Mutable>()
-  private readonly jobs: EtcdctlJobs
+  private readonly jobs: EtcdctlJobRunner
 
   /** `attempt` applies an input now, or returns the reason it is invalid. */
   constructor(
     private readonly sim: Simulation,
     private readonly attempt: (input: Input) => string | null,
   ) {
-    this.jobs = new EtcdctlJobs(sim, attempt)
+    this.jobs = new EtcdctlJobRunner(sim, attempt)
   }
 
   /** All started lines, in start order. A line's index is its ID. */
-  get all(): readonly StartedLine[] {
+  get all(): readonly StartedLabLine[] {
     return this.started
   }
 
-  line(lineId: number): StartedLine {
+  line(lineId: number): StartedLabLine {
     return defined(this.started[lineId], 'a line that was started is known')
   }
 
@@ -103,7 +103,7 @@ export class LabLineExecutor {
    * Starts a line, which may finish immediately, and returns its ID. `client` is the default client. If `terminal` is
    * true, stdin is interactive; otherwise it is empty.
    */
-  start(line: LabLine, client = SCRIPT_CLIENT, terminal = false): number {
+  start(line: LabScriptLine, client = SCRIPT_CLIENT_NAME, terminal = false): number {
     const lineId = this.started.length
     const none = {
       pieces: [],
@@ -115,7 +115,7 @@ export class LabLineExecutor {
       waits: null,
     }
     const { pos } = this.sim
-    const phases: readonly LinePhase[] = [{ pos, does: 'waits' }]
+    const phases: readonly RunningCommandPhase[] = [{ pos, does: 'waits' }]
     const state = { line, startedAt: pos, endedAt: null, exit: 0, stdout: '', stderr: '', phases }
     const one: Mutable = { ...state, ...none }
     this.started.push(one)
@@ -169,7 +169,7 @@ export class LabLineExecutor {
     this.end(lineId, { stderr, exit })
   }
 
-  private act(action: LabAction, lineId: number, terminal: boolean): void {
+  private act(action: LabScriptAction, lineId: number, terminal: boolean): void {
     switch (action.kind) {
       case 'nothing':
         return this.end(lineId)
@@ -177,7 +177,7 @@ export class LabLineExecutor {
         return this.wait(lineId, { due: this.sim.pos.at + action.micros, until: null })
       case 'wait-until':
         return this.waitUntil(lineId, `wait until ${action.what}`, () =>
-          action.what === 'committed' ? !this.isBusy() : isWaitGoalReached(action.what, this.sim),
+          action.what === 'committed' ? !this.isBusy() : isWaitConditionMet(action.what, this.sim),
         )
       case 'etcdctl':
         return this.etcdctl(action, lineId, terminal)
@@ -200,18 +200,18 @@ export class LabLineExecutor {
     // The etcd command line equivalent to a `start`, to print.
     const command =
       first?.kind === 'start' && this.sim.validate(first) === null
-        ? startCommand(this.sim, first.member)
+        ? firstStartCommandLine(this.sim, first.member)
         : null
     for (const input of inputs.value) {
       const error = this.sim.validate(input)
       if (error !== null) {
         const why = formatUserError(error)
-        return isAlreadySatisfied(input, error)
+        return isRejectedAsRedundant(input, error)
           ? this.end(lineId, { stdout: `${why}\n` })
           : this.reject(lineId, why)
       }
       const failure = this.attempt(input)
-      if (failure !== null) return this.end(lineId, { stderr: `${failure}\n`, exit: EXIT_ERROR })
+      if (failure !== null) return this.end(lineId, { stderr: `${failure}\n`, exit: LAB_LINE_EXIT_ERROR })
       this.settle()
     }
     const last = inputs.value.at(-1)
@@ -221,14 +221,14 @@ export class LabLineExecutor {
       return this.waitUntil(lineId, `stop ${member}`, () => this.sim.member(member).status === 'down')
     }
     // If the process fails to start, report its error.
-    const ends = (): Partial<StartedLine> => {
+    const ends = (): Partial<StartedLabLine> => {
       const failed = this.sim.trace.since(length).find(isFatalExit)
       return failed === undefined
         ? { stdout }
         : {
             stdout,
             stderr: `${failed.member}: ${failed.text}\n${startupErrorHint(failed.text)}`,
-            exit: EXIT_ERROR,
+            exit: LAB_LINE_EXIT_ERROR,
           }
     }
     if (last?.kind === 'upgrade') {
@@ -237,7 +237,7 @@ export class LabLineExecutor {
         isFatalExit(event) || (event.kind === 'started' && event.member === member)
       const reached = (): boolean => this.sim.trace.since(length).some(isOver)
       const until = { reached, what: `upgrade ${member}`, ends }
-      return this.wait(lineId, { due: this.sim.pos.at + MAX_WAIT_MICROS, until })
+      return this.wait(lineId, { due: this.sim.pos.at + MAX_LAB_WAIT_MICROS, until })
     }
     const starts = last?.kind === 'restart' || last?.kind === 'start' || last?.kind === 'launch'
     this.end(lineId, starts ? ends() : { stdout })
@@ -246,11 +246,11 @@ export class LabLineExecutor {
   private reject(lineId: number, why: string): void {
     const one = defined(this.started[lineId], 'a rejected line was started')
     one.refused = why
-    this.end(lineId, { stderr: `${why}\n`, exit: EXIT_ERROR })
+    this.end(lineId, { stderr: `${why}\n`, exit: LAB_LINE_EXIT_ERROR })
   }
 
   private waitUntil(lineId: number, what: string, reached: () => boolean): void {
-    this.wait(lineId, { due: this.sim.pos.at + MAX_WAIT_MICROS, until: { reached, what } })
+    this.wait(lineId, { due: this.sim.pos.at + MAX_LAB_WAIT_MICROS, until: { reached, what } })
   }
 
   private wait(lineId: number, waits: LineWait): void {
@@ -264,12 +264,12 @@ export class LabLineExecutor {
     const { pos } = this.sim
     if (pos.at < due || (this.sim.nextAt() ?? Infinity) <= due) return
     if (until === null) return this.end(lineId)
-    const stderr = `${until.what}: not within ${formatSimTime(MAX_WAIT_MICROS)} of virtual time\n`
-    this.end(lineId, { stderr, exit: EXIT_ERROR })
+    const stderr = `${until.what}: not within ${formatSimTime(MAX_LAB_WAIT_MICROS)} of virtual time\n`
+    this.end(lineId, { stderr, exit: LAB_LINE_EXIT_ERROR })
   }
 
   private etcdctl(
-    { tool, client, argv: words, stdin }: Extract<LabAction, { readonly kind: 'etcdctl' }>,
+    { tool, client, argv: words, stdin }: Extract<LabScriptAction, { readonly kind: 'etcdctl' }>,
     lineId: number,
     terminal: boolean,
   ): void {
@@ -279,7 +279,7 @@ export class LabLineExecutor {
       return this.reject(lineId, argv.ok ? (input.ok ? '' : input.error) : argv.error)
     }
     this.jobs.start(lineId, [tool, ...argv.value], {
-      client: client ?? SCRIPT_CLIENT,
+      client: client ?? SCRIPT_CLIENT_NAME,
       stdin: input.value === null ? null : (input.value[0] ?? ''),
       stdinStaysOpen: terminal && stdin === null,
       endpoints: this.endpoints(),
@@ -288,12 +288,12 @@ export class LabLineExecutor {
   }
 
   private server(
-    { client, argv: words, variables }: Extract<LabAction, { readonly kind: 'etcd' }>,
+    { client, argv: words, variables }: Extract<LabScriptAction, { readonly kind: 'etcd' }>,
     lineId: number,
   ): void {
     const argv = this.resolveWords(words)
     if (!argv.ok) return this.reject(lineId, argv.error)
-    const start = planServerStart(this.sim, client ?? SCRIPT_CLIENT, argv.value, variables)
+    const start = planServerStart(this.sim, client ?? SCRIPT_CLIENT_NAME, argv.value, variables)
     if (start.does === 'refused') return this.reject(lineId, start.why)
     if (start.does === 'starts') return this.applyAll(ok([start.input]), lineId)
     if (start.exit === 0) return this.end(lineId, { stdout: `${start.text}\n` })
@@ -302,21 +302,22 @@ export class LabLineExecutor {
 
   /** Replaces a member's data dir using `snapshot restore`, after verifying the backup. */
   private restore(
-    { member: ref, path, bump, client }: Extract<LabAction, { readonly kind: 'restore' }>,
+    { member: ref, path, bump, client }: Extract<LabScriptAction, { readonly kind: 'restore' }>,
     lineId: number,
   ): void {
     const name = resolveMemberRef(ref, this.sim)
     if (!name.ok) return this.reject(lineId, name.error)
-    const problem = validateSnapshotFile(this.sim, client ?? SCRIPT_CLIENT, path)
-    if (problem !== null) return this.end(lineId, { stderr: `Error: ${problem}\n`, exit: EXIT_ERROR })
+    const problem = validateSnapshotFile(this.sim, client ?? SCRIPT_CLIENT_NAME, path)
+    if (problem !== null)
+      return this.end(lineId, { stderr: `Error: ${problem}\n`, exit: LAB_LINE_EXIT_ERROR })
     const member = this.sim.member(name.value)
     const wipe = { kind: 'wipe', member: name.value } as const
     const error = this.sim.validate(wipe)
     if (error !== null) return this.reject(lineId, formatUserError(error))
     if (member.disk.paths().length > 0) this.attempt(wipe)
-    const command = restoreCommand(this.sim, member, path, bump)
+    const command = snapshotRestoreArgv(this.sim, member, path, bump)
     this.jobs.start(lineId, command, {
-      client: client ?? SCRIPT_CLIENT,
+      client: client ?? SCRIPT_CLIENT_NAME,
       stdin: null,
       stdinStaysOpen: false,
       endpoints: [],
@@ -324,7 +325,7 @@ export class LabLineExecutor {
     this.settle()
   }
 
-  private resolveWords(words: readonly LabWord[]): Result<readonly string[]> {
+  private resolveWords(words: readonly LabShellWord[]): Result<readonly string[]> {
     const out: string[] = []
     for (const word of words) {
       let text = ''
@@ -376,7 +377,7 @@ export class LabLineExecutor {
     this.open.delete(lineId)
   }
 
-  private end(lineId: number, { stdout = '', stderr = '', exit = 0 }: Partial<StartedLine> = {}): void {
+  private end(lineId: number, { stdout = '', stderr = '', exit = 0 }: Partial<StartedLabLine> = {}): void {
     const one = defined(this.started[lineId], 'a line that ends was started')
     const { pos } = this.sim
     one.stdout += stdout
@@ -395,7 +396,7 @@ export class LabLineExecutor {
   }
 }
 
-function withDefaultClient(action: LabAction, client: Name): LabAction {
+function withDefaultClient(action: LabScriptAction, client: Name): LabScriptAction {
   return action.kind === 'etcdctl' || action.kind === 'etcd' || action.kind === 'restore'
     ? { ...action, client: action.client ?? client }
     : action
@@ -405,6 +406,6 @@ function isFatalExit(event: TraceEvent): event is Extract<TraceEvent, { readonly
   return event.kind === 'stopped' && event.why === 'fatal'
 }
 
-function isBusyJob({ streaming, reads }: StartedLine): boolean {
+function isBusyJob({ streaming, reads }: StartedLabLine): boolean {
   return !streaming && !reads
 }

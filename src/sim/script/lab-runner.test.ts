@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
-import { Player } from '../cluster/player.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { LabRunner, type LineResult } from './lab-runner.ts'
+import { LabScriptRunner, type LabLineResult } from './lab-runner.ts'
 
 function run(
   script: string,
   members = 3,
   seed = 3,
-): { runner: LabRunner; results: readonly LineResult[]; recording: Recording } {
+): { runner: LabScriptRunner; results: readonly LabLineResult[]; recording: Recording } {
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
-  const config = defaultConfig(members)
-  const runner = new LabRunner(Simulation.create(seed, config))
+  const config = defaultClusterConfig(members)
+  const runner = new LabScriptRunner(Simulation.create(seed, config))
   runner.runScript(lines.value)
   return {
     runner,
@@ -28,7 +28,7 @@ function run(
   }
 }
 
-const outcomes = (results: readonly LineResult[]): unknown[] =>
+const outcomes = (results: readonly LabLineResult[]): unknown[] =>
   results.map(({ stdout, stderr, exit }) => [stdout, stderr, exit])
 
 test('etcdctl lines finish in simulated time and print etcdctl’s output', () => {
@@ -85,10 +85,10 @@ test('a scripted run is a recording that replays to the same state', () => {
     slow-disk follower 50ms
     wait until committed`)
   expect(recording.inputs.length).toBe(11)
-  const player = Player.start(recording)
+  const player = RecordingPlayer.start(recording)
   player.runTo(runner.pos)
   expect(player.sim.hash()).toBe(runner.sim.hash())
-  expect(snapshotState(player.sim)).toEqual(snapshotState(runner.sim))
+  expect(deepSnapshotObject(player.sim)).toEqual(deepSnapshotObject(runner.sim))
 })
 
 test('leader and follower are resolved when the line runs', () => {
@@ -216,8 +216,8 @@ etcdctl put k1 unseen`)
 test('a missing file is reported before an unknown output format, except on 3.4', () => {
   const line = (release: ReleaseName, text: string): unknown => {
     const lines = parseLabScript(text)
-    const sim = Simulation.create(1, defaultConfig(1, release))
-    return lines.ok && new LabRunner(sim).runScript(lines.value)[0]?.stderr
+    const sim = Simulation.create(1, defaultClusterConfig(1, release))
+    return lines.ok && new LabScriptRunner(sim).runScript(lines.value)[0]?.stderr
   }
   expect(line('3.4', 'etcdctl snapshot status no.db -w yaml')).toBe('Error: unsupported output format\n')
   expect(line('3.7', 'etcdutl snapshot status no.db -w yaml')).toBe(
@@ -240,10 +240,10 @@ etcdctl member list
 wait 4s`)
   const parsed = parseRecording(JSON.parse(JSON.stringify(recordingToJson(recording))))
   if (!parsed.ok) throw new Error(parsed.error)
-  const player = Player.start(parsed.value)
+  const player = RecordingPlayer.start(parsed.value)
   player.runTo(runner.pos)
   expect(player.sim.hash()).toBe(runner.sim.hash())
-  expect(snapshotState(player.sim)).toEqual(snapshotState(runner.sim))
+  expect(deepSnapshotObject(player.sim)).toEqual(deepSnapshotObject(runner.sim))
 })
 
 test('a second client runs alongside the first and can be interrupted separately', () => {

@@ -1,18 +1,23 @@
 import type { Input } from '../../model/input/input.ts'
-import type { LabLine } from '../../model/script/lab-script.ts'
-import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { LabScriptLine } from '../../model/script/lab-script.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { EXIT_ERROR, LabLineExecutor, MAX_WAIT_MICROS, type StartedLine } from './lab-line-executor.ts'
+import {
+  LAB_LINE_EXIT_ERROR,
+  LabLineExecutor,
+  MAX_LAB_WAIT_MICROS,
+  type StartedLabLine,
+} from './lab-line-executor.ts'
 import { inputErrorMessage } from './input-error-message.ts'
 
 /** Exit code of a line that did not finish in time, as with the `timeout` command. */
 export const EXIT_TIMED_OUT = 124
-const END_OF_TIME = endOfInstant(Infinity)
+const END_OF_TIME = posAtEndOfInstant(Infinity)
 
-export interface LineResult {
+export interface LabLineResult {
   readonly line: string
   readonly stdout: string
   readonly stderr: string
@@ -25,7 +30,7 @@ export interface LineResult {
  * Runs lab-script lines in sequence, stepping the simulation itself in simulated time. Records every input it applies
  * in `inputs`, with its position.
  */
-export class LabRunner {
+export class LabScriptRunner {
   readonly inputs: RecordedInput[] = []
   private readonly lines: LabLineExecutor
   private isStopped = false
@@ -56,9 +61,9 @@ export class LabRunner {
    * reflected in the config are skipped. `ended` is called with each line's end position.
    */
   runScript(
-    script: readonly LabLine[],
+    script: readonly LabScriptLine[],
     ended: (line: number, at: Pos) => void = () => undefined,
-  ): readonly LineResult[] {
+  ): readonly LabLineResult[] {
     // The members boot at time 0.
     this.runWhile(() => this.sim.nextAt() === 0, Infinity)
     const done = this.countSetupLines(script)
@@ -72,22 +77,22 @@ export class LabRunner {
   }
 
   /** Counts the leading lines that configured this cluster. Together they change nothing, even if one alone would. */
-  private countSetupLines(script: readonly LabLine[]): number {
+  private countSetupLines(script: readonly LabScriptLine[]): number {
     const { config } = this.sim
-    const opening = parseScriptHeader(script.map(({ text }) => text).join('\n'), config)
+    const opening = parseLabScriptHeader(script.map(({ text }) => text).join('\n'), config)
     return opening.ok && JSON.stringify(opening.value.config) === JSON.stringify(config)
       ? opening.value.lines
       : 0
   }
 
   /** Runs a line to completion, or only starts it if it ends with `&`. The result also appears in `results`. */
-  runLine(line: LabLine): LineResult {
+  runLine(line: LabScriptLine): LabLineResult {
     const lineId = this.lines.start(line)
     const { action } = line
     if (action.kind === 'etcdctl' && action.background) return toLineResult(this.lines.line(lineId))
     const isOpen = (): boolean => this.lines.isOpen(lineId)
     // Wait lines enforce their own deadline.
-    const deadline = action.kind === 'etcdctl' ? this.sim.pos.at + MAX_WAIT_MICROS : Infinity
+    const deadline = action.kind === 'etcdctl' ? this.sim.pos.at + MAX_LAB_WAIT_MICROS : Infinity
     if (!this.runWhile(isOpen, deadline)) this.abortLine(lineId)
     return toLineResult(this.lines.line(lineId))
   }
@@ -112,7 +117,7 @@ export class LabRunner {
 
   /** Steps until all background (`&`) lines have finished. Lines that listen to a stream are interrupted. */
   finish(): void {
-    this.runWhile(() => this.lines.isBusy(), this.sim.pos.at + MAX_WAIT_MICROS)
+    this.runWhile(() => this.lines.isBusy(), this.sim.pos.at + MAX_LAB_WAIT_MICROS)
     if (this.stopped) return
     for (const [lineId, { endedAt, streaming }] of this.lines.all.entries()) {
       if (endedAt !== null) continue
@@ -122,7 +127,7 @@ export class LabRunner {
   }
 
   /** Returns one result per line, in order. */
-  results(): readonly LineResult[] {
+  results(): readonly LabLineResult[] {
     return this.lines.all.map(toLineResult)
   }
 
@@ -133,7 +138,11 @@ export class LabRunner {
       return this.lines.abort(lineId, timedOutMessage(), EXIT_TIMED_OUT)
     }
     if (line.action.kind === 'wait') return this.lines.abort(lineId, '', 0)
-    this.lines.abort(lineId, STOPPED_EARLY, line.action.kind === 'etcdctl' ? EXIT_TIMED_OUT : EXIT_ERROR)
+    this.lines.abort(
+      lineId,
+      STOPPED_EARLY,
+      line.action.kind === 'etcdctl' ? EXIT_TIMED_OUT : LAB_LINE_EXIT_ERROR,
+    )
   }
 
   private attempt(input: Input): string | null {
@@ -188,13 +197,13 @@ export class LabRunner {
   }
 }
 
-function toLineResult({ line, stdout, stderr, exit, refused }: StartedLine): LineResult {
+function toLineResult({ line, stdout, stderr, exit, refused }: StartedLabLine): LabLineResult {
   const result = { line: line.text, stdout, stderr, exit }
   return refused === null ? result : { ...result, refused: `line ${line.lineNumber}: ${refused}` }
 }
 
 function timedOutMessage(): string {
-  return `the line had not ended after ${formatSimTime(MAX_WAIT_MICROS)} of virtual time\n`
+  return `the line had not ended after ${formatSimTime(MAX_LAB_WAIT_MICROS)} of virtual time\n`
 }
 
 const STOPPED_EARLY = 'the run ended before the line did\n'

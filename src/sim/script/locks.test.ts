@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { LabRunner } from './lab-runner.ts'
+import { LabScriptRunner } from './lab-runner.ts'
 
 /** Runs a script and returns each etcdctl line's output followed by its exit code. */
 function play(script: string): readonly string[] {
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, { ...defaultConfig(3, '3.7'), fsyncMs: 1 }))
+  const runner = new LabScriptRunner(Simulation.create(1, { ...defaultClusterConfig(3, '3.7'), fsyncMs: 1 }))
   return runner
     .runScript(lines.value)
     .filter((_, i) => lines.value[i]?.action.kind === 'etcdctl')

@@ -9,7 +9,7 @@ import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** The default cluster flags for a machine's next start, as its service file would hold them. */
-export interface MachineFlags {
+export interface MachineBootstrapFlags {
   readonly members: readonly InitialMember[]
   readonly token: string
   readonly joins: boolean
@@ -47,7 +47,7 @@ export function findMachineForFlags(sim: Simulation, flags: FlagValues): SimMemb
  * Returns a machine's default cluster flags for the given --name. If another member has that name too, both URLs are
  * listed under it, as `member add` prints them.
  */
-export function defaultMachineFlags(sim: Simulation, member: SimMember, name: string): MachineFlags {
+export function defaultMachineFlags(sim: Simulation, member: SimMember, name: string): MachineBootstrapFlags {
   const { flags, joins, etcdName } = member.identity
   const source = sim.leader() ?? sim.members.find(({ server }) => server !== null)
   const known = source?.server?.membership

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import { DEFAULT_RELEASE, MINOR_VERSIONS, type ReleaseName } from '../../model/releases/releases.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { LabRunner } from './lab-runner.ts'
+import { LabScriptRunner } from './lab-runner.ts'
 
 function play(script: string, release: ReleaseName = DEFAULT_RELEASE) {
   const lines = parseLabScript(script)
-  const opening = parseScriptHeader(script, defaultConfig(3, release))
+  const opening = parseLabScriptHeader(script, defaultClusterConfig(3, release))
   if (!lines.ok || !opening.ok) throw new Error('invalid script')
   const sim = Simulation.create(1, opening.value.config)
   while ((sim.nextAt() ?? Infinity) === 0) sim.step()
-  const results = new LabRunner(sim).runScript(lines.value)
+  const results = new LabScriptRunner(sim).runScript(lines.value)
   const outputOf = (line: string): string => {
     const result = results.findLast(({ line: one }) => one.startsWith(line))
     return `${result?.stdout}${result?.stderr}`

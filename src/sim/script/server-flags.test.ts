@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { serverFlagType, listServerFlags } from '../../etcd/etcdctl/server-flags.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { MINOR_VERSIONS, type ReleaseName } from '../../model/releases/releases.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
 import { Simulation } from '../cluster/simulation.ts'
-import { LabRunner } from './lab-runner.ts'
+import { LabScriptRunner } from './lab-runner.ts'
 import { planServerStart } from './server-start.ts'
-import { playScript } from '../../../tests/support/play.ts'
+import { playLabScript } from '../../../tests/support/play.ts'
 
 /** A test case that shows the effect of one `etcd` flag. Flags without one must be rejected with a message. */
 
@@ -176,10 +176,10 @@ etcd ${line}
 wait 2s
 ${after}`
   const lines = parseLabScript(script)
-  const opening = parseScriptHeader(script, defaultConfig(members, release))
+  const opening = parseLabScriptHeader(script, defaultClusterConfig(members, release))
   if (!lines.ok || !opening.ok) throw new Error(`invalid script: ${lines.ok ? '' : lines.error}`)
   const sim = Simulation.create(1, opening.value.config)
-  const results = new LabRunner(sim).runScript(lines.value)
+  const results = new LabScriptRunner(sim).runScript(lines.value)
   const from = results.findIndex((one) => one.line === `etcd ${line}`)
   const member = sim.member('n1')
   const files = (end: string): number => member.disk.paths().filter((path) => path.endsWith(end)).length
@@ -203,7 +203,7 @@ it.each(Object.entries(FLAG_CASES))('--%s has its documented effect', (flag, fla
 })
 
 it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as having no effect', (release) => {
-  const sim = Simulation.create(1, { ...defaultConfig(1, release), autoStart: false })
+  const sim = Simulation.create(1, { ...defaultClusterConfig(1, release), autoStart: false })
   const present = (flag: string): string => flag.replace('experimental-', '')
   const others = listServerFlags(release).filter(
     (flag) => !(flag in FLAG_CASES) && !(present(flag) in FLAG_CASES),
@@ -225,7 +225,7 @@ it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as having no ef
 })
 
 it('the CORRUPT alarm returns while the corrupt member stays, and clears once it is removed', () => {
-  const { out } = playScript(`set release=3.7
+  const { out } = playLabScript(`set release=3.7
 set autoStart=false
 ${['n1', 'n2', 'n3'].map((name) => `etcd --name ${name} --corrupt-check-time=3s`).join('\n')}
 ${WRITTEN}
@@ -252,13 +252,13 @@ it.each([
   ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
   ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
 ])('%s does not start a member', (flag, expected) => {
-  expect(playScript(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(
+  expect(playLabScript(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(
     expected,
   )
 })
 
 it('a machine accepts the flags of the release it runs, and Go’s boolean spellings', () => {
-  const { sim } = playScript(`set release=3.5
+  const { sim } = playLabScript(`set release=3.5
 wait until leader
 upgrade n2 3.6
 wait 3s
@@ -271,7 +271,7 @@ etcd --name n2 --corrupt-check-time=3s --feature-gates=InitialCorruptCheck=True`
 })
 
 it('with --unsafe-no-fsync a slow disk causes no delay, and the next start without it writes durably', () => {
-  const { out } = playScript(`set members=1
+  const { out } = playLabScript(`set members=1
 set autoStart=false
 etcd --name n1 --unsafe-no-fsync
 wait until leader

@@ -1,7 +1,7 @@
 import { getEtcdutl } from '../../etcd/etcdctl/etcdutl.ts'
-import { parseServerFlags, type ServerExit } from '../../etcd/etcdctl/server-command.ts'
+import { parseServerFlags, type ServerFlagParseExit } from '../../etcd/etcdctl/server-command.ts'
 import { type FlagValues, isFlagTrue } from '../../etcd/etcdctl/pflag.ts'
-import { validatePeerUrls, localNameNotFoundError } from '../../etcd/etcdctl/peer-urls.ts'
+import { validatePeerUrls, nameNotInInitialClusterError } from '../../etcd/etcdctl/peer-urls.ts'
 import { DEFAULT_QUOTA_BYTES } from '../../model/recording/config.ts'
 import {
   describeUrlMismatch,
@@ -11,10 +11,10 @@ import {
 } from '../../model/recording/initial-cluster.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
-import type { Release } from '../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
 import type { SimMember } from '../cluster/member.ts'
-import { newestRelease } from '../cluster/newest-release.ts'
+import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { dataDirFlag, defaultMachineFlags, findMachineForFlags } from './machine-flags.ts'
 import { extractServerFlags } from './extract-server-flags.ts'
@@ -25,7 +25,7 @@ import { extractServerFlags } from './extract-server-flags.ts'
  */
 export type ServerStartOutcome =
   | { readonly does: 'starts'; readonly input: Input }
-  | ({ readonly does: 'dies' } & ServerExit)
+  | ({ readonly does: 'dies' } & ServerFlagParseExit)
   | { readonly does: 'refused'; readonly why: string }
 
 /**
@@ -99,12 +99,12 @@ const DEFAULT_NAME = 'default'
  * Handles flags that match no machine: etcd exits if its name is not in --initial-cluster; otherwise the line is
  * rejected.
  */
-function noMachineOutcome(flags: FlagValues, release: Release): ServerStartOutcome {
+function noMachineOutcome(flags: FlagValues, release: EtcdRelease): ServerStartOutcome {
   const [name, cluster] = [flags.get('name') ?? DEFAULT_NAME, flags.get('initial-cluster')]
   if (cluster !== undefined && !parseInitialCluster(cluster).some((one) => one.name === name))
     return {
       does: 'dies',
-      text: formatFatalLogLine(`discovery failed: ${localNameNotFoundError(name)}`, release),
+      text: formatFatalLogLine(`discovery failed: ${nameNotInInitialClusterError(name)}`, release),
       exit: 1,
     }
   if (!flags.has('name'))
@@ -114,7 +114,7 @@ function noMachineOutcome(flags: FlagValues, release: Release): ServerStartOutco
 }
 
 /** Returns the `etcd` command line equivalent to a member's first start. */
-export function startCommand(sim: Simulation, name: Name): string {
+export function firstStartCommandLine(sim: Simulation, name: Name): string {
   const member = sim.member(name)
   const { etcdName, clientURLs } = member.identity
   const { members, token, joins, peerURLs } = defaultMachineFlags(sim, member, etcdName)
@@ -132,7 +132,7 @@ export function startCommand(sim: Simulation, name: Name): string {
  * Returns the argv for `etcdutl snapshot restore …` (etcdctl in releases without etcdutl). All current voters form the
  * new cluster.
  */
-export function restoreCommand(
+export function snapshotRestoreArgv(
   sim: Simulation,
   member: SimMember,
   path: string,
@@ -148,7 +148,7 @@ export function restoreCommand(
   }
   const initialMembers = members.filter((one) => one === member || one.membershipStatus === 'voter').map(own)
   return [
-    getEtcdutl(newestRelease(sim)) === null ? 'etcdctl' : 'etcdutl',
+    getEtcdutl(newestMemberRelease(sim)) === null ? 'etcdctl' : 'etcdutl',
     'snapshot',
     'restore',
     path,

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 
 import { MetricsScraper } from '../../model/metrics/metrics-scraper.ts'
 import { Membership } from '../../etcd/server/membership/membership.ts'
-import { raftFaults } from '../cluster/faults/raft.ts'
-import { playScript, eventsOfKind } from '../../../tests/support/play.ts'
+import { raftInputHandlers } from '../cluster/faults/raft.ts'
+import { playLabScript, eventsOfKind } from '../../../tests/support/play.ts'
 
 /**
  * Tests of a member that stalls while the others continue, matching behavior observed on real servers (3.5.33, 3.7.1,
@@ -22,7 +22,7 @@ wait 5s
 
 describe('a leader whose fsync outlasts the next election', () => {
   test('keeps reporting itself as leader in its old term, so two members appear to lead', () => {
-    const { out, sim } = playScript(`${STUCK_LEADER}etcdctl endpoint status`)
+    const { out, sim } = playLabScript(`${STUCK_LEADER}etcdctl endpoint status`)
     const lines = (out.at(-1) ?? '').trim().split('\n')
     const rows = lines.map((row) => row.split(', ')).map((row) => ({ leads: row[4], term: Number(row[6]) }))
     const term = rows[0]?.term ?? 0
@@ -38,7 +38,7 @@ describe('a leader whose fsync outlasts the next election', () => {
 
   test('does not revoke a lease that is kept alive elsewhere, since 3.5', () => {
     const held = (release: string): string | undefined =>
-      playScript(`set release=${release}
+      playLabScript(`set release=${release}
 wait until healthy
 transfer n1
 wait 1s
@@ -58,7 +58,7 @@ etcdctl get lock --endpoints=127.0.0.1:22379`).out.at(-1)
 })
 
 test('a keep-alive that reaches a former leader seconds late is forwarded to the new leader in time', () => {
-  const { out, violations } = playScript(`set release=3.7
+  const { out, violations } = playLabScript(`set release=3.7
 wait until healthy
 transfer n1
 wait 1s
@@ -76,7 +76,7 @@ etcdctl get mine --print-value-only --endpoints=127.0.0.1:32379`)
 })
 
 test('a member without a quorum reports the term of its last applied entry, however often it campaigns', () => {
-  const { out, sim } = playScript(`set release=3.5
+  const { out, sim } = playLabScript(`set release=3.5
 set preVote=false
 wait until healthy
 pause n1
@@ -89,7 +89,7 @@ etcdctl --endpoints=127.0.0.1:22379 endpoint status -w json`)
 })
 
 test('a lease’s TTL runs on the leader’s clock, like its heartbeats', () => {
-  const { out } = playScript(`wait until healthy
+  const { out } = playLabScript(`wait until healthy
 transfer n1
 wait 1s
 etcdctl lease grant 10
@@ -105,7 +105,7 @@ etcdctl lease timetolive $lease`)
 test.each(['3.4', '3.7'])(
   'on %s a leader with a slow disk knows a lease just granted through another member',
   (release) => {
-    const { out } = playScript(`set release=${release}
+    const { out } = playLabScript(`set release=${release}
 set workload=20
 wait until leader
 transfer n1
@@ -139,14 +139,14 @@ wait 10s
 stall c2 off
 wait 2s
 `
-    const second = (script: string): string | undefined => playScript(script).results[5]?.stderr
+    const second = (script: string): string | undefined => playLabScript(script).results[5]?.stderr
     expect(second(waits)).not.toContain(error)
     expect(second(`${waits}interrupt c1\nwait 1s`)).toBe(`Error: ${error}\n`)
   },
 )
 
 test('a client waiting for a lock on a stalled leader stops keep-alives once its session has expired', () => {
-  const { results } = playScript(`set release=3.6
+  const { results } = playLabScript(`set release=3.6
 wait until healthy
 transfer n1
 wait 1s
@@ -163,8 +163,9 @@ wait 6s`)
 })
 
 test('a leader transfers leadership only to a voter in its own member list, even if that list is stale', () => {
-  const { sim } = playScript('wait until healthy\ntransfer n1\nwait 1s')
-  const validateTransfer = () => raftFaults.transfer.validate(sim.cluster, { kind: 'transfer', member: 'n2' })
+  const { sim } = playLabScript('wait until healthy\ntransfer n1\nwait 1s')
+  const validateTransfer = () =>
+    raftInputHandlers.transfer.validate(sim.cluster, { kind: 'transfer', member: 'n2' })
   expect(validateTransfer()).toBeNull()
   const server = sim.member('n1').server!
   const members = server.membership.members.map((one) => ({ ...one, isLearner: one.name === 'n2' }))
@@ -173,7 +174,7 @@ test('a leader transfers leadership only to a voter in its own member list, even
 })
 
 test('a stalled, deposed leader does not report a learner as not ready, because it no longer tracks progress', () => {
-  const { out } = playScript(`set release=3.6
+  const { out } = playLabScript(`set release=3.6
 wait until healthy
 transfer n1
 wait 1s
@@ -189,7 +190,7 @@ etcdctl member promote $n4 --endpoints=127.0.0.1:2379`)
 
 test('the server’s request timeout is five seconds plus two election timeouts', () => {
   // The 3.4 client reports the server's timeout. Newer ones retry until their own deadline.
-  const { sim } = playScript(`set release=3.4
+  const { sim } = playLabScript(`set release=3.4
 set electionMs=5000
 wait until leader
 transfer n1
@@ -201,14 +202,14 @@ etcdctl put a 1 --endpoints=127.0.0.1:2379 --command-timeout=60s`)
 })
 
 test('a connection’s five-second age is measured on the checking member’s clock, even if its speed changed', () => {
-  const { sim } = playScript('wait 3s\nclock n1 200%\nwait 100ms')
+  const { sim } = playLabScript('wait 3s\nclock n1 200%\nwait 100ms')
   expect([sim.connectionHealthyAt('n1', 'n2'), sim.connectionHealthyAt('n2', 'n1')]).toEqual([
     4_000_000, 5_000_000,
   ])
 })
 
 test('a slow clock on another member does not excuse a stalled leader revoking a lease early', () => {
-  const { violations } = playScript(`set release=3.5.12
+  const { violations } = playLabScript(`set release=3.5.12
 wait until healthy
 transfer n1
 wait 1s
@@ -225,7 +226,7 @@ wait 14s`)
 
 describe('a partitioned member', () => {
   const runIsolated = (release: string, line: string) =>
-    playScript(`set release=${release}
+    playLabScript(`set release=${release}
 wait until healthy
 transfer n1
 wait 6s
@@ -255,7 +256,7 @@ etcdctl ${line} --endpoints=127.0.0.1:32379`)
 })
 
 test('a paused server times out no request, so a write with a long timeout is applied once', () => {
-  const { out, results } = playScript(`set release=3.7
+  const { out, results } = playLabScript(`set release=3.7
 pause n1
 wait 3s
 etcdctl put a 1 --command-timeout=30s --endpoints=127.0.0.1:2379 &

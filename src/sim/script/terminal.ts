@@ -1,11 +1,11 @@
 import { ok, type Result } from '../../base/result.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { isLabVerb, parseLabLine, type LabLine } from '../../model/script/lab-script.ts'
+import { isLabVerb, parseLabLine, type LabScriptLine } from '../../model/script/lab-script.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/input/terminal-keys.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import type { RequestRoute, TerminalChunk } from './etcdctl-jobs.ts'
-import { LabLineExecutor, type LinePhase, type StartedLine } from './lab-line-executor.ts'
+import type { RequestSendRecord, TerminalChunk } from './etcdctl-jobs.ts'
+import { LabLineExecutor, type RunningCommandPhase, type StartedLabLine } from './lab-line-executor.ts'
 
 const EXIT_BAD_LINE = 2
 
@@ -21,9 +21,9 @@ export interface TerminalLine {
   readonly exit: number
   readonly pieces: readonly TerminalChunk[]
   readonly requests: readonly number[]
-  readonly asked: readonly RequestRoute[]
+  readonly asked: readonly RequestSendRecord[]
   /** The states that the line has gone through. Empty until it starts. */
-  readonly phases: readonly LinePhase[]
+  readonly phases: readonly RunningCommandPhase[]
   /** True if the line ends with `&` and runs in the background. */
   readonly ampersand: boolean
   /** Position from which the line runs in the background, or null while it blocks later lines. */
@@ -50,7 +50,7 @@ interface TypedEntry {
  * The user's terminal, with one foreground command at a time. Typed lines go to that command if it reads stdin;
  * otherwise they queue for the next reader, the shell or a command. Call `settle` after every simulation step.
  */
-export class Terminal {
+export class SimTerminal {
   private readonly typed: TypedEntry[] = []
   private readonly lines: LabLineExecutor
   private foreground: TypedEntry | null = null
@@ -164,7 +164,7 @@ export class Terminal {
     return true
   }
 
-  private start(one: TypedEntry, line: Result<LabLine>): void {
+  private start(one: TypedEntry, line: Result<LabScriptLine>): void {
     if (!line.ok) {
       one.parseError = { pos: this.sim.pos, reason: line.error }
       return
@@ -190,7 +190,7 @@ export class Terminal {
     return this.started(one)?.endedAt === null
   }
 
-  private started({ lineId: index }: TypedEntry): StartedLine | null {
+  private started({ lineId: index }: TypedEntry): StartedLabLine | null {
     return index === null ? null : this.lines.line(index)
   }
 
@@ -218,7 +218,7 @@ function isBlank(text: string): boolean {
 }
 
 /** Parses a line typed by the user, who may omit the leading `etcdctl`. */
-export function parseTerminalLine(text: string): Result<LabLine> {
+export function parseTerminalLine(text: string): Result<LabScriptLine> {
   const verb = /^\s*([^\s|&]*)/.exec(text)?.[1] ?? ''
   const isFullCommand = isLabVerb(verb) || verb.startsWith('#')
   const line = parseLabLine(isFullCommand ? text : `etcdctl ${text}`, 1)

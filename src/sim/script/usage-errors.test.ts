@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { ReleaseName } from '../../model/releases/releases.ts'
-import { playScript } from '../../../tests/support/play.ts'
+import { playLabScript } from '../../../tests/support/play.ts'
 
 const SAVED = 'etcdctl snapshot save ./s.db\netcdutl snapshot restore'
 
@@ -55,7 +55,7 @@ const CASES: readonly (readonly [release: ReleaseName, script: string, last: str
 ]
 
 const last = (release: ReleaseName, script: string): string | undefined =>
-  playScript(`set release=${release}\nset members=1\nwait until leader\n${script}`).out.at(-1)
+  playLabScript(`set release=${release}\nset members=1\nwait until leader\n${script}`).out.at(-1)
 
 it.each(CASES)('etcd %s prints its own error for %j', (release, script, expected) => {
   expect(last(release, script)?.slice(0, expected.length)).toBe(expected)

@@ -1,7 +1,7 @@
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Returns true if the condition of `wait until leader` or `wait until healthy` holds. */
-export function isWaitGoalReached(what: 'leader' | 'healthy', sim: Simulation): boolean {
+export function isWaitConditionMet(what: 'leader' | 'healthy', sim: Simulation): boolean {
   return what === 'leader' ? hasStableLeader(sim) : isHealthy(sim)
 }
 

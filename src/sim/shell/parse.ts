@@ -1,26 +1,26 @@
 import {
   UnsupportedShellError,
-  IncompleteInputError,
+  IncompleteShellInputError,
   type ShellCommand,
-  type WordPart,
+  type ShellWordPart,
   type ShellPipeline,
   type ShellRedirect,
   type ShellScript,
   type ShellWord,
 } from './syntax.ts'
 
-/** Parses a shell script. Throws `IncompleteInputError` and `UnsupportedShellError`. */
+/** Parses a shell script. Throws `IncompleteShellInputError` and `UnsupportedShellError`. */
 export function parseShellScript(text: string): ShellScript {
   return new Parser(text).script(null)
 }
 
 /** Returns true if the text is an incomplete command that continues on the next line. */
-export function isIncompleteCommand(text: string): boolean {
+export function isIncompleteShellCommand(text: string): boolean {
   try {
     parseShellScript(text)
     return false
   } catch (error) {
-    return error instanceof IncompleteInputError
+    return error instanceof IncompleteShellInputError
   }
 }
 
@@ -48,7 +48,7 @@ class Parser {
       if (end !== null && this.take(end) !== null) return pipelines
       if (this.at >= this.text.length) {
         const isOpen = end !== null || this.heredocs.length > 0 || pipelines.at(-1)?.then.length === 2
-        if (isOpen) throw new IncompleteInputError()
+        if (isOpen) throw new IncompleteShellInputError()
         return pipelines
       }
       const commands = [this.command()]
@@ -61,7 +61,7 @@ class Parser {
   }
 
   private command(): ShellCommand {
-    if (this.at >= this.text.length) throw new IncompleteInputError()
+    if (this.at >= this.text.length) throw new IncompleteShellInputError()
     const name = this.take(/for +(\w+) +in\b/y)?.[1]
     if (name !== undefined) {
       const { words } = this.simple()
@@ -111,7 +111,7 @@ class Parser {
 
   /** Parses a word up to, but not including, a character matching `end`, or to the end of the text. */
   private parts(end: RegExp | null, quoted: boolean): ShellWord {
-    const parts: WordPart[] = []
+    const parts: ShellWordPart[] = []
     const add = (text: string, isQuoted: boolean): void => {
       const last = parts.at(-1)
       if (last?.kind !== 'text' || last.quoted !== isQuoted)
@@ -122,7 +122,7 @@ class Parser {
       const char = this.text.charAt(this.at++)
       if (char === '\\') {
         const next = this.text[this.at++]
-        if (next === undefined) throw new IncompleteInputError()
+        if (next === undefined) throw new IncompleteShellInputError()
         // In a here-document (`end` is null), a double quote is an ordinary character.
         const special = end === null ? '$`\\' : '$`"\\'
         if (next !== '\n') add(quoted && !special.includes(next) ? char + next : next, true)
@@ -141,7 +141,7 @@ class Parser {
     return parts
   }
 
-  private dollar(quoted: boolean): WordPart {
+  private dollar(quoted: boolean): ShellWordPart {
     if (this.take(/\(\(/y) !== null) {
       const of = this.parts(/\)/, true)
       if (this.take(/\)\)/y) === null) throw new UnsupportedShellError('$((')
@@ -175,7 +175,7 @@ class Parser {
   private readHeredoc({ end, isLiteral, redirect }: Heredoc): void {
     let text = ''
     for (;;) {
-      if (this.at >= this.text.length) throw new IncompleteInputError()
+      if (this.at >= this.text.length) throw new IncompleteShellInputError()
       const line = this.expect(/([^\n]*)\n?/y)
       if (line.trim() === end) break
       text += `${line}\n`
@@ -191,10 +191,10 @@ class Parser {
     return match
   }
 
-  /** Consumes a required match and returns its first group. Throws `IncompleteInputError` if there is none. */
+  /** Consumes a required match and returns its first group. Throws `IncompleteShellInputError` if there is none. */
   private expect(pattern: RegExp): string {
     const match = this.take(pattern)
-    if (match === null) throw new IncompleteInputError()
+    if (match === null) throw new IncompleteShellInputError()
     return match[1] ?? ''
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { SHELL_SCRIPTS } from '../../../tests/support/shell-scripts.ts'
-import { isIncompleteCommand, parseShellScript } from './parse.ts'
+import { SHELL_TEST_CASES } from '../../../tests/support/shell-scripts.ts'
+import { isIncompleteShellCommand, parseShellScript } from './parse.ts'
 import { ShellLimitError, Shell, ShellState } from './shell.ts'
 import { UnsupportedShellError } from './syntax.ts'
 
@@ -22,7 +22,7 @@ function run(script: string): { out: string; lacks: string[] } {
   return result
 }
 
-test.each(SHELL_SCRIPTS)('matches bash’s output: %s', (script, out) => {
+test.each(SHELL_TEST_CASES)('matches bash’s output: %s', (script, out) => {
   expect(run(script)).toEqual({ out, lacks: [] })
 })
 
@@ -86,6 +86,6 @@ test('an endless loop is aborted', () => {
 test.each(['a \\', 'a "b', "a 'b", 'a |', 'a &&', 'a $(b', 'a <<EOF\nb', 'for i in 1; do a'])(
   '%s continues on the next line',
   (text) => {
-    expect(isIncompleteCommand(text)).toBe(true)
+    expect(isIncompleteShellCommand(text)).toBe(true)
   },
 )

@@ -5,16 +5,16 @@ import {
   type ShellScript,
   type ShellWord,
 } from './syntax.ts'
-import { TEXT_PROGRAMS } from './text-programs.ts'
+import { SHELL_TEXT_UTILITIES } from './text-programs.ts'
 
 /**
  * Why a running command has yielded. `busy`: it will continue by itself. `open`: it may wait forever, like a watch.
  * `reads`, `secret`: it needs a line of user input, echoed or hidden. `listens`: it is open and also accepts input.
  */
-export type WaitReason = 'busy' | 'open' | 'listens' | 'reads' | 'secret'
+export type ShellYieldReason = 'busy' | 'open' | 'listens' | 'reads' | 'secret'
 
 /** A shell coroutine, polled until it returns its result. For a command, that is the exit code. */
-export type ShellTask<T = number> = Generator<WaitReason, T, void>
+export type ShellCoroutine<T = number> = Generator<ShellYieldReason, T, void>
 
 export interface ShellStreams {
   /** Piped input, or null to read from the terminal. */
@@ -32,9 +32,9 @@ export interface ShellHost {
     argv: readonly string[],
     variables: ReadonlyMap<string, string>,
     streams: ShellStreams,
-  ): ShellTask | null
+  ): ShellCoroutine | null
   /** Runs a command in the background. */
-  spawn(running: ShellTask): void
+  spawn(running: ShellCoroutine): void
   /**
    * Notifies the user of an unsupported program or flag. `passed` is true if its input was passed through unchanged.
    */
@@ -66,7 +66,7 @@ export class Shell {
     private readonly host: ShellHost,
   ) {}
 
-  *run(script: ShellScript, streams: ShellStreams): ShellTask {
+  *run(script: ShellScript, streams: ShellStreams): ShellCoroutine {
     let [exit, before] = [0, ';']
     for (const { commands, then } of script) {
       const isSkipped = (before === '&&' && exit !== 0) || (before === '||' && exit === 0)
@@ -83,7 +83,7 @@ export class Shell {
    * Runs a pipeline's commands in sequence. Whenever a long-running first command waits, its output so far is run
    * through the rest and only the new part is printed.
    */
-  private *pipe([first, ...rest]: readonly ShellCommand[], streams: ShellStreams): ShellTask {
+  private *pipe([first, ...rest]: readonly ShellCommand[], streams: ShellStreams): ShellCoroutine {
     if (first === undefined) return 0
     if (rest.length === 0) return yield* this.command(first, streams)
     let [text, read, shown] = ['', 0, 0]
@@ -110,7 +110,7 @@ export class Shell {
     }
   }
 
-  private *command(command: ShellCommand, outer: ShellStreams): ShellTask {
+  private *command(command: ShellCommand, outer: ShellStreams): ShellCoroutine {
     if (command.kind === 'simple') return yield* this.simple(command, outer)
     let streams = outer
     for (const redirect of command.redirects) streams = yield* this.redirected(redirect, streams)
@@ -134,7 +134,7 @@ export class Shell {
   private *simple(
     { assignments, words, redirects }: Extract<ShellCommand, { kind: 'simple' }>,
     outer: ShellStreams,
-  ): ShellTask {
+  ): ShellCoroutine {
     const { variables, exported } = this.state
     const [head] = words[0] ?? []
     const argv = yield* this.fields(words, outer, head?.kind === 'text' && head.text === 'export')
@@ -181,14 +181,14 @@ export class Shell {
       streams.out(args.length === 0 ? (streams.stdin ?? '') : args.map((path) => this.read(path)).join(''))
       return 0
     }
-    const program = Object.hasOwn(TEXT_PROGRAMS, name) ? TEXT_PROGRAMS[name] : undefined
+    const program = Object.hasOwn(SHELL_TEXT_UTILITIES, name) ? SHELL_TEXT_UTILITIES[name] : undefined
     if (program === undefined) throw new UnsupportedShellError(name)
     const text = program(args, streams.stdin ?? '')
     streams.out(text)
     return name.endsWith('grep') && text === (args.some(isCountFlag) ? '0\n' : '') ? 1 : 0
   }
 
-  private *redirected({ how, word }: ShellRedirect, streams: ShellStreams): ShellTask<ShellStreams> {
+  private *redirected({ how, word }: ShellRedirect, streams: ShellStreams): ShellCoroutine<ShellStreams> {
     const { files } = this.state
     const text = yield* this.text(word, streams)
     if (how === '<<') return { ...streams, stdin: text }
@@ -212,12 +212,16 @@ export class Shell {
     return text
   }
 
-  private *text(word: ShellWord, streams: ShellStreams): ShellTask<string> {
+  private *text(word: ShellWord, streams: ShellStreams): ShellCoroutine<string> {
     return (yield* this.fields([word], streams, true)).join('')
   }
 
   /** Expands words into a program's arguments. `noSplit` disables word splitting. */
-  private *fields(words: readonly ShellWord[], streams: ShellStreams, noSplit = false): ShellTask<string[]> {
+  private *fields(
+    words: readonly ShellWord[],
+    streams: ShellStreams,
+    noSplit = false,
+  ): ShellCoroutine<string[]> {
     const fields: string[] = []
     for (const word of words) {
       let field: string | null = null
@@ -236,7 +240,7 @@ export class Shell {
     return fields
   }
 
-  private *valueOf(part: ShellWord[number], streams: ShellStreams): ShellTask<string> {
+  private *valueOf(part: ShellWord[number], streams: ShellStreams): ShellCoroutine<string> {
     const { variables } = this.state
     if (part.kind === 'text') return part.text
     if (part.kind === 'variable') {
@@ -270,7 +274,7 @@ function expandBraces(text: string, isWord: boolean): string {
   if (!/\{[^{}]*(?:,|\.\.)[^{}]*\}/.test(text)) return text
   const [, from = '', to = ''] = /^\{(0|[1-9]\d*)\.\.([1-9]\d*)\}$/.exec(text) ?? []
   if (!isWord || from === '' || Number(from) > Number(to)) throw new UnsupportedShellError(text)
-  return TEXT_PROGRAMS.seq?.([from, to], '') ?? ''
+  return SHELL_TEXT_UTILITIES.seq?.([from, to], '') ?? ''
 }
 
 /** Evaluates an integer expression with `+`, `-` and `*`. */

@@ -1,5 +1,5 @@
 /** One part of a shell word: literal text or an expansion. A `quoted` part is not subject to word splitting. */
-export type WordPart = { readonly quoted: boolean } & (
+export type ShellWordPart = { readonly quoted: boolean } & (
   | { readonly kind: 'text'; readonly text: string }
   /** A variable expansion. `otherwise` is the default in `${X:-otherwise}`. */
   | { readonly kind: 'variable'; readonly name: string; readonly otherwise: ShellWord }
@@ -7,7 +7,7 @@ export type WordPart = { readonly quoted: boolean } & (
   | { readonly kind: 'sum'; readonly of: ShellWord }
 )
 
-export type ShellWord = readonly WordPart[]
+export type ShellWord = readonly ShellWordPart[]
 
 /** A shell redirection. `how` is `>`, `>>`, `2>`, `&>`, `2>&` or `<`, or `<<` for a here-document or here-string. */
 export interface ShellRedirect {
@@ -39,7 +39,7 @@ export interface ShellPipeline {
 export type ShellScript = readonly ShellPipeline[]
 
 /** Thrown when shell input ends in the middle of a construct that more lines could complete. */
-export class IncompleteInputError extends Error {}
+export class IncompleteShellInputError extends Error {}
 
 /**
  * Thrown for syntax, a program or a flag that a real shell supports and this one does not. The message is the offending

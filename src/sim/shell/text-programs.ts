@@ -10,7 +10,7 @@ import { UnsupportedShellError } from './syntax.ts'
 type TextProgram = (args: readonly string[], input: string) => string
 
 /** The standard text utilities that documentation pages use, such as echo, grep and base64. */
-export const TEXT_PROGRAMS: Readonly<Record<string, TextProgram>> = {
+export const SHELL_TEXT_UTILITIES: Readonly<Record<string, TextProgram>> = {
   echo(args) {
     const flags = /^-[ne]+$/.exec(args[0] ?? '')?.[0] ?? ''
     const text = args.slice(flags === '' ? 0 : 1).join(' ')

@@ -4,14 +4,14 @@ import type { Simulation } from '../cluster/simulation.ts'
  * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on
  * all.
  */
-export interface WorkLimits {
+export interface StoryWorkLimits {
   /** Maximum simulation steps plus trace events. A new cluster and a script line each count as several. */
   readonly steps: number
   /** Maximum bytes on the members' disks in one run. */
   readonly bytes: number
 }
 
-export const STORY_WORK_LIMITS: WorkLimits = { steps: 600_000, bytes: 50_000_000 }
+export const STORY_WORK_LIMITS: StoryWorkLimits = { steps: 600_000, bytes: 50_000_000 }
 
 /** Budget multiplier for verifying a story, which plays its runs several times. */
 const VERIFICATION_FACTOR = 8
@@ -26,21 +26,21 @@ const STEPS_PER_MEMBER = 500
 const BYTES_PER_STEP = 4000
 
 /** Thrown when a story's runs exceed their work budget. */
-export class BudgetExceededError extends Error {}
+export class WorkBudgetExceededError extends Error {}
 
 /** Tracks the work done by a story's runs and enforces its limits. */
-export class WorkBudget {
+export class StoryWorkBudget {
   private steps = 0
   private isOver = false
   private lastDiskCheck = 0
   /** The most recently stepped simulation, and its trace length at that time. */
   private last: { readonly sim: Simulation; traced: number } | null = null
 
-  constructor(private readonly limits: WorkLimits = STORY_WORK_LIMITS) {}
+  constructor(private readonly limits: StoryWorkLimits = STORY_WORK_LIMITS) {}
 
   /** Returns the larger budget for verifying the same story. */
-  static forVerification({ limits: { steps, bytes } }: WorkBudget): WorkBudget {
-    return new WorkBudget({ steps: steps * VERIFICATION_FACTOR, bytes })
+  static forVerification({ limits: { steps, bytes } }: StoryWorkBudget): StoryWorkBudget {
+    return new StoryWorkBudget({ steps: steps * VERIFICATION_FACTOR, bytes })
   }
 
   get isExceeded(): boolean {
@@ -52,13 +52,13 @@ export class WorkBudget {
     return this.steps / this.limits.steps
   }
 
-  /** Charges for a script line, before it runs. `extraSteps` is work done elsewhere. Throws `BudgetExceededError`. */
+  /** Charges for a script line, before it runs. `extraSteps` is work done elsewhere. Throws `WorkBudgetExceededError`. */
   spendLine(sim: Simulation, extraSteps = 0): void {
     this.steps += extraSteps + Math.ceil(totalDiskBytes(sim) / BYTES_PER_STEP)
     this.spend(sim)
   }
 
-  /** Charges for one step of any run, after it. Throws `BudgetExceededError`. */
+  /** Charges for one step of any run, after it. Throws `WorkBudgetExceededError`. */
   spend(sim: Simulation): void {
     if (this.last?.sim !== sim) {
       this.last = { sim, traced: sim.trace.length }
@@ -78,7 +78,7 @@ export class WorkBudget {
 
   private exceed(why: string): never {
     this.isOver = true
-    throw new BudgetExceededError(why)
+    throw new WorkBudgetExceededError(why)
   }
 }
 

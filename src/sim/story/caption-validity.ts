@@ -1,15 +1,15 @@
 import { hasCaption } from '../../model/events/event-display.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StoryCondition } from '../../model/story/condition.ts'
-import type { EvalContext } from '../../model/story/eval-context.ts'
-import type { PlaceholderEvaluator } from '../../model/story/placeholders.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import type { CaptionPlaceholderEvaluator } from '../../model/story/placeholders.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /**
  * Tracks how long a story step's caption stays accurate as time passes. Conservative: it expires once a condition turns
  * false, a placeholder's value changes, an input occurs, or an event with its own caption happens.
  */
-export class CaptionValidity {
+export class CaptionExpiryTracker {
   /** The first position at which the caption may be wrong, or null while it is still valid. */
   expiresAt: Pos | null = null
   private readonly conditions: readonly StoryCondition[]
@@ -21,9 +21,9 @@ export class CaptionValidity {
    */
   constructor(
     sim: Simulation,
-    now: EvalContext,
+    now: StoryEvalContext,
     reached: readonly StoryCondition[],
-    private readonly placeholders: readonly PlaceholderEvaluator[],
+    private readonly placeholders: readonly CaptionPlaceholderEvaluator[],
   ) {
     this.conditions = reached.filter((condition) => condition.test(now))
     this.facts = this.read(now)
@@ -31,7 +31,7 @@ export class CaptionValidity {
   }
 
   /** Checks whether the caption has expired. Call it after every simulation step. */
-  update(sim: Simulation, now: EvalContext): void {
+  update(sim: Simulation, now: StoryEvalContext): void {
     if (this.expiresAt !== null) return
     const events = sim.trace.range(this.traced, sim.trace.length)
     this.traced = sim.trace.length
@@ -42,7 +42,7 @@ export class CaptionValidity {
     if (!holds) this.expiresAt = sim.pos
   }
 
-  private read(now: EvalContext): string {
+  private read(now: StoryEvalContext): string {
     return JSON.stringify(this.placeholders.map((read) => read(now)))
   }
 }

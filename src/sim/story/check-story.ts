@@ -1,7 +1,7 @@
 import type { Lang } from '../../base/lang.ts'
 import type { StoryErrorInfo } from '../../model/story/page.ts'
-import { allCaptions, type StoryCaption } from '../../model/story/story.ts'
-import { parseStory, playOutline, type PlayStoryOptions } from './play-story.ts'
+import { allStoryCaptions, type PlayedStoryCaption } from '../../model/story/story.ts'
+import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 
 /** The result of verifying a story against its simulated runs. */
 export interface StoryCheckResult {
@@ -11,7 +11,7 @@ export interface StoryCheckResult {
   /** The first error found, or null if all the story's claims hold. */
   readonly fault: StoryErrorInfo | null
   /** The story's captions in line order. If it failed, only those before the error. */
-  readonly captions: readonly StoryCaption[]
+  readonly captions: readonly PlayedStoryCaption[]
   /** Number of seeds tried before one matched the story. */
   readonly seedsSkipped: number
   /** Which extra checks the story defines. They were played, and passed unless there is an error. */
@@ -36,9 +36,9 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     nearMiss: routes.some(({ role }) => role === 'near-miss'),
     remedy: alert !== null && routes.some(({ role }) => role === 'solution'),
   }
-  const played = playOutline(page, outline, { verify: true, ...options })
+  const played = playParsedStory(page, outline, { verify: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, has }
-  const captions = allCaptions(played.value).toSorted((a, b) => a.line - b.line)
+  const captions = allStoryCaptions(played.value).toSorted((a, b) => a.line - b.line)
   return {
     title,
     lang,

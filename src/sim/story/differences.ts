@@ -1,13 +1,18 @@
-import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
-import type { RunPair, RunDifference, ValueHolders, ClientOutput } from '../../model/story/side-by-side.ts'
+import type {
+  ComparedValuePair,
+  RunDifference,
+  MembersWithValue,
+  ClientOutput,
+} from '../../model/story/side-by-side.ts'
 import type { RequestAtMoment, RunMoment } from '../../model/story/moment.ts'
 
 /**
  * Lists how two runs of the same actions differ, in this order: the latest response, stored values, earlier responses,
  * members that are down. Falls back to the leaders.
  */
-export function findRunDifferences(runs: RunPair<RunMoment>): readonly RunDifference[] {
+export function findRunDifferences(runs: ComparedValuePair<RunMoment>): readonly RunDifference[] {
   const [own, alternate] = mapBoth(runs, requestsOf)
   const responseDiffs = own.flatMap((request, i): readonly RunDifference[] => {
     const { client, command } = request
@@ -33,7 +38,7 @@ export function findRunDifferences(runs: RunPair<RunMoment>): readonly RunDiffer
   return found.length > 0 ? found : [{ kind: 'leads', is: mapBoth(runs, leaders) } as const].filter(differs)
 }
 
-function mapBoth<A, B>([own, alternate]: RunPair<A>, of: (one: A) => B): RunPair<B> {
+function mapBoth<A, B>([own, alternate]: ComparedValuePair<A>, of: (one: A) => B): ComparedValuePair<B> {
   return [of(own), of(alternate)]
 }
 
@@ -42,7 +47,7 @@ function differs({ is: [own, alternate] }: RunDifference): boolean {
 }
 
 function requestsOf(m: RunMoment): readonly RequestAtMoment[] {
-  return m.requests('').filter(({ client }) => client !== BACKGROUND_CLIENT)
+  return m.requests('').filter(({ client }) => client !== WORKLOAD_CLIENT_NAME)
 }
 
 function clientOutcome({ command, status, text, value, watchOutput }: RequestAtMoment): ClientOutput {
@@ -64,7 +69,7 @@ function changesIn(printed: string): readonly string[] {
   )
 }
 
-function groupByValue(m: RunMoment, key: string, up: readonly Name[]): readonly ValueHolders[] {
+function groupByValue(m: RunMoment, key: string, up: readonly Name[]): readonly MembersWithValue[] {
   const valueOf = (name: Name): string | null => m.member(name).key(key)?.value ?? null
   return [...new Set(up.map(valueOf))].map((value) => ({
     value,

@@ -1,23 +1,23 @@
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { CaptionValues } from '../../model/story/caption-value.ts'
-import type { EvalContext } from '../../model/story/eval-context.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import type { StoryOutline } from '../../model/story/outline.ts'
-import { Player } from '../cluster/player.ts'
-import type { DueLine, Grade } from '../../model/story/story.ts'
-import { WorkBudget, STORY_WORK_LIMITS, type WorkLimits } from './budget.ts'
-import { ScheduledActions } from './scheduled-actions.ts'
-import { RunObserver } from './run-observer.ts'
-import { TypedLines } from './typed-lines.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import type { DueScriptLine, ExerciseGrade } from '../../model/story/story.ts'
+import { StoryWorkBudget, STORY_WORK_LIMITS, type StoryWorkLimits } from './budget.ts'
+import { ScheduledActionVerifier } from './scheduled-actions.ts'
+import { StoryRunObserver } from './run-observer.ts'
+import { StoryCommandHistory } from './typed-lines.ts'
 
 /** Work limits for a user's run, which takes longer than a scripted story. */
-const USER_RUN_LIMITS: WorkLimits = { ...STORY_WORK_LIMITS, steps: 3 * STORY_WORK_LIMITS.steps }
+const USER_RUN_LIMITS: StoryWorkLimits = { ...STORY_WORK_LIMITS, steps: 3 * STORY_WORK_LIMITS.steps }
 
 /**
  * A goal that the user must reach. It is evaluated at every step from the start of the exercise, and may keep state.
  */
 export interface GoalEvaluator {
-  update(now: EvalContext): void
+  update(now: StoryEvalContext): void
   readonly areReached: boolean
   /** For each part of the goal, whether it has been reached. */
   readonly parts: readonly boolean[]
@@ -27,23 +27,23 @@ const NO_PAGE = { later: [], solvedPlaceholders: new Map() }
 
 /**
  * Replays a user's run alongside the displayed one to find when the goal was reached. Moves only forward. Throws
- * `BudgetExceededError`.
+ * `WorkBudgetExceededError`.
  */
-export class GoalTracker {
+export class ExerciseGoalReplayer {
   /** Values of the page's placeholders at the moment the goal was reached. */
   facts: CaptionValues = {}
   /** The first moment at which the most parts of the goal were true. */
-  closest: Grade['closest'] = null
+  closest: ExerciseGrade['closest'] = null
   /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
-  missing: DueLine | null = null
-  readonly scheduledActions: ScheduledActions
+  missing: DueScriptLine | null = null
+  readonly scheduledActions: ScheduledActionVerifier
   private maxPartsMet = -1
-  private readonly typed = new TypedLines()
+  private readonly typed = new StoryCommandHistory()
   /** Number of the recording's typed lines processed so far. */
   private typedCount: number
-  private readonly reader: RunObserver
+  private readonly reader: StoryRunObserver
   private readonly since: number
-  private player: Player
+  private player: RecordingPlayer
   private solved: Pos | null = null
 
   /** `goal` must be a fresh instance for this run. */
@@ -52,15 +52,15 @@ export class GoalTracker {
     begins: Pos,
     private readonly goal: GoalEvaluator,
     private readonly page: Pick<StoryOutline, 'later' | 'solvedPlaceholders'> = NO_PAGE,
-    private readonly budget = new WorkBudget(USER_RUN_LIMITS),
+    private readonly budget = new StoryWorkBudget(USER_RUN_LIMITS),
   ) {
-    this.player = Player.start(recording)
-    this.reader = new RunObserver(this.player.sim)
+    this.player = RecordingPlayer.start(recording)
+    this.reader = new StoryRunObserver(this.player.sim)
     this.player.runTo(begins, (sim) => {
       budget.spend(sim)
       this.reader.read(sim)
     })
-    this.scheduledActions = new ScheduledActions(page, begins.at)
+    this.scheduledActions = new ScheduledActionVerifier(page, begins.at)
     this.typedCount = (recording.typed ?? []).filter(({ pos }) => pos.at < begins.at).length
     this.since = this.player.sim.trace.length - 1
     this.evaluate()

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { playStoryOrThrow } from '../../../tests/play-story.ts'
 import { defined } from '../../base/assert.ts'
 import type { Input } from '../../model/input/input.ts'
-import { endOfInstant } from '../../model/position.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { gradeRun } from './grade-run.ts'
+import { gradeExerciseRun } from './grade-run.ts'
 
 const SECOND = 1_000_000
 
@@ -18,7 +18,7 @@ function graded(lines: string, done: readonly (readonly [number, Input | string]
   const { runs, task } = playStoryOrThrow(text)
   const start = defined(runs[0], 'an assignment has a run').recording
   const at = (seconds: number) =>
-    endOfInstant(defined(task, 'the page is an assignment').begins.at + seconds * SECOND)
+    posAtEndOfInstant(defined(task, 'the page is an assignment').begins.at + seconds * SECOND)
   const run: Recording = {
     ...start,
     inputs: [
@@ -27,7 +27,7 @@ function graded(lines: string, done: readonly (readonly [number, Input | string]
     ],
     typed: done.flatMap(([s, line]) => (typeof line === 'string' ? [{ pos: at(s), text: line }] : [])),
   }
-  const grade = gradeRun(text, run, at(4))
+  const grade = gradeExerciseRun(text, run, at(4))
   if (!grade.ok) throw new Error(grade.error)
   const { solved, actions, differs } = grade.value
   return { solved, actions, differs }

@@ -3,37 +3,39 @@ import { isOperatorInput } from '../../model/input/operator-inputs.ts'
 import { START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { formatSetting } from '../../model/recording/settings.ts'
-import { GoalProgress } from '../../model/story/goals.ts'
+import { formatClusterSetting } from '../../model/recording/settings.ts'
+import { ExerciseGoalTracker } from '../../model/story/goals.ts'
 import { formatStoryError } from '../../model/story/page.ts'
-import { actsBeforeStart, recordingStartsWith, type Grade } from '../../model/story/story.ts'
-import { BudgetExceededError } from './budget.ts'
-import { GoalTracker } from './goal-tracker.ts'
-import { parseStory, playOutline, playStory } from './play-story.ts'
+import { actedBeforeExerciseStart, recordingStartsWith, type ExerciseGrade } from '../../model/story/story.ts'
+import { WorkBudgetExceededError } from './budget.ts'
+import { ExerciseGoalReplayer } from './goal-tracker.ts'
+import { parseStory, playParsedStory, playStory } from './play-story.ts'
 
 /** Grades the run in a submitted link. If `run` is null, grades the untouched start of the exercise. */
-export function gradeAttempt(
+export function gradeExerciseAttempt(
   text: string,
   run: { readonly recording: Recording; readonly until: Pos } | null,
-): Result<Grade> {
-  if (run !== null) return gradeRun(text, run.recording, run.until)
+): Result<ExerciseGrade> {
+  if (run !== null) return gradeExerciseRun(text, run.recording, run.until)
   const played = playStory(text, { seed: 1 })
   if (!played.ok) return err(formatStoryError(played.error))
   const [start] = played.value.runs
-  return start === undefined ? err('this story has no goal') : gradeRun(text, start.recording, START_POS)
+  return start === undefined
+    ? err('this story has no goal')
+    : gradeExerciseRun(text, start.recording, START_POS)
 }
 
 /**
  * Grades a run, up to `until`, against the exercise in `text`. Any seed counts unless the page sets one. Returns an
  * error if the page is invalid or has no goal, or if the run exceeds the step budget.
  */
-export function gradeRun(text: string, recording: Recording, until: Pos): Result<Grade> {
+export function gradeExerciseRun(text: string, recording: Recording, until: Pos): Result<ExerciseGrade> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { page, outline } = opened.value
   const { seed, config, inputs } = recording
-  const settings = Object.fromEntries(outline.free.map((key) => [key, formatSetting(config, key)]))
-  const played = playOutline(page, outline, { seed, settings })
+  const settings = Object.fromEntries(outline.free.map((key) => [key, formatClusterSetting(config, key)]))
+  const played = playParsedStory(page, outline, { seed, settings })
   if (!played.ok) return err(formatStoryError(played.error.fault))
   const { task, runs, title } = played.value
   const start = runs[0]?.recording
@@ -42,10 +44,12 @@ export function gradeRun(text: string, recording: Recording, until: Pos): Result
   if (!recordingStartsWith(recording, start)) differs.push('start')
   if (outline.seed !== null && seed !== outline.seed) differs.push('seed')
   const { goals, begins } = task
-  if (differs.length === 0 && actsBeforeStart(recording, start, begins)) differs.push('start')
+  if (differs.length === 0 && actedBeforeExerciseStart(recording, start, begins)) differs.push('start')
   try {
     const watch =
-      differs.length > 0 ? null : new GoalTracker(recording, begins, new GoalProgress(outline), outline)
+      differs.length > 0
+        ? null
+        : new ExerciseGoalReplayer(recording, begins, new ExerciseGoalTracker(outline), outline)
     const solvedAt = watch?.solvedAt(until) ?? null
     const own = inputs
       .slice(0, solvedAt === null ? undefined : watch?.inputsDone)
@@ -72,7 +76,7 @@ export function gradeRun(text: string, recording: Recording, until: Pos): Result
       closest,
     })
   } catch (error) {
-    if (error instanceof BudgetExceededError) return err('this run is too long to grade')
+    if (error instanceof WorkBudgetExceededError) return err('this run is too long to grade')
     throw error
   }
 }

@@ -11,27 +11,27 @@ import {
 import { defined } from '../../base/assert.ts'
 import { err } from '../../base/result.ts'
 import type { Input } from '../../model/input/input.ts'
-import { endOfInstant } from '../../model/position.ts'
-import { defaultPageConfig } from '../../model/recording/config.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
+import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { formatGradesCsv, parseSubmission } from '../../model/story/attempts.ts'
-import { lineCompletions } from '../../model/story/completions.ts'
-import { parseCondition } from '../../model/story/condition.ts'
+import { formatGradesCsv, parseStudentSubmission } from '../../model/story/attempts.ts'
+import { labLineCompletions } from '../../model/story/completions.ts'
+import { parseStoryCondition } from '../../model/story/condition.ts'
 import type { AssignmentOptions } from '../../model/story/assignment.ts'
 import { proseToText } from '../../model/story/page.ts'
-import { formatCaptionedPage } from '../../model/story/write-page.ts'
-import { Player } from '../cluster/player.ts'
-import { WorkBudget, BudgetExceededError } from './budget.ts'
-import { GoalTracker } from './goal-tracker.ts'
-import { gradeAttempt, gradeRun } from './grade-run.ts'
+import { recordingToStoryMarkdown } from '../../model/story/write-page.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import { StoryWorkBudget, WorkBudgetExceededError } from './budget.ts'
+import { ExerciseGoalReplayer } from './goal-tracker.ts'
+import { gradeExerciseAttempt, gradeExerciseRun } from './grade-run.ts'
 import { makeAssignment } from './make-assignment.ts'
 import { parseStory, playStory } from './play-story.ts'
-import { FUZZ_SCALE, seeds } from '../../../tests/support/seeds.ts'
+import { FUZZ_SCALE, fuzzSeeds } from '../../../tests/support/seeds.ts'
 
 /** Builds a three-member recording with one input per second, starting at 3 s. */
 function runOf(...inputs: readonly Input[]): Recording {
-  const recorded = inputs.map((input, i) => ({ pos: endOfInstant((3 + i) * 1_000_000), input }))
-  return { version: RECORDING_VERSION, seed: 5, config: defaultPageConfig(3, '3.6'), inputs: recorded }
+  const recorded = inputs.map((input, i) => ({ pos: posAtEndOfInstant((3 + i) * 1_000_000), input }))
+  return { version: RECORDING_VERSION, seed: 5, config: defaultAppClusterConfig(3, '3.6'), inputs: recorded }
 }
 
 function offerOf(recording: Recording, setupLength: number, options: Partial<AssignmentOptions> = {}) {
@@ -52,14 +52,14 @@ const crash = (member: string): Input => ({ kind: 'crash', member })
 const restart = (member: string): Input => ({ kind: 'restart', member })
 
 test('assignments made from random runs are solved by their own solutions and open at the author’s position', () => {
-  expect(seeds(60).flatMap((seed) => randomAssignment(seed) ?? [])).not.toEqual([])
+  expect(fuzzSeeds(60).flatMap((seed) => randomAssignment(seed) ?? [])).not.toEqual([])
 })
 
 test('a run that fixes nothing yields no assignment, and a condition that becomes true by itself is not a goal', () => {
   expect(offerOf(runOf(crash('n1'), crash('n2'), crash('n3')), 2).result).toBeNull()
   const slow = {
     ...runOf({ kind: 'heal' }),
-    inputs: [{ pos: endOfInstant(0), input: { kind: 'jitter', micros: 1000 } as const }],
+    inputs: [{ pos: posAtEndOfInstant(0), input: { kind: 'jitter', micros: 1000 } as const }],
   }
   const late = { ...slow, config: { ...slow.config, electionMs: 5000 } }
   const { goals, result } = offerOf(late, 0)
@@ -126,7 +126,7 @@ test('any text typed as a caption round-trips unchanged', () => {
     fc.property(
       words.filter((text) => text.trim() !== ''),
       (text) => {
-        const page = formatCaptionedPage(runOf(), text, [{ pos: endOfInstant(0), text }])
+        const page = recordingToStoryMarkdown(runOf(), text, [{ pos: posAtEndOfInstant(0), text }])
         const opened = parseStory(page.ok ? page.value : '', true)
         const typed = text.replaceAll(/ +/g, ' ').trim()
         expect(
@@ -144,14 +144,17 @@ test('any text typed as a caption round-trips unchanged', () => {
 test('each caption opens at the position where it was written, whatever values the run contains', () => {
   const request = { verb: 'put', key: 'a "#b', value: '\\" # \'\n```' } as const
   const run = runOf({ kind: 'client', client: 'you', request, to: ['n1'] }, crash('n2'))
-  const moments = [endOfInstant(3_010_000), { at: 4_000_000, seq: 0 }, endOfInstant(4_500_000)]
-  const page = formatCaptionedPage(
+  const moments = [posAtEndOfInstant(3_010_000), { at: 4_000_000, seq: 0 }, posAtEndOfInstant(4_500_000)]
+  const page = recordingToStoryMarkdown(
     run,
     'Mine',
     moments.map((pos) => ({ pos, text: 'Look.' })),
   )
   const { steps, runs } = playStoryOrThrow(page.ok ? page.value : '', { seed: 99 })
-  const [own, replayed] = [Player.start(run), Player.start(defined(runs[0], 'it has a run').recording)]
+  const [own, replayed] = [
+    RecordingPlayer.start(run),
+    RecordingPlayer.start(defined(runs[0], 'it has a run').recording),
+  ]
   for (const [i, pos] of moments.entries()) {
     own.runTo(pos)
     replayed.runTo(defined(steps[i], 'a caption is a step').pos)
@@ -172,8 +175,8 @@ test.each([
 test('submissions are graded with one column per condition, and a different seed does not count', () => {
   const text = sampleAssignmentPage()
   const graded = sampleSubmissionLinks(text, 4).map((line) => {
-    const attempt = parseSubmission(line)
-    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, attempt.run.value) : err('') }
+    const attempt = parseStudentSubmission(line)
+    return { attempt, grade: attempt.run.ok ? gradeExerciseAttempt(text, attempt.run.value) : err('') }
   })
   const rows = formatGradesCsv(graded)
     .split('\n')
@@ -185,7 +188,7 @@ test('submissions are graded with one column per condition, and a different seed
     ['student 4', 'false', 'false', 'false'],
   ])
   const start = defined(playStoryOrThrow(text).runs[0], 'it has a run').recording
-  expect(gradeRun(text, { ...start, seed: 13 }, endOfInstant(0))).toMatchObject({
+  expect(gradeExerciseRun(text, { ...start, seed: 13 }, posAtEndOfInstant(0))).toMatchObject({
     value: { differs: ['seed'] },
   })
 })
@@ -194,8 +197,8 @@ test('a duplicate submission is marked with its first submitter', () => {
   const text = sampleAssignmentPage()
   const [, one = '', other = ''] = sampleSubmissionLinks(text, 3)
   const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
-    const attempt = parseSubmission(line)
-    return { attempt, grade: attempt.run.ok ? gradeAttempt(text, attempt.run.value) : err('') }
+    const attempt = parseStudentSubmission(line)
+    return { attempt, grade: attempt.run.ok ? gradeExerciseAttempt(text, attempt.run.value) : err('') }
   })
   const rows = formatGradesCsv(graded).trim().split('\n')
   expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
@@ -221,21 +224,21 @@ B.`
 
 test('an untrusted run is graded within a work budget', () => {
   const never = { update: () => undefined, areReached: false, parts: [] }
-  const watch = new GoalTracker(
+  const watch = new ExerciseGoalReplayer(
     crashAndRestartRecording(),
-    endOfInstant(0),
+    posAtEndOfInstant(0),
     never,
     undefined,
-    new WorkBudget({ steps: 10_000, bytes: Infinity }),
+    new StoryWorkBudget({ steps: 10_000, bytes: Infinity }),
   )
-  expect(() => watch.solvedAt(endOfInstant(3_600_000_000))).toThrow(BudgetExceededError)
+  expect(() => watch.solvedAt(posAtEndOfInstant(3_600_000_000))).toThrow(WorkBudgetExceededError)
 })
 
 test('every suggested condition parses', () => {
   const suggested = ['goal n2 ', 'check 3 ', 'wait until n1 leads and not the leader '].flatMap((line) => {
-    const { from = 0, words = [] } = lineCompletions(line) ?? {}
+    const { from = 0, words = [] } = labLineCompletions(line) ?? {}
     return words.map((word) => (line.slice(0, from) + word).replace(/^(goal|check|wait until) /, ''))
   })
   expect(suggested).toContain('3 have color=red on disk')
-  for (const text of suggested) expect(parseCondition(text).text).toBe(text)
+  for (const text of suggested) expect(parseStoryCondition(text).text).toBe(text)
 })

@@ -1,29 +1,33 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { isOperatorInput } from '../../model/input/operator-inputs.ts'
-import { newMemberNames } from '../../model/input/input-parse.ts'
-import { comparePos, endOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
+import { memberNamesAddedByInput } from '../../model/input/input-parse.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
-import { parseCondition, type StoryCondition } from '../../model/story/condition.ts'
-import type { EvalContext } from '../../model/story/eval-context.ts'
+import { parseStoryCondition, type StoryCondition } from '../../model/story/condition.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import {
-  countTypedLines,
-  type OfferedGoal,
+  countTypedCommands,
+  type AssignmentGoalCandidate,
   type AssignmentDraft,
   type AssignmentScript,
   type AssignmentOptions,
-  type SolutionSummary,
+  type AssignmentSolutionSummary,
 } from '../../model/story/assignment.ts'
 import { StorySyntaxError, formatStoryError } from '../../model/story/page.ts'
-import { formatRecordedLine } from '../../model/story/recorded-line.ts'
+import { formatRecordedInputLine } from '../../model/story/recorded-line.ts'
 import { listAssignmentGoals } from '../../model/story/assignment-goals.ts'
-import { clusterSetupLines, inputsToLines, formatAssignmentPage } from '../../model/story/write-page.ts'
-import { Player } from '../cluster/player.ts'
-import { WorkBudget, BudgetExceededError } from './budget.ts'
-import { GoalTracker, type GoalEvaluator } from './goal-tracker.ts'
-import { playRoute } from './play-route.ts'
-import { pageAlert, parseStory } from './play-story.ts'
+import {
+  clusterSetupScriptLines,
+  inputsToScriptLines,
+  formatAssignmentMarkdown,
+} from '../../model/story/write-page.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import { StoryWorkBudget, WorkBudgetExceededError } from './budget.ts'
+import { ExerciseGoalReplayer, type GoalEvaluator } from './goal-tracker.ts'
+import { runStoryPlaythrough } from './run-playthrough.ts'
+import { getStoryAlertName, parseStory } from './play-story.ts'
 import { runUntilCriticalAlerts } from './run-until-alert.ts'
-import { summarizeAttempt } from './summarize-attempt.ts'
+import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 
 /** Time allowed for a fault to take effect before the assignment begins. An earlier solution is delayed. */
 const FAULT_SETTLE_MICROS: SimMicros = 3_000_000
@@ -38,26 +42,31 @@ const SOLUTION_GRACE_MICROS: SimMicros = 15_000_000
  * error if no page can express the cluster's config or the run exceeds the work budget.
  */
 export function makeAssignment(options: AssignmentOptions): Result<AssignmentDraft> {
-  return withinBudget(() => buildOffer(options))
+  return catchBudgetExceeded(() => buildOffer(options))
 }
 
 /** Plays a page's first solution and returns its recording and summary, or null if the page has none. */
-export function playSolution(
+export function playAssignmentSolution(
   text: string,
   seed: number,
-): Result<{ readonly recording: Recording; readonly way: SolutionSummary } | null> {
+): Result<{ readonly recording: Recording; readonly way: AssignmentSolutionSummary } | null> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { page, outline } = opened.value
   const route = outline.routes.find(({ role }) => role === 'solution')
   if (route === undefined) return ok(null)
-  return withinBudget(() => {
-    const playOptions = { seed: outline.seed ?? seed, budget: new WorkBudget() }
-    const { recording, begun, ends } = playRoute(outline, route, pageAlert(page), playOptions)
+  return catchBudgetExceeded(() => {
+    const playOptions = { seed: outline.seed ?? seed, budget: new StoryWorkBudget() }
+    const { recording, begun, ends } = runStoryPlaythrough(
+      outline,
+      route,
+      getStoryAlertName(page),
+      playOptions,
+    )
     // The recording already includes the scheduled `after` actions, at its own times.
     return ok({
       recording,
-      way: summarizeAttempt({ ...outline, later: [] }, recording, begun.inputs, begun.pos, ends),
+      way: summarizeAssignmentAttempt({ ...outline, later: [] }, recording, begun.inputs, begun.pos, ends),
     })
   })
 }
@@ -67,8 +76,8 @@ export function playSolution(
  * steps.
  */
 export function dropNoOpInputs(recording: Recording): Recording {
-  const player = Player.start(recording)
-  const budget = new WorkBudget()
+  const player = RecordingPlayer.start(recording)
+  const budget = new StoryWorkBudget()
   const inputs: RecordedInput[] = []
   const { sim } = player
   while (player.inputsDone < recording.inputs.length) {
@@ -81,23 +90,23 @@ export function dropNoOpInputs(recording: Recording): Recording {
   return { ...recording, inputs }
 }
 
-export function withinBudget<T>(work: () => Result<T>): Result<T> {
+export function catchBudgetExceeded<T>(work: () => Result<T>): Result<T> {
   try {
     return work()
   } catch (error) {
     if (error instanceof StorySyntaxError) return err(formatStoryError(error.info))
-    if (error instanceof BudgetExceededError) return err(error.message)
+    if (error instanceof WorkBudgetExceededError) return err(error.message)
     throw error
   }
 }
 
 function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
   const { recording, setupLength } = options
-  const cluster = clusterSetupLines(recording)
+  const cluster = clusterSetupScriptLines(recording)
   if (!cluster.ok) return cluster
   const start = dropNoOpInputs({ ...recording, inputs: recording.inputs.slice(0, setupLength) })
   const own = recording.inputs.slice(setupLength)
-  const shown = endOfInstant((start.inputs.at(-1)?.pos.at ?? 0) + FAULT_SETTLE_MICROS)
+  const shown = posAtEndOfInstant((start.inputs.at(-1)?.pos.at ?? 0) + FAULT_SETTLE_MICROS)
   const firing = options.waitsForAlert ? findFiringAlerts(start, shown) : null
   const first = own[0]?.pos ?? shown
   const begins = firing?.pos ?? (comparePos(first, shown) > 0 ? first : shown)
@@ -117,13 +126,13 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
   const offer = { begins, alerts, goals, canCover: needed.every(({ input }) => isOperatorInput(input)) }
   if (goal === undefined || ends === undefined) return ok({ ...offer, result: null })
   const script: AssignmentScript = {
-    beginning: [...cluster.value, ...inputsToLines(start.inputs), formatRecordedLine(begins)],
+    beginning: [...cluster.value, ...inputsToScriptLines(start.inputs), formatRecordedInputLine(begins)],
     goal: goal.condition,
-    solution: [...inputsToLines(needed), formatRecordedLine(ends)],
+    solution: [...inputsToScriptLines(needed), formatRecordedInputLine(ends)],
     alert: alerts.find((name) => name === options.alert) ?? alerts[0] ?? null,
     covered: options.covered && offer.canCover,
   }
-  const page = formatAssignmentPage(script, {
+  const page = formatAssignmentMarkdown(script, {
     formatAlert: () => '',
     title: 'Task',
     assignment: 'Solve it.',
@@ -131,16 +140,16 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
     includesSolution: true,
     stats: null,
   })
-  const proof = playSolution(page, recording.seed)
+  const proof = playAssignmentSolution(page, recording.seed)
   if (!proof.ok) return proof
   if (proof.value?.way.solved == null) return ok({ ...offer, result: null })
   // The page contains the author's actions but not the commands they typed, so take those from the recording.
   const { way } = proof.value
   const broke = recording.inputs[setupLength - 1]?.pos ?? START_POS
-  const lines = countTypedLines(
+  const lines = countTypedCommands(
     recording,
     { ...broke, seq: broke.seq + 1 },
-    endOfInstant(first.at + way.took),
+    posAtEndOfInstant(first.at + way.took),
   )
   return ok({ ...offer, result: { script, summary: { ...way, lines } } })
 }
@@ -149,7 +158,10 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
 function shiftInputs(begins: Pos, inputs: readonly RecordedInput[]): readonly RecordedInput[] {
   const first = inputs[0]?.pos ?? begins
   if (comparePos(first, begins) === 0) return inputs
-  return inputs.map(({ pos, input }) => ({ pos: endOfInstant(pos.at - first.at + begins.at + 1), input }))
+  return inputs.map(({ pos, input }) => ({
+    pos: posAtEndOfInstant(pos.at - first.at + begins.at + 1),
+    input,
+  }))
 }
 
 /** Cache of the last result: it takes minutes of simulated time, and the editor requests it again on every click. */
@@ -161,13 +173,18 @@ function findFiringAlerts(
 ): { readonly pos: Pos; readonly alerts: readonly string[] } | null {
   const of = JSON.stringify(start)
   if (alertCache?.of === of) return alertCache.firing
-  const player = Player.start(start)
-  const budget = new WorkBudget()
+  const player = RecordingPlayer.start(start)
+  const budget = new StoryWorkBudget()
   player.runTo(from, (sim) => budget.spend(sim))
   // An alert that does not fire within the work budget counts as not firing.
-  const waited = withinBudget(() => ok(runUntilCriticalAlerts(player.sim, null, (sim) => budget.spend(sim))))
+  const waited = catchBudgetExceeded(() =>
+    ok(runUntilCriticalAlerts(player.sim, null, (sim) => budget.spend(sim))),
+  )
   const found = waited.ok ? waited.value : null
-  alertCache = { of, firing: found === null ? null : { pos: endOfInstant(found.at), alerts: found.alerts } }
+  alertCache = {
+    of,
+    firing: found === null ? null : { pos: posAtEndOfInstant(found.at), alerts: found.alerts },
+  }
   return alertCache.firing
 }
 
@@ -182,12 +199,12 @@ function classifyGoals(
   seen: { readonly recording: Recording; readonly first: Pos } | null,
 ) {
   const members = run.inputs.reduce(
-    (names, { input }) => [...new Set([...names, ...newMemberNames(input, names)])],
+    (names, { input }) => [...new Set([...names, ...memberNamesAddedByInput(input, names)])],
     run.config.initialCluster.map(({ name }) => name),
   )
   const all = listAssignmentGoals(members).map((goal) => ({
     ...goal,
-    parsed: parseCondition(goal.condition),
+    parsed: parseStoryCondition(goal.condition),
   }))
   // Finds when each condition first holds. Only the `awaited` ones justify the longer wait.
   const findFirstMatches = (
@@ -198,10 +215,10 @@ function classifyGoals(
   ): FirstMatches => {
     const matches = new FirstMatches(conditions)
     const last = Math.max(from.at, recording.inputs.at(-1)?.pos.at ?? 0)
-    const watch = new GoalTracker(recording, from, matches)
-    watch.solvedAt(endOfInstant(last + FAULT_SETTLE_MICROS))
+    const watch = new ExerciseGoalReplayer(recording, from, matches)
+    watch.solvedAt(posAtEndOfInstant(last + FAULT_SETTLE_MICROS))
     if (awaited.some(({ text }) => !matches.reached.has(text) && !matches.already.has(text)))
-      watch.solvedAt(endOfInstant(last + SOLUTION_GRACE_MICROS))
+      watch.solvedAt(posAtEndOfInstant(last + SOLUTION_GRACE_MICROS))
     return matches
   }
   const conditions = all.map(({ parsed }) => parsed)
@@ -212,7 +229,7 @@ function classifyGoals(
   )
   const won = conditions.filter(({ text }) => reached.has(text))
   const idle = won.length === 0 ? reached : findFirstMatches(start, won).reached
-  const goals = all.map(({ parsed, ...goal }): OfferedGoal => {
+  const goals = all.map(({ parsed, ...goal }): AssignmentGoalCandidate => {
     const pos = reached.get(parsed.text)
     const is = already.has(parsed.text)
       ? 'true already'
@@ -256,7 +273,7 @@ class FirstMatches implements GoalEvaluator {
     return this.open.length === 0
   }
 
-  update(now: EvalContext): void {
+  update(now: StoryEvalContext): void {
     const met = this.open.filter(({ test }) => test(now))
     for (const { text } of met) {
       if (this.hasBegun) this.reached.set(text, now.moment.pos)

@@ -1,5 +1,9 @@
-import { outageSettingsToOverrides, type Outage, type OutageSettings } from '../../model/claims/outage.ts'
-import type { StoryCaption } from '../../model/story/story.ts'
+import {
+  failoverSettingsToOverrides,
+  type FailoverSample,
+  type FailoverSettings,
+} from '../../model/claims/outage.ts'
+import type { PlayedStoryCaption } from '../../model/story/story.ts'
 import { playStory } from './play-story.ts'
 
 const CRASH = `# A leader crashes
@@ -25,13 +29,13 @@ Another one leads in {term}.`
  * Crashes the leader once per seed and measures the time and the number of terms until there is a new one. Skips seeds
  * in which n1 is not the leader at the crash.
  */
-export function measureOutages(
-  settings: OutageSettings,
+export function measureFailovers(
+  settings: FailoverSettings,
   { first, last }: { readonly first: number; readonly last: number },
-): readonly Outage[] {
-  const found: Outage[] = []
+): readonly FailoverSample[] {
+  const found: FailoverSample[] = []
   for (let seed = first; seed <= last; seed++) {
-    const played = playStory(CRASH, { seed, extraSeeds: 0, settings: outageSettingsToOverrides(settings) })
+    const played = playStory(CRASH, { seed, extraSeeds: 0, settings: failoverSettingsToOverrides(settings) })
     if (!played.ok) continue
     const [crashed, led] = played.value.steps
     const recording = played.value.runs[0]?.recording
@@ -42,7 +46,7 @@ export function measureOutages(
   return found
 }
 
-function termOf({ values }: StoryCaption): number {
+function termOf({ values }: PlayedStoryCaption): number {
   const [fact] = Object.values(values)
   return fact?.kind === 'term' ? fact.term : 0
 }

@@ -1,25 +1,25 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { ALERT_RULES, type AlertName } from '../../model/metrics/alert-rules.ts'
-import type { Release } from '../../model/releases/releases.ts'
-import { goalConditions, goalParts } from '../../model/story/goals.ts'
-import { disablePageLinks } from '../../model/story/links-as-text.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { goalConditions, splitGoalConjuncts } from '../../model/story/goals.ts'
+import { storyLinksToPlainText } from '../../model/story/links-as-text.ts'
 import {
-  buildOutline,
-  type BranchOutline,
+  buildStoryOutline,
+  type StoryBranchOutline,
   type StoryOutline,
   type CaptionOutline,
 } from '../../model/story/outline.ts'
-import { StorySyntaxError, type StoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
+import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
 import { parseStoryPage } from '../../model/story/parse-page.ts'
-import type { StoryBranch, StoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'
-import { WorkBudget, type WorkLimits } from './budget.ts'
+import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'
+import { StoryWorkBudget, type StoryWorkLimits } from './budget.ts'
 import {
-  playRoute,
-  type PlayRouteOptions,
-  type PlayedRoute,
-  type CaptionStates,
-  type CaptionState,
-} from './play-route.ts'
+  runStoryPlaythrough,
+  type PlaythroughOptions,
+  type PlaythroughResult,
+  type EvaluatedCaptionsByIndex,
+  type EvaluatedStoryCaption,
+} from './run-playthrough.ts'
 
 export interface PlayStoryOptions {
   /**
@@ -29,45 +29,45 @@ export interface PlayStoryOptions {
   readonly seed: number
   /** Number of additional seeds to try. Defaults to 5. */
   readonly extraSeeds?: number
-  readonly release?: Release
+  readonly release?: EtcdRelease
   /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
   /** True for a page from an unknown author. Its links are turned into plain text. */
   readonly untrusted?: boolean
-  readonly limits?: WorkLimits
+  readonly limits?: StoryWorkLimits
   /** Also verifies the story: plays its solutions and near misses, and a variant without each `# decides` line. */
   readonly verify?: boolean
 }
 
 /** Default number of additional seeds to try when a run does not match its story. */
-export const DEFAULT_EXTRA_SEEDS = 5
+export const DEFAULT_STORY_SEED_RETRIES = 5
 
 /** A parsed story page and its outline, before anything is played. */
 export interface ParsedStory {
-  readonly page: StoryPage
+  readonly page: ParsedStoryPage
   readonly outline: StoryOutline
 }
 
 /** A failed story: its first error and the captions played before it. */
 export interface StoryFailure {
   readonly fault: StoryErrorInfo
-  readonly captions: readonly StoryCaption[]
+  readonly captions: readonly PlayedStoryCaption[]
 }
 
 /** Parses and plays a story, ready for display. Returns the first error if it fails. */
 export function playStory(text: string, options: PlayStoryOptions): Result<PlayedStory, StoryErrorInfo> {
   const opened = parseStory(text, options.untrusted)
   if (!opened.ok) return opened
-  const played = playOutline(opened.value.page, opened.value.outline, options)
+  const played = playParsedStory(opened.value.page, opened.value.outline, options)
   return played.ok ? played : err(played.error.fault)
 }
 
 export function parseStory(text: string, untrusted = false): Result<ParsedStory, StoryErrorInfo> {
   const read = parseStoryPage(text)
   if (!read.ok) return read
-  const page = untrusted ? disablePageLinks(read.value) : read.value
+  const page = untrusted ? storyLinksToPlainText(read.value) : read.value
   try {
-    return ok({ page, outline: buildOutline(page) })
+    return ok({ page, outline: buildStoryOutline(page) })
   } catch (error) {
     if (error instanceof StorySyntaxError) return err(error.info)
     throw error
@@ -75,17 +75,17 @@ export function parseStory(text: string, untrusted = false): Result<ParsedStory,
 }
 
 /** Plays a parsed story, trying seeds until one matches. If none does, returns the error of the first seed. */
-export function playOutline(
-  page: StoryPage,
+export function playParsedStory(
+  page: ParsedStoryPage,
   outline: StoryOutline,
   options: PlayStoryOptions,
 ): Result<PlayedStory, StoryFailure> {
   let first: StoryFailure | null = null
   let used = 0
-  const last = outline.seed ?? options.seed + (options.extraSeeds ?? DEFAULT_EXTRA_SEEDS)
+  const last = outline.seed ?? options.seed + (options.extraSeeds ?? DEFAULT_STORY_SEED_RETRIES)
   for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
-    const captions: CaptionStates = new Map()
-    const budget = new WorkBudget(options.limits)
+    const captions: EvaluatedCaptionsByIndex = new Map()
+    const budget = new StoryWorkBudget(options.limits)
     try {
       return ok(playOnce(page, outline, { ...options, seed }, { budget, captions }))
     } catch (error) {
@@ -105,39 +105,42 @@ export function playOutline(
 function toPlayedCaption(
   { captions: outlineCaptions }: StoryOutline,
   index: number,
-  moment: CaptionState,
+  moment: EvaluatedStoryCaption,
   run: number,
-): StoryCaption {
+): PlayedStoryCaption {
   const { line, say, note, more, shown: sideView } = outlineCaptions[index] as CaptionOutline
   return { line, run, say, note, more, sideView, ...moment }
 }
 
 function playOnce(
-  page: StoryPage,
+  page: ParsedStoryPage,
   outline: StoryOutline,
   { seed, release, settings = {}, verify = false }: PlayStoryOptions,
-  { budget, captions }: Pick<PlayRouteOptions, 'budget'> & { readonly captions: CaptionStates },
+  { budget, captions }: Pick<PlaythroughOptions, 'budget'> & { readonly captions: EvaluatedCaptionsByIndex },
 ): PlayedStory {
-  const routeOptions: PlayRouteOptions = {
+  const routeOptions: PlaythroughOptions = {
     seed,
     budget,
     settings,
     ...(release === undefined ? {} : { release }),
   }
-  const alert = pageAlert(page)
+  const alert = getStoryAlertName(page)
   const played = outline.routes.filter(({ role }) => role === 'told' || role === 'branch')
   // An exercise's run is the last main route, and is listed first.
   const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'told')
   const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
-  const runs = routes.map((route) => playRoute(outline, route, alert, { ...routeOptions, captions }))
-  if (verify) verifyStory(outline, alert, { ...routeOptions, budget: WorkBudget.forVerification(budget) })
-  const captionAt = (index: number): StoryCaption => {
+  const runs = routes.map((route) =>
+    runStoryPlaythrough(outline, route, alert, { ...routeOptions, captions }),
+  )
+  if (verify)
+    verifyStory(outline, alert, { ...routeOptions, budget: StoryWorkBudget.forVerification(budget) })
+  const captionAt = (index: number): PlayedStoryCaption => {
     const run = runs.findIndex((one) => one.captions.has(index))
     const moment = runs[run]?.captions.get(index)
     if (moment === undefined) throw new Error('every caption belongs to one of the runs')
     return toPlayedCaption(outline, index, moment, run)
   }
-  const branch = ({ line, prose, right, captions }: BranchOutline): StoryBranch => ({
+  const branch = ({ line, prose, right, captions }: StoryBranchOutline): StoryBranch => ({
     line,
     prose,
     right,
@@ -160,7 +163,7 @@ function playOnce(
 }
 
 /** Returns the alert that a page names, or null. Throws if no alert has that name. */
-export function pageAlert({ alert }: StoryPage): AlertName | null {
+export function getStoryAlertName({ alert }: ParsedStoryPage): AlertName | null {
   if (alert === null) return null
   const rule = ALERT_RULES.find(({ name }) => name === alert)
   if (rule === undefined)
@@ -172,9 +175,9 @@ export function pageAlert({ alert }: StoryPage): AlertName | null {
 }
 
 function buildAssignment(
-  { alert }: StoryPage,
+  { alert }: ParsedStoryPage,
   outline: StoryOutline,
-  run: PlayedRoute | undefined,
+  run: PlaythroughResult | undefined,
 ): StoryExercise | null {
   const { goals, hints, free, solved, routes, steps } = outline
   if (alert !== null && goals.length === 0)
@@ -197,7 +200,7 @@ function buildAssignment(
   const solution = routes.find(({ role }) => role === 'solution')
   return {
     goals: goalConditions(outline)
-      .flatMap(goalParts)
+      .flatMap(splitGoalConjuncts)
       .map(({ text, syntax }) => ({ text, syntax })),
     hints,
     free,
@@ -212,10 +215,11 @@ function buildAssignment(
 }
 
 /** Verifies that solutions reach the goal, near misses do not, and every `# decides` line affects the outcome. */
-function verifyStory(outline: StoryOutline, alert: AlertName | null, options: PlayRouteOptions): void {
+function verifyStory(outline: StoryOutline, alert: AlertName | null, options: PlaythroughOptions): void {
   const { routes } = outline
   for (const route of routes)
-    if (route.role === 'solution' || route.role === 'near-miss') playRoute(outline, route, alert, options)
+    if (route.role === 'solution' || route.role === 'near-miss')
+      runStoryPlaythrough(outline, route, alert, options)
   const deciding = new Set(
     routes.flatMap(({ items }) =>
       items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
@@ -224,7 +228,7 @@ function verifyStory(outline: StoryOutline, alert: AlertName | null, options: Pl
   for (const skipLine of deciding) {
     const isNeeded = routes
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
-      .some((route) => fails(() => playRoute(outline, route, alert, { ...options, skipLine })))
+      .some((route) => fails(() => runStoryPlaythrough(outline, route, alert, { ...options, skipLine })))
     if (!isNeeded)
       throw new StorySyntaxError(skipLine, 'this line has no effect: the story also holds without it')
   }

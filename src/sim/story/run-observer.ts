@@ -1,19 +1,19 @@
-import { violatesInvariants } from '../../model/releases/bugs.ts'
+import { hasInvariantViolatingBug } from '../../model/releases/bugs.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { RunMoment } from '../../model/story/moment.ts'
-import { CheckerSet } from '../cluster/checkers/checker-set.ts'
-import { CHECKERS } from '../cluster/checkers/index.ts'
+import { InvariantCheckerSet } from '../cluster/checkers/checker-set.ts'
+import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { SimMoment } from './sim-moment.ts'
 import { TraceIndex } from './trace-index.ts'
 
 /** Observes a simulation that the caller steps, and provides the view of it that story conditions query. */
-export class RunObserver {
+export class StoryRunObserver {
   /** Duration of the last completed period without a leader, or null if there has been none. */
   leaderless: SimMicros | null = null
   private leaderLostAt: SimMicros | null = null
   private readonly index: TraceIndex
-  private readonly checkers: CheckerSet
+  private readonly checkers: InvariantCheckerSet
   private readonly violated: string[] = []
   private seen: number
 
@@ -26,8 +26,9 @@ export class RunObserver {
     this.seen = from
     // With all Raft rules on and a release without such bugs, no invariant is violated, as fuzzing verifies.
     const { rulesOff, release } = sim.config
-    const watched = alwaysCheck || rulesOff.length > 0 || violatesInvariants(release) ? CHECKERS : []
-    this.checkers = CheckerSet.of(watched)
+    const watched =
+      alwaysCheck || rulesOff.length > 0 || hasInvariantViolatingBug(release) ? INVARIANT_CHECKERS : []
+    this.checkers = InvariantCheckerSet.of(watched)
   }
 
   /** Returns a view of the run's current state. Call it after every step, with the same simulation. */

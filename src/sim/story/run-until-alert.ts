@@ -1,7 +1,7 @@
 import { defined } from '../../base/assert.ts'
 import type { AlertName } from '../../model/metrics/alert-rules.ts'
 import { AlertEvaluator, firingAlerts } from '../../model/metrics/alerts.ts'
-import { EVALUATION_INTERVAL_MICROS } from '../../model/metrics/scrape-history.ts'
+import { ALERT_EVALUATION_INTERVAL_MICROS } from '../../model/metrics/scrape-history.ts'
 import { MetricsScraper } from '../../model/metrics/metrics-scraper.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Simulation } from '../cluster/simulation.ts'
@@ -35,11 +35,11 @@ export function runUntilCriticalAlerts(
   const alerts = new AlertEvaluator()
   let traced = 0
   for (
-    let at = Math.ceil(sim.pos.at / EVALUATION_INTERVAL_MICROS) * EVALUATION_INTERVAL_MICROS;
+    let at = Math.ceil(sim.pos.at / ALERT_EVALUATION_INTERVAL_MICROS) * ALERT_EVALUATION_INTERVAL_MICROS;
     at < end;
-    at += EVALUATION_INTERVAL_MICROS
+    at += ALERT_EVALUATION_INTERVAL_MICROS
   ) {
-    runToTime(sim, at, each)
+    runSimToTime(sim, at, each)
     for (; traced < sim.trace.length; traced++) scrapes.observe(sim.trace.at(traced))
     scrapes.scrapeUntil(at + 1)
     alerts.update(scrapes.taken)
@@ -51,7 +51,7 @@ export function runUntilCriticalAlerts(
   return null
 }
 
-export function runToTime(
+export function runSimToTime(
   sim: Simulation,
   at: SimMicros,
   each: (sim: Simulation) => void = () => undefined,

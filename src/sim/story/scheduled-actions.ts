@@ -1,22 +1,22 @@
 import { deepEqual } from '../../base/deep-equal.ts'
-import { endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
-import { scheduledActions, type StoryOutline } from '../../model/story/outline.ts'
-import type { DueLine } from '../../model/story/story.ts'
-import { LabRunner } from '../script/lab-runner.ts'
+import { scheduledExerciseActions, type StoryOutline } from '../../model/story/outline.ts'
+import type { DueScriptLine } from '../../model/story/story.ts'
+import { LabScriptRunner } from '../script/lab-runner.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Verifies that a user's run contains an exercise's `after` lines, each at the end of its exact microsecond. */
-export class ScheduledActions {
+export class ScheduledActionVerifier {
   /** Indexes of the run's inputs that came from these lines rather than from the user. */
   readonly inputIndexes = new Set<number>()
-  private open: ReturnType<typeof scheduledActions>
+  private open: ReturnType<typeof scheduledExerciseActions>
 
   constructor(
     outline: Pick<StoryOutline, 'later'>,
     private readonly begins: SimMicros,
   ) {
-    this.open = scheduledActions(outline)
+    this.open = scheduledExerciseActions(outline)
   }
 
   /** Time at which the next line is due, or Infinity if there is none. */
@@ -28,10 +28,10 @@ export class ScheduledActions {
    * Returns the first line due now that would have an effect but is missing from the run, or else advances to the next
    * due time and returns null. `sim` must have run up to `dueAt`.
    */
-  findMissing({ inputs }: Recording, sim: Simulation): DueLine | null {
-    const pos: Pos = endOfInstant(this.dueAt)
+  findMissing({ inputs }: Recording, sim: Simulation): DueScriptLine | null {
+    const pos: Pos = posAtEndOfInstant(this.dueAt)
     const due = this.open.filter(({ after }) => this.begins + after === pos.at)
-    const runner = new LabRunner(sim.clone(), () => undefined, endOfInstant(pos.at + 1))
+    const runner = new LabScriptRunner(sim.clone(), () => undefined, posAtEndOfInstant(pos.at + 1))
     runner.runTo(pos)
     for (const { line } of due) {
       const made = runner.inputs.length

@@ -1,4 +1,4 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { defined } from '../../base/assert.ts'
 import { toBinaryString } from '../../base/binary-string.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
@@ -6,12 +6,12 @@ import { ID_NONE } from '../../base/id64.ts'
 import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../model/story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/input/input.ts'
-import { DEFAULT_RELEASE, type Release } from '../../model/releases/releases.ts'
+import { DEFAULT_RELEASE, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { TraceKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
-import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type { TraceIndex } from './trace-index.ts'
 
 /** A lazy view of a simulation's current state for story conditions, which are evaluated at thousands of steps. */
@@ -52,7 +52,7 @@ export class SimMoment implements RunMoment {
     return member === undefined ? { ...UNKNOWN_MEMBER, name } : new SimMemberState(this.sim, member)
   }
 
-  events<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[] {
+  events<K extends TraceEventKind>(kind: K): readonly TraceEventOf<K>[] {
     return this.traceIndex.ofKind(kind)
   }
 
@@ -72,12 +72,12 @@ export class SimMoment implements RunMoment {
     return [...this.sim.flights.values()].some(({ type }) => type === 'MsgHeartbeat')
   }
 
-  entry(write: string): LogPoint | null {
+  entry(write: string): TermAndIndex | null {
     return this.traceIndex.entry(write)
   }
 }
 
-const NO_ENTRY: LogPoint = { index: 0, term: 0 }
+const NO_ENTRY: TermAndIndex = { index: 0, term: 0 }
 const UNKNOWN_MEMBER: MemberAtMoment = {
   name: '',
   status: 'down',
@@ -129,7 +129,7 @@ class SimMemberState implements MemberAtMoment {
     return server !== null && server.api.earlyRequests === null
   }
 
-  get release(): Release {
+  get release(): EtcdRelease {
     const { server, release } = this.member
     return server?.options.etcd.release ?? release ?? this.sim.config.release
   }
@@ -148,7 +148,7 @@ class SimMemberState implements MemberAtMoment {
     return lead === ID_NONE ? null : (this.sim.memberById(lead)?.name ?? null)
   }
 
-  get last(): LogPoint {
+  get last(): TermAndIndex {
     const { server, diskState } = this.member
     if (server === null) {
       const { index, term } = diskState?.entries.at(-1) ?? diskState?.snapshot ?? { index: 0, term: 0 }
@@ -176,7 +176,7 @@ class SimMemberState implements MemberAtMoment {
     return this.member.server?.kv.rev ?? 0
   }
 
-  has(entry: LogPoint | null): boolean {
+  has(entry: TermAndIndex | null): boolean {
     if (entry === null) return false
     const { server, diskState } = this.member
     const term =
@@ -184,7 +184,7 @@ class SimMemberState implements MemberAtMoment {
     return term === entry.term
   }
 
-  stores(entry: LogPoint | null): boolean {
+  stores(entry: TermAndIndex | null): boolean {
     return this.has(entry) && (entry?.index ?? 0) <= (this.member.server?.durableIndex ?? Infinity)
   }
 
@@ -221,6 +221,6 @@ class SimMemberState implements MemberAtMoment {
   }
 
   get logFiles(): readonly string[] {
-    return this.member.disk.paths().filter((path) => parseSegmentPath(path) !== null)
+    return this.member.disk.paths().filter((path) => parseWalSegmentPath(path) !== null)
   }
 }

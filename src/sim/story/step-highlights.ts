@@ -1,6 +1,6 @@
-import type { LabAction } from '../../model/script/lab-script.ts'
+import type { LabScriptAction } from '../../model/script/lab-script.ts'
 import type { HighlightTarget } from '../../model/story/highlight-target.ts'
-import type { EvalContext } from '../../model/story/eval-context.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import type { CaptionOutline } from '../../model/story/outline.ts'
 import type { HighlightDirective } from '../../model/story/side-view.ts'
 
@@ -8,8 +8,8 @@ import type { HighlightDirective } from '../../model/story/side-view.ts'
  * Returns the highlights of a story step, besides those its caption names: the subjects of its block's last line, plus
  * those added by `light` lines.
  */
-export function stepHighlights(
-  now: EvalContext,
+export function storyStepHighlights(
+  now: StoryEvalContext,
   { last, highlights }: Pick<CaptionOutline, 'last' | 'highlights'>,
 ): readonly HighlightTarget[] {
   const action = last?.action
@@ -25,7 +25,7 @@ export function stepHighlights(
 
 function explicitHighlights(
   { what, members }: HighlightDirective,
-  { moment }: EvalContext,
+  { moment }: StoryEvalContext,
 ): readonly HighlightTarget[] {
   const names =
     members.length > 0
@@ -41,7 +41,7 @@ function explicitHighlights(
   }
 }
 
-function actionHighlights(action: LabAction, { moment }: EvalContext): readonly HighlightTarget[] {
+function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext): readonly HighlightTarget[] {
   if (action.kind === 'etcdctl' || action.kind === 'interrupt')
     return [{ kind: 'client', client: action.client ?? 'c1' }]
   if (action.kind !== 'input') return []

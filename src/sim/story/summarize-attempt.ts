@@ -1,41 +1,41 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { describeInput } from '../../model/input/input-text.ts'
+import { formatInputAsCommand } from '../../model/input/input-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { GoalProgress } from '../../model/story/goals.ts'
-import type { EvalContext } from '../../model/story/eval-context.ts'
+import { ExerciseGoalTracker } from '../../model/story/goals.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import type { StoryOutline } from '../../model/story/outline.ts'
-import { countTypedLines, type SolutionSummary } from '../../model/story/assignment.ts'
+import { countTypedCommands, type AssignmentSolutionSummary } from '../../model/story/assignment.ts'
 import { areWritesSucceeding, isWriteRequest } from '../../model/story/writes.ts'
-import { GoalTracker, type GoalEvaluator } from './goal-tracker.ts'
+import { ExerciseGoalReplayer, type GoalEvaluator } from './goal-tracker.ts'
 
 /**
  * Plays an attempt at an assignment until it reaches the goal or `until`, and summarizes its actions, outages and
- * failed or lost writes. `given` is the number of setup inputs. Throws `BudgetExceededError`.
+ * failed or lost writes. `given` is the number of setup inputs. Throws `WorkBudgetExceededError`.
  */
-export function summarizeAttempt(
+export function summarizeAssignmentAttempt(
   outline: StoryOutline,
   recording: Recording,
   given: number,
   begins: Pos,
   until: Pos,
-): SolutionSummary {
+): AssignmentSolutionSummary {
   const service = recording.config.workload > 0 ? 'writes' : 'leader'
-  const impact = new ImpactCounter(new GoalProgress(outline), begins.at, service)
-  const watch = new GoalTracker(recording, begins, impact, outline)
+  const impact = new ImpactCounter(new ExerciseGoalTracker(outline), begins.at, service)
+  const watch = new ExerciseGoalReplayer(recording, begins, impact, outline)
   const solved = watch.solvedAt(until)
   const ends = solved ?? until
   const took = Math.max(0, ends.at - begins.at)
   const actions = recording.inputs
     .slice(0, watch.inputsDone)
     .filter((_, index) => index >= given && !watch.scheduledActions.inputIndexes.has(index))
-    .map(({ pos, input }) => ({ after: pos.at - begins.at, text: describeInput(input) }))
+    .map(({ pos, input }) => ({ after: pos.at - begins.at, text: formatInputAsCommand(input) }))
   const outages = impact.outages.map(({ from, to }) => ({ from, to: to ?? took }))
   return {
     solved,
     took,
     actions,
-    lines: countTypedLines(recording, begins, ends),
+    lines: countTypedCommands(recording, begins, ends),
     service,
     outages,
     failed: impact.failed,
@@ -53,9 +53,9 @@ class ImpactCounter implements GoalEvaluator {
   private seen: number | null = null
 
   constructor(
-    private readonly goals: GoalProgress,
+    private readonly goals: ExerciseGoalTracker,
     private readonly begins: SimMicros,
-    private readonly service: SolutionSummary['service'],
+    private readonly service: AssignmentSolutionSummary['service'],
   ) {}
 
   get areReached(): boolean {
@@ -66,7 +66,7 @@ class ImpactCounter implements GoalEvaluator {
     return this.goals.parts
   }
 
-  update(now: EvalContext): void {
+  update(now: StoryEvalContext): void {
     this.goals.update(now)
     const after = now.moment.at - this.begins
     const last = this.outages.at(-1)
@@ -81,7 +81,7 @@ class ImpactCounter implements GoalEvaluator {
     this.seen = done.length
   }
 
-  private confirm(put: TraceEventOf<'client-done'>, { moment }: EvalContext): void {
+  private confirm(put: TraceEventOf<'client-done'>, { moment }: StoryEvalContext): void {
     if (put.revision <= (this.acknowledged.at(-1)?.revision ?? 0)) {
       const sent = moment.events('client-sent').findLast(({ request }) => request === put.request)?.id ?? 0
       const kept = this.acknowledged.filter(({ id, revision }) => id > sent || revision < put.revision)

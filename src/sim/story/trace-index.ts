@@ -1,17 +1,17 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
 import type { RequestAtMoment } from '../../model/story/moment.ts'
-import { formatRequest } from '../../model/input/command-text.ts'
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import { isInEventLog } from '../../model/events/event-display.ts'
-import type { TraceEvent, TraceKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** An append-only index of a run's trace by event kind, request and write, for fast evaluation of story conditions. */
 export class TraceIndex {
   private seen: number
-  private readonly kinds = new Map<TraceKind, TraceEvent[]>()
+  private readonly kinds = new Map<TraceEventKind, TraceEvent[]>()
   private readonly requests = new Map<number, RequestAtMoment & { readonly command: string }>()
-  private readonly writes = new Map<string, LogPoint>()
+  private readonly writes = new Map<string, TermAndIndex>()
   private readonly inFlight = new Map<number, TraceEventOf<'sent'>>()
   /** Maps each queried command prefix to the latest request that starts with it. */
   private readonly last = new Map<string, number | null>()
@@ -29,7 +29,7 @@ export class TraceIndex {
     this.seen = length
   }
 
-  ofKind<K extends TraceKind>(kind: K): readonly TraceEventOf<K>[] {
+  ofKind<K extends TraceEventKind>(kind: K): readonly TraceEventOf<K>[] {
     return (this.kinds.get(kind) ?? []) as readonly TraceEvent[] as readonly TraceEventOf<K>[]
   }
 
@@ -53,7 +53,7 @@ export class TraceIndex {
     return [...this.inFlight.values()]
   }
 
-  entry(write: string): LogPoint | null {
+  entry(write: string): TermAndIndex | null {
     return this.writes.get(write) ?? null
   }
 
@@ -79,7 +79,7 @@ export class TraceIndex {
     switch (event.kind) {
       case 'client-sent': {
         const { client, to, id, at, what } = event
-        const command = formatRequest(what)
+        const command = formatRequestAsEtcdctl(what)
         const open = {
           status: 'waiting',
           text: '',

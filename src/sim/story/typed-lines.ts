@@ -1,30 +1,30 @@
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { LabLine } from '../../model/script/lab-script.ts'
-import { literalText } from '../../model/script/lab-words.ts'
-import type { TypedCommand } from '../../model/story/eval-context.ts'
-import { parseTerminalLine, Terminal } from '../script/terminal.ts'
+import type { LabScriptLine } from '../../model/script/lab-script.ts'
+import { labWordToLiteral } from '../../model/script/lab-words.ts'
+import type { TypedCommandResult } from '../../model/story/eval-context.ts'
+import { parseTerminalLine, SimTerminal } from '../script/terminal.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
-interface TypedEntry extends TypedCommand {
+interface TypedEntry extends TypedCommandResult {
   readonly line: string
   readonly command: string
   readonly at: SimMicros
 }
 
 /** The command lines that a story has typed so far, for its conditions and captions to query. */
-export class TypedLines {
+export class StoryCommandHistory {
   private readonly lines: TypedEntry[] = []
 
   /** Records a started line and returns `end`, to be called with its result. A background line stays pending. */
   start(
-    { text, action }: LabLine,
+    { text, action }: LabScriptLine,
     at: SimMicros,
   ): { readonly end: (exit: number, out: string, err: string) => void } {
     const index = this.lines.length
     const isTool = action.kind === 'etcdctl'
-    const command = isTool ? action.argv.map((word) => literalText(word) ?? '').join(' ') : ''
+    const command = isTool ? action.argv.map((word) => labWordToLiteral(word) ?? '').join(' ') : ''
     const line = text.replace(/^as c\d /, '').replace(/^etcdctl /, '')
     const typed: TypedEntry = {
       line,
@@ -50,11 +50,11 @@ export class TypedLines {
     const line = parseTerminalLine(text)
     if (!line.ok || line.value.action.kind !== 'etcdctl') return
     const inputs: Input[] = []
-    const terminal = new Terminal(sim, (input) => {
+    const terminal = new SimTerminal(sim, (input) => {
       inputs.push(input)
       return 'the console only observes'
     })
-    terminal.type(text, USER_CLIENT, false)
+    terminal.type(text, USER_CLIENT_NAME, false)
     const { endedAt = null, exit = 0, pieces = [] } = terminal.line(0) ?? {}
     if (inputs.length > 0 || endedAt === null) return
     const printed = (to: string): string => pieces.map((one) => (one.to === to ? one.text : '')).join('')
@@ -67,7 +67,7 @@ export class TypedLines {
     return this.lines.findLast(({ line }) => line.startsWith(begin))?.at ?? null
   }
 
-  newest(command: string): TypedCommand | null {
+  newest(command: string): TypedCommandResult | null {
     return this.lines.findLast((one) => `${one.command} `.startsWith(`${command} `)) ?? null
   }
 }

@@ -4,8 +4,8 @@ import { createSession } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
 import type { SessionOptions } from '../session/session-options.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
-import { createApi } from './js-api.ts'
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import { createPublicApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
 
 let session: Session | null = null
@@ -13,14 +13,14 @@ afterEach(() => session?.dispose())
 
 async function api(view: SessionOptions['view'] = {}): Promise<Etcdscope> {
   session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: DEFAULT_RECORDING,
     at: null,
     view,
     play: false,
     pageUrl: 'https://example.org/',
   })
-  const created = createApi(session)
+  const created = createPublicApi(session)
   await created.ready()
   return created
 }

@@ -6,26 +6,26 @@ import type {
   LoadSource,
   ShowView,
 } from '../../embed/element/api.d.ts'
-import type { StorySource } from '../../model/story/source.ts'
+import type { StoryUrlRef } from '../../model/story/source.ts'
 import { comparePos } from '../../model/position.ts'
 import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/recording/user-error.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
-import { parseScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../model/script/script-header.ts'
 import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { Landmark } from '../../model/protocol/messages.ts'
+import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
 import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import type { AppState, Notice, PlaybackSpeed } from '../session/store/app-state.ts'
-import { formatSelection } from '../session/store/share-state.ts'
-import { STEP_UNITS } from '../../model/events/event-display.ts'
-import { buildMomentSnapshot } from './snapshot.ts'
-import { viewStateFromHash, parseHash } from './url-state.ts'
+import { formatSelectionParam } from '../session/store/share-state.ts'
+import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
+import { buildApiStateSnapshot } from './snapshot.ts'
+import { viewStateFromUrlHash, parseUrlHash } from './url-state.ts'
 
-export const API_EVENTS: readonly ApiEvent['event'][] = [
+export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
   'step',
   'election',
@@ -36,7 +36,7 @@ export const API_EVENTS: readonly ApiEvent['event'][] = [
   'error',
 ]
 
-export function createApi(session: Session): Etcdscope {
+export function createPublicApi(session: Session): Etcdscope {
   const lines: ClientLine[] = []
   let queue: Promise<unknown> = Promise.resolve()
   const act: Etcdscope['act'] = (line, how = {}) => {
@@ -51,7 +51,7 @@ export function createApi(session: Session): Etcdscope {
   return {
     version: ETCDSCOPE_VERSION,
     ready: () => whenReady(session),
-    state: () => buildMomentSnapshot(session, lines),
+    state: () => buildApiStateSnapshot(session, lines),
     act,
     play(speed) {
       if (speed === undefined) session.play()
@@ -60,7 +60,8 @@ export function createApi(session: Session): Etcdscope {
     pause: () => session.pause(),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('The step must be an integer up to 1000.')
-      if (!STEP_UNITS.includes(unit)) return reject('The step unit must be "caption", "event" or "message".')
+      if (!PLAYBACK_STEP_UNITS.includes(unit))
+        return reject('The step unit must be "caption", "event" or "message".')
       return runOrThrow(session, () => session.step(n, unit))
     },
     undo: () => runOrThrow(session, () => session.undo()),
@@ -75,8 +76,8 @@ export function createApi(session: Session): Etcdscope {
 }
 
 /** Creates the public API, installs it as `target.etcdscope` (normally on `window`) and returns it. */
-export function installApi(session: Session, target: object): Etcdscope {
-  const api = createApi(session)
+export function installPublicApi(session: Session, target: object): Etcdscope {
+  const api = createPublicApi(session)
   Object.defineProperty(target, 'etcdscope', { value: Object.freeze(api), configurable: true })
   return api
 }
@@ -135,7 +136,7 @@ function whenStarted(session: Session): Promise<void> {
   })
 }
 
-const LANDMARKS: readonly Landmark[] = ['election', 'refusal', 'commit', 'fault', 'violation']
+const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
 
 function seek(session: Session, at: unknown): Promise<void> {
   if (typeof at !== 'string') return reject('The moment must be a string, like 12.480s or next election.')
@@ -170,7 +171,7 @@ async function load(
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
     throw new Error('The seed must be a non-negative integer.')
   const scriptText = script === undefined ? '' : expectString(script, 'A script')
-  const header = parseScriptHeader(scriptText, defaultConfig(5))
+  const header = parseLabScriptHeader(scriptText, defaultClusterConfig(5))
   if (!header.ok) throw new Error(`The script is invalid: ${header.error}.`)
   const { config, lines: done } = header.value
   const plainRun = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
@@ -182,7 +183,7 @@ async function load(
 /** Opens a scene, lesson or exercise at a 1-based step. Resolves once that step is displayed. */
 async function openStory(
   session: Session,
-  kind: StorySource['kind'],
+  kind: StoryUrlRef['kind'],
   id: unknown,
   step: number,
 ): Promise<void> {
@@ -197,7 +198,7 @@ function show(session: Session, view: ShowView): void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
     throw new Error('Specify what to show: panel, select, theme, lang or present.')
-  const { state, errors, warnings } = parseHash(
+  const { state, errors, warnings } = parseUrlHash(
     Object.entries(view)
       .map(
         ([key, value]) =>
@@ -209,7 +210,7 @@ function show(session: Session, view: ShowView): void {
   if (bad?.why === 'bad-url')
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
-  const { panel, theme, lang } = viewStateFromHash(state)
+  const { panel, theme, lang } = viewStateFromUrlHash(state)
   session.setView({
     ...(panel !== undefined && { panel }),
     ...(theme !== undefined && { theme }),
@@ -224,11 +225,12 @@ function listen<K extends ApiEvent['event']>(
   eventName: K,
   listener: (e: ApiEventOf<K>) => void,
 ): () => void {
-  if (!API_EVENTS.includes(eventName)) throw new Error(`The event must be one of ${API_EVENTS.join(', ')}.`)
+  if (!PUBLIC_API_EVENT_NAMES.includes(eventName))
+    throw new Error(`The event must be one of ${PUBLIC_API_EVENT_NAMES.join(', ')}.`)
   const emit = listener as (e: ApiEvent) => void
   if (eventName === 'lessonStep') return listenToLessons(session, emit)
   return session.store.subscribe((state, before) => {
-    for (const event of apiEventsBetween(before, state)) {
+    for (const event of apiEventsForStateChange(before, state)) {
       if (event.event === eventName) emit(event)
     }
   })
@@ -255,7 +257,7 @@ function currentLessonStep({ story }: Session): { readonly lesson: string; reado
 }
 
 /** Returns the public API events that a change of app state emits. */
-export function apiEventsBetween(before: AppState, after: AppState): readonly ApiEvent[] {
+export function apiEventsForStateChange(before: AppState, after: AppState): readonly ApiEvent[] {
   const out: ApiEvent[] = []
   if (before.status.kind !== 'ready' && after.status.kind === 'ready') out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {
@@ -272,7 +274,7 @@ export function apiEventsBetween(before: AppState, after: AppState): readonly Ap
   }
   if (after.view.selection !== before.view.selection) {
     const { selection } = after.view
-    out.push({ event: 'selection', selection: selection === null ? null : formatSelection(selection) })
+    out.push({ event: 'selection', selection: selection === null ? null : formatSelectionParam(selection) })
   }
   return out
 }

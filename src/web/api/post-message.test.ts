@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createSession } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
-import { API_EVENTS, createApi } from './js-api.ts'
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import { PUBLIC_API_EVENT_NAMES, createPublicApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
-import { handleApiRequest, servePostMessageApi, type PostMessageReply } from './post-message.ts'
+import { handlePostMessageRequest, servePostMessageApi, type PostMessageReply } from './post-message.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
 const MESSAGES = 400 * FUZZ_SCALE
@@ -17,7 +17,7 @@ const OPTIONS = {
   allow: [TRUSTED_ORIGIN],
   ownOrigin: 'https://example.org',
   blockedReason: () => null,
-  events: API_EVENTS,
+  events: PUBLIC_API_EVENT_NAMES,
 }
 
 /** A fake top-level window that receives the tests' message events. */
@@ -30,14 +30,14 @@ let stop: () => void
 
 beforeAll(async () => {
   session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: DEFAULT_RECORDING,
     at: null,
     view: {},
     play: false,
     pageUrl: 'https://example.org/',
   })
-  api = createApi(session)
+  api = createPublicApi(session)
   await api.ready()
   stop = servePostMessageApi(api, page, OPTIONS)
 })
@@ -74,11 +74,13 @@ test.each([
 test('while private files are open, even a trusted origin gets an error reply', async () => {
   const blockedReason = () => 'private data open'
   const message = { etcdscope: 1, id: 7, call: 'traceHash' }
-  expect(await handleApiRequest(api, message, TRUSTED_ORIGIN, { ...OPTIONS, blockedReason })).toEqual({
-    etcdscope: 1,
-    id: 7,
-    error: 'private data open',
-  })
+  expect(await handlePostMessageRequest(api, message, TRUSTED_ORIGIN, { ...OPTIONS, blockedReason })).toEqual(
+    {
+      etcdscope: 1,
+      id: 7,
+      error: 'private data open',
+    },
+  )
 })
 
 interface HostileMessage {

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import type { Call, Etcdscope } from '../../embed/element/api.d.ts'
-import type { API_EVENTS } from './js-api.ts'
+import type { PUBLIC_API_EVENT_NAMES } from './js-api.ts'
 
 /** Calls that any origin may make: reading state and controlling playback. */
 const PUBLIC_CALLS = [
@@ -58,7 +58,7 @@ export interface PostMessageOptions {
    */
   readonly blockedReason: () => string | null
   /** API events to forward to the parent window. */
-  readonly events: typeof API_EVENTS
+  readonly events: typeof PUBLIC_API_EVENT_NAMES
 }
 
 export type PostMessageReply =
@@ -77,10 +77,12 @@ export function servePostMessageApi(api: Etcdscope, page: Window, options: PostM
     const source = event.source as Window | null
     const target = event.origin === 'null' || event.origin === '' ? '*' : event.origin
     waiting++
-    void handleApiRequest(api, event.data, event.origin, { ...options, blockedReason }).then((reply) => {
-      waiting--
-      source?.postMessage(reply, { targetOrigin: target })
-    })
+    void handlePostMessageRequest(api, event.data, event.origin, { ...options, blockedReason }).then(
+      (reply) => {
+        waiting--
+        source?.postMessage(reply, { targetOrigin: target })
+      },
+    )
   }
   page.addEventListener('message', onMessage)
   const stops =
@@ -119,7 +121,7 @@ function isApiRequest(data: unknown): data is Readonly<Record<string, unknown>> 
 /**
  * Handles one `postMessage` request. A malformed, unknown or forbidden call gets an error reply and changes nothing.
  */
-export async function handleApiRequest(
+export async function handlePostMessageRequest(
   api: Etcdscope,
   data: Readonly<Record<string, unknown>>,
   origin: string,

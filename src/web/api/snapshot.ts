@@ -1,16 +1,16 @@
 import type { ClientLine, FlightSnapshot, MemberSnapshot, MomentSnapshot } from '../../embed/element/api.d.ts'
 import { formatEventCaption } from '../i18n/captions/event-caption.ts'
 import { partsToPlainText } from '../i18n/text-part.ts'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { comparePos } from '../../model/position.ts'
 import { formatSimTime, formatPos } from '../../model/position-text.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
 import type { Session } from '../session/session.ts'
-import type { MemberView, ViolationView } from '../../model/protocol/view/world.ts'
+import type { MemberView, InvariantViolationView } from '../../model/protocol/view/world.ts'
 import type { AppState } from '../session/store/app-state.ts'
-import { formatSelection } from '../session/store/share-state.ts'
+import { formatSelectionParam } from '../session/store/share-state.ts'
 
-export function buildMomentSnapshot(session: Session, lines: readonly ClientLine[]): MomentSnapshot {
+export function buildApiStateSnapshot(session: Session, lines: readonly ClientLine[]): MomentSnapshot {
   const state = session.store.getState()
   const world = state.moment?.world
   const { source, step } = session.story.getSnapshot().context
@@ -24,19 +24,19 @@ export function buildMomentSnapshot(session: Session, lines: readonly ClientLine
     term: world?.cluster.term ?? 0,
     revision: world?.cluster.revision ?? 0,
     members: (world?.members ?? []).map(toMemberSnapshot),
-    violations: (world?.violations ?? []).map(({ claim, at }: ViolationView) => ({
+    violations: (world?.violations ?? []).map(({ claim, at }: InvariantViolationView) => ({
       claim,
       at: formatSimTime(at),
       rule,
     })),
-    rulesOff: getDisabledRules(session.recording().config),
+    rulesOff: getDisabledSafetyRules(session.recording().config),
     died: findFatalExits(state),
     client: lines,
     playing: selectPlaybackMode(session.modes.getSnapshot()) === 'playing',
     speed: state.playback.speed,
     lesson: source?.kind === 'lesson' ? source.id : null,
     step: source === null ? null : step + 1,
-    selection: state.view.selection === null ? null : formatSelection(state.view.selection),
+    selection: state.view.selection === null ? null : formatSelectionParam(state.view.selection),
     inFlight: inFlight(state, session.playhead()),
     narration: latestCaptionText(state),
   }

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
 
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { EMPTY_SHARE_STATE, type ShareState } from '../session/store/share-state.ts'
-import { resolveRunFromHash, viewStateFromHash, parseHash, formatUrlHash } from './url-state.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../session/store/share-state.ts'
+import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash, formatUrlHash } from './url-state.ts'
 
 const recording: Recording = {
   version: 1,
   seed: 7,
-  config: defaultConfig(3),
+  config: defaultClusterConfig(3),
   inputs: [{ pos: { at: 2_000_017, seq: 3 }, input: { kind: 'crash', member: 'n2' } }],
 }
 
 test('every field round-trips through the URL hash', () => {
-  const state: ShareState = {
-    ...EMPTY_SHARE_STATE,
+  const state: UrlHashParams = {
+    ...EMPTY_URL_HASH_PARAMS,
     playlist: 'one-lecture',
     scene: 'split-vote',
     recording,
@@ -31,7 +31,7 @@ test('every field round-trips through the URL hash', () => {
     present: true,
     allow: ['https://example.org', 'http://localhost:3000'],
   }
-  const parsed = parseHash(`#${formatUrlHash(state)}`)
+  const parsed = parseUrlHash(`#${formatUrlHash(state)}`)
   expect(parsed.errors).toEqual([])
   expect(parsed.warnings).toEqual([])
   expect(parsed.state).toEqual(state)
@@ -54,11 +54,11 @@ test.each([
   ['embed=stage%2Blog', { embed: { parts: ['log'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
 ] as const)('parses %s', (hash, expected) => {
-  expect(parseHash(hash).state).toMatchObject(expected)
+  expect(parseUrlHash(hash).state).toMatchObject(expected)
 })
 
 test('an unknown key produces a warning and the other keys still apply', () => {
-  const { state, warnings, errors } = parseHash('#v=1&colour=red&panel=log')
+  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=log')
   expect(state.panel).toBe('log')
   expect(warnings).toHaveLength(1)
   expect(errors).toEqual([])
@@ -77,33 +77,33 @@ test.each([
   'select=x:y',
   'allow=javascript:1',
 ])('%s is rejected with one error and changes nothing', (hash) => {
-  const { state, errors } = parseHash(hash)
+  const { state, errors } = parseUrlHash(hash)
   expect(errors).toHaveLength(1)
-  expect(state).toEqual(EMPTY_SHARE_STATE)
+  expect(state).toEqual(EMPTY_URL_HASH_PARAMS)
 })
 
 test('a hash cannot reach an inherited property', () => {
-  expect(parseHash('constructor=1&__proto__=1&toString=1').warnings).toHaveLength(3)
+  expect(parseUrlHash('constructor=1&__proto__=1&toString=1').warnings).toHaveLength(3)
 })
 
 test('a recording overrides the seed and settings, with a warning', () => {
-  const { state } = parseHash(`seed=3&members=3&${formatUrlHash({ ...EMPTY_SHARE_STATE, recording })}`)
-  const run = resolveRunFromHash(state)
+  const { state } = parseUrlHash(`seed=3&members=3&${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording })}`)
+  const run = resolveRunFromUrlHash(state)
   expect(run.recording).toEqual(recording)
   expect(run.warnings).toHaveLength(1)
 })
 
 test('an empty hash selects the default recording, and a seed or setting creates a new run', () => {
-  expect(resolveRunFromHash(parseHash('').state).recording).toBe(DEFAULT_RECORDING)
-  const made = resolveRunFromHash(parseHash('seed=9&members=3&set.electionMs=2000').state)
+  expect(resolveRunFromUrlHash(parseUrlHash('').state).recording).toBe(DEFAULT_RECORDING)
+  const made = resolveRunFromUrlHash(parseUrlHash('seed=9&members=3&set.electionMs=2000').state)
   expect(made.recording.seed).toBe(9)
   expect(made.recording.config.initialCluster).toHaveLength(3)
   expect(made.recording.config.electionMs).toBe(2000)
-  expect(resolveRunFromHash(parseHash('set.electionMs=never').state).errors).toHaveLength(1)
+  expect(resolveRunFromUrlHash(parseUrlHash('set.electionMs=never').state).errors).toHaveLength(1)
 })
 
 test('the Members panel starts at a time when members can be added, unless the URL gives a time', () => {
-  const begins = (hash: string) => resolveRunFromHash(parseHash(hash).state).at?.at
+  const begins = (hash: string) => resolveRunFromUrlHash(parseUrlHash(hash).state).at?.at
   expect(begins('panel=members')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&seed=9')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&t=2s')).toBe(2_000_000)
@@ -111,12 +111,12 @@ test('the Members panel starts at a time when members can be added, unless the U
 })
 
 test('only keys present in the URL affect the view', () => {
-  expect(viewStateFromHash(parseHash('panel=members').state)).toEqual({ panel: 'members' })
+  expect(viewStateFromUrlHash(parseUrlHash('panel=members').state)).toEqual({ panel: 'members' })
 })
 
 test('a link to a run with a disabled rule names the rule in readable form', () => {
   const config = { ...recording.config, rulesOff: ['majority-quorum'] as const }
-  const hash = formatUrlHash({ ...EMPTY_SHARE_STATE, recording: { ...recording, config } })
+  const hash = formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording: { ...recording, config } })
   expect(hash).toContain('&off=majority-quorum&r=')
-  expect(parseHash(hash).warnings).toEqual([])
+  expect(parseUrlHash(hash).warnings).toEqual([])
 })

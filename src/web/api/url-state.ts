@@ -2,8 +2,8 @@ import { fromBase64url } from '../../base/base64url.ts'
 import { toBinaryString } from '../../base/binary-string.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parseSettingChange } from '../../model/recording/setting-change.ts'
-import { defaultPageConfig } from '../../model/recording/config.ts'
-import { parseFingerprint } from '../../model/recording/link-fingerprint.ts'
+import { defaultAppClusterConfig } from '../../model/recording/config.ts'
+import { parseLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import type { Pos } from '../../model/position.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
@@ -11,19 +11,19 @@ import { parsePos } from '../../model/position-text.ts'
 import { decodeRecording } from '../../model/recording/decode-recording.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
-import { applySetting } from '../../model/recording/settings.ts'
-import type { EmbedSettings, ViewState, AppSelection } from '../session/store/app-state.ts'
+import { applyClusterSetting } from '../../model/recording/settings.ts'
+import type { EmbedSettings, UiViewState, AppSelection } from '../session/store/app-state.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
-import { EMPTY_SHARE_STATE, type ShareState, formatUrlHash } from '../session/store/share-state.ts'
-import { STORY_KINDS, type StorySource } from '../../model/story/source.ts'
-import { EDITORS } from '../session/route.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
+import { STORY_KINDS, type StoryUrlRef } from '../../model/story/source.ts'
+import { AUTHORING_EDITOR_IDS } from '../session/route.ts'
 import { LANGS } from '../../base/lang.ts'
 
 export { formatUrlHash }
-export type HashState = ShareState
+export type UrlHashState = UrlHashParams
 
-export interface ParsedHash {
-  readonly state: HashState
+export interface ParsedUrlHash {
+  readonly state: UrlHashState
   /** Console warnings about unknown keys. */
   readonly warnings: readonly string[]
   /** User-facing errors, one for each invalid value. */
@@ -44,7 +44,7 @@ const EMBED_PARTS: readonly EmbedSettings['parts'][number][] = [
 ]
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
-type Draft = Mutable<ShareState> & {
+type Draft = Mutable<UrlHashParams> & {
   controls: EmbedSettings['controls'] | null
   lock: EmbedSettings['lock']
   layers: 'all' | null
@@ -57,8 +57,8 @@ type UrlParseResult<T> = Result<T, UrlError>
  * Parses a URL hash, with or without `#`. Unknown keys yield warnings and invalid values yield errors; the other keys
  * still apply.
  */
-export function parseHash(hash: string): ParsedHash {
-  const draft: Draft = { ...EMPTY_SHARE_STATE, settings: [], controls: null, lock: null, layers: null }
+export function parseUrlHash(hash: string): ParsedUrlHash {
+  const draft: Draft = { ...EMPTY_URL_HASH_PARAMS, settings: [], controls: null, lock: null, layers: null }
   const warnings: string[] = []
   const errors: UserError[] = []
   for (const part of hash.replace(/^#/, '').split('&')) {
@@ -95,7 +95,7 @@ function invalidUrlValue(key: string, value: string, problem: UrlError): UserErr
  * Selects the run that a URL describes. In order of precedence: `r`, then `seed`/`members`/`set.*`, then the default
  * recording.
  */
-export function resolveRunFromHash(state: HashState): {
+export function resolveRunFromUrlHash(state: UrlHashState): {
   readonly recording: Recording
   readonly at: Pos | null
   readonly warnings: readonly string[]
@@ -114,9 +114,9 @@ export function resolveRunFromHash(state: HashState): {
   }
   const at = state.at ?? (state.panel === 'members' ? PEERS_CONNECTED_POS : null)
   if (!isCustom) return { recording: DEFAULT_RECORDING, at, warnings, errors }
-  let config = defaultPageConfig(members ?? 5, release ?? DEFAULT_RELEASE)
+  let config = defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE)
   for (const [key, value] of settings) {
-    const next = applySetting(config, key, value)
+    const next = applyClusterSetting(config, key, value)
     if (next.ok) config = next.value
     else errors.push(invalidUrlValue(`set.${key}`, value, { is: 'words', text: next.error }))
   }
@@ -125,7 +125,7 @@ export function resolveRunFromHash(state: HashState): {
 }
 
 /** Returns the story that the URL names, or null. */
-export function storySourceFromHash(state: HashState): StorySource | null {
+export function storyRefFromUrlHash(state: UrlHashState): StoryUrlRef | null {
   const list = state.playlist === null ? {} : { list: state.playlist }
   for (const kind of STORY_KINDS) {
     const id = state[kind]
@@ -135,8 +135,8 @@ export function storySourceFromHash(state: HashState): StorySource | null {
 }
 
 /** Returns the view settings given in the URL. Omitted settings keep the user's preferences. */
-export function viewStateFromHash(state: HashState): Partial<ViewState> {
-  const view: Mutable<Partial<ViewState>> = {}
+export function viewStateFromUrlHash(state: UrlHashState): Partial<UiViewState> {
+  const view: Mutable<Partial<UiViewState>> = {}
   if (state.panel !== null) view.panel = state.panel
   if (state.selection !== null) view.selection = state.selection
   if (state.lang !== null) view.lang = state.lang
@@ -165,7 +165,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   __proto__: null as never,
   v: (_draft, value) => (value === '1' ? null : { is: 'other-version' }),
   page: keyParser(parseName, (draft, value) => (draft.page = value)),
-  create: keyParser(oneOf(EDITORS), (draft, value) => (draft.editor = value)),
+  create: keyParser(oneOf(AUTHORING_EDITOR_IDS), (draft, value) => (draft.editor = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),
   revealed: keyParser(withUrlError(parsePos), (draft, value) => (draft.revealedAt = value)),
   tour: keyParser(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
@@ -179,7 +179,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(withUrlError(parsePos), (draft, value) => (draft.at = value)),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
-  select: keyParser(parseSelection, (draft, value) => (draft.selection = value)),
+  select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),
   // Informational only: the recording determines which rules are off.
   off: () => null,
@@ -200,7 +200,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   present: keyParser(oneOf(['0', '1']), (draft, value) => (draft.present = value === '1')),
   compare: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
   engine: keyParser(parseEngine, (draft, value) => (draft.engine = value)),
-  expect: keyParser(withUrlError(parseFingerprint), (draft, value) => (draft.expect = value)),
+  expect: keyParser(withUrlError(parseLinkFingerprint), (draft, value) => (draft.expect = value)),
   allow: keyParser(parseOrigins, (draft, value) => (draft.allow = value)),
 }
 
@@ -266,7 +266,7 @@ function parseEngine(text: string): UrlParseResult<string> {
     : err({ is: 'words', text: 'expected a version, like 0.1.0' })
 }
 
-export function parseSelection(text: string): UrlParseResult<AppSelection> {
+export function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
   const parts = text.split(':')
   const [kind = '', a = '', b = '', c = ''] = parts
   const name = /^[A-Za-z0-9._-]{1,64}$/

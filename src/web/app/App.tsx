@@ -1,7 +1,7 @@
 import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { useEffect, useState } from 'react'
 
-import { loadTranslations, getTranslator, loadedOrDefault } from '../i18n/translator.ts'
+import { loadTranslations, getTranslator, loadedLangOrDefault } from '../i18n/translator.ts'
 import { LangContext } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -35,7 +35,7 @@ function Page() {
 function useLoadedLang(): Lang {
   const session = useSession()
   const wanted = useApp(({ view }) => view.lang)
-  const [shown, setShown] = useState<Lang>(loadedOrDefault(wanted))
+  const [shown, setShown] = useState<Lang>(loadedLangOrDefault(wanted))
   useEffect(() => {
     let isCurrent = true
     loadTranslations(wanted).then(

@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react'
 
-import { useApp, useSession, useStory } from '../session/session-context.tsx'
-import { StageCover } from '../ui/drill/StageCover.tsx'
-import { AssignmentBrief, AssignmentBriefStrip } from '../ui/authoring/Authoring.tsx'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { DrillStagePlaceholder } from '../ui/drill/DrillStagePlaceholder.tsx'
+import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from '../ui/authoring/Authoring.tsx'
 import { Header } from './Header.tsx'
-import { HelpDialog } from './lazy-help-dialog.ts'
+import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { StageBody } from './StageBody.tsx'
 import styles from '../ui/authoring/Authoring.module.css'
 
@@ -27,7 +27,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   const session = useSession()
   const [help, setHelp] = useState(false)
   const covered = useApp(({ view }) => view.drill !== null)
-  const isReady = useStory((now) => now.hasTag('attempting'))
+  const isReady = useStorySelector((now) => now.hasTag('attempting'))
   const usedPointer = useRef(false)
   const begin = (): void => {
     if (!usedPointer.current) focusWorkspace()
@@ -37,12 +37,12 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   return (
     <div className={styles.briefScreen}>
       <Header onHelp={() => setHelp(true)} />
-      <div inert={!covered}>{covered ? <StageCover /> : isReady && <StageBody />}</div>
-      <AssignmentBrief />
+      <div inert={!covered}>{covered ? <DrillStagePlaceholder /> : isReady && <StageBody />}</div>
+      <LazyAssignmentBrief />
       <footer onPointerDown={() => (usedPointer.current = true)}>
-        <AssignmentBriefStrip onBegin={begin} />
+        <LazyAssignmentBriefStrip onBegin={begin} />
       </footer>
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </div>
   )
 }

@@ -12,11 +12,11 @@ import header from './Header.module.css'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
 import styles from './BugCatalogScreen.module.css'
-import { PLAYGROUND } from '../session/route.ts'
-import type { Release } from '../../model/releases/release-name.ts'
+import { PLAYGROUND_ROUTE } from '../session/route.ts'
+import type { EtcdRelease } from '../../model/releases/release-name.ts'
 
 /** Full-page catalog of real etcd bugs. The URL includes the release the user typed, so the result can be shared. */
-export function BugCatalogScreen({ release }: { readonly release: Release | null }) {
+export function BugCatalogScreen({ release }: { readonly release: EtcdRelease | null }) {
   const t = useT('guide')
   const session = useSession()
   const guide = useGuide(t.lang)
@@ -30,7 +30,7 @@ export function BugCatalogScreen({ release }: { readonly release: Release | null
     session.navigate({ page: 'bugs', release: releaseIn(next) })
   }
   const toGuide = (): void => {
-    session.navigate(PLAYGROUND)
+    session.navigate(PLAYGROUND_ROUTE)
     session.setView({ panel: 'guide' })
   }
   return (
@@ -61,7 +61,7 @@ export function BugCatalogScreen({ release }: { readonly release: Release | null
 }
 
 /** Returns the release that the text names, or null if it names none. */
-function releaseIn(text: string): Release | null {
+function releaseIn(text: string): EtcdRelease | null {
   const release = parseReleaseInput(text)
   return release.ok ? release.value : null
 }

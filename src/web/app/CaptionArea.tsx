@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 
-import { useApp, useStory } from '../session/session-context.tsx'
-import type { StoryState } from '../session/machines/story-machine.ts'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
+import type { StoryMachineState } from '../session/machines/story-machine.ts'
 import { getStoryMode } from '../session/machines/story-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
-import { CaptionToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
+import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
-import { AuthoringStrip, useAuthoringMode } from './use-authoring-mode.ts'
+import { LazyAuthoringStrip, useAuthoringMode } from './use-authoring-mode.ts'
 
 const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
 const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.tsx')).TourStrip)
@@ -17,7 +17,7 @@ const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.
  * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither, and for drills,
  * which have their own screen.
  */
-export function selectStoryKind({ context }: StoryState): 'story' | 'exercise' | undefined {
+export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | 'exercise' | undefined {
   const manner = getStoryMode(context)
   return manner === 'story' || manner === 'exercise' ? manner : undefined
 }
@@ -30,25 +30,25 @@ export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
   const around = (strip: ReactNode): ReactNode => (
     <Notices>
       {strip}
-      {armed && <CaptionToolPrompt />}
+      {armed && <CaptionAreaToolPrompt />}
     </Notices>
   )
   return (
-    <AuthoringStrip mode={mode} withNotices={around}>
+    <LazyAuthoringStrip mode={mode} withNotices={around}>
       {defaultCaption}
-    </AuthoringStrip>
+    </LazyAuthoringStrip>
   )
 }
 
 function DefaultCaption({ armed }: { readonly armed: boolean }) {
-  const storyKind = useStory(selectStoryKind)
+  const storyKind = useStorySelector(selectOpenStoryKind)
   const isInTour = useApp(({ view }) => view.tour !== null)
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
   const liveNarration = (
     <>
       <CaptionBar />
-      {armed && <CaptionToolPrompt />}
+      {armed && <CaptionAreaToolPrompt />}
     </>
   )
   // Nest the notices inside the strip so that an error never covers the instructions.

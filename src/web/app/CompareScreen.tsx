@@ -4,41 +4,41 @@ import { formatLocalizedDuration } from '../i18n/format.ts'
 import { useT } from '../i18n/use-t.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
-import { applySettingChange, type SettingChange } from '../../model/recording/setting-change.ts'
+import { applySettingChange, type ComparisonSettingChange } from '../../model/recording/setting-change.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import styles from '../ui/compare/Compare.module.css'
 import { SettingChangePicker } from '../ui/compare/SettingChangePicker.tsx'
-import { RuleStoryLink } from '../ui/compare/RuleStoryLink.tsx'
+import { SafetyRuleStoryLink } from '../ui/compare/SafetyRuleStoryLink.tsx'
 import { ComparisonStats } from '../ui/compare/ComparisonStats.tsx'
 import { formatComparedSetting } from '../ui/compare/format-setting.ts'
 import { ComparisonTimeline } from '../ui/compare/ComparisonTimeline.tsx'
-import { useSecondRun } from '../ui/compare/use-second-run.ts'
+import { useComparisonRun } from '../ui/compare/use-comparison-run.ts'
 import controls from '../ui/kit/controls.module.css'
 import { useWorkerQuery } from '../ui/kit/use-worker-query.ts'
 import { useWhyCard, WhyCardProvider } from '../ui/kit/why-context.tsx'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
-import { SimClock } from '../ui/timeline/PlaybackControls.tsx'
-import { TransportButtons } from '../ui/timeline/TransportButtons.tsx'
-import { WhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { SimTimeDisplay } from '../ui/timeline/PlaybackControls.tsx'
+import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
+import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import { Header } from './Header.tsx'
-import { HelpDialog } from './lazy-help-dialog.ts'
+import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { Notices } from './Notices.tsx'
 import { StageBody } from './StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
-import { PLAYGROUND } from '../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../session/route.ts'
 
 /** Plays the current run side by side, in sync, with a copy in which one setting is changed. */
-export function CompareScreen({ change }: { readonly change: SettingChange }) {
+export function CompareRunsScreen({ change }: { readonly change: ComparisonSettingChange }) {
   const t = useT('compare')
   const session = useSession()
   const [help, setHelp] = useState(false)
   useKeyboardShortcuts(() => setHelp(true))
   const baseConfig = useApp(({ run }) => run.recording?.config ?? null)
-  const { session: second, recording, problem } = useSecondRun((run) => applySettingChange(run, change))
+  const { session: second, recording, problem } = useComparisonRun((run) => applySettingChange(run, change))
   const runs = useComparison(recording)
   const divergesAt = runs?.divergence?.at ?? null
-  const close = (): void => session.navigate(PLAYGROUND)
+  const close = (): void => session.navigate(PLAYGROUND_ROUTE)
   const keep = (): void => {
     if (recording === null) return
     close()
@@ -52,7 +52,7 @@ export function CompareScreen({ change }: { readonly change: SettingChange }) {
         <p>{t('same')}</p>
         <SettingChangePicker chosen={change} />
         {recording !== null && baseConfig !== null && (
-          <RuleStoryLink with={baseConfig} without={recording.config} />
+          <SafetyRuleStoryLink with={baseConfig} without={recording.config} />
         )}
         {problem !== null && (
           <p role="alert">
@@ -84,8 +84,8 @@ export function CompareScreen({ change }: { readonly change: SettingChange }) {
         </SessionProvider>
       )}
       <footer className={styles.time}>
-        <TransportButtons />
-        <SimClock />
+        <PlaybackButtons />
+        <SimTimeDisplay />
         {second !== null && <ComparisonTimeline second={second} divergesAt={divergesAt} />}
         <button
           type="button"
@@ -100,7 +100,7 @@ export function CompareScreen({ change }: { readonly change: SettingChange }) {
           {t('goThere')}
         </button>
       </footer>
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </div>
   )
 }
@@ -114,7 +114,7 @@ function RunPane({
 }: {
   readonly letter: 'A' | 'B'
   readonly config: ClusterConfig | null
-  readonly change: SettingChange
+  readonly change: ComparisonSettingChange
   readonly children: ReactNode
 }) {
   const t = useT('compare')
@@ -130,7 +130,7 @@ function RunPane({
         <StageBody />
         {why.target !== null && (
           <div className={styles.why}>
-            <WhyCard />
+            <LazyWhyCard />
           </div>
         )}
       </div>

@@ -1,20 +1,20 @@
 import { useState, type CSSProperties } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useStory } from '../session/session-context.tsx'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { isWidePanel } from '../session/store/panels.ts'
-import { SHORT_SCREEN_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { SHORT_SCREEN_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useStorySideView, useSideViewTab } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
-import { Timeline } from './lazy-timeline.ts'
+import { LazyTimeline } from './lazy-timeline.ts'
 import { CompactTimeline } from '../ui/timeline/CompactTimeline.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TourHeader } from './TourHeader.tsx'
 import { ResizeHandle } from './ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
-import { selectStoryKind, CaptionArea } from './CaptionArea.tsx'
+import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 import { StageBody } from './StageBody.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useAuthoringMode } from './use-authoring-mode.ts'
@@ -24,10 +24,10 @@ import { useViewport } from './use-viewport.ts'
 /** Layout for wide screens: the side panel next to the stage, and the timeline, open or collapsed, below both. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
-  const isShort = useMediaQuery(SHORT_SCREEN_QUERY)
+  const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const { width } = useViewport()
   const timeline = useApp(({ view }) => view.isTimelineOpen)
-  const storyKind = useStory(selectStoryKind)
+  const storyKind = useStorySelector(selectOpenStoryKind)
   const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
   const [wasInTour, setWasInTour] = useState(isInTour)
   if (isInTour && !wasInTour) setWasInTour(true)
@@ -77,7 +77,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
                 <PlaybackControls />
               </div>
               <div className={styles.timeline}>
-                <Timeline />
+                <LazyTimeline />
               </div>
             </>
           ) : (

@@ -1,20 +1,20 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
-import { useSession, useStory } from '../session/session-context.tsx'
+import { useSession, useStorySelector } from '../session/session-context.tsx'
 import { IncidentReport } from '../ui/drill/IncidentReport.tsx'
 import { getDrill, type FinishedDrill } from '../ui/drill/drill.ts'
 import { OnCallLayout } from '../ui/drill/OnCallLayout.tsx'
 import { useIncidentReplay } from '../ui/drill/use-incident-replay.ts'
-import { GuideOverrideContext } from '../ui/kit/guide-override.ts'
+import { GuidePanelOverrideContext } from '../ui/kit/guide-override.ts'
 import { Header } from './Header.tsx'
-import { HelpDialog } from './lazy-help-dialog.ts'
+import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { Notices } from './Notices.tsx'
 
 /** Shows the on-call screen during a drill, and `children` (the normal layout) once the cluster is revealed. */
 export function DrillScreen({ children }: { readonly children: ReactNode }) {
   const session = useSession()
   const [help, setHelp] = useState(false)
-  const now = useStory((state) => state)
+  const now = useStorySelector((state) => state)
   const { revealedAt, solved, captionValues, problem } = now.context
   const drill = getDrill(now.context)
   const isActive = now.hasTag('attempting')
@@ -39,7 +39,7 @@ export function DrillScreen({ children }: { readonly children: ReactNode }) {
         <Header onHelp={() => setHelp(true)} />
         <Notices />
       </OnCallLayout>
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </>
   )
 }
@@ -54,8 +54,8 @@ function RevealedDrill({
 }) {
   const replay = useIncidentReplay(incident)
   return (
-    <GuideOverrideContext value={<IncidentReport incident={incident} onReplay={replay} />}>
+    <GuidePanelOverrideContext value={<IncidentReport incident={incident} onReplay={replay} />}>
       {children}
-    </GuideOverrideContext>
+    </GuidePanelOverrideContext>
   )
 }

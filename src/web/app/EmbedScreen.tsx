@@ -1,22 +1,22 @@
 import { ExternalLink } from 'lucide-react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession, useStory } from '../session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { EmbedSettings } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
 import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
-import { Timeline } from './lazy-timeline.ts'
-import { TransportButtons } from '../ui/timeline/TransportButtons.tsx'
-import { WhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { LazyTimeline } from './lazy-timeline.ts'
+import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
+import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './Notices.tsx'
 import { StageBody } from './StageBody.tsx'
-import { useMinimalLayers } from './use-minimal-layers.ts'
+import { useMinimalEmbedLayers } from './use-minimal-layers.ts'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { toFullPageUrl } from './share-url.ts'
-import { selectStoryKind, CaptionArea } from './CaptionArea.tsx'
+import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 
 /** Layout for an embed: the stage plus only the parts named in the URL, with no page chrome. */
 export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
@@ -27,9 +27,9 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const hasPanel = embed.parts.some((part) => part !== 'timeline' && part !== 'narration')
   const why = useWhyCard()
   // A story's caption strip has its own navigation buttons.
-  const hasStoryNav = useStory(selectStoryKind) === 'story' && embed.parts.includes('narration')
+  const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && embed.parts.includes('narration')
   useKeyboardShortcuts(() => undefined)
-  useMinimalLayers(embed)
+  useMinimalEmbedLayers(embed)
   const fullPageUrl = (): string => toFullPageUrl(session.link(), session.store.getState().view)
   return (
     <div className={styles.frame}>
@@ -63,7 +63,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         </main>
         {why.target !== null && (
           <div className={styles.whyCard}>
-            <WhyCard />
+            <LazyWhyCard />
           </div>
         )}
         {hasPanel && (
@@ -84,7 +84,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
             )}
             {hasTimeline && (
               <div className={styles.timeline}>
-                <Timeline />
+                <LazyTimeline />
               </div>
             )}
           </footer>
@@ -99,7 +99,7 @@ function CompactControls() {
   const t = useT()
   return (
     <div className={styles.transport} role="group" aria-label={t('timeline.deck')}>
-      <TransportButtons />
+      <PlaybackButtons />
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react'
 
-import { getTranslator, loadedOrDefault } from '../i18n/translator.ts'
+import { getTranslator, loadedLangOrDefault } from '../i18n/translator.ts'
 import styles from './StatusPanel.module.css'
 import { langFromTag } from '../../base/lang.ts'
 
@@ -17,7 +17,7 @@ export class ErrorBoundary extends Component<
 
   override render(): ReactNode {
     if (this.state.failed === null) return this.props.children
-    const t = getTranslator(loadedOrDefault(langFromTag(document.documentElement.lang)))
+    const t = getTranslator(loadedLangOrDefault(langFromTag(document.documentElement.lang)))
     return (
       <section className={styles.panel} role="alert">
         <h2>{t('shell.crashedTitle')}</h2>

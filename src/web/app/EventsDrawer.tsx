@@ -4,16 +4,16 @@ import { useId, useState } from 'react'
 import { useT } from '../i18n/use-t.ts'
 import { EventFeed } from '../ui/captions/EventFeed.tsx'
 import styles from './EventsDrawer.module.css'
-import { writeStored, readStored } from '../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 
 /** Collapsible drawer below the side panel that shows the event log. Closed by default. */
 export function EventsDrawer() {
   const t = useT()
   const id = useId()
-  const [open, setOpen] = useState(() => readStored('events') === 'open')
+  const [open, setOpen] = useState(() => readBrowserStorage('events') === 'open')
   const toggle = (): void => {
     setOpen(!open)
-    writeStored('events', open ? 'closed' : 'open')
+    writeBrowserStorage('events', open ? 'closed' : 'open')
   }
   return (
     <div className={`${styles.drawer} ${open ? styles.open : ''}`}>

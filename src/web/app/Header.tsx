@@ -18,32 +18,32 @@ import {
 import { formatDisabledRules } from '../i18n/captions/disabled-rules.ts'
 import type { Translator } from '../i18n/translator.ts'
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession, useStory } from '../session/session-context.tsx'
-import { failureTolerance } from '../../model/protocol/view/reachability.ts'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { remainingFailureTolerance } from '../../model/protocol/view/reachability.ts'
 import type { World } from '../../model/protocol/view/world.ts'
 import type { SafetyRule } from '../../model/recording/config.ts'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { isLeaderCutOff } from '../scene/stage-annotations.ts'
 import type { ThemeSetting } from '../session/store/app-state.ts'
 import { ViolationIcon } from '../ui/kit/ViolationIcon.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { termLineCss } from '../ui/kit/term-colors.ts'
-import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { termLineCssColor } from '../ui/kit/term-colors.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { TimelineToggle } from '../ui/timeline/CompactTimeline.tsx'
 import { isTourRecording, restartTour } from '../ui/tour/tour-mode.ts'
 import { SimpleLayoutToggle } from './SimpleLayoutToggle.tsx'
 import { EmbedButton } from './EmbedButton.tsx'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
-import { CreateMenu } from './CreateMenu.tsx'
+import { AuthoringMenu } from './AuthoringMenu.tsx'
 import styles from './Header.module.css'
 import { SaveImageMenu } from './SaveImageMenu.tsx'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useSetPreference } from './use-set-preference.ts'
 import { useShareLink } from './use-share-link.ts'
-import { selectStoryKind } from './CaptionArea.tsx'
+import { selectOpenStoryKind } from './CaptionArea.tsx'
 
 const StoryTitle = lazyComponent(async () => (await import('../ui/story/StoryTitle.tsx')).StoryTitle)
 const DrillTitle = lazyComponent(async () => (await import('../ui/drill/DrillTitle.tsx')).DrillTitle)
@@ -54,11 +54,11 @@ const ICON = { size: 17, strokeWidth: 1.8, 'aria-hidden': true } as const
 export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const session = useSession()
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const share = useShareLink()
   const [timeline, drill, page] = useApp(({ view, route }) => [view.isTimelineOpen, view.drill, route.page])
   const isOwnRun = page === 'playground' || page === 'editor'
-  const storyKind = useStory(selectStoryKind)
+  const storyKind = useStorySelector(selectOpenStoryKind)
   // On phones, drop most buttons to leave room for the story or drill title.
   const isMinimal = phone && (storyKind !== undefined || drill !== null)
   // While a drill hides the cluster, most tools have nothing to show.
@@ -102,7 +102,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
             {t('shell.compare')}
           </button>
         )}
-        {!isMinimal && isOwnRun && <CreateMenu showsLabel={!phone} />}
+        {!isMinimal && isOwnRun && <AuthoringMenu showsLabel={!phone} />}
         {!isMinimal && !covered && !isSimple && (
           <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
             <Share {...ICON} />
@@ -137,7 +137,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
 function ShowLessButton() {
   const t = useT()
   const session = useSession()
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isOffered = useApp(({ run }) => run.recording !== null && isTourRecording(run.recording))
   if (!isOffered || phone) return null
   return (
@@ -189,11 +189,11 @@ function UndoRedoButtons() {
 function ClusterSummaryLine({ phone }: { readonly phone: boolean }) {
   const t = useT()
   const cluster = useApp((state) => state.moment?.world.cluster ?? null)
-  const tolerance = useApp(({ moment }) => (moment === null ? 0 : failureTolerance(moment.world)))
+  const tolerance = useApp(({ moment }) => (moment === null ? 0 : remainingFailureTolerance(moment.world)))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
   const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const off = config === null ? [] : getDisabledRules(config)
+  const off = config === null ? [] : getDisabledSafetyRules(config)
   if (cluster === null) return <div className={styles.summary} />
   const leader =
     phone && cluster.leader !== null && leaderTerm !== cluster.term
@@ -202,7 +202,7 @@ function ClusterSummaryLine({ phone }: { readonly phone: boolean }) {
   return (
     <ul className={styles.summary} aria-label={t('shell.cluster')}>
       <li className={styles.term}>
-        <i style={{ background: termLineCss(cluster.term) }} />
+        <i style={{ background: termLineCssColor(cluster.term) }} />
         <b>{t('shell.term', { term: cluster.term })}</b>
         <span className={phone ? kit.srOnly : ''}>{leader}</span>
       </li>

@@ -8,10 +8,10 @@ import { resolveRelease } from '../../model/releases/releases.ts'
 import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { Dialog } from '../ui/kit/Dialog.tsx'
-import { TOUCH_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
-import { Legend } from './Legend.tsx'
+import { StageLegend } from './StageLegend.tsx'
 import { SaveImageButtons } from './SaveImageButtons.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 
@@ -54,7 +54,7 @@ const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const tHelp = useT('help')
-  const hasKeys = !useMediaQuery(TOUCH_QUERY)
+  const hasKeys = !useMediaQuery(TOUCH_MEDIA_QUERY)
   const title = hasKeys ? t('shell.help') : tHelp('titleTouch')
   return (
     <Dialog label={title} className={styles.dialog} onClose={onClose} onClick={closeOnBackdropClick}>
@@ -72,7 +72,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
             <ShortcutList title={tHelp('keysGroupHall')} rows={PRESENTATION_SHORTCUTS} />
           </div>
         )}
-        <Legend />
+        <StageLegend />
         <Settings hasKeys={hasKeys} />
         <section className={styles.settings}>
           <h3>{t('shell.savePicture')}</h3>

@@ -1,13 +1,13 @@
 import { useApp } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useSetPreference } from './use-set-preference.ts'
 import { LANGUAGES, otherLangs } from '../../base/lang.ts'
 
 /** Button that switches to the next language in the list, and is labeled in that language. */
 export function LanguageSwitch() {
   const choose = useSetPreference()
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const lang = useApp(({ view }) => view.lang)
   const [next = lang] = otherLangs(lang)
   const { tag, name, shortName, switchLabel } = LANGUAGES[next]

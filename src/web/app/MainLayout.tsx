@@ -1,13 +1,13 @@
 import { useState, useEffect } from 'react'
 
-import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { DesktopLayout } from './DesktopLayout.tsx'
-import { HelpDialog } from './lazy-help-dialog.ts'
-import { PanelHost } from './PanelHost.tsx'
+import { LazyHelpDialog } from './lazy-help-dialog.ts'
+import { PanelPortalHost } from './PanelHost.tsx'
 import { PhoneLayout } from './PhoneLayout.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 
@@ -17,16 +17,18 @@ const Handout = lazyComponent(async () => (await import('../ui/handout/Handout.t
 export function MainLayout() {
   const [help, setHelp] = useState(false)
   const openHelp = (): void => setHelp(true)
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   // The handout is rendered here because printing changes the page width, which can remount the layout and its caption.
   const handout = useApp(({ view }) => view.handout)
   useKeyboardShortcuts(openHelp)
   useDropAndPaste()
   return (
     <>
-      <PanelHost>{phone ? <PhoneLayout onHelp={openHelp} /> : <DesktopLayout onHelp={openHelp} />}</PanelHost>
+      <PanelPortalHost>
+        {phone ? <PhoneLayout onHelp={openHelp} /> : <DesktopLayout onHelp={openHelp} />}
+      </PanelPortalHost>
       {handout !== false && <Handout list={handout === true ? null : handout} />}
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </>
   )
 }
@@ -72,7 +74,7 @@ function useDropAndPaste(): void {
 }
 
 function openStory(session: Session, text: string): void {
-  session.openStory({ kind: 'story', id: encodeLinkText(text) })
+  session.openStory({ kind: 'story', id: compressTextForUrl(text) })
 }
 
 /** Returns whether text looks like a story page: it has a title and a `lab` block. */

@@ -1,16 +1,16 @@
 import type { CSSProperties } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useStory } from '../session/session-context.tsx'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { PanelId } from '../session/store/panels.ts'
-import { HANDHELD_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { useHasStageFooter } from '../ui/stage/StageFooter.tsx'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
-import { Timeline } from './lazy-timeline.ts'
+import { LazyTimeline } from './lazy-timeline.ts'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TourHeader } from './TourHeader.tsx'
@@ -22,7 +22,7 @@ import { useAreaAboveKeyboard } from './use-above-keyboard.ts'
 import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
 import { useViewport } from './use-viewport.ts'
-import { selectStoryKind, CaptionArea } from './CaptionArea.tsx'
+import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 
 /** Layout for narrow screens. The panel is a bottom sheet below the caption, or sits beside the stage in landscape. */
 export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
@@ -30,10 +30,10 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const { height } = useViewport()
   const visibleArea = useAreaAboveKeyboard()
   const why = useWhyCard()
-  const storyKind = useStory(selectStoryKind)
+  const storyKind = useStorySelector(selectOpenStoryKind)
   const sheet = usePaneSize('sheet', sheetBounds(height))
   // The sheet grows temporarily to fit a why-card, a form or a panel's content. The user's chosen size is kept.
-  const isHandheld = useMediaQuery(HANDHELD_QUERY)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const showsClientForm = useApp(({ view }) => view.selection?.kind === 'client') && isHandheld
   const showsActions = useHasStageFooter() && isHandheld
   const panel = useApp(({ view }) => view.panel)
@@ -94,7 +94,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       {!isInTour && !isSimple && (
         <footer className={styles.time} aria-label={t('shell.timeline')}>
           <div className={styles.timeline}>
-            <Timeline />
+            <LazyTimeline />
           </div>
           <div className={styles.playbackControls}>
             <PlaybackControls />

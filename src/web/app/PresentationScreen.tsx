@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 
 import { useApp, useSession } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
-import { HelpDialog } from './lazy-help-dialog.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { Notices } from './Notices.tsx'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import styles from './PresentationScreen.module.css'
@@ -19,7 +19,7 @@ const PresentationView = lazyComponent(
  * Returns whether presentation mode is active. Always false on phones and after the simulation has halted or failed.
  */
 export function useIsPresenting(): boolean {
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const wanted = useApp(
     ({ view, status }) => view.present && status.kind !== 'halted' && status.kind !== 'failed',
   )
@@ -51,7 +51,7 @@ export function PresentationScreen() {
       <div className={styles.notices}>
         <Notices />
       </div>
-      {help && <HelpDialog onClose={() => setHelp(false)} />}
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </>
   )
 }

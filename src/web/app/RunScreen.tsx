@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import { useApp, useStory } from '../session/session-context.tsx'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { usePlaybackHold } from '../ui/kit/use-playback-hold.ts'
 import { PresentationScreen, useIsPresenting } from './PresentationScreen.tsx'
@@ -27,7 +27,7 @@ export function RunScreen({ children = <MainLayout /> }: { readonly children?: R
 /** Holds playback while the user reads a received assignment. Returns the function that starts it, or null if none is waiting. */
 function useBriefing(isPresented: boolean): (() => void) | null {
   const isReceived = useAuthoringMode() === 'received'
-  const source = useStory(({ context }) => (context.resumes ? null : context.source))
+  const source = useStorySelector(({ context }) => (context.resumes ? null : context.source))
   const [started, start] = useState<typeof source>(null)
   const isWaiting = !isPresented && isReceived && source !== null && source !== started
   usePlaybackHold(isWaiting)

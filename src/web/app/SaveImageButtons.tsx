@@ -7,7 +7,7 @@ import {
   downloadStageImage,
   type ImageFormat,
 } from '../ui/stage/export-image.ts'
-import { captureScene } from '../ui/stage/scene-capture.ts'
+import { captureStageScene } from '../ui/stage/scene-capture.ts'
 import styles from './SaveImageMenu.module.css'
 
 export const IMAGE_FORMATS: readonly ImageFormat[] = ['svg', 'png']
@@ -17,7 +17,7 @@ export function useSaveImage(): (kind: ImageFormat) => void {
   const t = useT()
   const session = useSession()
   return (kind) => {
-    const scene = captureScene()
+    const scene = captureStageScene()
     if (scene === null) return
     const stem = imageFileStem(session.playhead())
     downloadStageImage(scene, kind, stem).then(

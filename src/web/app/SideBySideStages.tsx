@@ -3,10 +3,10 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import { ok } from '../../base/result.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../i18n/side-by-side-summary.ts'
 import { useT } from '../i18n/use-t.ts'
-import { SessionProvider, useApp, useSession, useStory } from '../session/session-context.tsx'
+import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import type { SideBySideRun } from '../../model/story/side-by-side.ts'
-import { useSecondRun } from '../ui/compare/use-second-run.ts'
+import { useComparisonRun } from '../ui/compare/use-comparison-run.ts'
 import { ViolationIcon } from '../ui/kit/ViolationIcon.tsx'
 import controls from '../ui/kit/controls.module.css'
 import { useElementSize } from '../ui/kit/use-size.ts'
@@ -75,7 +75,7 @@ function RunPane({
 }) {
   const t = useT('sideBySide')
   // The outcome describes the current step, so it is stale while playing toward the next one.
-  const isAtStep = useStory((now) => now.matches('here'))
+  const isAtStep = useStorySelector((now) => now.matches('here'))
   return (
     <section className={styles.pane} aria-label={name} inert={isHidden}>
       <h2>
@@ -107,7 +107,7 @@ function RunPane({
  */
 function useSideBySideSession({ recording: { config } }: SideBySideRun): Session | null {
   const { story } = useSession()
-  const { session } = useSecondRun((base) => ok({ ...base, config }))
+  const { session } = useComparisonRun((base) => ok({ ...base, config }))
   const [detail, present, motion] = useApp(({ view }) => [view.detail, view.present, view.motion])
   useEffect(() => session?.setView({ detail, present, motion }), [session, detail, present, motion])
   return useMemo(() => (session === null ? null : { ...session, story }), [session, story])

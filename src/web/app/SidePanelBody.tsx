@@ -2,9 +2,9 @@ import { use } from 'react'
 
 import { useApp, useSession } from '../session/session-context.tsx'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
-import { ClientForm } from '../ui/stage/lazy-controls.ts'
+import { LazyClientForm } from '../ui/stage/lazy-controls.ts'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
-import { WhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import { EventsDrawer } from './EventsDrawer.tsx'
 import { PanelSlotContext } from './PanelHost.tsx'
 import styles from './MainLayout.module.css'
@@ -36,7 +36,7 @@ export function SidePanelBody({
       {showsActions && <StageFooter docked />}
       {hasMoment && covered && (
         <div className={styles.why}>
-          {showsWhyCard ? <WhyCard /> : <ClientForm onSent={() => session.select(null)} />}
+          {showsWhyCard ? <LazyWhyCard /> : <LazyClientForm onSent={() => session.select(null)} />}
         </div>
       )}
       {hasMoment && !covered && <div className={styles.panelSlot} ref={slotRef} />}

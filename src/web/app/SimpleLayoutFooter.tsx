@@ -1,10 +1,10 @@
 import { useT } from '../i18n/use-t.ts'
-import { buildLaneSpans } from '../scene/timeline/lanes.ts'
+import { buildTimelineLaneSpans } from '../scene/timeline/lanes.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
-import { useApp, useMode, useSession, useStory } from '../session/session-context.tsx'
-import { sourceToPageName } from '../../model/story/source.ts'
+import { useApp, useUiModeSelector, useSession, useStorySelector } from '../session/session-context.tsx'
+import { storyRefToPageName } from '../../model/story/source.ts'
 import controls from '../ui/kit/controls.module.css'
-import { getExerciseRequests } from '../ui/kit/lesson-layers.ts'
+import { getExerciseRequestButtons } from '../ui/kit/lesson-layers.ts'
 import { Toolbar, ToolbarButton } from '../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
 
@@ -13,9 +13,11 @@ import styles from './SimpleLayoutFooter.module.css'
  * has been introduced.
  */
 export function SimpleLayoutFooter() {
-  const page = useStory(({ context: { source } }) => (source === null ? '' : sourceToPageName(source)))
+  const page = useStorySelector(({ context: { source } }) =>
+    source === null ? '' : storyRefToPageName(source),
+  )
   const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
-  return getExerciseRequests(page).length > 0 ? (
+  return getExerciseRequestButtons(page).length > 0 ? (
     <ExerciseToolbar page={page} />
   ) : (
     hasTime && <LeaderChangeTimeline />
@@ -25,11 +27,11 @@ export function SimpleLayoutFooter() {
 function ExerciseToolbar({ page }: { readonly page: string }) {
   const t = useT('guide')
   const session = useSession()
-  const isPlaying = useMode(selectPlaybackMode) === 'playing'
+  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
   return (
     <Toolbar className={styles.tools} aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
-      {getExerciseRequests(page).map((request) => (
+      {getExerciseRequestButtons(page).map((request) => (
         <ToolbarButton
           key={request.verb}
 
@@ -54,7 +56,7 @@ function ExerciseToolbar({ page }: { readonly page: string }) {
 function LeaderChangeTimeline() {
   const t = useT('guide')
   const [marks, now] = useApp(({ run, moment }) => [run.marks, moment?.pos.at ?? 0])
-  const [before, after] = buildLaneSpans(marks, now + 1)
+  const [before, after] = buildTimelineLaneSpans(marks, now + 1)
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .sort((a, b) => a.from - b.from)
     .slice(-2)

@@ -2,10 +2,10 @@ import { ListMinus, PanelsTopLeft } from 'lucide-react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
-import { writeStored } from '../session/store/browser-storage.ts'
+import { writeBrowserStorage } from '../session/store/browser-storage.ts'
 import kit from '../ui/kit/controls.module.css'
 import styles from './Header.module.css'
-import { useHasSimpleLayout } from './story-layers.ts'
+import { useSupportsSimpleLayout } from './story-layers.ts'
 
 /**
  * Toggles introductory lessons between the simplified and the full layout. The choice applies to all of them and
@@ -15,7 +15,7 @@ export function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
   const t = useT()
   const session = useSession()
   const isSimple = useApp(({ view }) => view.simplifiesLessons)
-  if (!useHasSimpleLayout()) return null
+  if (!useSupportsSimpleLayout()) return null
   const Icon = isSimple ? PanelsTopLeft : ListMinus
   const label = t(isSimple ? 'shell.showAll' : 'shell.showLess')
   return (
@@ -26,7 +26,7 @@ export function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
       aria-label={label}
       title={`${label} ( E )`}
       onClick={() => {
-        writeStored('lessons', isSimple ? 'all' : 'calm')
+        writeBrowserStorage('lessons', isSimple ? 'all' : 'calm')
         session.setView({ simplifiesLessons: !isSimple })
       }}
     >

@@ -1,14 +1,18 @@
 import { useEffect, useState } from 'react'
 
-import { useApp, useStory } from '../session/session-context.tsx'
-import { selectSideBySideRun, selectHiddenByQuiz, isStoryLoading } from '../session/machines/story-machine.ts'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
+import {
+  selectSideBySideRun,
+  selectAreaHiddenByQuiz,
+  isStoryLoading,
+} from '../session/machines/story-machine.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { ClientsOnlyStage } from '../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../ui/stage/export-image.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { StagePoster } from './StagePoster.tsx'
-import { StatusPanel } from './StatusPanel.tsx'
+import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 
 const SimpleLayoutFooter = lazyComponent(
@@ -20,21 +24,21 @@ const SideBySideStages = lazyComponent(async () => (await import('./SideBySideSt
 export function StageBody() {
   useEffect(installPrintRenderer, [])
   // An embed shows nothing until it reaches the moment its author chose.
-  const isLoading = useStory(isStoryLoading)
+  const isLoading = useStorySelector(isStoryLoading)
   const [hasLoaded, setHasLoaded] = useState(false)
   if (!isLoading && !hasLoaded) setHasLoaded(true)
   const shown = useApp(({ moment, view }) => moment !== null && (hasLoaded || view.embed === null))
   // Hide the previous run while a story is loading.
-  const isPreviousRun = useStory(
+  const isPreviousRun = useStorySelector(
     (now) =>
       isStoryLoading(now) &&
       now.context.captionAt === null &&
       now.context.story?.task == null &&
       !now.context.resumes,
   )
-  const covered = useStory(selectHiddenByQuiz) === 'picture'
+  const covered = useStorySelector(selectAreaHiddenByQuiz) === 'picture'
   useBackgroundPlayback(covered)
-  const beside = useStory(selectSideBySideRun)
+  const beside = useStorySelector(selectSideBySideRun)
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   const isSimple = useIsSimpleLayout()
   return (
@@ -44,7 +48,7 @@ export function StageBody() {
         (covered ? <ClientsOnlyStage /> : beside === null ? <Stage /> : <SideBySideStages beside={beside} />)}
       {isPreviousRun && !isEmbedded && <StagePoster />}
       {shown && isSimple && <SimpleLayoutFooter />}
-      <StatusPanel />
+      <SimulationStatusMessage />
     </>
   )
 }

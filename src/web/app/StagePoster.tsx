@@ -2,17 +2,17 @@ import { useEffect, useState } from 'react'
 
 import { loadStoryPoster, type StoryPoster } from '../boot/story-poster.ts'
 import { useT } from '../i18n/use-t.ts'
-import { useStory } from '../session/session-context.tsx'
-import { PHONE_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { useStorySelector } from '../session/session-context.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 
 /** Shows the prebuilt image of the requested step while a built-in story is still being simulated. */
 export function StagePoster() {
   const { lang } = useT()
-  const isPhone = useMediaQuery(PHONE_QUERY)
-  const id = useStory(({ context: { source, randomQuestion } }) =>
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const id = useStorySelector(({ context: { source, randomQuestion } }) =>
     randomQuestion === null && (source?.kind === 'scene' || source?.kind === 'lesson') ? source.id : '',
   )
-  const step = useStory(({ context }) => context.step)
+  const step = useStorySelector(({ context }) => context.step)
   const [poster, setPoster] = useState<StoryPoster | null>(null)
   useEffect(() => {
     // If the story was opened by URL, the boot script's poster already covers the page.

@@ -10,7 +10,7 @@ import styles from './StatusPanel.module.css'
 /**
  * Shows the loading, failed or halted state of the simulation, with a button to recover. Renders nothing when ready.
  */
-export function StatusPanel() {
+export function SimulationStatusMessage() {
   const t = useT()
   const status = useApp((state) => state.status)
   switch (status.kind) {

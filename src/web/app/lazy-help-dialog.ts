@@ -1,3 +1,3 @@
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 
-export const HelpDialog = lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog)
+export const LazyHelpDialog = lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog)

@@ -1,3 +1,3 @@
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 
-export const Timeline = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).Timeline)
+export const LazyTimeline = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).Timeline)

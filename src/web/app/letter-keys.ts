@@ -1,12 +1,12 @@
-import { writeStored, readStored } from '../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 
-let on = readStored('letters') !== 'off'
+let on = readBrowserStorage('letters') !== 'off'
 
 /** Setting for single-letter keyboard shortcuts (WCAG 2.1.4). On by default and stored per browser. */
 export const letterShortcutsSetting = {
   on: (): boolean => on,
   set: (wanted: boolean): void => {
     on = wanted
-    writeStored('letters', wanted ? 'on' : 'off')
+    writeBrowserStorage('letters', wanted ? 'on' : 'off')
   },
 }

@@ -4,14 +4,14 @@ import { loadTranslations } from '../i18n/translator.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
-import { openPage } from './open-page.ts'
+import { createSessionFromUrl } from './open-page.ts'
 import './tokens.css'
 import './page.css'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has a #root')
 const reactRoot = createRoot(root)
-const session = withEmbedLocks(openPage())
+const session = withEmbedLocks(createSessionFromUrl())
 const render = (): void => reactRoot.render(<App session={session} />)
 // Render even if the catalog fails to load: the page then reports the error and falls back to English.
 loadTranslations(session.store.getState().view.lang).then(render, render)

@@ -1,41 +1,41 @@
-import { API_EVENTS, installApi } from '../api/js-api.ts'
+import { PUBLIC_API_EVENT_NAMES, installPublicApi } from '../api/js-api.ts'
 import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { saveGuideProgress } from '../session/store/progress.ts'
-import { readStored } from '../session/store/browser-storage.ts'
-import { readUrl } from './page-url.ts'
-import { savedUndoStack, startRouter } from './router.ts'
-import { startWorker } from './start-worker.ts'
-import { syncStoryLayers } from './story-layers.ts'
+import { readBrowserStorage } from '../session/store/browser-storage.ts'
+import { urlHashToDestination } from './page-url.ts'
+import { undoStackFromHistoryState, startRouter } from './router.ts'
+import { startSimulationWorker } from './start-worker.ts'
+import { syncStageLayersToStory } from './story-layers.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
-export function openPage(): Session {
-  const first = readUrl(location.hash)
-  const timeline = readStored('timeline')
+export function createSessionFromUrl(): Session {
+  const first = urlHashToDestination(location.hash)
+  const timeline = readBrowserStorage('timeline')
   const session = createSession({
-    spawn: startWorker,
+    spawn: startSimulationWorker,
     recording: first.recording,
     at: first.at,
-    undo: savedUndoStack(),
+    undo: undoStackFromHistoryState(),
     view: {
       ...first.view,
       isTimelineOpen:
         timeline === null ? !first.isEmpty && first.route.page !== 'story' : timeline === 'open',
-      simplifiesLessons: readStored('lessons') !== 'all',
+      simplifiesLessons: readBrowserStorage('lessons') !== 'all',
     },
     play: first.play,
     speed: first.url.speed ?? 'director',
   })
-  servePostMessageApi(installApi(session, window), window, {
+  servePostMessageApi(installPublicApi(session, window), window, {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.
     ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
     blockedReason: () => (session.store.getState().view.hasPrivateFiles ? PRIVATE_DATA_OPEN_MESSAGE : null),
-    events: API_EVENTS,
+    events: PUBLIC_API_EVENT_NAMES,
   })
   trackProgress(session)
-  syncStoryLayers(session)
+  syncStageLayersToStory(session)
   startRouter(session, first)
   return session
 }

@@ -1,25 +1,25 @@
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
-import { FULL_DETAIL, KEY_LIST_DETAIL } from '../../model/protocol/view/layers.ts'
-import { resolveRunFromHash, parseHash, viewStateFromHash } from '../api/url-state.ts'
+import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { resolveRunFromUrlHash, parseUrlHash, viewStateFromUrlHash } from '../api/url-state.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
-import type { StoryState } from '../session/machines/story-machine.ts'
-import type { AppState, ViewState } from '../session/store/app-state.ts'
-import { EMPTY_SHARE_STATE, formatUrlHash, type ShareState } from '../session/store/share-state.ts'
+import type { StoryMachineState } from '../session/machines/story-machine.ts'
+import type { AppState, UiViewState } from '../session/store/app-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash, type UrlHashParams } from '../session/store/share-state.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
 import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
 import { parseRoute, routeSpec } from './routes.tsx'
 
 /** Everything that a URL asks the page to show. */
-export type Destination = ReturnType<typeof readUrl>
+export type UrlDestination = ReturnType<typeof urlHashToDestination>
 
 /** Parses a URL hash, with or without `#`. Every setting that it omits gets its default, so the result never depends on the previous page. */
-export function readUrl(hash: string) {
-  const { state: url, warnings, errors } = parseHash(hash)
+export function urlHashToDestination(hash: string) {
+  const { state: url, warnings, errors } = parseUrlHash(hash)
   const isEmpty = hash.length < 2
   const run = isEmpty
     ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
-    : resolveRunFromHash(url)
+    : resolveRunFromUrlHash(url)
   const seenSteps = isEmpty && !hasCompletedTour() ? [] : url.tour
   const view = {
     ...loadViewPreferences(),
@@ -27,9 +27,9 @@ export function readUrl(hash: string) {
     selection: null,
     present: false,
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
-    detail: seenSteps === null ? FULL_DETAIL : KEY_LIST_DETAIL,
-    ...viewStateFromHash(url),
-  } satisfies Partial<ViewState>
+    detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
+    ...viewStateFromUrlHash(url),
+  } satisfies Partial<UiViewState>
   return {
     url,
     isEmpty,
@@ -44,25 +44,25 @@ export function readUrl(hash: string) {
 }
 
 /** The state that the URL has to reproduce. */
-export interface Screen {
+export interface UrlScreenState {
   readonly state: AppState
-  readonly story: StoryState
+  readonly story: StoryMachineState
   readonly isPlaying: boolean
 }
 
 /**
- * Returns the URL hash, without `#`, that reproduces a screen: the inverse of `readUrl`. It omits any run that comes from opened files or
+ * Returns the URL hash, without `#`, that reproduces a screen: the inverse of `urlHashToDestination`. It omits any run that comes from opened files or
  * pasted text.
  * @param opened The URL that the page was opened with. Its display settings stay in the URL, with their current values.
  */
-export function printUrl(screen: Screen, opened: ShareState): string {
+export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashParams): string {
   const { route, view, run, playback } = screen.state
   const defaults = loadViewPreferences()
-  const display = <K extends keyof typeof defaults>(key: K): ViewState[K] | null =>
+  const display = <K extends keyof typeof defaults>(key: K): UiViewState[K] | null =>
     opened[key] !== null || view[key] !== defaults[key] ? view[key] : null
   const spec = routeSpec(route)
-  const url: ShareState = {
-    ...EMPTY_SHARE_STATE,
+  const url: UrlHashParams = {
+    ...EMPTY_URL_HASH_PARAMS,
     ...spec.print(route),
     lang: display('lang'),
     theme: display('theme'),
@@ -92,7 +92,7 @@ export function printUrl(screen: Screen, opened: ShareState): string {
 }
 
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead or the panel. */
-function storyRunKeys(screen: Screen): Partial<ShareState> {
+function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
   const { story, step, revealedAt, resumes, settings, randomQuestion } = screen.story.context
   if (story === null || randomQuestion !== null || moment === null || run.recording === null) return {}
@@ -116,7 +116,7 @@ function storyRunKeys(screen: Screen): Partial<ShareState> {
   return isAttempt ? { ...changed, step: null, revealedAt } : shown
 }
 
-function playheadKeys({ state: { moment, view }, isPlaying }: Screen): Partial<ShareState> {
+function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): Partial<UrlHashParams> {
   const playsByDefault = view.motion !== 'reduced'
   return {
     at: moment?.pos ?? null,

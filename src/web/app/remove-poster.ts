@@ -1,4 +1,4 @@
-import { removePoster } from '../boot/story-poster.ts'
+import { removeLoadingPoster } from '../boot/story-poster.ts'
 import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import type { Session } from '../session/session.ts'
 
@@ -19,7 +19,7 @@ export function removePosterWhenReady(root: HTMLElement, session: Session): void
     if (poster.isConnected && poster.hasAttribute('data-first-visit'))
       for (const animation of document.getAnimations())
         if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish()
-    removePoster()
+    removeLoadingPoster()
   }
   const observer = new MutationObserver(() => {
     if (root.querySelector(isReady() ? `${CAPTION_SELECTOR}, [role=alert]` : '[role=alert]') !== null) drop()

@@ -1,21 +1,26 @@
 import { shallow } from 'zustand/shallow'
 
-import type { UserActionPoint } from '../../model/protocol/messages.ts'
+import type { UndoPoint } from '../../model/protocol/messages.ts'
 import { verifyLinkFingerprint } from '../api/verify-link.ts'
 import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
-import { isSamePage } from '../session/navigation.ts'
-import { PLAYGROUND, type Route } from '../session/route.ts'
+import { isSameHistoryEntry } from '../session/navigation.ts'
+import { PLAYGROUND_ROUTE, type Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
 import type { AppState } from '../session/store/app-state.ts'
-import { printUrl, readUrl, type Destination, type Screen } from './page-url.ts'
+import {
+  screenStateToUrlHash,
+  urlHashToDestination,
+  type UrlDestination,
+  type UrlScreenState,
+} from './page-url.ts'
 import { routeSpec } from './routes.tsx'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
 
 /** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
-export function savedUndoStack(): readonly UserActionPoint[] {
-  return (history.state as { undo?: readonly UserActionPoint[] } | null)?.undo ?? []
+export function undoStackFromHistoryState(): readonly UndoPoint[] {
+  return (history.state as { undo?: readonly UndoPoint[] } | null)?.undo ?? []
 }
 
 /**
@@ -23,7 +28,7 @@ export function savedUndoStack(): readonly UserActionPoint[] {
  * URL but never changes it.
  * @param first The URL at page load. The session was created with its run and view.
  */
-export function startRouter(session: Session, first: Destination): void {
+export function startRouter(session: Session, first: UrlDestination): void {
   const { store, story, modes } = session
   let current = first
   /** The hash that was last read or written. If `location.hash` differs, a `hashchange` event is on its way. */
@@ -34,14 +39,14 @@ export function startRouter(session: Session, first: Destination): void {
   let recentUpdates: number[] = []
   let isScheduled = false
 
-  const screen = (state = store.getState()): Screen => ({
+  const screen = (state = store.getState()): UrlScreenState => ({
     state,
     story: story.getSnapshot(),
     // A hidden tab resumes when it is shown again.
     isPlaying: ['playing', 'hidden'].includes(modes.getSnapshot().value.playback),
   })
 
-  async function show(to: Destination, isFirst: boolean): Promise<void> {
+  async function show(to: UrlDestination, isFirst: boolean): Promise<void> {
     current = to
     synced = null
     const navigate = (route: Route): void => {
@@ -53,16 +58,16 @@ export function startRouter(session: Session, first: Destination): void {
     const isUntouched = watchUserInput()
     await isReady
     // The URL stays as it was typed, unless the user or a script changed something while it was loading.
-    const hasActed = store.getState().run.userActions.length > savedUndoStack().length
+    const hasActed = store.getState().run.userActions.length > undoStackFromHistoryState().length
     const inputs = isUntouched() && !hasActed ? urlInputs(screen()) : []
     if (current !== to) return
     synced = inputs
     schedule()
   }
 
-  function write(now: Screen, method: 'pushState' | 'replaceState'): void {
+  function write(now: UrlScreenState, method: 'pushState' | 'replaceState'): void {
     synced = urlInputs(now)
-    const hash = printUrl(now, current.url)
+    const hash = screenStateToUrlHash(now, current.url)
     recentUpdates.push(performance.now())
     try {
       history[method](
@@ -112,17 +117,17 @@ export function startRouter(session: Session, first: Destination): void {
   modes.subscribe(schedule)
   addEventListener('hashchange', () => {
     knownHash = location.hash
-    const to = readUrl(knownHash)
+    const to = urlHashToDestination(knownHash)
     // The layout of an embed and the origins it trusts are fixed at page load.
-    const frame = ({ url }: Destination): string => JSON.stringify([url.embed, url.allow])
+    const frame = ({ url }: UrlDestination): string => JSON.stringify([url.embed, url.allow])
     if (frame(to) === frame(first)) void show(to, false)
     else location.reload()
   })
   void show(first, true)
 }
 
-/** Returns the values that `printUrl` depends on. The playhead counts only while it rests. */
-function urlInputs({ state, story, isPlaying }: Screen): readonly unknown[] {
+/** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */
+function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknown[] {
   const { route, view, run, playback, moment }: AppState = state
   const isResting = !isPlaying && (route.page !== 'story' || !story.matches('coming'))
   return [
@@ -142,18 +147,21 @@ function urlInputs({ state, story, isPlaying }: Screen): readonly unknown[] {
  */
 async function apply(
   session: Session,
-  { url, route, recording, at, view, play, warnings, errors }: Destination,
+  { url, route, recording, at, view, play, warnings, errors }: UrlDestination,
   isFirst: boolean,
   isCurrent: () => boolean,
 ): Promise<void> {
   const { store, story } = session
   const { run } = routeSpec(route)
   const hasRun = run === 'user' || (run === 'story' && url.recording !== null)
-  const undo = savedUndoStack()
+  const undo = undoStackFromHistoryState()
   const load = (): Promise<void> => session.load(recording, at, { undo })
   const from = store.getState().route
   const isNextStep =
-    route.page === 'story' && isSamePage(from, route) && !hasRun && story.getSnapshot().hasTag('narrating')
+    route.page === 'story' &&
+    isSameHistoryEntry(from, route) &&
+    !hasRun &&
+    story.getSnapshot().hasTag('narrating')
 
   if (isNextStep) {
     const { lang, theme, motion, present, selection } = view
@@ -161,7 +169,7 @@ async function apply(
     story.send({ type: 'GO', step: route.step })
   } else if (!isFirst) {
     // The previous story must not react to the new run.
-    session.navigate(PLAYGROUND)
+    session.navigate(PLAYGROUND_ROUTE)
     session.setView(view)
     session.setSpeed(url.speed ?? 'director')
   }

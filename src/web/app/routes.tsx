@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 
 import { BUG_CATALOG_PAGE } from '../../model/story/source.ts'
-import { storySourceFromHash } from '../api/url-state.ts'
-import { PLAYGROUND, type Route } from '../session/route.ts'
-import type { ShareState } from '../session/store/share-state.ts'
+import { storyRefFromUrlHash } from '../api/url-state.ts'
+import { PLAYGROUND_ROUTE, type Route } from '../session/route.ts'
+import type { UrlHashParams } from '../session/store/share-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { RunScreen } from './RunScreen.tsx'
 
-const CompareScreen = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareScreen)
+const CompareScreen = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareRunsScreen)
 const BugCatalogScreen = lazyComponent(async () => (await import('./BugCatalogScreen.tsx')).BugCatalogScreen)
 
 interface RouteSpec<R extends Route> {
   /** Returns the route that a URL names, or null if it names another page. */
-  parse(url: ShareState): R | null
+  parse(url: UrlHashParams): R | null
   /** Returns the URL keys that `parse` reads back. */
-  print(route: R): Partial<ShareState>
+  print(route: R): Partial<UrlHashParams>
   render(route: R): ReactNode
   /** Whose run is on screen. The URL includes the user's run, and a story's only once the user has changed it. */
   readonly run: 'user' | 'story' | 'none'
@@ -30,7 +30,7 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
   },
   story: {
     parse: (url) => {
-      const source = storySourceFromHash(url)
+      const source = storyRefFromUrlHash(url)
       if (source === null) return null
       // A recording with a step is a changed run of a scene or lesson. Without one, it is an attempt at an exercise.
       const resumes = url.recording !== null && url.step === null
@@ -70,12 +70,12 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
 }
 
 /** Returns the route that a URL names. The default is the playground. */
-export function parseRoute(url: ShareState): Route {
+export function parseRoute(url: UrlHashParams): Route {
   for (const spec of Object.values(ROUTES)) {
     const route = spec.parse(url)
     if (route !== null) return route
   }
-  return PLAYGROUND
+  return PLAYGROUND_ROUTE
 }
 
 export function routeSpec(route: Route): RouteSpec<Route> {

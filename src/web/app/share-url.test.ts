@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 
-import { EMPTY_SHARE_STATE, formatUrlHash } from '../session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
 import type { AppSelection } from '../session/store/app-state.ts'
-import { resolveRunFromHash, parseHash } from '../api/url-state.ts'
-import { defaultPageConfig } from '../../model/recording/config.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
+import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { toShareUrl } from './share-url.ts'
 
 const linkTo = (selection: AppSelection | null): string =>
-  `https://example.org/#${formatUrlHash({ ...EMPTY_SHARE_STATE, seed: 3, selection, play: false })}`
+  `https://example.org/#${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, seed: 3, selection, play: false })}`
 
 test.each<AppSelection>([
   { kind: 'member', member: 'n2' },
@@ -29,11 +29,11 @@ test.each<AppSelection>([
 })
 
 test('an unmodified cluster gets a short URL that opens the same run', () => {
-  const plain = { ...DEFAULT_RECORDING, seed: 7, config: defaultPageConfig(3, '3.6.8'), inputs: [] }
+  const plain = { ...DEFAULT_RECORDING, seed: 7, config: defaultAppClusterConfig(3, '3.6.8'), inputs: [] }
   const touched = { ...plain, inputs: DEFAULT_RECORDING.inputs }
   for (const recording of [DEFAULT_RECORDING, plain, touched]) {
-    const link = toShareUrl(`#${formatUrlHash({ ...EMPTY_SHARE_STATE, recording })}`, recording)
+    const link = toShareUrl(`#${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording })}`, recording)
     expect(link.length < 50).toBe(recording !== touched)
-    expect(resolveRunFromHash(parseHash(link).state).recording).toEqual(recording)
+    expect(resolveRunFromUrlHash(parseUrlHash(link).state).recording).toEqual(recording)
   }
 })

@@ -1,10 +1,10 @@
 import type { Recording } from '../../model/recording/recording.ts'
-import type { ViewState } from '../session/store/app-state.ts'
-import { EMPTY_SHARE_STATE, formatUrlHash } from '../session/store/share-state.ts'
+import type { UiViewState } from '../session/store/app-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
 
 /** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
-export function toFullPageUrl(link: string, { lang, theme }: Pick<ViewState, 'lang' | 'theme'>): string {
+export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, 'lang' | 'theme'>): string {
   const [page = '', hash = ''] = link.split('#')
   const kept = hash
     .split('&')
@@ -20,5 +20,5 @@ export function toShareUrl(link: string, recording: Recording): string {
   const shared = link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
   const run = runToUrlFields(recording)
   if (run.recording != null || /&(exercise|drill|story)=/.test(shared)) return shared
-  return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_SHARE_STATE, ...run }).replace('v=1', ''))
+  return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }).replace('v=1', ''))
 }

@@ -13,7 +13,7 @@ declare global {
  * Worker failures are asynchronous and carry no message, so only a `ready` message counts as success. Rejects if
  * neither starts.
  */
-export async function startWorker(): Promise<Worker> {
+export async function startSimulationWorker(): Promise<Worker> {
   const early = globalThis.etcdscopeWorker
   globalThis.etcdscopeWorker = undefined
   const fromFile = (): Worker => new Worker(workerUrl, import.meta.env.DEV ? { type: 'module' } : {})

@@ -1,18 +1,22 @@
-import { FULL_DETAIL, type CalloutTarget, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import {
+  FULL_DETAIL_LEVEL,
+  type CalloutTarget,
+  type StageDetailLevel,
+} from '../../model/protocol/view/layers.ts'
 import { findVisibleGlyphDetails } from '../scene/annotations.ts'
-import { getStoryMode, type StoryContext } from '../session/machines/story-state.ts'
-import { useApp, useStory } from '../session/session-context.tsx'
+import { getStoryMode, type StoryMachineContext } from '../session/machines/story-state.ts'
+import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { sourceToPageName } from '../../model/story/source.ts'
+import { storyRefToPageName } from '../../model/story/source.ts'
 import type { StoryStep } from '../../model/story/story.ts'
 import { getSeenCallouts } from '../ui/kit/seen-callouts.ts'
-import { getLessonDetail, chooseCallout } from '../ui/kit/lesson-layers.ts'
+import { getLessonDetailLevel, chooseCallout } from '../ui/kit/lesson-layers.ts'
 
 /**
  * Keeps the stage's visible layers in sync with the open story step, as listed in `lesson-layers.ts`. Embeds use
- * `useMinimalLayers` instead.
+ * `useMinimalEmbedLayers` instead.
  */
-export function syncStoryLayers(session: Session): void {
+export function syncStageLayersToStory(session: Session): void {
   const { store, story: storyActor } = session
   if (store.getState().view.embed !== null) return
   /** The callout chosen for each step, cached so that going back shows the same one. */
@@ -41,7 +45,7 @@ export function syncStoryLayers(session: Session): void {
     // A layer appears with its caption, and its callout stays as long as that caption is shown.
     const at = captionAt?.step ?? step
     const simpleDetail = view.simplifiesLessons ? simpleDetailOf(now.context, at) : null
-    const { explains: introduced, ...layers } = simpleDetail ?? FULL_DETAIL
+    const { explains: introduced, ...layers } = simpleDetail ?? FULL_DETAIL_LEVEL
     const isCaptionShown = now.matches('here') && captionAt?.answer === null
     const explains = !isCaptionShown
       ? undefined
@@ -63,17 +67,24 @@ export function syncStoryLayers(session: Session): void {
  * Returns the simplified detail level of a story step, or null for full detail. Random quiz questions always get full
  * detail.
  */
-function simpleDetailOf({ source, randomQuestion }: StoryContext, step: number): DetailLevel | null {
-  return source === null || randomQuestion !== null ? null : getLessonDetail(sourceToPageName(source), step)
+function simpleDetailOf(
+  { source, randomQuestion }: StoryMachineContext,
+  step: number,
+): StageDetailLevel | null {
+  return source === null || randomQuestion !== null
+    ? null
+    : getLessonDetailLevel(storyRefToPageName(source), step)
 }
 
 /** Returns whether the open story supports the simplified layout. */
-export function useHasSimpleLayout(): boolean {
-  return useStory(({ context }) => simpleDetailOf(context, 0) !== null)
+export function useSupportsSimpleLayout(): boolean {
+  return useStorySelector(({ context }) => simpleDetailOf(context, 0) !== null)
 }
 
 /** Returns whether the simplified layout (stage, caption and step navigation only) is active. */
 export function useIsSimpleLayout(): boolean {
-  const isStoryOpen = useStory(({ context }) => ['story', 'exercise'].includes(getStoryMode(context) ?? ''))
+  const isStoryOpen = useStorySelector(({ context }) =>
+    ['story', 'exercise'].includes(getStoryMode(context) ?? ''),
+  )
   return useApp(({ view }) => view.detail.arrangement !== undefined) && isStoryOpen
 }

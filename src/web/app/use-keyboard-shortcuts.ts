@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 
 import { selectArmedTool } from '../session/machines/modes.ts'
-import { useApp, useMode, useSession } from '../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession } from '../session/session-context.tsx'
 import { START_POS } from '../../model/position.ts'
 import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { isOverlayOpen } from '../ui/kit/overlay.ts'
@@ -9,7 +9,7 @@ import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
 import { setTimelineOpen } from '../ui/timeline/timeline-preference.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
-import { PLAYGROUND } from '../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../session/route.ts'
 
 /**
  * Installs the global keyboard shortcuts. They work wherever the focus is, except in text fields, in dialogs, while
@@ -18,7 +18,7 @@ import { PLAYGROUND } from '../session/route.ts'
 export function useKeyboardShortcuts(onHelp: () => void): void {
   const session = useSession()
   const embed = useApp(({ view }) => view.embed)
-  const armed = useMode(selectArmedTool)
+  const armed = useUiModeSelector(selectArmedTool)
   const lock = embed?.lock ?? null
   const clickedControl = useRef<Element | null>(null)
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
@@ -79,7 +79,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     const press = (key: string) => (): void =>
       document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
     const next = press('ArrowRight')
-    if (event.key === 'Escape') return () => session.navigate(PLAYGROUND)
+    if (event.key === 'Escape') return () => session.navigate(PLAYGROUND_ROUTE)
     if (event.key === 'PageDown') return next
     if (now.matches('away')) return null
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next

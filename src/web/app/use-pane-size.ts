@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import { writeStored, readStored } from '../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 
 /** Minimum, maximum and default size of a resizable pane, in pixels. */
 export interface PaneSizeBounds {
@@ -12,7 +12,7 @@ export interface PaneSizeBounds {
 /** Returns `ResizeHandle` props for a pane size that is persisted under `key` and clamped to the bounds. */
 export function usePaneSize(key: string, { min, max, initial }: PaneSizeBounds) {
   const [sizes, setSizes] = useState<Readonly<Record<string, number>>>({})
-  const stored = useMemo(() => Number(readStored(key) ?? Number.NaN), [key])
+  const stored = useMemo(() => Number(readBrowserStorage(key) ?? Number.NaN), [key])
   const preferred = sizes[key] ?? stored
   const setPreferred = (next: number): void => setSizes({ ...sizes, [key]: next })
   const value = Math.min(max, Math.max(min, Number.isFinite(preferred) ? preferred : initial))
@@ -23,7 +23,7 @@ export function usePaneSize(key: string, { min, max, initial }: PaneSizeBounds) 
     onChange: setPreferred,
     onDone: (next: number) => {
       setPreferred(next)
-      writeStored(key, String(next))
+      writeBrowserStorage(key, String(next))
     },
   }
 }

@@ -1,6 +1,6 @@
 import { useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { writeStored } from '../session/store/browser-storage.ts'
+import { writeBrowserStorage } from '../session/store/browser-storage.ts'
 
 type Preference = Pick<Parameters<Session['setView']>[0], 'theme' | 'lang' | 'motion'>
 
@@ -12,6 +12,6 @@ export function useSetPreference(): (choice: Preference) => void {
   const session = useSession()
   return (choice) => {
     session.setView(choice)
-    for (const [key, value] of Object.entries(choice)) writeStored(key, value)
+    for (const [key, value] of Object.entries(choice)) writeBrowserStorage(key, value)
   }
 }

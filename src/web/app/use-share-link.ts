@@ -1,6 +1,6 @@
 import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
-import { getDisabledRules } from '../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { copyText } from '../ui/kit/copy-text.ts'
 import { toShareUrl } from './share-url.ts'
 
@@ -13,7 +13,7 @@ export function useShareLink(): () => void {
       return session.showNotice('error', t('shell.privateOpen'))
     const link = toShareUrl(session.link(), session.recording())
     void copyText(link).then((copied) => {
-      const off = getDisabledRules(session.recording().config).length > 0
+      const off = getDisabledSafetyRules(session.recording().config).length > 0
       if (copied) session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
       else session.showNotice('info', link)
     })

@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
-import { KEY_LIST_DETAIL } from '../../model/protocol/view/layers.ts'
+import { BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import { memberDiscMark } from '../scene/member-glyph.ts'
 import { layoutStage } from '../scene/layout.ts'
 import { transformMarks } from '../scene/mark.ts'
@@ -15,7 +15,7 @@ const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const KEY_LIST = { items: ['milk', 'eggs'].map((key) => ({ key, value: '1', unconfirmed: false })), more: 0 }
 
 /**
- * Covers the page with a static image of the cluster that a first visit starts with, until `removePoster` is called.
+ * Covers the page with a static image of the cluster that a first visit starts with, until `removeLoadingPoster` is called.
  */
 export function showFirstVisitPoster(lang: Lang): void {
   const poster = Object.assign(document.createElement('div'), { id: 'poster' })
@@ -31,7 +31,7 @@ export function showFirstVisitPoster(lang: Lang): void {
 function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height), isSimplified: true }
   const { positions, k } = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
-  const { layers } = KEY_LIST_DETAIL
+  const { layers } = BEGINNER_DETAIL_LEVEL
   const marks = MEMBERS.flatMap((name) => {
     const member = { name, status: 'running', list: KEY_LIST } as const
     const { x, y } = positions.get(name) ?? { x: 0, y: 0 }

@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
-import { removePoster } from './story-poster.ts'
+import { removeLoadingPoster } from './story-poster.ts'
 
 const SLOW_AFTER_MS = 8000
 
@@ -9,7 +9,7 @@ const SLOW_AFTER_MS = 8000
  * canceled for being slow.
  * @param pageScript The `src` attribute of the page script.
  */
-export function watchLoading(lang: Lang, pageScript: string): void {
+export function showNoticeOnSlowLoad(lang: Lang, pageScript: string): void {
   const notice = Object.assign(document.createElement('p'), { id: 'loading-notice', lang })
   const show = (role: 'status' | 'alert', text: string): void => {
     notice.setAttribute('role', role)
@@ -34,7 +34,7 @@ export function watchLoading(lang: Lang, pageScript: string): void {
       const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
       if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
       clearTimeout(timer)
-      removePoster()
+      removeLoadingPoster()
       show('alert', getLoadingTexts(lang).failed)
     },
     { capture: true },

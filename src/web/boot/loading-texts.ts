@@ -1,7 +1,7 @@
 import { pickByLang, type Lang } from '../../base/lang.ts'
-import type { Language } from '../i18n/language.ts'
+import type { LanguagePack } from '../i18n/language.ts'
 
-type LoadingTexts = Language['catalogs']['loading']
+type LoadingTexts = LanguagePack['catalogs']['loading']
 
 const TEXTS = import.meta.glob<LoadingTexts>('../i18n/*/loading.ts', { eager: true, import: 'loadingTexts' })
 

@@ -1,9 +1,9 @@
 /** Boot script, run before the first paint. Starts the worker and shows a poster while the page script loads. */
 import { loadViewPreferences } from '../session/preferences.ts'
-import { PHONE_QUERY } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
 import { shouldStartTour } from '../ui/tour/first-visit.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
-import { watchLoading } from './loading-notice.ts'
+import { showNoticeOnSlowLoad } from './loading-notice.ts'
 import { spawnWorkerAndWait } from './spawn-worker.ts'
 import { showStoryPoster, storyIdFromUrl } from './story-poster.ts'
 import { LANGUAGES, LANGS, type Lang } from '../../base/lang.ts'
@@ -20,10 +20,10 @@ const view = loadViewPreferences()
 const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
 const story = storyIdFromUrl(params)
 
-watchLoading(lang, SCRIPT_URLS.page)
+showNoticeOnSlowLoad(lang, SCRIPT_URLS.page)
 if (story !== null) {
   applyThemeAndLanguage()
-  showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_QUERY).matches)
+  showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
 } else if (shouldStartTour()) {
   applyThemeAndLanguage()
   preload(SCRIPT_URLS.tour)

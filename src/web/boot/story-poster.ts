@@ -46,20 +46,20 @@ export function storyIdFromUrl(params: URLSearchParams): string | null {
 const POSTER_URL_KEYS = ['v', 'scene', 'lesson', 'playlist', 'step', 'lang', 'theme', 'motion']
 
 /**
- * Covers the page with the poster of a story step until `removePoster` is called. Uncovers it if the poster fails to
+ * Covers the page with the poster of a story step until `removeLoadingPoster` is called. Uncovers it if the poster fails to
  * load.
  */
 export function showStoryPoster(lang: Lang, story: string, step: number, isPhone: boolean): void {
   const cover = Object.assign(document.createElement('div'), { id: 'poster', ariaHidden: 'true' })
   document.body.prepend(cover)
   void loadStoryPoster(lang, story, step).then((poster) => {
-    if (poster === null) return removePoster()
+    if (poster === null) return removeLoadingPoster()
     const { isAlone, title, sentence, desk, phone } = poster
     cover.toggleAttribute('data-no-panel', isAlone)
     cover.innerHTML = `<b>${title}</b>${(isPhone ? phone : desk) || '<i></i>'}<p>${sentence}</p>`
   })
 }
 
-export function removePoster(): void {
+export function removeLoadingPoster(): void {
   document.getElementById('poster')?.remove()
 }

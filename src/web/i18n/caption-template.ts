@@ -3,22 +3,22 @@ import { assertNever } from '../../base/assert.ts'
 import type { CaptionValue, CaptionValues } from '../../model/story/caption-value.ts'
 import {
   asCaptionData,
-  codePart,
-  memberPart,
-  numberPart,
+  codeTextPart,
+  memberTextPart,
+  numberTextPart,
   addCjkSpacing,
-  type CaptionData,
-  type TextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
 } from './text-part.ts'
-import { getLanguage } from './translator.ts'
+import { getLanguagePack } from './translator.ts'
 import { capitalizeIf } from './phrases.ts'
 
 /**
  * Fills the `{name}` placeholders of a caption template with values from a run. Double asterisks mark bold text and
  * backticks mark code. A placeholder without a value is kept with its braces, so that tests can detect it.
  */
-export function fillCaptionTemplate(text: string, facts: CaptionValues, lang: Lang): readonly TextPart[] {
-  const parts: TextPart[] = []
+export function fillCaptionTemplate(text: string, facts: CaptionValues, lang: Lang): readonly RichTextPart[] {
+  const parts: RichTextPart[] = []
   let strong = false
   let textSoFar = ''
   for (const piece of text.split(/(\*\*|`[^`]*`|\{[^{}]+\})/)) {
@@ -39,8 +39,13 @@ export function findPlaceholders(text: string): readonly string[] {
   return [...text.matchAll(/\{([^{}]+)\}/g)].map(([, name = '']) => name)
 }
 
-function pieceToParts(piece: string, facts: CaptionValues, lang: Lang, before: string): readonly TextPart[] {
-  if (piece.startsWith('`')) return [codePart(piece.slice(1, -1))]
+function pieceToParts(
+  piece: string,
+  facts: CaptionValues,
+  lang: Lang,
+  before: string,
+): readonly RichTextPart[] {
+  if (piece.startsWith('`')) return [codeTextPart(piece.slice(1, -1))]
   const fact = /^\{[^{}]+\}$/.test(piece) ? facts[piece.slice(1, -1)] : undefined
   return fact == null
     ? [{ kind: 'text', text: piece, strong: false }]
@@ -49,14 +54,14 @@ function pieceToParts(piece: string, facts: CaptionValues, lang: Lang, before: s
 
 /** Formats a value from the run for use in a caption. `first` is true at the start of a sentence. */
 export function formatCaptionValue(
-  fact: CaptionData<CaptionValue>,
+  fact: BrandedCaptionData<CaptionValue>,
   lang: Lang,
   first: boolean,
-): readonly TextPart[] {
-  const { words, memberListParts, termPart } = getLanguage(lang).phrases
+): readonly RichTextPart[] {
+  const { words, memberListParts, termPart } = getLanguagePack(lang).phrases
   switch (fact.kind) {
     case 'member':
-      return [memberPart(fact.member)]
+      return [memberTextPart(fact.member)]
     case 'members':
       if (fact.members.length > 0) return memberListParts(fact.members)
       return [{ kind: 'text', text: capitalizeIf(first, words.nobody), strong: false }]
@@ -75,20 +80,20 @@ export function formatCaptionValue(
     case 'count':
       return [
         {
-          ...numberPart(fact.count),
+          ...numberTextPart(fact.count),
           text: capitalizeIf(first, words.numerals[fact.count] ?? String(fact.count)),
         },
       ]
     case 'number':
-      return [numberPart(fact.text)]
+      return [numberTextPart(fact.text)]
     case 'code':
-      return [codePart(fact.text)]
+      return [codeTextPart(fact.text)]
     default:
       return assertNever(fact)
   }
 }
 
-function entryPart({ index, term: ofTerm }: { readonly index: number; readonly term: number }): TextPart {
+function entryPart({ index, term: ofTerm }: { readonly index: number; readonly term: number }): RichTextPart {
   return { kind: 'entry', index, term: ofTerm, text: String(index), strong: false }
 }
 

@@ -10,7 +10,7 @@ export type TranslatedCatalog<A extends MessageCatalog> = {
 }
 
 /** Marks an English string that stands in for a missing translation. Returns it unchanged. */
-export function untranslated<T>(text: T): T {
+export function markUntranslated<T>(text: T): T {
   return text
 }
 

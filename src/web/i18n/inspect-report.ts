@@ -2,18 +2,18 @@ import { quorumSize } from '../../base/quorum.ts'
 import { defined } from '../../base/assert.ts'
 import { shellQuote } from '../../base/shell-quote.ts'
 import type {
-  BackupView,
-  ConsistencyCheckView,
+  BackupSummary,
+  ConsistencyCheckResult,
   InspectedMember,
-  OpenedFilesView,
-  RecoveryView,
+  InspectedFilesReport,
+  SimulatedRecoveryPlan,
   SpaceUsageView,
-  BootVerdictView,
+  BootVerdictSummary,
 } from '../../model/protocol/view/inspect.ts'
 import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
-import { groupStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
+import { groupRecoveryStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../model/releases/releases.ts'
-import { formatStartCommand } from '../../model/script/start-command.ts'
+import { formatEtcdStartCommand } from '../../model/script/start-command.ts'
 import type { CatalogTranslator } from './catalog.ts'
 
 export type InspectTranslator = CatalogTranslator<'inspect'>
@@ -31,7 +31,7 @@ export interface InspectAdvice {
  * Returns the headline of the Inspect verdict: the most serious problem, or else which etcd releases start on the
  * files.
  */
-export function formatVerdictHeadline(opened: OpenedFilesView, t: InspectTranslator): string {
+export function formatBootVerdictHeadline(opened: InspectedFilesReport, t: InspectTranslator): string {
   const { verdict, backup } = opened
   if (backup !== null)
     return backup.state === 'changed' || backup.state === 'cut'
@@ -49,8 +49,8 @@ export function formatVerdictHeadline(opened: OpenedFilesView, t: InspectTransla
 
 /** Describes which etcd releases start on the files, from the release that wrote them onward. */
 function formatStartableReleases(
-  { members }: OpenedFilesView,
-  verdict: BootVerdictView,
+  { members }: InspectedFilesReport,
+  verdict: BootVerdictSummary,
   t: InspectTranslator,
 ): string {
   const { release, boots, fatal } = verdict
@@ -69,7 +69,10 @@ function formatStartableReleases(
 }
 
 /** Returns the details shown below the verdict headline, such as what was lost and what a start would do. */
-export function formatVerdictDetails(opened: OpenedFilesView, t: InspectTranslator): readonly string[] {
+export function formatBootVerdictDetails(
+  opened: InspectedFilesReport,
+  t: InspectTranslator,
+): readonly string[] {
   const { verdict, members, backup } = opened
   if (verdict === null || backup !== null) return []
   const [worst] = verdict.warnings
@@ -110,7 +113,7 @@ function firstFailedCheck(members: readonly InspectedMember[], t: InspectTransla
 }
 
 /** Describes the result of one consistency check on a member's files. */
-export function formatConsistencyCheck(check: ConsistencyCheckView, t: InspectTranslator): string {
+export function formatConsistencyCheck(check: ConsistencyCheckResult, t: InspectTranslator): string {
   switch (check.kind) {
     case 'crc-chain':
       return t('crcChain', check)
@@ -141,13 +144,13 @@ export function formatConsistencyCheck(check: ConsistencyCheckView, t: InspectTr
   }
 }
 
-function olderStartableReleases({ release, byRelease }: BootVerdictView): readonly MinorVersion[] {
+function olderStartableReleases({ release, byRelease }: BootVerdictSummary): readonly MinorVersion[] {
   return MINOR_VERSIONS.slice(0, MINOR_VERSIONS.indexOf(release)).filter((one) => byRelease[one].boots)
 }
 
 /** Summarizes how an etcd release behaves when started on the files. Its fatal log line is displayed separately. */
 export function formatReleaseBootResult(
-  verdict: BootVerdictView,
+  verdict: BootVerdictSummary,
   release: MinorVersion,
   t: InspectTranslator,
 ): string {
@@ -164,7 +167,7 @@ export function formatReleaseBootResult(
  * Returns the first warning that needs a step-by-step recovery plan. Undefined if there is none, or if the db and the
  * log disagree about the voters.
  */
-export function findWarningNeedingPlan(warnings: readonly DataDirWarning[]): DataDirWarning | undefined {
+export function findWarningNeedingRecovery(warnings: readonly DataDirWarning[]): DataDirWarning | undefined {
   const needsPlan = ({ kind }: DataDirWarning): boolean =>
     ['dies', 'db-kept', 'log-cut', 'no-quorum'].includes(kind)
   return warnings.some(({ kind }) => kind === 'voters-differ') ? undefined : warnings.find(needsPlan)
@@ -172,7 +175,7 @@ export function findWarningNeedingPlan(warnings: readonly DataDirWarning[]): Dat
 
 export function adviceForWarning(
   warning: DataDirWarning,
-  opened: OpenedFilesView,
+  opened: InspectedFilesReport,
   t: InspectTranslator,
 ): InspectAdvice {
   const { members, verdict } = opened
@@ -240,7 +243,7 @@ export function adviceForWarning(
 
 /** Returns advice to restore a single member from its own db, or to use another source if that db is unusable. */
 function restoreAdvice(
-  { members, verdict }: OpenedFilesView,
+  { members, verdict }: InspectedFilesReport,
   t: InspectTranslator,
 ): Omit<InspectAdvice, 'summary'> {
   const [only] = members.length === 1 ? members : []
@@ -255,7 +258,7 @@ function restoreAdvice(
 }
 
 /** Returns the state of a backup file and the command that restores it, if it can be restored. */
-export function adviceForBackup(backup: BackupView, t: InspectTranslator): InspectAdvice {
+export function adviceForBackup(backup: BackupSummary, t: InspectTranslator): InspectAdvice {
   const { state, file } = backup
   const none: readonly string[] = []
   const restore = `etcdutl snapshot restore ${file} --data-dir restored.etcd`
@@ -287,7 +290,7 @@ export function dbSpaceBreakdown({ size, bytes, liveBytes, freeBytes }: SpaceUsa
 }
 
 /** Names the largest use of space in the db: free pages or the biggest key prefix. */
-export function formatSpaceHeadline(
+export function formatDbSpaceHeadline(
   { prefixes, size, freeBytes }: SpaceUsageView,
   t: InspectTranslator,
 ): string {
@@ -318,7 +321,7 @@ export function adviceForSpaceUsage(
 
 /** Formats a recovery plan as shell commands, grouped by machine, with a comment above each. */
 export function formatRecoveryCommands(plan: RecoveryPlan, t: InspectTranslator): string {
-  const blocks = groupStepsByMachine(plan).map(({ on, steps }) =>
+  const blocks = groupRecoveryStepsByMachine(plan).map(({ on, steps }) =>
     [
       `### ${t('onMachine', { name: on })}`,
       ...steps.map(({ action, member, command }) => `# ${t(`does-${action}`, { member })}\n${command}`),
@@ -328,8 +331,8 @@ export function formatRecoveryCommands(plan: RecoveryPlan, t: InspectTranslator)
 }
 
 /** Summarizes a recovery plan: its approach, the data it loses and the result of its simulated trial. */
-export function summarizeRecoveryPlan(
-  { plan, trial }: RecoveryView,
+export function describeRecoveryPlan(
+  { plan, trial }: SimulatedRecoveryPlan,
   t: InspectTranslator,
 ): readonly string[] {
   const spansMachines = plan.steps.some(({ on }) => on !== plan.steps[0]?.on)
@@ -342,7 +345,7 @@ export function summarizeRecoveryPlan(
 }
 
 /** Returns the member with the most up-to-date log, which loses the least if it continues alone. */
-function mostUpToDateMember({ members, compared }: OpenedFilesView): InspectedMember {
+function mostUpToDateMember({ members, compared }: InspectedFilesReport): InspectedMember {
   const found = members.find(({ dir }) => compared?.ahead.includes(dir) === true) ?? members[0]
   return defined(found, 'opened files include at least one directory')
 }
@@ -352,5 +355,5 @@ function startCommandFor({ dir, name, memberId, members }: InspectedMember): str
   const own = members.find(({ id }) => id === memberId)
   const called = name ?? dir
   const { peerUrls: peerURLs = [], clientUrls: clientURLs = [] } = own ?? {}
-  return formatStartCommand({ name: called, dir, peerURLs, clientURLs })
+  return formatEtcdStartCommand({ name: called, dir, peerURLs, clientURLs })
 }

@@ -1,5 +1,5 @@
 /** Writing conventions of a language. */
-export interface Locale {
+export interface LocaleConventions {
   /** Locale for `Intl` formatters. */
   readonly intl: string
   /** Language tag by which search engines match the static guide pages to their users. */

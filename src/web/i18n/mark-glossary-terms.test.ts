@@ -4,15 +4,15 @@ import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
-import { sourceToPageName } from '../../model/story/source.ts'
-import { GLOSSARY_TERMS, type TermId } from '../../model/story/terms.ts'
+import { storyRefToPageName } from '../../model/story/source.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../model/story/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
 import { fillCaptionTemplate } from './caption-template.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
 import { partsToPlainText } from './text-part.ts'
 import { glossaryEntries as zh } from './zh/glossary.ts'
 
-const IDS = Object.keys(GLOSSARY_TERMS) as readonly TermId[]
+const IDS = Object.keys(GLOSSARY_TERMS) as readonly GlossaryTermId[]
 
 test.each([
   ['en', 'The leader needs votes. A leader with a longer log asks.', ['leader', 'vote', 'log']],
@@ -39,7 +39,7 @@ test('every glossary term appears in a scene, lesson or why-card in both languag
     source('./explain/'),
   ]).toLowerCase()
   const panelSource = source('../ui/panels/').join()
-  const unusedTerms = (terms: typeof en): readonly TermId[] =>
+  const unusedTerms = (terms: typeof en): readonly GlossaryTermId[] =>
     IDS.filter(
       (id) =>
         !terms[id].forms.some((form) => corpus.includes(form.toLowerCase())) &&
@@ -52,7 +52,7 @@ test('every story step that a glossary term links to exists', () => {
   const lost = IDS.filter((id) => {
     const target = GLOSSARY_TERMS[id]
     return (
-      target !== null && playBuiltInStory(sourceToPageName(target.source)).steps[target.step] === undefined
+      target !== null && playBuiltInStory(storyRefToPageName(target.source)).steps[target.step] === undefined
     )
   })
   expect(lost).toEqual([])

@@ -1,25 +1,25 @@
 import type { Lang } from '../../base/lang.ts'
-import { GLOSSARY_TERMS, type TermId } from '../../model/story/terms.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import type { TextPart } from './text-part.ts'
-import { getLanguage } from './translator.ts'
+import type { RichTextPart } from './text-part.ts'
+import { getLanguagePack } from './translator.ts'
 
-export type GlossaryTextPart = TextPart & { readonly about: TermId | null }
+export type GlossaryTextPart = RichTextPart & { readonly about: GlossaryTermId | null }
 
 /** Splits text parts at glossary terms and tags the first occurrence of each term with its id. */
 export function markGlossaryTerms(
-  parts: readonly TextPart[],
-  terms: Readonly<Record<TermId, GlossaryEntry>>,
+  parts: readonly RichTextPart[],
+  terms: Readonly<Record<GlossaryTermId, GlossaryEntry>>,
   lang: Lang,
 ): readonly GlossaryTextPart[] {
-  const ids = Object.keys(GLOSSARY_TERMS) as readonly TermId[]
+  const ids = Object.keys(GLOSSARY_TERMS) as readonly GlossaryTermId[]
   const known = new Map(ids.flatMap((id) => terms[id].forms.map((form) => [form.toLowerCase(), id])))
   // Match longer forms first, so that "pre-vote" is not taken for "vote".
   const forms = [...known.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp)
   const any = forms.join('|')
-  const [before, after] = getLanguage(lang).locale.termBoundaries
+  const [before, after] = getLanguagePack(lang).locale.termBoundaries
   const pattern = new RegExp(`${before}(${any})${after}`, 'i')
-  const seen = new Set<TermId>()
+  const seen = new Set<GlossaryTermId>()
   return parts.flatMap((part): readonly GlossaryTextPart[] =>
     part.kind !== 'text'
       ? [{ ...part, about: null }]

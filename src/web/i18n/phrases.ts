@@ -1,22 +1,22 @@
 import type { EntrySummary } from '../../model/events/trace.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
-import type { LogPoint } from '../../model/pb/raft-state.ts'
-import type { Locale } from './locale.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,
-  entryPart,
-  memberPart,
+  entryTextPart,
+  memberTextPart,
   p,
   partsToPlainText,
-  plainPart,
-  type CaptionData,
-  type CaptionNumber,
-  type CaptionString,
-  type TextPart,
+  plainTextParts,
+  type BrandedCaptionData,
+  type BrandedCaptionNumber,
+  type BrandedCaptionString,
+  type RichTextPart,
 } from './text-part.ts'
 
-/** Words and short patterns from which `createPhrases` builds the recurring phrases of a language. */
-export interface Vocabulary {
+/** Words and short patterns from which `createPhraseFormatters` builds the recurring phrases of a language. */
+export interface PhraseVocabulary {
   /** Name of the user's own client. */
   readonly you: string
   readonly your: string
@@ -26,8 +26,8 @@ export interface Vocabulary {
   readonly term: (n: number) => string
   /** Separator for a list of terms. If omitted, terms are listed like names. */
   readonly termSeparator?: string
-  readonly logPoint: (term: TextPart, index: TextPart) => readonly TextPart[]
-  readonly entryOfTerm: (at: LogPoint) => string
+  readonly logPoint: (term: RichTextPart, index: RichTextPart) => readonly RichTextPart[]
+  readonly entryOfTerm: (at: TermAndIndex) => string
   readonly rangeSeparator: string
   /** Words for the counts from zero up. Larger counts are written as digits. */
   readonly numerals: readonly string[]
@@ -46,10 +46,10 @@ interface EntryLabels extends Readonly<
   readonly revoked: (id: string) => string
 }
 
-export type Phrases = ReturnType<typeof createPhrases>
+export type PhraseFormatters = ReturnType<typeof createPhraseFormatters>
 
 /** Returns the formatters for names, lists, log positions and durations in one language. */
-export function createPhrases(locale: Locale, words: Vocabulary) {
+export function createPhraseFormatters(locale: LocaleConventions, words: PhraseVocabulary) {
   const listFormat = new Intl.ListFormat(locale.intl)
   const decimalFormat = (minimumFractionDigits: number) =>
     new Intl.NumberFormat(locale.intl, { minimumFractionDigits, useGrouping: false })
@@ -60,23 +60,23 @@ export function createPhrases(locale: Locale, words: Vocabulary) {
     return decimalFormats[digits].format(Number(value.toFixed(digits)))
   }
 
-  function listParts(items: readonly TextPart[]): readonly TextPart[] {
+  function listParts(items: readonly RichTextPart[]): readonly RichTextPart[] {
     return listFormat.formatToParts(items.map((_, i) => String(i))).flatMap(({ type, value }) =>
       // The items are Latin names, so a conjunction needs spaces even in a script that has none.
-      type === 'literal' ? plainPart(value.replace(/^\p{L}+$/u, ' $& ')) : (items[Number(value)] ?? []),
+      type === 'literal' ? plainTextParts(value.replace(/^\p{L}+$/u, ' $& ')) : (items[Number(value)] ?? []),
     )
   }
 
   /** Returns a client's name, which is "you" for the user. `first` is true at the start of a sentence. */
   function clientDisplayName(name: string, first = false): string {
-    return name === USER_CLIENT ? capitalizeIf(first, words.you) : name
+    return name === USER_CLIENT_NAME ? capitalizeIf(first, words.you) : name
   }
 
-  function clientPart(name: CaptionString, first = false): TextPart {
-    return { ...memberPart(name), text: clientDisplayName(name, first) }
+  function clientPart(name: BrandedCaptionString, first = false): RichTextPart {
+    return { ...memberTextPart(name), text: clientDisplayName(name, first) }
   }
 
-  function termPart(n: CaptionNumber): TextPart {
+  function termPart(n: BrandedCaptionNumber): RichTextPart {
     return { kind: 'term', term: n, text: words.term(n), strong: false }
   }
 
@@ -87,9 +87,9 @@ export function createPhrases(locale: Locale, words: Vocabulary) {
     termPart,
 
     /** Returns the possessive form of a client's name: `c1’s` or `your`. */
-    clientPossessive: (name: CaptionString): TextPart => ({
-      ...memberPart(name),
-      text: name === USER_CLIENT ? words.your : words.possessive(name),
+    clientPossessive: (name: BrandedCaptionString): RichTextPart => ({
+      ...memberTextPart(name),
+      text: name === USER_CLIENT_NAME ? words.your : words.possessive(name),
     }),
 
     /** Formats an integer with digit grouping: `64,000,000`. */
@@ -98,33 +98,34 @@ export function createPhrases(locale: Locale, words: Vocabulary) {
     /** Joins items into a list: `a, b and c`. */
     formatList: (items: readonly string[]): string =>
       partsToPlainText(listParts(items.map((text) => ({ kind: 'text', text, strong: false })))),
-    clientListParts: (names: readonly CaptionString[]) => listParts(names.map((name) => clientPart(name))),
-    memberListParts: (names: readonly CaptionString[]) => listParts(names.map(memberPart)),
+    clientListParts: (names: readonly BrandedCaptionString[]) =>
+      listParts(names.map((name) => clientPart(name))),
+    memberListParts: (names: readonly BrandedCaptionString[]) => listParts(names.map(memberTextPart)),
 
     /** Formats a list of distinct Raft terms: `term 2 and term 3`. */
-    termListParts: (all: readonly CaptionNumber[]): readonly TextPart[] => {
+    termListParts: (all: readonly BrandedCaptionNumber[]): readonly RichTextPart[] => {
       const terms = [...new Set(all)].map(termPart)
       const separator = words.termSeparator
       if (separator === undefined) return listParts(terms)
-      return terms.flatMap((term, i) => [...plainPart(i === 0 ? '' : separator), term])
+      return terms.flatMap((term, i) => [...plainTextParts(i === 0 ? '' : separator), term])
     },
 
     /** Formats a log position: `term 3, index 19`. */
-    logPointParts: ({ term, index }: CaptionData<LogPoint>) =>
-      words.logPoint(termPart(term), { ...entryPart(index, term), strong: true }),
+    logPointParts: ({ term, index }: BrandedCaptionData<TermAndIndex>) =>
+      words.logPoint(termPart(term), { ...entryTextPart(index, term), strong: true }),
 
     /** Formats a range of indexes: `19` or `19 to 22`. Pass `lastTerm` if the last entry has another term. */
     entryRangeParts: (
-      from: CaptionNumber,
-      to: CaptionNumber,
-      term: CaptionNumber,
+      from: BrandedCaptionNumber,
+      to: BrandedCaptionNumber,
+      term: BrandedCaptionNumber,
       lastTerm = term,
-    ): readonly TextPart[] =>
+    ): readonly RichTextPart[] =>
       from === to
-        ? [entryPart(from, term)]
-        : p`${entryPart(from, term)}${words.rangeSeparator}${entryPart(to, lastTerm)}`,
+        ? [entryTextPart(from, term)]
+        : p`${entryTextPart(from, term)}${words.rangeSeparator}${entryTextPart(to, lastTerm)}`,
 
-    formatEntryLabel: (entry: LabeledEntry) => formatEntryLabel(entry, words.entryLabels),
+    formatEntryLabel: (entry: EntryLabelFields) => formatEntryLabel(entry, words.entryLabels),
 
     /** Formats simulated microseconds: `4 ms`, `0.56 s`, `12.5 s`. */
     formatLocalizedDuration: (micros: number): string =>
@@ -138,10 +139,10 @@ export function capitalizeIf(condition: boolean, word: string): string {
   return condition ? `${word.charAt(0).toUpperCase()}${word.slice(1)}` : word
 }
 
-export type LabeledEntry = Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject'>
+export type EntryLabelFields = Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject'>
 
 /** Returns a short label for a log entry: `a=1`, `del b`, `no-op`. etcdctl commands are not translated. */
-function formatEntryLabel(entry: LabeledEntry, words: EntryLabels): string {
+function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
   const changes: Readonly<Record<string, string>> = words.change
   switch (entry.kind) {
     case 'put':

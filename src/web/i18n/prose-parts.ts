@@ -1,12 +1,16 @@
 import type { CaptionValues } from '../../model/story/caption-value.ts'
-import type { Prose, ProseSpan } from '../../model/story/page.ts'
+import type { StoryProse, ProseSpan } from '../../model/story/page.ts'
 import type { Lang } from '../../base/lang.ts'
 import { isSentenceStart, formatCaptionValue } from './caption-template.ts'
-import { asCaptionData, memberPart, addCjkSpacing, type TextPart } from './text-part.ts'
+import { asCaptionData, memberTextPart, addCjkSpacing, type RichTextPart } from './text-part.ts'
 
 /** Converts story prose to text parts, filling placeholders from the run and recognizing member and client names. */
-export function proseToTextParts(prose: Prose, facts: CaptionValues, lang: Lang): readonly TextPart[] {
-  const parts: TextPart[] = []
+export function proseToTextParts(
+  prose: StoryProse,
+  facts: CaptionValues,
+  lang: Lang,
+): readonly RichTextPart[] {
+  const parts: RichTextPart[] = []
   let before = ''
   for (const span of prose) {
     const newParts = spanParts(span, facts, lang, before).map((part) => ({
@@ -25,7 +29,7 @@ function spanParts(
   facts: CaptionValues,
   lang: Lang,
   before: string,
-): readonly TextPart[] {
+): readonly RichTextPart[] {
   // Never elide code here: the user may need to type it.
   if (kind === 'code') return [{ kind: 'key', text, strong: false }]
   if (kind === 'place') {
@@ -37,9 +41,9 @@ function spanParts(
   return text
     .split(/(?<![\w.-])([nc][1-9])(?![\w=-]|\.\w)/)
     .filter((piece) => piece !== '')
-    .map((piece) => (/^[nc][1-9]$/.test(piece) ? memberPart(asCaptionData(piece)) : plainText(piece)))
+    .map((piece) => (/^[nc][1-9]$/.test(piece) ? memberTextPart(asCaptionData(piece)) : plainText(piece)))
 }
 
-function plainText(text: string): TextPart {
+function plainText(text: string): RichTextPart {
   return { kind: 'text', text, strong: false }
 }

@@ -1,9 +1,14 @@
 import type { Lang } from '../../base/lang.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { formatSetting } from '../../model/recording/settings.ts'
+import { formatClusterSetting } from '../../model/recording/settings.ts'
 import { ETCD_BUGS, bugsInRelease } from '../../model/releases/bugs.ts'
-import type { SideBySideRun, RunPair, RunDifference, ClientOutput } from '../../model/story/side-by-side.ts'
-import { getTranslator, getLanguage } from './translator.ts'
+import type {
+  SideBySideRun,
+  ComparedValuePair,
+  RunDifference,
+  ClientOutput,
+} from '../../model/story/side-by-side.ts'
+import { getTranslator, getLanguagePack } from './translator.ts'
 
 /** Heading and outcome text for one of two side-by-side runs. */
 export interface RunPaneSummary {
@@ -28,12 +33,12 @@ export function summarizeSideBySideRuns(
   baseConfig: ClusterConfig,
   beside: SideBySideRun,
   lang: Lang,
-): RunPair<RunPaneSummary> {
+): ComparedValuePair<RunPaneSummary> {
   const configs = [baseConfig, beside.recording.config] as const
   const isFixed = beside.violated[0] && !beside.violated[1] && lacksBugsOf(configs[1], baseConfig)
   const summarize = (side: 0 | 1): RunPaneSummary => {
     const [config, other] = side === 0 ? configs : [configs[1], configs[0]]
-    const t = getLanguage(lang).catalogs.sideBySide
+    const t = getLanguagePack(lang).catalogs.sideBySide
     const rules = config.rulesOff.map((rule) => getTranslator(lang)(`rules.${rule}`)).join(' · ')
     return {
       name: beside.keys.map((key) => formatRunName(key, config, other, lang)).join(', '),
@@ -55,8 +60,8 @@ function formatRunName(key: string, config: ClusterConfig, other: ClusterConfig,
   if (key === 'release') return `etcd ${config.release}`
   const more = config.rulesOff.length - other.rulesOff.length
   if (key === 'rulesOff' && more !== 0)
-    return getLanguage(lang).catalogs.sideBySide[more > 0 ? 'without' : 'with']
-  return `${key}=${formatSetting(config, key)}`
+    return getLanguagePack(lang).catalogs.sideBySide[more > 0 ? 'without' : 'with']
+  return `${key}=${formatClusterSetting(config, key)}`
 }
 
 function formatDifference(
@@ -64,8 +69,8 @@ function formatDifference(
   side: 0 | 1,
   lang: Lang,
 ): RunPaneSummary['rows'][number] {
-  const t = getLanguage(lang).catalogs.sideBySide
-  const listed = (names: readonly string[]): string => names.join(getLanguage(lang).locale.listSeparator)
+  const t = getLanguagePack(lang).catalogs.sideBySide
+  const listed = (names: readonly string[]): string => names.join(getLanguagePack(lang).locale.listSeparator)
   if (difference.kind === 'told') {
     const command = difference.command.replace(/ --?[a-z].*|(?<=^txn) .*/, '')
     return { about: `${difference.client}: ${command}`, is: formatClientOutput(difference.is[side], lang) }
@@ -80,7 +85,7 @@ function formatDifference(
 }
 
 function formatClientOutput({ status, lines, listens }: ClientOutput, lang: Lang): string {
-  const t = getLanguage(lang).catalogs.sideBySide
+  const t = getLanguagePack(lang).catalogs.sideBySide
   if (listens) {
     const last = lines.length > MAX_WATCH_EVENTS ? ['…', ...lines.slice(-MAX_WATCH_EVENTS)] : lines
     return last.join(', ') || t.heardNothing

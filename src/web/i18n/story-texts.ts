@@ -2,19 +2,19 @@ import { useEffect, useState } from 'react'
 
 import type { Lang } from '../../base/lang.ts'
 import type { Guide } from '../../model/story/guide.ts'
-import { sourceToPageName, type StorySource } from '../../model/story/source.ts'
-import type { TermId } from '../../model/story/terms.ts'
+import { storyRefToPageName, type StoryUrlRef } from '../../model/story/source.ts'
+import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import { getLanguage, loadTranslations } from './translator.ts'
+import { getLanguagePack, loadTranslations } from './translator.ts'
 
 export interface Glossary {
   readonly lang: Lang
-  readonly terms: Readonly<Record<TermId, GlossaryEntry>>
+  readonly terms: Readonly<Record<GlossaryTermId, GlossaryEntry>>
 }
 
 export async function loadGlossary(lang: Lang): Promise<Glossary> {
   await loadTranslations(lang)
-  return { lang, terms: getLanguage(lang).glossary }
+  return { lang, terms: getLanguagePack(lang).glossary }
 }
 
 /**
@@ -46,6 +46,6 @@ function createLoaderHook<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | nu
 }
 
 /** Returns the title of a built-in story, or an empty string until the guide has loaded. */
-export function getStoryTitle(source: StorySource, guide: Guide | null): string {
-  return guide?.cards.get(sourceToPageName(source))?.title ?? ''
+export function getStoryTitle(source: StoryUrlRef, guide: Guide | null): string {
+  return guide?.cards.get(storyRefToPageName(source))?.title ?? ''
 }

@@ -1,5 +1,5 @@
-import type { GoalInstruction } from '../../model/story/assignment-goals.ts'
-import type { QuestionTexts } from '../../model/story/questions/question-page.ts'
+import type { GoalInstructionKey } from '../../model/story/assignment-goals.ts'
+import type { QuizQuestionTexts } from '../../model/story/questions/question-page.ts'
 import type { GoalText } from '../../model/story/story.ts'
 
 /** Wording for goals and generated story pages. `src/model` builds those pages and receives the wording as arguments. */
@@ -7,6 +7,6 @@ export interface StoryWording {
   readonly formatGoal: (goal: GoalText) => string
   /** See `AssignmentPageOptions`. */
   readonly formatAlert: (alert: string) => string
-  readonly goalInstructions: Readonly<Record<GoalInstruction, (member: string) => string>>
-  readonly questions: QuestionTexts
+  readonly goalInstructions: Readonly<Record<GoalInstructionKey, (member: string) => string>>
+  readonly questions: QuizQuestionTexts
 }

@@ -1,11 +1,11 @@
-import type { TraceKind, TraceEventOf } from '../../model/events/trace.ts'
-import type { NotableEventKind } from '../../model/events/event-specs.ts'
+import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { TimelineMarkerEventKind } from '../../model/events/event-specs.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
  * text.
  */
-export type TextPart = (
+export type RichTextPart = (
   | { readonly kind: 'text' }
   | { readonly kind: 'term'; readonly term: number }
   | { readonly kind: 'member'; readonly member: string }
@@ -25,53 +25,55 @@ export type TextPart = (
  * Brands the numbers and strings of the data passed to a caption template. Templates accept only branded values, so a
  * number computed in the template or a name from elsewhere does not compile.
  */
-export type CaptionData<T> = T extends number
-  ? CaptionNumber
+export type BrandedCaptionData<T> = T extends number
+  ? BrandedCaptionNumber
   : T extends string
     ? string extends T
-      ? CaptionString
+      ? BrandedCaptionString
       : T
     : T extends readonly (infer E)[]
-      ? readonly CaptionData<E>[] & { readonly length: CaptionNumber }
+      ? readonly BrandedCaptionData<E>[] & { readonly length: BrandedCaptionNumber }
       : T extends object
-        ? { readonly [K in keyof T]: CaptionData<T[K]> }
+        ? { readonly [K in keyof T]: BrandedCaptionData<T[K]> }
         : T
 
 declare const captionDataBrand: unique symbol
-export type CaptionNumber = number & { readonly [captionDataBrand]: true }
-export type CaptionString = string & { readonly [captionDataBrand]: true }
+export type BrandedCaptionNumber = number & { readonly [captionDataBrand]: true }
+export type BrandedCaptionString = string & { readonly [captionDataBrand]: true }
 
 /**
  * Brands data for use in caption templates. The caller vouches for it: claims about a run are verified against this
  * data.
  */
-export function asCaptionData<T>(data: T): CaptionData<T> {
-  return data as CaptionData<T>
+export function asCaptionData<T>(data: T): BrandedCaptionData<T> {
+  return data as BrandedCaptionData<T>
 }
 
 /** Caption template for one kind of trace event. Returns null if the event needs no caption. */
-export type EventCaptionTemplate<K extends TraceKind> = (
-  event: CaptionData<TraceEventOf<K>>,
-) => readonly TextPart[] | null
+export type EventCaptionTemplate<K extends TraceEventKind> = (
+  event: BrandedCaptionData<TraceEventOf<K>>,
+) => readonly RichTextPart[] | null
 
 /** Caption templates for one topic, keyed by trace event kind. */
-export type EventCaptionTable = { readonly [K in TraceKind]?: EventCaptionTemplate<K> }
+export type EventCaptionTable = { readonly [K in TraceEventKind]?: EventCaptionTemplate<K> }
 
 /** Text template for a fact. Unlike an event caption, it never returns null. */
-export type FactTemplate<F> = (fact: CaptionData<F>) => readonly TextPart[]
+export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly RichTextPart[]
 
 /** Short timeline labels for notable events. */
-export type NotableEventLabels = { readonly [K in NotableEventKind]: (event: TraceEventOf<K>) => string }
+export type NotableEventLabels = {
+  readonly [K in TimelineMarkerEventKind]: (event: TraceEventOf<K>) => string
+}
 
-type Piece = TextPart | readonly TextPart[] | string | CaptionNumber
+type Piece = RichTextPart | readonly RichTextPart[] | string | BrandedCaptionNumber
 
 /** Template tag that builds a caption from text and parts. Interpolated numbers become number parts. */
-export function p(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly TextPart[] {
-  return addCjkSpacing(strings.flatMap((text, i) => [...plainPart(text), ...pieceToParts(pieces[i])]))
+export function p(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly RichTextPart[] {
+  return addCjkSpacing(strings.flatMap((text, i) => [...plainTextParts(text), ...pieceToParts(pieces[i])]))
 }
 
 /** Inserts a space wherever adjacent parts put a Chinese character next to a Latin letter or digit. */
-export function addCjkSpacing(parts: readonly TextPart[]): readonly TextPart[] {
+export function addCjkSpacing(parts: readonly RichTextPart[]): readonly RichTextPart[] {
   return parts.map((part, i) => {
     const before = parts[i - 1]?.text ?? ''
     const apart =
@@ -87,29 +89,29 @@ const LATIN_START = /^[\dA-Za-z]/
 const LATIN_END = /[\dA-Za-z%]$/
 
 /** Template tag like `p` that makes its parts bold, for the lead of a caption. */
-export function b(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly TextPart[] {
+export function b(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly RichTextPart[] {
   return p(strings, ...pieces).map((part) => ({ ...part, strong: true }))
 }
 
-export function partsToPlainText(parts: readonly TextPart[]): string {
+export function partsToPlainText(parts: readonly RichTextPart[]): string {
   return parts.map((part) => part.text).join('')
 }
 
-export function memberPart(name: CaptionString): TextPart {
+export function memberTextPart(name: BrandedCaptionString): RichTextPart {
   return { kind: 'member', member: name, text: name, strong: false }
 }
 
-export function entryPart(index: CaptionNumber, ofTerm: CaptionNumber): TextPart {
+export function entryTextPart(index: BrandedCaptionNumber, ofTerm: BrandedCaptionNumber): RichTextPart {
   return { kind: 'entry', index, term: ofTerm, text: String(index), strong: false }
 }
 
 /** Returns a code-styled part for a key or command. Text over 28 characters is elided in the middle. */
-export function codePart(text: string): TextPart {
+export function codeTextPart(text: string): RichTextPart {
   const shown = text.length <= 28 ? text : `${text.slice(0, 16)}…${text.slice(-8)}`
   return { kind: 'key', text: shown, strong: false }
 }
 
-export function numberPart(text: CaptionString | CaptionNumber): TextPart {
+export function numberTextPart(text: BrandedCaptionString | BrandedCaptionNumber): RichTextPart {
   return { kind: 'number', text: String(text), strong: false }
 }
 
@@ -119,17 +121,17 @@ export function abbreviateLeaseId(hex: string): string {
 }
 
 /** Formats a per-mille value as a percentage, such as `5.5 %`. */
-export function formatPermille(permille: CaptionNumber): string {
+export function formatPermille(permille: BrandedCaptionNumber): string {
   return `${permille / 10} %`
 }
 
-export function plainPart(text: string): readonly TextPart[] {
+export function plainTextParts(text: string): readonly RichTextPart[] {
   return text === '' ? [] : [{ kind: 'text', text, strong: false }]
 }
 
-function pieceToParts(piece: Piece | undefined): readonly TextPart[] {
+function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
   if (piece === undefined) return []
-  if (typeof piece === 'string') return plainPart(piece)
-  if (typeof piece === 'number') return [numberPart(piece)]
+  if (typeof piece === 'string') return plainTextParts(piece)
+  if (typeof piece === 'number') return [numberTextPart(piece)]
   return 'kind' in piece ? [piece] : piece
 }

@@ -2,10 +2,10 @@ import { type Lang, DEFAULT_LANG } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
 import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName } from './catalog.ts'
 import { language as english } from './en/language.ts'
-import type { Language } from './language.ts'
+import type { LanguagePack } from './language.ts'
 
 /** Key of a text in any catalog, in the form `area.key`. */
-export type TextKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
+export type TranslationKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
 
 type TextOf<K> = K extends `${infer A}.${infer B}`
   ? A extends CatalogName
@@ -18,7 +18,7 @@ type Params<K> = TextOf<K> extends (p: infer P) => string ? [params: P] : []
 
 /** Translation function for all catalogs: `t('shell.share')`, `t('shell.quorum', { n: 2 })`. */
 export interface Translator {
-  <K extends TextKey>(key: K, ...params: Params<K>): string
+  <K extends TranslationKey>(key: K, ...params: Params<K>): string
   readonly lang: Lang
 }
 
@@ -31,20 +31,20 @@ export function getTranslator(lang: Lang): Translator {
 }
 
 /** Returns all texts and conventions of a language, or those of the default language if it is not loaded. */
-export function getLanguage(lang: Lang): Language {
-  return getLoaded(loadedOrDefault(lang)).language
+export function getLanguagePack(lang: Lang): LanguagePack {
+  return getLoaded(loadedLangOrDefault(lang)).language
 }
 
 /** Returns whether a language's catalogs are loaded, so that `getTranslator` will not throw. */
-export function hasTranslations(lang: Lang): boolean {
+export function areTranslationsLoaded(lang: Lang): boolean {
   return LOADED.has(lang)
 }
 
 /** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
 export async function loadTranslations(lang: Lang): Promise<void> {
-  if (hasTranslations(lang)) return
+  if (areTranslationsLoaded(lang)) return
   // The bundlers expand this pattern into one lazy chunk per language folder.
-  const { language } = (await import(`./${lang}/language.ts`)) as { readonly language: Language }
+  const { language } = (await import(`./${lang}/language.ts`)) as { readonly language: LanguagePack }
   register(lang, language)
 }
 
@@ -54,14 +54,14 @@ export function tryLoadTranslations(lang: Lang): Promise<void> {
 }
 
 /** Returns `lang` if its texts are loaded, or else the default language. */
-export function loadedOrDefault(lang: Lang): Lang {
-  return hasTranslations(lang) ? lang : DEFAULT_LANG
+export function loadedLangOrDefault(lang: Lang): Lang {
+  return areTranslationsLoaded(lang) ? lang : DEFAULT_LANG
 }
 
-const LOADED = new Map<Lang, { readonly language: Language; readonly translator: Translator }>()
+const LOADED = new Map<Lang, { readonly language: LanguagePack; readonly translator: Translator }>()
 register(DEFAULT_LANG, english)
 
-function register(lang: Lang, language: Language): void {
+function register(lang: Lang, language: LanguagePack): void {
   LOADED.set(lang, { language, translator: createTranslator(language.catalogs, lang) })
 }
 
@@ -78,7 +78,7 @@ function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, la
 }
 
 export function createCatalogTranslator<A extends CatalogName>(area: A, lang: Lang): CatalogTranslator<A> {
-  const catalog: MessageCatalog = getLanguage(lang).catalogs[area]
+  const catalog: MessageCatalog = getLanguagePack(lang).catalogs[area]
   const read = (key: string, ...params: readonly unknown[]): string => resolveText(catalog[key], key, params)
   return Object.assign(read, { lang })
 }

@@ -1,22 +1,22 @@
 import {
-  GLYPH_DETAILS,
-  FULL_DETAIL,
+  MEMBER_GLYPH_DETAILS,
+  FULL_DETAIL_LEVEL,
   isFullDetail,
   type CalloutTarget,
-  type DetailLevel,
+  type StageDetailLevel,
 } from '../../model/protocol/view/layers.ts'
 import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { MIN_CALLOUT_STAGE_WIDTH } from './callouts.ts'
-import { snapshotArc, commitNeedleAngle, logSlotMidAngle, termAtIndex } from './member-glyph.ts'
+import { snapshotArc, commitNeedleAngle, logRingSlotMidAngle, termFromTermRanges } from './member-glyph.ts'
 import { EMPTY_ENTRY_LOOKUP, type EntryLookup } from './entry-lookup.ts'
 import { highestLogIndex, isRemovedMember } from './member-marks.ts'
 import type { Mark } from './mark.ts'
-import { placeLabel, type LabelSpace, type LabelAnchor } from './place-label.ts'
+import { placeLabel, type LabelPlacementConstraints, type LabelAnchor } from './place-label.ts'
 import { isLosingQuorum } from './role-ring.ts'
-import type { SceneTexts } from './scene-texts.ts'
-import { truncateToWidth } from './key-list.ts'
-import { writeSlotMidAngle, findWritesInLog } from './write-ring.ts'
+import type { StageTexts } from './scene-texts.ts'
+import { truncateMonospaceToWidth } from './key-list.ts'
+import { simpleRingSlotMidAngle, findWritesInLog } from './write-ring.ts'
 
 const MAX_LABELED_WRITES = 4
 
@@ -26,9 +26,9 @@ const MAX_LABELED_WRITES = 4
  */
 export function annotationMarks(
   world: World,
-  shown: DetailLevel,
-  space: LabelSpace,
-  texts: SceneTexts,
+  shown: StageDetailLevel,
+  space: LabelPlacementConstraints,
+  texts: StageTexts,
   entryAt: EntryLookup,
 ): readonly Mark[] {
   const marks: Mark[] = []
@@ -73,10 +73,10 @@ export function annotationMarks(
     const anchors = matching.map(({ member, ordinal }) => ({
       member: member.name,
       r: 50,
-      angle: writeSlotMidAngle(ordinal),
+      angle: simpleRingSlotMidAngle(ordinal),
     }))
     const word = matching[0]?.value || (matching[0]?.key ?? '')
-    label(`write:${id}`, [truncateToWidth(word, 100, 14), ''], anchors, true)
+    label(`write:${id}`, [truncateMonospaceToWidth(word, 100, 14), ''], anchors, true)
   }
   return marks
 }
@@ -95,13 +95,13 @@ export function findVisibleGlyphDetails(
       sent.at <= at && at < arrivesAt && (entries > 0 || type.includes('Vote')),
   )
   const hi = highestLogIndex(world)
-  return GLYPH_DETAILS.filter(
+  return MEMBER_GLYPH_DETAILS.filter(
     (detail) =>
       (detail !== 'founding' || !isBusy) &&
       world.members.some(
         (one) =>
           !isRemovedMember(one) &&
-          anchorFor(detail, one, FULL_DETAIL, hi, EMPTY_ENTRY_LOOKUP) !== null &&
+          anchorFor(detail, one, FULL_DETAIL_LEVEL, hi, EMPTY_ENTRY_LOOKUP) !== null &&
           (detail !== 'check' || isLosingQuorum(one, at)),
       ),
   )
@@ -111,7 +111,7 @@ export function findVisibleGlyphDetails(
 function anchorFor(
   target: CalloutTarget,
   one: MemberView,
-  shown: DetailLevel,
+  shown: StageDetailLevel,
   hi: number,
   entryAt: EntryLookup,
 ): LabelAnchor | null {
@@ -121,7 +121,10 @@ function anchorFor(
   const slot = (after: number, upTo: number): LabelAnchor | null => {
     const write = findWritesInLog(one, entryAt).findLast(({ index }) => index > after && index <= upTo)
     if (write === undefined || commitNeedleAngle(write.index, hi) === null) return null
-    return at(50, isFullDetail(shown) ? logSlotMidAngle(write.index) : writeSlotMidAngle(write.ordinal))
+    return at(
+      50,
+      isFullDetail(shown) ? logRingSlotMidAngle(write.index) : simpleRingSlotMidAngle(write.ordinal),
+    )
   }
   switch (target) {
     case 'list':
@@ -154,8 +157,8 @@ function anchorFor(
         : null
     case 'founding': {
       const index = (one.runs[1]?.index ?? one.last.index + 1) - 1
-      return termAtIndex(one.runs, index) === 1 && commitNeedleAngle(index, hi) !== null
-        ? at(50, logSlotMidAngle(index))
+      return termFromTermRanges(one.runs, index) === 1 && commitNeedleAngle(index, hi) !== null
+        ? at(50, logRingSlotMidAngle(index))
         : null
     }
     default:

@@ -2,9 +2,9 @@ import type { World } from '../../model/protocol/view/world.ts'
 import { linePath, formatCoord } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { shapeMark, textMark, type Mark } from './mark.ts'
-import type { SceneTexts } from './scene-texts.ts'
+import type { StageTexts } from './scene-texts.ts'
 
-export function isColumnLayout({ positions }: StageLayout): boolean {
+export function areMembersInColumn({ positions }: StageLayout): boolean {
   return positions.size > 1 && new Set([...positions.values()].map(({ x }) => x)).size === 1
 }
 
@@ -14,10 +14,10 @@ export function isColumnLayout({ positions }: StageLayout): boolean {
 export function partitionBraceMarks(
   { links, cluster }: World,
   layout: StageLayout,
-  texts: SceneTexts,
+  texts: StageTexts,
 ): readonly Mark[] {
   const { k, positions: spots } = layout
-  const column = isColumnLayout(layout)
+  const column = areMembersInColumn(layout)
   // Braces only work when the members are in one row or column.
   if (!isLine(layout)) return []
   const size = Math.min(24, Math.max(16, 15 * k))
@@ -67,5 +67,5 @@ export function neighborLinkMarks({ links }: World, layout: StageLayout): readon
 }
 
 function isLine(layout: StageLayout): boolean {
-  return isColumnLayout(layout) || new Set([...layout.positions.values()].map(({ y }) => y)).size === 1
+  return areMembersInColumn(layout) || new Set([...layout.positions.values()].map(({ y }) => y)).size === 1
 }

@@ -9,15 +9,15 @@ import {
   type Point,
 } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import { OVERLAY_Z, shapeMark, textMark, type Mark } from './mark.ts'
-import type { SceneTexts } from './scene-texts.ts'
+import { OVERLAY_Z_INDEX, shapeMark, textMark, type Mark } from './mark.ts'
+import type { StageTexts } from './scene-texts.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import type { DetailLevel, Layer } from '../../model/protocol/view/layers.ts'
+import type { StageDetailLevel, StageLayer } from '../../model/protocol/view/layers.ts'
 import { estimateTextWidth } from './text-width.ts'
-import { writeSlotMidAngle, findWritesInLog } from './write-ring.ts'
+import { simpleRingSlotMidAngle, findWritesInLog } from './write-ring.ts'
 
 /** Point where each layer's callout line starts, relative to the center of a member glyph at scale 1. */
-const CALLOUT_ANCHORS: Partial<Record<Layer, { readonly x: number; readonly y: number }>> = {
+const CALLOUT_ANCHORS: Partial<Record<StageLayer, { readonly x: number; readonly y: number }>> = {
   timer: { x: 68, y: 0 },
   votes: { x: 68, y: 0 },
   crown: { x: 15, y: -82 },
@@ -34,9 +34,9 @@ const MAX_LABELED_WRITES = 4
 export function layerCalloutMarks(
   { members }: Pick<World, 'members'>,
   layout: StageLayout,
-  { named }: DetailLevel,
+  { named }: StageDetailLevel,
   cards: readonly Box[],
-  texts: SceneTexts,
+  texts: StageTexts,
   entryAt: EntryLookup,
 ): readonly Mark[] {
   const root = named === null ? undefined : CALLOUT_ANCHORS[named]
@@ -75,7 +75,7 @@ function leaderWriteLabels(
 }
 
 /** Returns the running members that currently show a layer, in order of preference for its callout. */
-function membersShowing(members: readonly MemberView[], layer: Layer): readonly MemberView[] {
+function membersShowing(members: readonly MemberView[], layer: StageLayer): readonly MemberView[] {
   const running = members.filter(({ status }) => status === 'running')
   const leader = running.filter(({ role }) => role === 'leader')
   if (layer === 'timer') return running.filter(({ role }) => role === 'follower').reverse()
@@ -105,10 +105,10 @@ function calloutAt(
     height: title * (facts === '' ? 2 : 3.2),
   }
   if (!isFree(box, layout, taken)) return null
-  const style = { x: at, anchor: side === 1 ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
+  const style = { x: at, anchor: side === 1 ? 'start' : 'end', z: OVERLAY_Z_INDEX + 4, halo: 'bg0' } as const
   return [
     shapeMark('callout:line', `M${formatCoord(from)} ${formatCoord(y)}H${formatCoord(to)}`, {
-      z: OVERLAY_Z + 3,
+      z: OVERLAY_Z_INDEX + 3,
       stroke: 'i1',
       width: 2,
     }),
@@ -145,16 +145,16 @@ function writeLabelMarks(
   const box = { x: end, y: spot.y - 98 * k, width: width + 8 * k, height: 24 * k * writes.length }
   if (!isFree(box, layout, taken)) return null
   return writes.flatMap(({ ordinal, index, key }, i) => {
-    const slot = polarToPoint(48, writeSlotMidAngle(ordinal))
+    const slot = polarToPoint(48, simpleRingSlotMidAngle(ordinal))
     const row = -89 + 24 * i
     const elbow = slot.x + Math.abs(slot.y - row) * 0.55
     const d = `M${formatCoord(spot.x + slot.x * k)} ${formatCoord(spot.y + slot.y * k)}L${formatCoord(spot.x + elbow * k)} ${formatCoord(spot.y + row * k)}H${formatCoord(end)}`
     const at = { x: end + 6 * k, y: spot.y + row * k + size * 0.36, anchor: 'start' } as const
     return [
-      shapeMark(`callout:write:${index}:line`, d, { z: OVERLAY_Z + 3, stroke: 'i1', width: 1.5 }),
+      shapeMark(`callout:write:${index}:line`, d, { z: OVERLAY_Z_INDEX + 3, stroke: 'i1', width: 1.5 }),
       textMark(`callout:write:${index}`, key, {
         ...at,
-        z: OVERLAY_Z + 4,
+        z: OVERLAY_Z_INDEX + 4,
         mono: true,
         size,
         weight: 560,

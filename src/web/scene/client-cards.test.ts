@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 
-import type { RequestView } from '../../model/protocol/view/world.ts'
+import type { ClientRequestView } from '../../model/protocol/view/world.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import { layoutStage } from './layout.ts'
 import {
   placeClientCards,
   clientCardMarks,
-  visibleRequests,
+  requestsShownOnClientCard,
   countPendingRequests,
   pendingRequestMarks,
 } from './client-cards.ts'
 import { estimateTextWidth } from './text-width.ts'
 import { FIXTURE_SCENE_TEXTS } from '../../../tests/support/worlds.ts'
 
-function request(number: number, byUser: boolean, state: RequestView['state']): RequestView {
+function request(number: number, byUser: boolean, state: ClientRequestView['state']): ClientRequestView {
   return {
     request: number,
     what: { verb: 'put', key: 'k', value: 'v' },
@@ -34,21 +34,25 @@ function request(number: number, byUser: boolean, state: RequestView['state']): 
 test('a user’s timed-out write stays on the card while the workload keeps sending', () => {
   const lost = request(1, true, 'timeout')
   const busy = [2, 3, 4, 5, 6, 7, 8].map((number) => request(number, false, 'waiting'))
-  expect(visibleRequests({ name: 'c1', requests: [lost, ...busy] }, 80).map((one) => one.request)).toEqual([
-    1, 8,
-  ])
+  expect(
+    requestsShownOnClientCard({ name: 'c1', requests: [lost, ...busy] }, 80).map((one) => one.request),
+  ).toEqual([1, 8])
 })
 
 test('a failed workload request stays while there is room, but yields to the user’s pending requests', () => {
   const gaveUp = request(1, false, 'timeout')
   const fine = [2, 3, 4].map((number) => request(number, false, 'ok'))
-  expect(visibleRequests({ name: 'c1', requests: [gaveUp, ...fine] }, 80).map((one) => one.request)).toEqual([
-    1, 4,
-  ])
+  expect(
+    requestsShownOnClientCard({ name: 'c1', requests: [gaveUp, ...fine] }, 80).map((one) => one.request),
+  ).toEqual([1, 4])
   const own = [5, 6].map((number) => request(number, true, 'waiting'))
   const all = [gaveUp, ...fine, ...own]
-  expect(visibleRequests({ name: 'c1', requests: all }, 80).map((one) => one.request)).toEqual([5, 6])
-  expect(visibleRequests({ name: 'c1', requests: all }, 120).map((one) => one.request)).toEqual([1, 5, 6])
+  expect(requestsShownOnClientCard({ name: 'c1', requests: all }, 80).map((one) => one.request)).toEqual([
+    5, 6,
+  ])
+  expect(requestsShownOnClientCard({ name: 'c1', requests: all }, 120).map((one) => one.request)).toEqual([
+    1, 5, 6,
+  ])
 })
 
 test('finished requests are drawn with the card, and only pending ones follow the playhead', () => {
@@ -69,13 +73,13 @@ test('finished requests are drawn with the card, and only pending ones follow th
 
 test('the user’s pending requests take priority and are listed oldest first', () => {
   const requests = [request(1, true, 'timeout'), request(2, true, 'waiting'), request(3, true, 'waiting')]
-  expect(visibleRequests({ name: 'c1', requests }, 80).map((one) => one.request)).toEqual([2, 3])
+  expect(requestsShownOnClientCard({ name: 'c1', requests }, 80).map((one) => one.request)).toEqual([2, 3])
 })
 
 test('an established watch ranks below pending requests and is not counted as waiting', () => {
   const watch = { ...request(1, true, 'waiting'), responseCount: 1 }
   const requests = [watch, request(2, true, 'waiting'), request(3, true, 'waiting')]
-  expect(visibleRequests({ name: 'c1', requests }, 80).map((one) => one.request)).toEqual([2, 3])
+  expect(requestsShownOnClientCard({ name: 'c1', requests }, 80).map((one) => one.request)).toEqual([2, 3])
   expect(countPendingRequests({ name: 'c1', requests })).toBe(2)
 })
 

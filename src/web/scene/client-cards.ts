@@ -1,5 +1,5 @@
-import type { ClientView, RequestView } from '../../model/protocol/view/world.ts'
-import { BACKGROUND_CLIENT, USER_CLIENT } from '../../model/input/client-name.ts'
+import type { ClientView, ClientRequestView } from '../../model/protocol/view/world.ts'
+import { WORKLOAD_CLIENT_NAME, USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import {
@@ -18,15 +18,15 @@ import {
 } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { shapeMark, textMark, type Mark } from './mark.ts'
-import type { MovingSceneTexts, SceneTexts } from './scene-texts.ts'
-import { LAYERS, type Layer } from '../../model/protocol/view/layers.ts'
+import type { StageAnimationTexts, StageTexts } from './scene-texts.ts'
+import { STAGE_LAYERS, type StageLayer } from '../../model/protocol/view/layers.ts'
 import { estimateTextWidth } from './text-width.ts'
 import {
-  placeSimpleCards,
-  TINY_CARD_SIZE,
+  placeSimpleClientCards,
+  TINY_CLIENT_CARD_SIZE,
   findNearestFreeBox,
-  SMALL_CARD_SIZE,
-  simpleCardMarks,
+  SMALL_CLIENT_CARD_SIZE,
+  simpleClientCardMarks,
 } from './simple-client-card.ts'
 
 /** Client card dimensions in pixels. Each request takes a row, plus a line once its eventual outcome is known. */
@@ -40,7 +40,7 @@ const CHIP = { width: 62, height: 44 }
 /**
  * A client's placement at the edge of the stage: a card that lists its requests, or a small chip if there is no room.
  */
-export interface ClientCard {
+export interface ClientCardPlacement {
   readonly client: Name
   readonly box: Box
   readonly isFullSize: boolean
@@ -55,15 +55,18 @@ export interface ClientCard {
 /**
  * Places each client's card at the best position along the stage edges that covers no member, partition line or button.
  */
-export function placeClientCards(layout: StageLayout, clients: readonly ClientView[]): readonly ClientCard[] {
+export function placeClientCards(
+  layout: StageLayout,
+  clients: readonly ClientView[],
+): readonly ClientCardPlacement[] {
   if (layout.size.isSimplified === true)
-    return placeSimpleCards(layout, clients).map((dock) => ({
+    return placeSimpleClientCards(layout, clients).map((dock) => ({
       ...dock,
       isFullSize: false,
       rowsHeight: 0,
       isSimplified: true,
     }))
-  const cards: ClientCard[] = []
+  const cards: ClientCardPlacement[] = []
   for (const client of clients) {
     const { width, isPresenting } = layout.size
     const target = layout.positions.get(latestTarget(client) ?? '') ?? null
@@ -84,7 +87,8 @@ export function placeClientCards(layout: StageLayout, clients: readonly ClientVi
       continue
     }
     // On a phone, this card is the only place that shows a scripted client's request and response.
-    const isScripted = target !== null && client.name !== USER_CLIENT && client.name !== BACKGROUND_CLIENT
+    const isScripted =
+      target !== null && client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
     const simpleBox = isScripted ? findSimpleCardBox(layout, cards, target) : undefined
     if (simpleBox !== undefined) {
       cards.push({
@@ -114,18 +118,18 @@ export function placeClientCards(layout: StageLayout, clients: readonly ClientVi
  */
 function findSimpleCardBox(
   layout: StageLayout,
-  cards: readonly ClientCard[],
+  cards: readonly ClientCardPlacement[],
   target: Point,
 ): Box | undefined {
   const cost = (box: Box): number =>
     !isBoxInside(box, layout.size, 2) || isAcrossPartition(box, target, layout)
       ? Infinity
       : Math.floor(hardCost(box, layout, cards))
-  const sizes = [SMALL_CARD_SIZE, TINY_CARD_SIZE]
+  const sizes = [SMALL_CLIENT_CARD_SIZE, TINY_CLIENT_CARD_SIZE]
   const docked = sizes.map(({ width, height }) => findBestBox(layout, cards, width, height, target).box)
-  const anywhere = ({ width, height }: typeof TINY_CARD_SIZE): Box | undefined =>
+  const anywhere = ({ width, height }: typeof TINY_CLIENT_CARD_SIZE): Box | undefined =>
     findNearestFreeBox(target, (at) => boxAround(at, width, height), layout.size, cost, 4)
-  return docked.find((box) => cost(box) === 0) ?? anywhere(TINY_CARD_SIZE)
+  return docked.find((box) => cost(box) === 0) ?? anywhere(TINY_CLIENT_CARD_SIZE)
 }
 
 /** Returns the member that received a client's latest request. */
@@ -149,15 +153,15 @@ function fitted(dock: Box, rows: number): Box {
 }
 
 function measureRows(client: ClientView, room: number): number {
-  return Math.max(0.8 * CARD.row, sum(visibleRequests(client, room).map(heightOf)))
+  return Math.max(0.8 * CARD.row, sum(requestsShownOnClientCard(client, room).map(heightOf)))
 }
 
-function heightOf(request: RequestView): number {
+function heightOf(request: ClientRequestView): number {
   return CARD.row + (request.outcome === null ? 0 : CARD.line) + flagLineHeight(request)
 }
 
 /** Returns the extra height for the line that flags a serializable read, or 0 for other requests. */
-function flagLineHeight({ what }: RequestView): number {
+function flagLineHeight({ what }: ClientRequestView): number {
   return what.verb === 'get' && what.serializable ? CARD.line : 0
 }
 
@@ -167,7 +171,7 @@ function sum(numbers: readonly number[]): number {
 
 function findBestBox(
   layout: StageLayout,
-  cards: readonly ClientCard[],
+  cards: readonly ClientCardPlacement[],
   width: number,
   height: number,
   /** Position of the member that the client is talking to. */
@@ -226,7 +230,7 @@ function isAcrossPartition(
   return partitionLines.some((divider) => segmentIntersection(way, divider) !== null)
 }
 
-function hardCost(box: Box, layout: StageLayout, cards: readonly ClientCard[]): number {
+function hardCost(box: Box, layout: StageLayout, cards: readonly ClientCardPlacement[]): number {
   const reach = layout.size.isPresenting === true ? 78 * layout.k + 3 : 82 * layout.k + 6
   let cost = 0
   for (const spot of layout.positions.values()) cost += Math.max(0, circleOverlapDepth(box, spot, reach)) * 50
@@ -254,9 +258,9 @@ function linkLengthUnder(box: Box, { positions }: StageLayout): number {
 }
 
 /** Returns the requests that fit on a card, oldest first. Higher-priority requests win, then newer ones. */
-export function visibleRequests(client: ClientView, room: number): readonly RequestView[] {
+export function requestsShownOnClientCard(client: ClientView, room: number): readonly ClientRequestView[] {
   if (isOneOf(PRESENTATION_CARD.rooms, room)) return client.requests.slice(-1)
-  const shown: RequestView[] = []
+  const shown: ClientRequestView[] = []
   let left = room
   for (const request of [...client.requests].sort(
     (a, b) => priority(b) - priority(a) || b.request - a.request,
@@ -281,19 +285,19 @@ export function countPendingRequests({ requests }: ClientView): number {
  * Ranks requests for display: the user's pending ones, then the user's failed or streaming ones, then the workload's,
  * then successes.
  */
-function priority({ state, byUser, responseCount }: RequestView): number {
+function priority({ state, byUser, responseCount }: ClientRequestView): number {
   if (state === 'ok') return 0
   return !byUser ? 1 : state === 'waiting' && responseCount === 0 ? 3 : 2
 }
 
 /** Draws the static part of a client card: its frame, name, requests and results. */
 export function clientCardMarks(
-  clientCard: ClientCard,
+  clientCard: ClientCardPlacement,
   client: ClientView,
-  texts: SceneTexts,
-  layers: readonly Layer[] = LAYERS,
+  texts: StageTexts,
+  layers: readonly StageLayer[] = STAGE_LAYERS,
 ): readonly Mark[] {
-  if (clientCard.isSimplified === true) return simpleCardMarks(clientCard.box, client, layers, texts)
+  if (clientCard.isSimplified === true) return simpleClientCardMarks(clientCard.box, client, layers, texts)
   const id = `client:${client.name}`
   const { box } = clientCard
   const frame = shapeMark(id, boxPath(box, 6), { z: 15, fill: 'bg1', stroke: 'l2' })
@@ -333,12 +337,12 @@ export function clientCardMarks(
 }
 
 function rowMarks(
-  clientCard: ClientCard,
+  clientCard: ClientCardPlacement,
   client: ClientView,
-  texts: SceneTexts,
+  texts: StageTexts,
   id: string,
 ): readonly Mark[] {
-  const rows = visibleRequests(client, clientCard.rowsHeight)
+  const rows = requestsShownOnClientCard(client, clientCard.rowsHeight)
   const tops = rowTops(rows, clientCard)
   const { box } = clientCard
   if (rows.length === 0) {
@@ -398,11 +402,11 @@ function rowMarks(
 }
 
 /** Returns the y coordinate of the top of each request row. */
-function rowTops(rows: readonly RequestView[], { box }: ClientCard): readonly number[] {
+function rowTops(rows: readonly ClientRequestView[], { box }: ClientCardPlacement): readonly number[] {
   return rows.map((_, i) => box.y + CARD.head + sum(rows.slice(0, i).map(heightOf)))
 }
 
-function stateView(clientCard: ClientCard, request: RequestView, top: number) {
+function stateView(clientCard: ClientCardPlacement, request: ClientRequestView, top: number) {
   const { state, outcome } = request
   return {
     x: clientCard.box.x + 12,
@@ -417,13 +421,13 @@ function stateView(clientCard: ClientCard, request: RequestView, top: number) {
 
 /** Draws the moving part of a client card: the elapsed time of its pending requests. */
 export function pendingRequestMarks(
-  clientCard: ClientCard,
+  clientCard: ClientCardPlacement,
   client: ClientView,
   at: SimMicros,
-  texts: MovingSceneTexts,
+  texts: StageAnimationTexts,
 ): readonly Mark[] {
   if (!clientCard.isFullSize) return []
-  const rows = visibleRequests(client, clientCard.rowsHeight)
+  const rows = requestsShownOnClientCard(client, clientCard.rowsHeight)
   const tops = rowTops(rows, clientCard)
   return rows.flatMap((request, i) => {
     if (request.state !== 'waiting') return []

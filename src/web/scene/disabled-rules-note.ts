@@ -1,5 +1,5 @@
 import { boxPath, overlapArea, type Box } from './geometry.ts'
-import { OVERLAY_Z, shapeMark, textMark, type Mark } from './mark.ts'
+import { OVERLAY_Z_INDEX, shapeMark, textMark, type Mark } from './mark.ts'
 import type { StageSize } from './layout-constraints.ts'
 import { estimateTextWidth } from './text-width.ts'
 
@@ -39,11 +39,11 @@ export function placeDisabledRulesNote(
 export function disabledRulesNoteMarks({ content, box }: DisabledRulesNote): readonly Mark[] {
   const [x, y] = [box.x + 16, box.y + HEIGHT / 2]
   return [
-    shapeMark('rules-off', boxPath(box), { z: OVERLAY_Z, fill: 'bg2', stroke: 'i1', width: 1.5 }),
+    shapeMark('rules-off', boxPath(box), { z: OVERLAY_Z_INDEX, fill: 'bg2', stroke: 'i1', width: 1.5 }),
     shapeMark('rules-off:sign', 'M0-6L6.5 5H-6.5ZM0-2.5V1.5M0 3V3.4', {
       x,
       y,
-      z: OVERLAY_Z + 1,
+      z: OVERLAY_Z_INDEX + 1,
       stroke: 'i1',
       width: 1.6,
       round: true,
@@ -52,7 +52,7 @@ export function disabledRulesNoteMarks({ content, box }: DisabledRulesNote): rea
       ...FONT,
       x: box.x + ICON_WIDTH + 6,
       y: y + 5,
-      z: OVERLAY_Z + 1,
+      z: OVERLAY_Z_INDEX + 1,
       anchor: 'start',
       label: content,
     }),

@@ -1,23 +1,28 @@
 import { expect, test } from 'vitest'
 
-import { flightMarks, isFlightSelectable, type FlightDrawInput } from './flights.ts'
+import { inFlightMessageMarks, isFlightSelectable, type FlightDrawParams } from './flights.ts'
 import { circlePath } from './geometry.ts'
 import { getMessageGlyph, messageColor } from './message-glyphs.ts'
 import { flightPosition, getMessageTrack } from './tracks.ts'
-import { toFlightDrawInput, planStage } from './stage-scene.ts'
-import { aFlight, aStage, FIXTURE_TIME, healthyWorld } from '../../../tests/support/worlds.ts'
+import { toFlightDrawParams, planStageLayout } from './stage-scene.ts'
+import {
+  createTestFlight,
+  createTestStageScene,
+  FIXTURE_TIME,
+  createHealthyTestWorld,
+} from '../../../tests/support/worlds.ts'
 
-const stage = aStage(
-  healthyWorld(5, [
+const stage = createTestStageScene(
+  createHealthyTestWorld(5, [
     ['n1', 'n2', 'n3'],
     ['n4', 'n5'],
   ]),
 )
-const plan = planStage(stage)
-const inputAt = (at: number): FlightDrawInput => toFlightDrawInput({ ...stage, at }, plan)
+const plan = planStageLayout(stage)
+const inputAt = (at: number): FlightDrawParams => toFlightDrawParams({ ...stage, at }, plan)
 
 test('a message’s position is linear in simulated time', () => {
-  const flight = aFlight(1)
+  const flight = createTestFlight(1)
   const track = getMessageTrack(flight, inputAt(FIXTURE_TIME))!
   const quarter = flightPosition(flight, inputAt(FIXTURE_TIME - 3500))!
   expect(quarter.x).toBeCloseTo(track.x1 + (track.x2 - track.x1) / 4)
@@ -25,13 +30,13 @@ test('a message’s position is linear in simulated time', () => {
 })
 
 test('messages in opposite directions use separate tracks', () => {
-  const there = getMessageTrack(aFlight(1), inputAt(FIXTURE_TIME))!
-  const back = getMessageTrack(aFlight(2, { from: 'n1', to: 'n2' }), inputAt(FIXTURE_TIME))!
+  const there = getMessageTrack(createTestFlight(1), inputAt(FIXTURE_TIME))!
+  const back = getMessageTrack(createTestFlight(2, { from: 'n1', to: 'n2' }), inputAt(FIXTURE_TIME))!
   expect(Math.hypot(there.x1 - back.x2, there.y1 - back.y2)).toBeGreaterThan(7)
 })
 
 test('a message dropped by a partition stops at the partition line', () => {
-  const flight = aFlight(3, { to: 'n5', dropped: { at: FIXTURE_TIME - 1000, why: 'cut' } })
+  const flight = createTestFlight(3, { to: 'n5', dropped: { at: FIXTURE_TIME - 1000, why: 'cut' } })
   const point = flightPosition(flight, inputAt(FIXTURE_TIME))!
   const divider = plan.layout.partitionLines[0]!
   const side = (p: { x: number; y: number }): number =>
@@ -40,62 +45,77 @@ test('a message dropped by a partition stops at the partition line', () => {
 })
 
 test('a dropped message falls and disappears after a short playback time', () => {
-  const flight = aFlight(4, { dropped: { at: FIXTURE_TIME, why: 'loss' } })
+  const flight = createTestFlight(4, { dropped: { at: FIXTURE_TIME, why: 'loss' } })
   expect(
-    flightMarks([flight], inputAt(FIXTURE_TIME + 1000)).some((mark) => mark.id === 'message:4:died'),
+    inFlightMessageMarks([flight], inputAt(FIXTURE_TIME + 1000)).some((mark) => mark.id === 'message:4:died'),
   ).toBe(true)
-  expect(flightMarks([flight], inputAt(FIXTURE_TIME + 20_000))).toEqual([])
+  expect(inFlightMessageMarks([flight], inputAt(FIXTURE_TIME + 20_000))).toEqual([])
   expect(isFlightSelectable(flight, inputAt(FIXTURE_TIME + 1))).toBe(false)
 })
 
 test('a message in flight for under 120 ms of playback flashes its track instead of moving', () => {
-  const flight = aFlight(5, { sent: { at: FIXTURE_TIME - 100, seq: 1 }, arrivesAt: FIXTURE_TIME + 100 })
-  expect(flightMarks([flight], inputAt(FIXTURE_TIME)).map((mark) => mark.id)).toEqual(['message:5:flash'])
+  const flight = createTestFlight(5, {
+    sent: { at: FIXTURE_TIME - 100, seq: 1 },
+    arrivesAt: FIXTURE_TIME + 100,
+  })
+  expect(inFlightMessageMarks([flight], inputAt(FIXTURE_TIME)).map((mark) => mark.id)).toEqual([
+    'message:5:flash',
+  ])
 })
 
 test('an append takes the color of its entries’ term, other messages that of their own term', () => {
-  expect(messageColor(aFlight(6, { type: 'MsgApp', term: 4, entries: 2, entriesTerm: 3 }))).toBe('t3')
-  expect(messageColor(aFlight(7, { type: 'MsgVote', term: 9, entriesTerm: 3 }))).toBe('t1')
+  expect(messageColor(createTestFlight(6, { type: 'MsgApp', term: 4, entries: 2, entriesTerm: 3 }))).toBe(
+    't3',
+  )
+  expect(messageColor(createTestFlight(7, { type: 'MsgVote', term: 9, entriesTerm: 3 }))).toBe('t1')
 })
 
 test('a response is hollow, and a rejection is hollow with a cross', () => {
-  const marks = flightMarks([aFlight(8, { type: 'MsgVoteResp', reject: true })], inputAt(FIXTURE_TIME))
+  const marks = inFlightMessageMarks(
+    [createTestFlight(8, { type: 'MsgVoteResp', reject: true })],
+    inputAt(FIXTURE_TIME),
+  )
   expect(marks.find((mark) => mark.id === 'message:8')).toMatchObject({ fill: 'bg0', stroke: 't4' })
   expect(marks.some((mark) => mark.id === 'message:8:answer')).toBe(true)
 })
 
 test('a link with more than three flashes per second stays tinted instead', () => {
-  const flash = (id: number): ReturnType<typeof aFlight> =>
-    aFlight(id, { sent: { at: FIXTURE_TIME - 1500 - id, seq: 1 }, arrivesAt: FIXTURE_TIME - 1000 })
+  const flash = (id: number): ReturnType<typeof createTestFlight> =>
+    createTestFlight(id, { sent: { at: FIXTURE_TIME - 1500 - id, seq: 1 }, arrivesAt: FIXTURE_TIME - 1000 })
   const three = [1, 2, 3].map(flash)
-  expect(flightMarks(three, inputAt(FIXTURE_TIME)).some((mark) => mark.id.startsWith('tint:'))).toBe(false)
-  const marks = flightMarks([...three, flash(4)], inputAt(FIXTURE_TIME))
+  expect(inFlightMessageMarks(three, inputAt(FIXTURE_TIME)).some((mark) => mark.id.startsWith('tint:'))).toBe(
+    false,
+  )
+  const marks = inFlightMessageMarks([...three, flash(4)], inputAt(FIXTURE_TIME))
   expect(marks.map((mark) => mark.id)).toEqual(['tint:n1:n2'])
 })
 
 test('a message that would overlap another is drawn as a stroke across the track', () => {
-  const marks = flightMarks([aFlight(1), aFlight(2)], inputAt(FIXTURE_TIME))
+  const marks = inFlightMessageMarks([createTestFlight(1), createTestFlight(2)], inputAt(FIXTURE_TIME))
   expect(marks.filter((mark) => mark.id.startsWith('message:2')).map((mark) => mark.id)).toEqual([
     'message:2:stroke',
   ])
 })
 
 test('the heartbeat that confirms a read and its response are drawn as rings', () => {
-  const request = flightMarks([aFlight(20, { type: 'MsgHeartbeat', reads: true })], inputAt(FIXTURE_TIME))
+  const request = inFlightMessageMarks(
+    [createTestFlight(20, { type: 'MsgHeartbeat', reads: true })],
+    inputAt(FIXTURE_TIME),
+  )
   expect(request.find((mark) => mark.id === 'message:20')).toMatchObject({ d: circlePath(8), fill: 'bg0' })
   expect(request.some((mark) => mark.id === 'message:20:dot')).toBe(true)
-  const response = flightMarks(
-    [aFlight(21, { type: 'MsgHeartbeatResp', reads: true })],
+  const response = inFlightMessageMarks(
+    [createTestFlight(21, { type: 'MsgHeartbeatResp', reads: true })],
     inputAt(FIXTURE_TIME),
   )
   expect(response.find((mark) => mark.id === 'message:21')).toMatchObject({ d: circlePath(8) })
   expect(response.some((mark) => mark.id === 'message:21:dot')).toBe(false)
-  const beat = flightMarks([aFlight(22, { type: 'MsgHeartbeat' })], inputAt(FIXTURE_TIME))
+  const beat = inFlightMessageMarks([createTestFlight(22, { type: 'MsgHeartbeat' })], inputAt(FIXTURE_TIME))
   expect(beat.find((mark) => mark.id === 'message:22')).not.toMatchObject({ d: circlePath(8) })
 })
 
 test('a leadership transfer is drawn as a bolt', () => {
-  const marks = flightMarks([aFlight(23, { type: 'MsgTimeoutNow' })], inputAt(FIXTURE_TIME))
+  const marks = inFlightMessageMarks([createTestFlight(23, { type: 'MsgTimeoutNow' })], inputAt(FIXTURE_TIME))
   expect(marks.find((mark) => mark.id === 'message:23')).toMatchObject({ fill: 't4', label: 'MsgTimeoutNow' })
   expect(getMessageGlyph({ type: 'MsgTimeoutNow', reads: false }).glyph).toBe('bolt')
 })

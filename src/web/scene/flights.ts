@@ -13,15 +13,15 @@ import {
 import { delayBadgeMarks, messageGlyphExtent, messageGlyphMarks, messageColor } from './message-glyphs.ts'
 import type { StageSize } from './layout-constraints.ts'
 import { transformMarks, shapeMark, textMark, type Mark } from './mark.ts'
-import type { MovingSceneTexts } from './scene-texts.ts'
+import type { StageAnimationTexts } from './scene-texts.ts'
 import { estimateTextWidth } from './text-width.ts'
 import {
   flightPosition,
-  positionOnTrack,
+  flightPositionOnTrack,
   messageGlyphScale,
-  isBehindMember,
-  trackLaneOffset,
-  visibleTrackPath,
+  isPointHiddenByMember,
+  messageTrackOffset,
+  visibleMessageTrackPath,
   getMessageTrack,
 } from './tracks.ts'
 
@@ -40,7 +40,7 @@ const FALL_PX = 28
 const MAX_LABELED_MESSAGES = 12
 
 /** Stage geometry and timing needed to draw messages in flight. */
-export interface FlightDrawInput {
+export interface FlightDrawParams {
   readonly at: SimMicros
   readonly k: number
   readonly positions: ReadonlyMap<Name, Point>
@@ -53,13 +53,13 @@ export interface FlightDrawInput {
   readonly viewMs: (at: SimMicros) => number
   /** Ids of messages that are labeled however crowded the stage is. */
   readonly labeledIds: ReadonlySet<number>
-  readonly texts: MovingSceneTexts
+  readonly texts: StageAnimationTexts
 }
 
 /** Returns whether any part of a message, including its flash or fade-out, is on the stage at `at`. */
 export function isFlightVisible(
   flight: Flight,
-  { at, viewMs }: Pick<FlightDrawInput, 'at' | 'viewMs'>,
+  { at, viewMs }: Pick<FlightDrawParams, 'at' | 'viewMs'>,
 ): boolean {
   if (flight.sent.at > at) return false
   if (flight.dropped !== null)
@@ -70,13 +70,13 @@ export function isFlightVisible(
 /** Returns whether a message is in flight at `at` and drawn as a glyph, which makes it selectable. */
 export function isFlightSelectable(
   flight: Flight,
-  { at, viewMs }: Pick<FlightDrawInput, 'at' | 'viewMs'>,
+  { at, viewMs }: Pick<FlightDrawParams, 'at' | 'viewMs'>,
 ): boolean {
   const end = flight.dropped === null ? flight.arrivesAt : Math.min(flight.dropped.at, flight.arrivesAt)
   return flight.sent.at <= at && at < end && viewMs(flight.arrivesAt) - viewMs(flight.sent.at) >= SHORT_MS
 }
 
-export function flightMarks(flights: readonly Flight[], input: FlightDrawInput): readonly Mark[] {
+export function inFlightMessageMarks(flights: readonly Flight[], input: FlightDrawParams): readonly Mark[] {
   const tints = busyTracks(flights, input)
   const seen = flights.filter((flight) => isFlightVisible(flight, input))
   const labelCount = seen.filter((flight) => input.texts.flight(flight) !== '').length
@@ -114,7 +114,7 @@ interface Occupancy {
  * Returns a tint, in the latest message's color, for each link with more than three flashes in the last second of
  * playback.
  */
-function busyTracks(flights: readonly Flight[], input: FlightDrawInput): ReadonlyMap<string, Mark> {
+function busyTracks(flights: readonly Flight[], input: FlightDrawParams): ReadonlyMap<string, Mark> {
   const { at, viewMs } = input
   const now = viewMs(at)
   const flashes = new Map<string, Flight[]>()
@@ -130,7 +130,7 @@ function busyTracks(flights: readonly Flight[], input: FlightDrawInput): Readonl
       all.length > MAX_FLASHES_PER_SECOND && last !== undefined ? getMessageTrack(last, input) : null
     if (last === undefined || track === null) continue
     const paint = { layer: 'moving', z: 31, stroke: messageColor(last), width: 3, opacity: 0.5 } as const
-    tints.set(pair, shapeMark(`tint:${pair}`, visibleTrackPath(track, last, input), paint))
+    tints.set(pair, shapeMark(`tint:${pair}`, visibleMessageTrackPath(track, last, input), paint))
   }
   return tints
 }
@@ -139,14 +139,14 @@ function pairOf({ from, to }: Flight): string {
   return from < to ? `${from}:${to}` : `${to}:${from}`
 }
 
-function isShort(flight: Flight, { viewMs }: Pick<FlightDrawInput, 'viewMs'>): boolean {
+function isShort(flight: Flight, { viewMs }: Pick<FlightDrawParams, 'viewMs'>): boolean {
   return flight.dropped === null && viewMs(flight.arrivesAt) - viewMs(flight.sent.at) < SHORT_MS
 }
 
 /** Returns whether a glyph at `point` would overlap one already drawn. If not, reserves the position. */
-function isCrowded(flight: Flight, point: Point, { glyphs }: Occupancy, input: FlightDrawInput): boolean {
+function isCrowded(flight: Flight, point: Point, { glyphs }: Occupancy, input: FlightDrawParams): boolean {
   if (input.labeledIds.has(flight.id)) return false
-  const track = `${flight.from}>${flight.to}:${trackLaneOffset(flight.type)}`
+  const track = `${flight.from}>${flight.to}:${messageTrackOffset(flight.type)}`
   const drawn = glyphs.get(track) ?? []
   const least = 15 * messageGlyphScale(input.k)
   if (drawn.some((other) => Math.hypot(other.x - point.x, other.y - point.y) < least)) return true
@@ -164,7 +164,7 @@ function oneFlight(
   flight: Flight,
   track: Line,
   occupancy: Occupancy,
-  input: FlightDrawInput,
+  input: FlightDrawParams,
 ): readonly Mark[] {
   const id = `message:${flight.id}`
   const hue = messageColor(flight)
@@ -172,7 +172,7 @@ function oneFlight(
   if (isShort(flight, input)) {
     const opacity = Math.max(0, 1 - (viewMs(at) - viewMs(flight.sent.at)) / FLASH_MS)
     return [
-      shapeMark(`${id}:flash`, visibleTrackPath(track, flight, input), {
+      shapeMark(`${id}:flash`, visibleMessageTrackPath(track, flight, input), {
         layer: 'moving',
         z: 32,
         stroke: hue,
@@ -181,17 +181,17 @@ function oneFlight(
       }),
     ]
   }
-  const point = positionOnTrack(flight, track, input)
+  const point = flightPositionOnTrack(flight, track, input)
   const dead = flight.dropped !== null && at >= flight.dropped.at
   const sinceMs = dead && flight.dropped !== null ? viewMs(at) - viewMs(flight.dropped.at) : 0
   const fade = Math.min(1, Math.max(0, (FLIGHT_FADE_OUT_MS - sinceMs) / (FLIGHT_FADE_OUT_MS - REST_MS)))
   if (!dead && isCrowded(flight, point, occupancy, input)) {
-    return isBehindMember(point, flight, input) ? [] : [strokeMark(flight, point, track)]
+    return isPointHiddenByMember(point, flight, input) ? [] : [strokeMark(flight, point, track)]
   }
   const traveled: Line = { ...track, x2: point.x, y2: point.y }
   const rest: Line = { ...track, x1: point.x, y1: point.y }
   return [
-    shapeMark(`${id}:travelled`, visibleTrackPath(traveled, flight, input), {
+    shapeMark(`${id}:travelled`, visibleMessageTrackPath(traveled, flight, input), {
       layer: 'moving',
       z: 32,
       stroke: hue,
@@ -201,14 +201,14 @@ function oneFlight(
     ...(dead
       ? droppedFlightMarks(flight, point, sinceMs, fade, occupancy, input)
       : [
-          shapeMark(`${id}:rest`, visibleTrackPath(rest, flight, input), {
+          shapeMark(`${id}:rest`, visibleMessageTrackPath(rest, flight, input), {
             layer: 'moving',
             z: 31,
             stroke: 'l3',
             width: 1.2,
             dash: [2, 5],
           }),
-          ...(isBehindMember(point, flight, input)
+          ...(isPointHiddenByMember(point, flight, input)
             ? []
             : [
                 ...transformMarks(messageGlyphMarks(flight), point.x, point.y, messageGlyphScale(input.k)),
@@ -228,7 +228,7 @@ function droppedFlightMarks(
   sinceMs: number,
   fade: number,
   occupancy: Occupancy,
-  input: FlightDrawInput,
+  input: FlightDrawParams,
 ): readonly Mark[] {
   const label = `message:${flight.id}:label`
   return [
@@ -283,7 +283,7 @@ function labelMarks(
   point: Point,
   track: Line,
   occupancy: Occupancy,
-  input: FlightDrawInput,
+  input: FlightDrawParams,
 ): readonly Mark[] {
   const { labelCount } = occupancy
   const isForced = input.labeledIds.has(flight.id)
@@ -317,7 +317,7 @@ function placeMessageLabel(
   opacity: number,
   flight: Flight,
   occupancy: Occupancy,
-  input: FlightDrawInput,
+  input: FlightDrawParams,
 ): readonly Mark[] {
   const width = estimateTextWidth(content, 14, 560) + 4
   const extent = messageGlyphExtent(flight)
@@ -347,7 +347,7 @@ function placeMessageLabel(
   ]
 }
 
-function isFree(box: Box, occupancy: Occupancy, input: FlightDrawInput): boolean {
+function isFree(box: Box, occupancy: Occupancy, input: FlightDrawParams): boolean {
   if (!isBoxInside(box, input.size, 2)) return false
   if (occupancy.taken.some((other) => overlapArea(box, other) > 0)) return false
   const reach = 80 * input.k

@@ -55,7 +55,7 @@ const DEGREE = Math.PI / 180
 let sector: Arc<unknown, DefaultArcObject> | null = null
 
 /** Returns the SVG path of a radial line between two radii. */
-export function spokePath(inner: number, outer: number, angle: number): string {
+export function radialLinePath(inner: number, outer: number, angle: number): string {
   const [a, b] = [polarToPoint(inner, angle), polarToPoint(outer, angle)]
   return `M${formatCoord(a.x)} ${formatCoord(a.y)}L${formatCoord(b.x)} ${formatCoord(b.y)}`
 }
@@ -88,7 +88,7 @@ export function boxPath({ x, y, width, height }: Box, r = 0): string {
 }
 
 /** Returns the SVG path of four corner brackets around a box, which mark a selection. */
-export function bracketsPath({ x, y, width, height }: Box, arm: number): string {
+export function cornerBracketsPath({ x, y, width, height }: Box, arm: number): string {
   const [x2, y2] = [x + width, y + height]
   return (
     `M${formatCoord(x)} ${formatCoord(y + arm)}V${formatCoord(y)}H${formatCoord(x + arm)}M${formatCoord(x2 - arm)} ${formatCoord(y)}H${formatCoord(x2)}V${formatCoord(y + arm)}` +

@@ -1,25 +1,25 @@
 import type { World } from '../../model/protocol/view/world.ts'
-import { logSlotMidAngle } from './member-glyph.ts'
-import { boxAround, bracketsPath, polarToPoint, type Box } from './geometry.ts'
+import { logRingSlotMidAngle } from './member-glyph.ts'
+import { boxAround, cornerBracketsPath, polarToPoint, type Box } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import { findHighlightedEntries, type Highlights } from './highlights.ts'
-import type { StageLink } from './links.ts'
-import { OVERLAY_Z, shapeMark, type Mark } from './mark.ts'
-import type { ClientCard } from './client-cards.ts'
+import { findHighlightedEntries, type CaptionHighlights } from './highlights.ts'
+import type { StageLinkLine } from './links.ts'
+import { OVERLAY_Z_INDEX, shapeMark, type Mark } from './mark.ts'
+import type { ClientCardPlacement } from './client-cards.ts'
 import { selectionBracketMarks } from './selection.ts'
 
 interface HighlightPlan {
   readonly layout: StageLayout
-  readonly links: readonly StageLink[]
-  readonly cards: readonly ClientCard[]
+  readonly links: readonly StageLinkLine[]
+  readonly cards: readonly ClientCardPlacement[]
 }
 
 /**
  * Draws brackets around the static things that a caption highlights: entries, links, the partition and clients. Used at
  * full detail only.
  */
-export function highlightMarks(
-  highlights: Highlights | null,
+export function highlightBracketMarks(
+  highlights: CaptionHighlights | null,
   world: World,
   { layout, links, cards }: HighlightPlan,
   partitionLabel: Box | null,
@@ -29,11 +29,11 @@ export function highlightMarks(
   const entries = findHighlightedEntries(highlights, world).flatMap(({ member, index }) => {
     const spot = positions.get(member)
     if (spot === undefined) return []
-    const at = polarToPoint((sizeClass === 'small' ? 53 : 48) * k, logSlotMidAngle(index))
+    const at = polarToPoint((sizeClass === 'small' ? 53 : 48) * k, logRingSlotMidAngle(index))
     const side = Math.max(16, 32 * k)
     const box = boxAround({ x: spot.x + at.x, y: spot.y + at.y }, side, side)
-    const path = bracketsPath(box, Math.max(5, 8 * k))
-    return [shapeMark(`lit:${member}:${index}`, path, { z: OVERLAY_Z + 3, stroke: 'i1', width: 2 })]
+    const path = cornerBracketsPath(box, Math.max(5, 8 * k))
+    return [shapeMark(`lit:${member}:${index}`, path, { z: OVERLAY_Z_INDEX + 3, stroke: 'i1', width: 2 })]
   })
   const others = highlights.targets.flatMap((target, i) =>
     selectionBracketMarks(target, 'selected', layout, links, cards, partitionLabel).map((mark) => ({

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 
-import type { Highlights } from './highlights.ts'
+import type { CaptionHighlights } from './highlights.ts'
 import type { Mark } from './mark.ts'
 import { buildStageScene } from './stage-scene.ts'
-import { aFlight, aStage, healthyWorld } from '../../../tests/support/worlds.ts'
+import {
+  createTestFlight,
+  createTestStageScene,
+  createHealthyTestWorld,
+} from '../../../tests/support/worlds.ts'
 
-const HIGHLIGHTS: Highlights = {
+const HIGHLIGHTS: CaptionHighlights = {
   members: ['n1', 'n2'],
   logEnds: ['n2'],
   entries: [
@@ -18,20 +22,21 @@ const HIGHLIGHTS: Highlights = {
   targets: [{ kind: 'client', client: 'c1' }],
 }
 
-const marksOf = (highlights: Highlights | null): readonly Mark[] =>
-  buildStageScene(aStage(healthyWorld(5), { highlights }))
+const marksOf = (highlights: CaptionHighlights | null): readonly Mark[] =>
+  buildStageScene(createTestStageScene(createHealthyTestWorld(5), { highlights }))
 
 test('highlights never dim a member, which would make it look crashed', () => {
-  const glyphs = (light: Highlights | null) => marksOf(light).filter(({ id }) => id.startsWith('member:'))
+  const glyphs = (light: CaptionHighlights | null) =>
+    marksOf(light).filter(({ id }) => id.startsWith('member:'))
   expect(glyphs(HIGHLIGHTS)).toEqual(glyphs(null))
 })
 
 test('during a caption, a message sent at that exact moment is hidden unless it is highlighted', () => {
-  const flight = aFlight(7, { type: 'MsgProp' })
-  const isDrawn = (highlights: Highlights | null, at: number): boolean =>
-    buildStageScene(aStage(healthyWorld(5), { highlights, flights: [flight], at })).some(({ id }) =>
-      id.startsWith('message:7'),
-    )
+  const flight = createTestFlight(7, { type: 'MsgProp' })
+  const isDrawn = (highlights: CaptionHighlights | null, at: number): boolean =>
+    buildStageScene(
+      createTestStageScene(createHealthyTestWorld(5), { highlights, flights: [flight], at }),
+    ).some(({ id }) => id.startsWith('message:7'))
   const { at } = flight.sent
   expect(isDrawn(null, at)).toBe(true)
   expect(isDrawn(HIGHLIGHTS, at)).toBe(false)

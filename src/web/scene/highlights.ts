@@ -1,13 +1,13 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { termAtIndex } from './member-glyph.ts'
+import { termFromTermRanges } from './member-glyph.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import type { StageTarget } from './selection.ts'
+import type { SelectableStageItem } from './selection.ts'
 
 /** The things that a caption refers to, which are highlighted on the stage and in the log. */
-export interface Highlights {
+export interface CaptionHighlights {
   /**
    * Members that the caption names. The log table dims all others, unless this is empty. The stage dims only members
    * that are down.
@@ -17,24 +17,24 @@ export interface Highlights {
   readonly logEnds: readonly Name[]
   readonly entries: readonly HighlightedEntry[]
   /** Entries that are highlighted in every log that has them. */
-  readonly writes: readonly LogPoint[]
-  readonly targets: readonly StageTarget[]
+  readonly writes: readonly TermAndIndex[]
+  readonly targets: readonly SelectableStageItem[]
 }
 
-export interface HighlightedEntry extends LogPoint {
+export interface HighlightedEntry extends TermAndIndex {
   readonly member: Name
 }
 
 /** Returns whether a member is dimmed because the caption names only other members. */
-export function isMemberDimmed(highlights: Highlights | null, member: Name): boolean {
+export function isMemberDimmed(highlights: CaptionHighlights | null, member: Name): boolean {
   return highlights !== null && highlights.members.length > 0 && !highlights.members.includes(member)
 }
 
 /** Returns whether an entry in a member's log is highlighted. */
 export function isEntryHighlighted(
-  highlights: Highlights | null,
+  highlights: CaptionHighlights | null,
   { name, last }: MemberView,
-  at: LogPoint,
+  at: TermAndIndex,
 ): boolean {
   if (highlights === null) return false
   const isEnd = highlights.logEnds.includes(name) && last.index === at.index
@@ -47,7 +47,7 @@ export function isEntryHighlighted(
 
 /** Returns the highlighted entries that are already in their members' logs. Entries still in flight are excluded. */
 export function findHighlightedEntries(
-  highlights: Highlights | null,
+  highlights: CaptionHighlights | null,
   { members }: Pick<World, 'members'>,
 ): readonly HighlightedEntry[] {
   if (highlights === null) return []
@@ -57,7 +57,7 @@ export function findHighlightedEntries(
     const has = [
       ...requested,
       ...written.map((write) => ({ member: name, index: write.index, term: write.term })),
-    ].filter(({ index, term }) => index <= last.index && termAtIndex(runs, index) === term)
+    ].filter(({ index, term }) => index <= last.index && termFromTermRanges(runs, index) === term)
     const ends = highlights.logEnds.includes(name) && last.index > 0 && !has.some((one) => isSame(one, last))
     return ends ? [...has, { member: name, index: last.index, term: last.term }] : has
   })
@@ -71,7 +71,7 @@ const ARRIVING_MICROS = 500
  * appends that are empty or carry only internal entries, votes for a finished election, and responses that change
  * nothing.
  */
-export function isRelevantToCaption(
+export function isFlightRelevantToCaption(
   flight: Flight,
   at: SimMicros,
   members: readonly Pick<MemberView, 'name' | 'status' | 'role' | 'commit'>[],
@@ -102,6 +102,6 @@ export function isRelevantToCaption(
   }
 }
 
-function isSame(a: LogPoint, b: LogPoint): boolean {
+function isSame(a: TermAndIndex, b: TermAndIndex): boolean {
   return a.index === b.index && a.term === b.term
 }

@@ -11,7 +11,7 @@ const BRACES = 66
  * Arranges up to three members in a row, or in a column if that makes them larger. A partition does not move them.
  * Returns null for more members, too little room, or partition sides that are not adjacent runs.
  */
-export function arrangeInLine(
+export function arrangeMembersInLine(
   count: number,
   groups: readonly (readonly number[])[],
   { width, height }: StageSize,

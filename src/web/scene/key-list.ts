@@ -1,7 +1,7 @@
 import type { MemberView } from '../../model/protocol/view/world.ts'
 import { boxPath, formatCoord, type Box } from './geometry.ts'
 import { shapeMark, textMark, type Mark, type TextMark } from './mark.ts'
-import type { Layer } from '../../model/protocol/view/layers.ts'
+import type { StageLayer } from '../../model/protocol/view/layers.ts'
 import { estimateTextWidth } from './text-width.ts'
 
 interface KeyListFrame extends Box {
@@ -26,15 +26,15 @@ const SAMPLE_KEY = 'bread'
 const LEADING = 1.16
 const EDGE = 0.11
 
-export interface KeyListInput {
+export interface KeyListDrawParams {
   readonly member: Pick<MemberView, 'name' | 'status' | 'list'>
   readonly k: number
-  readonly layers: readonly Layer[]
+  readonly layers: readonly StageLayer[]
   /** Keys written by the user, which are drawn in bold. */
   readonly userKeys: readonly string[]
 }
 
-function chooseFrame(layers: readonly Layer[], k: number): KeyListFrame {
+function chooseFrame(layers: readonly StageLayer[], k: number): KeyListFrame {
   const isNamed = layers.includes('name')
   const frame = layers.includes('value') ? (isNamed ? NAMED_PAIRS : PAIRS) : isNamed ? NAMED : ALONE
   const holds = estimateTextWidth(SAMPLE_KEY, FONT_SIZE.least / k, 440, true) <= frame.width * (1 - 2 * EDGE)
@@ -42,7 +42,7 @@ function chooseFrame(layers: readonly Layer[], k: number): KeyListFrame {
 }
 
 /** Draws a member's key list: the most recently written keys, below a count of the earlier ones. */
-export function keyListMarks({ member, k, layers, userKeys }: KeyListInput): readonly Mark[] {
+export function keyListMarks({ member, k, layers, userKeys }: KeyListDrawParams): readonly Mark[] {
   const id = `member:${member.name}:list`
   const { items, more } = member.list
   const frame = chooseFrame(layers, k)
@@ -95,13 +95,13 @@ export function keyListMarks({ member, k, layers, userKeys }: KeyListInput): rea
       const faint = unconfirmed && !layers.includes('value') ? { fill: 'i4' as const } : {}
       const word = { ...(userKeys.includes(key) ? bold : {}), ...faint }
       if (!layers.includes('value') || value === '')
-        return [row(`word:${key}`, truncateToWidth(key, room, size), at, word)]
+        return [row(`word:${key}`, truncateMonospaceToWidth(key, room, size), at, word)]
       // If key and value do not both fit, show only the value instead of truncating both.
       const fits = !isUnframed && estimateTextWidth(`${key} ${value}`, size, 440, true) <= room
       const place: Partial<TextMark> = fits
         ? { x: box.x + box.width * (1 - EDGE), anchor: 'end' }
         : { x: 0, anchor: 'middle' }
-      const valueMark = row(`value:${key}`, truncateToWidth(value, room, size), at, {
+      const valueMark = row(`value:${key}`, truncateMonospaceToWidth(value, room, size), at, {
         ...place,
         ...bold,
         ...faint,
@@ -112,7 +112,7 @@ export function keyListMarks({ member, k, layers, userKeys }: KeyListInput): rea
 }
 
 /** Truncates monospace text with an ellipsis to fit a width in pixels. */
-export function truncateToWidth(word: string, maxWidth: number, size: number): string {
+export function truncateMonospaceToWidth(word: string, maxWidth: number, size: number): string {
   if (estimateTextWidth(word, size, 440, true) <= maxWidth) return word
   const characters = Array.from(word)
   while (characters.length > 1 && estimateTextWidth(`${characters.join('')}…`, size, 440, true) > maxWidth)

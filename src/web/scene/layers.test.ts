@@ -1,27 +1,35 @@
 import { expect, test } from 'vitest'
 
-import { KEY_LIST_DETAIL, LAYERS, type Layer } from '../../model/protocol/view/layers.ts'
+import { BEGINNER_DETAIL_LEVEL, STAGE_LAYERS, type StageLayer } from '../../model/protocol/view/layers.ts'
 import type { MemberView, KeyListItem } from '../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Mark } from './mark.ts'
-import { planStage, buildStageScene } from './stage-scene.ts'
-import { aFlight, aMember, aStage, aWorld, FIXTURE_TIME } from '../../../tests/support/worlds.ts'
+import { planStageLayout, buildStageScene } from './stage-scene.ts'
+import {
+  createTestFlight,
+  createTestMemberView,
+  createTestStageScene,
+  createTestWorld,
+  FIXTURE_TIME,
+} from '../../../tests/support/worlds.ts'
 
 const word = (key: string, unconfirmed = false): KeyListItem => ({ key, value: '1', unconfirmed })
 const list = (items: readonly KeyListItem[], more = 0): Partial<MemberView> => ({ list: { items, more } })
 
 function five(over: Partial<MemberView> = {}): MemberView[] {
   return ['n1', 'n2', 'n3', 'n4', 'n5'].map((name) =>
-    aMember(name, { ...(name === 'n2' ? { role: 'leader', timer: null } : {}), ...over }),
+    createTestMemberView(name, { ...(name === 'n2' ? { role: 'leader', timer: null } : {}), ...over }),
   )
 }
 
 function drawn(
   members: readonly MemberView[],
-  layers: readonly Layer[],
+  layers: readonly StageLayer[],
   size = { width: 1440, height: 664 },
 ) {
-  return buildStageScene(aStage(aWorld(members), { size, detail: { layers, named: null } }))
+  return buildStageScene(
+    createTestStageScene(createTestWorld(members), { size, detail: { layers, named: null } }),
+  )
 }
 
 function textsOf(marks: readonly Mark[], id: string): readonly string[] {
@@ -29,17 +37,17 @@ function textsOf(marks: readonly Mark[], id: string): readonly string[] {
 }
 
 test('a first-time user sees only discs with key lists', () => {
-  const marks = drawn(five(list([word('milk'), word('eggs')])), KEY_LIST_DETAIL.layers)
+  const marks = drawn(five(list([word('milk'), word('eggs')])), BEGINNER_DETAIL_LEVEL.layers)
   expect(textsOf(marks, '')).toEqual(Array.from({ length: 5 }, () => ['milk', 'eggs']).flat())
 })
 
 test('adding a layer does not move the members', () => {
   const members = five(list([word('milk')]))
-  const places = LAYERS.slice(0, -1).map((_, i) => {
-    const { layout } = planStage(
-      aStage(aWorld(members), {
+  const places = STAGE_LAYERS.slice(0, -1).map((_, i) => {
+    const { layout } = planStageLayout(
+      createTestStageScene(createTestWorld(members), {
         size: { width: 1440, height: 664 },
-        detail: { layers: LAYERS.slice(0, i + 1), named: null },
+        detail: { layers: STAGE_LAYERS.slice(0, i + 1), named: null },
       }),
     )
     return [layout.k, ...layout.positions.values()]
@@ -64,8 +72,8 @@ test('at any stage size, the newest key is readable and no key leaves its disc',
   for (const layers of [['list'], ['list', 'name']] as const)
     for (let height = 150; height < 700; height += 25) {
       const size = { width: Math.max(320, height), height }
-      const { positions, k } = planStage(
-        aStage(aWorld(members), { size, detail: { layers, named: null } }),
+      const { positions, k } = planStageLayout(
+        createTestStageScene(createTestWorld(members), { size, detail: { layers, named: null } }),
       ).layout
       const marks = drawn(members, layers, size).filter(({ id }) => id.startsWith('member:n1:list:'))
       expect(textsOf(marks, '').at(-1), `${height} px`).toBe('bread')
@@ -83,16 +91,16 @@ test('a key that the member has not yet confirmed is dimmed', () => {
 
 test('an append is drawn as its key, and heartbeats are hidden until their layer is shown', () => {
   const flights = [
-    aFlight(1, { type: 'MsgApp', index: 19, entries: 1, entriesTerm: 4 }),
-    aFlight(2, { to: 'n3' }),
-    aFlight(3, { type: 'MsgAppResp', to: 'n4' }),
+    createTestFlight(1, { type: 'MsgApp', index: 19, entries: 1, entriesTerm: 4 }),
+    createTestFlight(2, { to: 'n3' }),
+    createTestFlight(3, { type: 'MsgAppResp', to: 'n4' }),
   ]
   const entryAt = (index: number, term: number) => ({
     ...{ index, term, kind: 'put' as const, key: 'bread', value: '1', subject: '', bytes: 9 },
   })
-  const seen = (layers: readonly Layer[]) => {
+  const seen = (layers: readonly StageLayer[]) => {
     const marks = buildStageScene(
-      aStage(aWorld(five()), { flights, entryAt, detail: { layers, named: null } }),
+      createTestStageScene(createTestWorld(five()), { flights, entryAt, detail: { layers, named: null } }),
     )
     return [...new Set(marks.map(({ id }) => /^message:\d/.exec(id)?.[0]).filter(Boolean))]
   }
@@ -117,9 +125,9 @@ test.each([
     },
     ...{ doneAt: FIXTURE_TIME, text: 'OK', value: null, revision: 4, responseCount: 0, outcome: null },
   }
-  const world = aWorld(five(), { clients: [{ name: USER_CLIENT, requests: [request] }] })
-  const stage = aStage(world, { size, detail: KEY_LIST_DETAIL })
-  const { cards, layout } = planStage(stage)
+  const world = createTestWorld(five(), { clients: [{ name: USER_CLIENT_NAME, requests: [request] }] })
+  const stage = createTestStageScene(world, { size, detail: BEGINNER_DETAIL_LEVEL })
+  const { cards, layout } = planStageLayout(stage)
   const [card] = cards
   for (const { x, y } of layout.positions.values()) {
     const { box } = card!

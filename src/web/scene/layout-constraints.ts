@@ -14,7 +14,7 @@ export interface StageSize {
   readonly hasNoCards?: boolean
 }
 
-export interface LayoutInput {
+export interface StageLayoutParams {
   readonly members: readonly Name[]
   readonly groups: readonly (readonly Name[])[] | null
   readonly size: StageSize
@@ -31,9 +31,9 @@ export interface MemberPlacement {
 }
 
 /** Radius in pixels, at scale 1, kept free around a member for its glyph, quorum notch and leader icon. */
-export const MEMBER_CLEARANCE = 90
+export const MEMBER_CLEARANCE_RADIUS = 90
 /** Distance in pixels from a member's center at which message tracks end, at scale 1. */
-export const TRACK_END_RADIUS = 84
+export const MESSAGE_TRACK_END_RADIUS = 84
 /** Stage width below which member labels do not fit beside their glyphs. */
 const NARROW_STAGE_WIDTH = 640
 /**
@@ -46,12 +46,16 @@ const LINK_LENGTH = { usual: 52, least: 34 }
  * Returns whether members at these positions and scale `k` stay clear of each other, the stage edges and the reserved
  * boxes.
  */
-export function membersFit(positions: readonly Point[], { size, reserved }: LayoutInput, k: number): boolean {
+export function membersFitOnStage(
+  positions: readonly Point[],
+  { size, reserved }: StageLayoutParams,
+  k: number,
+): boolean {
   const side = 80 * k
   return positions.every((p, i) => {
     if (p.x < side + 3 || p.x > size.width - side - 3) return false
     if (p.y < spaceAboveMember(k, size) - 1 || p.y > size.height - spaceBelowMember(k, size) + 1) return false
-    if (reserved.some((box) => circleOverlapDepth(box, p, MEMBER_CLEARANCE * k) > 0)) return false
+    if (reserved.some((box) => circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k) > 0)) return false
     return positions.every((q, j) => j <= i || Math.hypot(p.x - q.x, p.y - q.y) >= minMemberDistance(k, size))
   })
 }
@@ -62,7 +66,10 @@ export function minMemberDistance(
   { isSimplified, arrangement }: Pick<StageSize, 'isSimplified' | 'arrangement'> = {},
 ): number {
   if (isSimplified === true) return 148 * k + (arrangement === 'apart' ? 44 : 12)
-  return 2 * TRACK_END_RADIUS * k + Math.max(LINK_LENGTH.least * Math.min(1, k + 0.3), LINK_LENGTH.usual * k)
+  return (
+    2 * MESSAGE_TRACK_END_RADIUS * k +
+    Math.max(LINK_LENGTH.least * Math.min(1, k + 0.3), LINK_LENGTH.usual * k)
+  )
 }
 
 /** Returns the space in pixels needed above a member's center for the leader icon and selection brackets. */
@@ -94,7 +101,7 @@ export function countLinksThroughMembers(positions: readonly Point[], k: number)
 }
 
 /** Returns the top offsets to try for the member ring: zero, and just below any buttons floating at the top. */
-export function ringTopOffsets({ reserved, size }: LayoutInput): readonly number[] {
+export function memberRingTopOffsets({ reserved, size }: StageLayoutParams): readonly number[] {
   const under = reserved.filter((box) => box.y < size.height / 4).map((box) => box.y + box.height)
   return under.length === 0 ? [0] : [0, Math.max(...under)]
 }

@@ -1,18 +1,18 @@
 import type { Name } from '../../model/input/input.ts'
-import { arrangeInLine } from './inline-layout.ts'
+import { arrangeMembersInLine } from './inline-layout.ts'
 import type { Box, Line, Point } from './geometry.ts'
-import { arrangeTwoGroups, partitionInPlace } from './partition-layout.ts'
-import { arrangeInRing } from './ring-layout.ts'
+import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
+import { arrangeMembersInRing } from './ring-layout.ts'
 import {
-  membersFit,
-  ringTopOffsets,
+  membersFitOnStage,
+  memberRingTopOffsets,
   type MemberPlacement,
-  type LayoutInput,
+  type StageLayoutParams,
   type StageSize,
 } from './layout-constraints.ts'
-import { arrangeSpokes } from './spokes-layout.ts'
+import { layoutMultiWayPartition } from './spokes-layout.ts'
 
-/** Positions and scale of the members and partition lines on the stage. A pure function of `LayoutInput`. */
+/** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {
   readonly size: StageSize
   /** Scale of the member glyphs. At 1, a glyph has a radius of 74 px. */
@@ -58,14 +58,16 @@ function maxScale({ width, height, isSimplified, arrangement }: StageSize): numb
   )
 }
 
-export function sizeClassForScale(k: number): GlyphSizeClass {
+export function glyphSizeClassForScale(k: number): GlyphSizeClass {
   return k >= MIN_FULL_SCALE ? 'full' : k >= MIN_PLAIN_SCALE ? 'plain' : 'small'
 }
 
-export function layoutStage(input: LayoutInput): StageLayout {
+export function layoutStage(input: StageLayoutParams): StageLayout {
   const groups = groupsOf(input)
   const line =
-    input.size.arrangement === 'abreast' ? arrangeInLine(input.members.length, groups, input.size) : null
+    input.size.arrangement === 'abreast'
+      ? arrangeMembersInLine(input.members.length, groups, input.size)
+      : null
   if (line !== null) return toStageLayout(input, line, line.k)
   let k = groups.length === 1 ? maxScale(input.size) : layoutStage({ ...input, groups: null }).k
   const still = groups.length === 2 ? inPlace(input, groups, k) : null
@@ -79,7 +81,7 @@ export function layoutStage(input: LayoutInput): StageLayout {
   }
   k = foundAt
   const placement = found ?? {
-    positions: arrangeInRing(input.members.length, input, K_MIN),
+    positions: arrangeMembersInRing(input.members.length, input, K_MIN),
     partitionLines: [],
     crossed: 0,
   }
@@ -99,7 +101,7 @@ export function interpolateLayout(from: StageLayout, to: StageLayout, share: num
 }
 
 function toStageLayout(
-  { members, size, reserved }: LayoutInput,
+  { members, size, reserved }: StageLayoutParams,
   placement: MemberPlacement,
   k: number,
 ): StageLayout {
@@ -111,7 +113,7 @@ function toStageLayout(
     positions,
     partitionLines: placement.partitionLines,
     reserved,
-    sizeClass: sizeClassForScale(k),
+    sizeClass: glyphSizeClassForScale(k),
     minFontSize,
   }
 }
@@ -121,7 +123,7 @@ function toStageLayout(
  * class.
  */
 function inPlace(
-  input: LayoutInput,
+  input: StageLayoutParams,
   groups: readonly (readonly number[])[],
   from: number,
 ): StageLayout | null {
@@ -130,28 +132,28 @@ function inPlace(
   const classThreshold = [MIN_FULL_SCALE, MIN_PLAIN_SCALE].find((one) => from >= one && !isLesson) ?? K_MIN
   const minScale = Math.max(from * SHRINK_TO_STAY, classThreshold)
   for (let k = from; ; k = Math.max(minScale, k - K_STEP)) {
-    const placement = partitionInPlace(groups, input, k)
+    const placement = layoutPartitionInPlace(groups, input, k)
     if (placement !== null && (placement.crossed === 0 || isLesson)) return toStageLayout(input, placement, k)
     if (k <= minScale) return null
   }
 }
 
 function arrange(
-  input: LayoutInput,
+  input: StageLayoutParams,
   groups: readonly (readonly number[])[],
   k: number,
 ): MemberPlacement | null {
-  if (groups.length === 2) return arrangeTwoGroups(groups, input, k)
-  if (groups.length > 2) return arrangeSpokes(groups, input, k)
-  for (const lift of ringTopOffsets(input)) {
-    const positions = arrangeInRing(input.members.length, input, k, lift)
-    if (membersFit(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
+  if (groups.length === 2) return layoutTwoWayPartition(groups, input, k)
+  if (groups.length > 2) return layoutMultiWayPartition(groups, input, k)
+  for (const lift of memberRingTopOffsets(input)) {
+    const positions = arrangeMembersInRing(input.members.length, input, k, lift)
+    if (membersFitOnStage(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
   }
   return null
 }
 
 /** Returns the partition groups as indexes into `members`, or a single group if there is no partition. */
-function groupsOf({ members, groups }: LayoutInput): readonly (readonly number[])[] {
+function groupsOf({ members, groups }: StageLayoutParams): readonly (readonly number[])[] {
   const singleGroup = [members.map((_, i) => i)]
   if (groups === null) return singleGroup
   const known = groups.map((group) => group.map((name) => members.indexOf(name)).filter((i) => i >= 0))

@@ -3,10 +3,10 @@ import { droppedMessageIcon } from './flights.ts'
 import { delayBadgeMarks, messageGlyphMarks } from './message-glyphs.ts'
 import type { Mark } from './mark.ts'
 import { memberGlyphMarks } from './member-marks.ts'
-import { timerMarks } from './role-ring.ts'
-import type { SceneTexts } from './scene-texts.ts'
+import { electionTimerMarks } from './role-ring.ts'
+import type { StageTexts } from './scene-texts.ts'
 import { EMPTY_ENTRY_LOOKUP } from './entry-lookup.ts'
-import { LAYERS } from '../../model/protocol/view/layers.ts'
+import { STAGE_LAYERS } from '../../model/protocol/view/layers.ts'
 
 /**
  * Legend entry for one member state. It is drawn by the same code and from the same kind of data as the stage, so the
@@ -50,7 +50,7 @@ const ELECTION = 1_000_000
 /** Half the size in pixels of a member glyph at scale 1, including its leader icon and quorum notch. */
 export const MEMBER_GLYPH_EXTENT = 92
 
-export function memberLegendEntries(texts: SceneTexts): readonly MemberLegendEntry[] {
+export function memberLegendEntries(texts: StageTexts): readonly MemberLegendEntry[] {
   return ROLES.map((role) => {
     const member = sampleMember(role)
     const glyph = {
@@ -59,12 +59,12 @@ export function memberLegendEntries(texts: SceneTexts): readonly MemberLegendEnt
       layout: { k: 0.6, sizeClass: 'plain' as const, minFontSize: 11.5 },
       texts,
       isHighRate: false,
-      layers: LAYERS,
+      layers: STAGE_LAYERS,
       userKeys: [],
       entryAt: EMPTY_ENTRY_LOOKUP,
       badge: null,
     }
-    const moving = role === 'removed' ? [] : timerMarks(member, 0, ELECTION)
+    const moving = role === 'removed' ? [] : electionTimerMarks(member, 0, ELECTION)
     return { role, marks: [...memberGlyphMarks(glyph), ...moving] }
   })
 }

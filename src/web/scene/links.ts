@@ -1,33 +1,37 @@
-import { isLinkOpen } from '../../model/protocol/view/reachability.ts'
-import type { LinksView } from '../../model/protocol/view/world.ts'
+import { isNetworkLinkUp } from '../../model/protocol/view/reachability.ts'
+import type { NetworkLinksView } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import { linePath, type Line, type Point } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { shapeMark, type Mark } from './mark.ts'
-import { TRACK_END_RADIUS } from './layout-constraints.ts'
+import { MESSAGE_TRACK_END_RADIUS } from './layout-constraints.ts'
 
 /** The line drawn between two members. There is one per pair. */
-export interface StageLink {
+export interface StageLinkLine {
   readonly a: Name
   readonly b: Name
   readonly line: Line
 }
 
-export function buildStageLinks(layout: StageLayout): readonly StageLink[] {
+export function buildStageLinks(layout: StageLayout): readonly StageLinkLine[] {
   const names = [...layout.positions.keys()]
   return names.flatMap((a, i) =>
     names.slice(i + 1).flatMap((b) => {
-      const line = between(layout.positions.get(a), layout.positions.get(b), TRACK_END_RADIUS * layout.k)
+      const line = between(
+        layout.positions.get(a),
+        layout.positions.get(b),
+        MESSAGE_TRACK_END_RADIUS * layout.k,
+      )
       return line === null ? [] : [{ a, b, line }]
     }),
   )
 }
 
-export function linkMarks(link: StageLink, links: LinksView): readonly Mark[] {
+export function networkLinkMarks(link: StageLinkLine, links: NetworkLinksView): readonly Mark[] {
   const { a, b, line } = link
   const id = `link:${a}:${b}`
-  const there = isLinkOpen(links, a, b)
-  const back = isLinkOpen(links, b, a)
+  const there = isNetworkLinkUp(links, a, b)
+  const back = isNetworkLinkUp(links, b, a)
   const hair = shapeMark(id, linePath(line), {
     z: 5,
     stroke: there && back ? 'l2' : 'l3',
@@ -41,7 +45,7 @@ export function linkMarks(link: StageLink, links: LinksView): readonly Mark[] {
   ]
 }
 
-function isCut(links: LinksView, from: Name, to: Name): boolean {
+function isCut(links: NetworkLinksView, from: Name, to: Name): boolean {
   return links.cuts.some((cut) => cut.from === from && cut.to === to)
 }
 

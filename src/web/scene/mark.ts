@@ -1,4 +1,4 @@
-import type { Layer } from '../../model/protocol/view/layers.ts'
+import type { StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
 export type ColorToken =
@@ -29,7 +29,7 @@ interface MarkBase {
   /** Identifier that is unique within the scene. */
   readonly id: string
   readonly layer: 'still' | 'moving'
-  /** Paint order, lowest first. Marks at `OVERLAY_Z` or higher are painted above the canvas. */
+  /** Paint order, lowest first. Marks at `OVERLAY_Z_INDEX` or higher are painted above the canvas. */
   readonly z: number
   readonly x: number
   readonly y: number
@@ -68,7 +68,7 @@ export interface TextMark extends MarkBase {
 }
 
 /** Lowest `z` of the marks that are painted above the moving layer. */
-export const OVERLAY_Z = 50
+export const OVERLAY_Z_INDEX = 50
 
 type Common = Partial<Omit<MarkBase, 'id'>>
 
@@ -136,7 +136,7 @@ export function termLineColor(term: number): ColorToken {
 }
 
 /** Returns a term's line color if the `term` layer is shown, or else the neutral text color. */
-export function termColorIfShown(layers: readonly Layer[], term: number): ColorToken {
+export function termColorIfShown(layers: readonly StageLayer[], term: number): ColorToken {
   return layers.includes('term') ? termLineColor(term) : 'i1'
 }
 

@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest'
 
-import { glyphBodyMarks, commitNeedleAngle, logSlotAngle, termAtIndex } from './member-glyph.ts'
+import {
+  memberGlyphBodyMarks,
+  commitNeedleAngle,
+  logRingSlotStartAngle,
+  termFromTermRanges,
+} from './member-glyph.ts'
 import type { Mark } from './mark.ts'
-import { layoutVoteSectors, roleRingMarks, timerMarks } from './role-ring.ts'
-import { aMember, FIXTURE_TIME, FIXTURE_SCENE_TEXTS } from '../../../tests/support/worlds.ts'
+import { layoutVoteSectors, roleRingMarks, electionTimerMarks } from './role-ring.ts'
+import { createTestMemberView, FIXTURE_TIME, FIXTURE_SCENE_TEXTS } from '../../../tests/support/worlds.ts'
 
-const marksOf = (over: Parameters<typeof aMember>[1], hi: number): readonly Mark[] =>
-  glyphBodyMarks({
-    member: aMember('n1', over),
+const marksOf = (over: Parameters<typeof createTestMemberView>[1], hi: number): readonly Mark[] =>
+  memberGlyphBodyMarks({
+    member: createTestMemberView('n1', over),
     hi,
     k: 1,
     sizeClass: 'full',
@@ -19,11 +24,11 @@ const entries = (marks: readonly Mark[]): string[] =>
   marks.map((mark) => mark.id).filter((id) => /:entry:\d+$/.test(id))
 
 test('a log index maps to a fixed angle: twelve slots, starting at 12 o’clock', () => {
-  expect([1, 2, 12, 13, 24].map(logSlotAngle)).toEqual([0, 30, 330, 0, 330])
+  expect([1, 2, 12, 13, 24].map(logRingSlotStartAngle)).toEqual([0, 30, 330, 0, 330])
 })
 
 test('the same index is drawn at the same position on every member', () => {
-  const path = (over: Parameters<typeof aMember>[1]): string | undefined =>
+  const path = (over: Parameters<typeof createTestMemberView>[1]): string | undefined =>
     marksOf(over, 19).flatMap((mark) =>
       mark.id === 'member:n1:entry:17' && mark.kind === 'shape' ? [mark.d] : [],
     )[0]
@@ -35,7 +40,9 @@ test('the window shows the last eleven entries of the longest log and leaves one
   const shown = entries(marksOf({}, 19))
   expect(shown).toHaveLength(11)
   expect(shown[0]).toBe('member:n1:entry:9')
-  expect(shown.map((id) => logSlotAngle(Number(id.split(':')[3])))).not.toContain(logSlotAngle(20))
+  expect(shown.map((id) => logRingSlotStartAngle(Number(id.split(':')[3])))).not.toContain(
+    logRingSlotStartAngle(20),
+  )
 })
 
 test('a member whose log ends before the window shows an empty band and its lag', () => {
@@ -56,15 +63,17 @@ test('committed entries are filled, durable ones outlined and buffered ones hatc
 })
 
 test('the needle points at the end of the commit index’s slot and is hidden outside the window', () => {
-  expect(commitNeedleAngle(19, 19)).toBe(logSlotAngle(19) + 30)
-  expect(commitNeedleAngle(9, 19)).toBe(logSlotAngle(9) + 30)
+  expect(commitNeedleAngle(19, 19)).toBe(logRingSlotStartAngle(19) + 30)
+  expect(commitNeedleAngle(9, 19)).toBe(logRingSlotStartAngle(9) + 30)
   expect(commitNeedleAngle(8, 19)).toBeNull()
   expect(commitNeedleAngle(0, 5)).toBeNull()
 })
 
 test('an entry’s term is looked up from the log’s term ranges', () => {
-  const runs = aMember('n1').runs
-  expect([0, 1, 10, 11, 14, 15, 99].map((index) => termAtIndex(runs, index))).toEqual([0, 1, 1, 2, 2, 3, 3])
+  const runs = createTestMemberView('n1').runs
+  expect([0, 1, 10, 11, 14, 15, 99].map((index) => termFromTermRanges(runs, index))).toEqual([
+    0, 1, 1, 2, 2, 3, 3,
+  ])
 })
 
 test('granted votes fill clockwise and rejected votes counterclockwise from 12 o’clock', () => {
@@ -87,15 +96,17 @@ test('granted votes fill clockwise and rejected votes counterclockwise from 12 o
 })
 
 test('a full circle of the election timer is two election timeouts', () => {
-  const member = aMember('n1', { timer: { startedAt: FIXTURE_TIME, firesAt: FIXTURE_TIME + 1_000_000 } })
-  const bead = timerMarks(member, FIXTURE_TIME, 1_000_000).find((mark) => mark.id.endsWith(':bead'))
+  const member = createTestMemberView('n1', {
+    timer: { startedAt: FIXTURE_TIME, firesAt: FIXTURE_TIME + 1_000_000 },
+  })
+  const bead = electionTimerMarks(member, FIXTURE_TIME, 1_000_000).find((mark) => mark.id.endsWith(':bead'))
   expect(bead?.x).toBeCloseTo(0)
   expect(bead?.y).toBeCloseTo(65)
 })
 
 test('at a high write rate, the log band is a solid ring labeled with the last index', () => {
-  const member = aMember('n1', { last: { term: 4, index: 4711 } })
-  const ids = glyphBodyMarks({
+  const member = createTestMemberView('n1', { last: { term: 4, index: 4711 } })
+  const ids = memberGlyphBodyMarks({
     member,
     hi: 4711,
     k: 1,
@@ -110,8 +121,8 @@ test('at a high write rate, the log band is a solid ring labeled with the last i
 })
 
 test('a member’s lag is never drawn smaller than 11 px', () => {
-  const member = aMember('n1', { last: { term: 4, index: 2 } })
-  const marks = glyphBodyMarks({
+  const member = createTestMemberView('n1', { last: { term: 4, index: 2 } })
+  const marks = memberGlyphBodyMarks({
     member,
     hi: 90,
     k: 0.4,
@@ -133,7 +144,7 @@ test('a member that was added but never started is dashed and lacks the cross of
 })
 
 test('a joint configuration shows two vote rings, incoming voters outside, each with its own quorum notch', () => {
-  const candidate = aMember('n1', {
+  const candidate = createTestMemberView('n1', {
     role: 'candidate',
     ballots: {
       pre: false,

@@ -1,16 +1,16 @@
-import type { MemberView, TermRange } from '../../model/protocol/view/world.ts'
-import { circlePath, sectorHatchPath, sectorPath, spokePath } from './geometry.ts'
+import type { MemberView, SameTermEntryRange } from '../../model/protocol/view/world.ts'
+import { circlePath, sectorHatchPath, sectorPath, radialLinePath } from './geometry.ts'
 import type { GlyphSizeClass } from './layout.ts'
 import { termColorIfShown, termFillColor, termLineColor, shapeMark, textMark, type Mark } from './mark.ts'
-import type { SceneTexts } from './scene-texts.ts'
-import { isFullDetail, LAYERS, type Layer } from '../../model/protocol/view/layers.ts'
+import type { StageTexts } from './scene-texts.ts'
+import { isFullDetail, STAGE_LAYERS, type StageLayer } from '../../model/protocol/view/layers.ts'
 
 /**
  * Number of slots in a member's circular log band. One is always left empty, so the band shows the last eleven entries.
  */
-export const LOG_SLOTS = 12
-export const LOG_SLOT_DEGREES = 360 / LOG_SLOTS
-const WINDOW = LOG_SLOTS - 1
+export const LOG_RING_SLOT_COUNT = 12
+export const LOG_RING_SLOT_DEGREES = 360 / LOG_RING_SLOT_COUNT
+const WINDOW = LOG_RING_SLOT_COUNT - 1
 /** Number of entries that a small member glyph shows. */
 const SMALL_WINDOW = 3
 /** Minimum scales at which 11 px text fits: for a number on the log band, and for the term below the name. */
@@ -20,16 +20,19 @@ const K_TERM = 0.34
 /**
  * Returns the angle in degrees at which a log index's slot starts. It is the same on every member and never changes.
  */
-export function logSlotAngle(index: number): number {
-  return ((((index - 1) % LOG_SLOTS) + LOG_SLOTS) % LOG_SLOTS) * LOG_SLOT_DEGREES
+export function logRingSlotStartAngle(index: number): number {
+  return (
+    ((((index - 1) % LOG_RING_SLOT_COUNT) + LOG_RING_SLOT_COUNT) % LOG_RING_SLOT_COUNT) *
+    LOG_RING_SLOT_DEGREES
+  )
 }
 
 /** Returns the angle in degrees of the middle of a log index's slot. */
-export function logSlotMidAngle(index: number): number {
-  return logSlotAngle(index) + LOG_SLOT_DEGREES / 2
+export function logRingSlotMidAngle(index: number): number {
+  return logRingSlotStartAngle(index) + LOG_RING_SLOT_DEGREES / 2
 }
 
-export interface GlyphBodyInput {
+export interface GlyphBodyDrawParams {
   readonly member: MemberView
   /** Highest last index among running members. The band shows the indexes in (hi − 11, hi]. */
   readonly hi: number
@@ -40,15 +43,18 @@ export interface GlyphBodyInput {
    * Whether entries arrive too fast to show individually. The band is then a solid ring labeled with the last index.
    */
   readonly isHighRate: boolean
-  readonly texts: SceneTexts
-  readonly layers?: readonly Layer[]
+  readonly texts: StageTexts
+  readonly layers?: readonly StageLayer[]
 }
 
 /**
  * Draws a member's disc, log band and core, centered on the origin at scale 1. `role-ring.ts` draws the ring around
  * them.
  */
-export function glyphBodyMarks({ layers = LAYERS, ...rest }: GlyphBodyInput): readonly Mark[] {
+export function memberGlyphBodyMarks({
+  layers = STAGE_LAYERS,
+  ...rest
+}: GlyphBodyDrawParams): readonly Mark[] {
   const { member } = rest
   const input = { ...rest, layers }
   const id = `member:${member.name}`
@@ -62,14 +68,14 @@ export function glyphBodyMarks({ layers = LAYERS, ...rest }: GlyphBodyInput): re
       : layers.includes('name')
         ? [nameMark(input, id)]
         : []),
-    ...(crossed ? [isFull ? crossMark(id, coreRadius(input.sizeClass)) : crashedDiscMark(id)] : []),
+    ...(crossed ? [isFull ? crossMark(id, coreRadius(input.sizeClass)) : crashedMemberMark(id)] : []),
     ...(crossed && !isFull && layers.includes('name') ? [downMark(input, id)] : []),
   ]
 }
 
 interface Disc {
   readonly member: Pick<MemberView, 'status'>
-  readonly layers: readonly Layer[]
+  readonly layers: readonly StageLayer[]
 }
 
 /** Draws a member's background disc: strongly outlined in the simplified view, subdued at full detail. */
@@ -84,14 +90,14 @@ export function memberDiscMark(input: Disc, id: string): Mark {
 }
 
 /** Draws a member's name above its key list, or centered if there is no list. */
-function nameMark({ member, layers }: Required<GlyphBodyInput>, id: string): Mark {
+function nameMark({ member, layers }: Required<GlyphBodyDrawParams>, id: string): Mark {
   const fill = member.status === 'down' ? 'i3' : 'i1'
   const place = layers.includes('list') ? { y: -30, size: 18.5 } : { y: 9, size: 26 }
   return textMark(`${id}:name`, member.name, { ...place, weight: 700, fill, z: 27 })
 }
 
 /** Draws the "down" label on a crashed member's disc. */
-function downMark({ k, texts }: GlyphBodyInput, id: string): Mark {
+function downMark({ k, texts }: GlyphBodyDrawParams, id: string): Mark {
   const size = Math.max(13, 12 / k)
   return textMark(`${id}:down`, texts.down, { y: 58 + size * 0.3, size, weight: 680, halo: 'bg0', z: 28 })
 }
@@ -104,15 +110,19 @@ export interface RadialBand {
   readonly outer: number
 }
 
-export const LOG_BAND: RadialBand = { inner: 41, outer: 55 }
+export const LOG_RING_RADII: RadialBand = { inner: 41, outer: 55 }
 
-function bandMarks(input: GlyphBodyInput, id: string): readonly Mark[] {
+function bandMarks(input: GlyphBodyDrawParams, id: string): readonly Mark[] {
   const { member, hi, sizeClass } = input
-  const band: RadialBand = sizeClass === 'small' ? { inner: 48, outer: 58 } : LOG_BAND
+  const band: RadialBand = sizeClass === 'small' ? { inner: 48, outer: 58 } : LOG_RING_RADII
   const from = Math.max(1, hi - (sizeClass === 'small' ? SMALL_WINDOW : WINDOW) + 1)
   const marks: Mark[] = [
     shapeMark(`${id}:band`, ringPath(band), { z: 21, fill: 'l1' }),
-    shapeMark(`${id}:origin`, spokePath(band.inner, band.outer + 3, 0), { z: 22, stroke: 'l3', width: 1.5 }),
+    shapeMark(`${id}:origin`, radialLinePath(band.inner, band.outer + 3, 0), {
+      z: 22,
+      stroke: 'l3',
+      width: 1.5,
+    }),
   ]
   if (input.isHighRate) return [...marks, ...highRateBandMarks(input, band, id)]
   const dropped = snapshotArc(member, hi, from)
@@ -132,7 +142,7 @@ function bandMarks(input: GlyphBodyInput, id: string): readonly Mark[] {
   if (needle !== null && member.status !== 'down') {
     const reach = member.role === 'candidate' || member.role === 'pre-candidate' ? 0 : 4
     marks.push(
-      shapeMark(`${id}:needle`, spokePath(band.inner - 2, band.outer + reach, needle), {
+      shapeMark(`${id}:needle`, radialLinePath(band.inner - 2, band.outer + reach, needle), {
         z: 26,
         stroke: 'i1',
         width: 3,
@@ -153,7 +163,10 @@ export function snapshotArc(
 ): { readonly from: number; readonly to: number } | null {
   const slots = Math.min(hi + 1, firstIndex) - oldest
   return slots > 0
-    ? { from: logSlotAngle(oldest), to: logSlotAngle(oldest) + slots * LOG_SLOT_DEGREES }
+    ? {
+        from: logRingSlotStartAngle(oldest),
+        to: logRingSlotStartAngle(oldest) + slots * LOG_RING_SLOT_DEGREES,
+      }
     : null
 }
 
@@ -162,7 +175,7 @@ export function snapshotArc(
  * playback.
  */
 function highRateBandMarks(
-  { member, k }: GlyphBodyInput,
+  { member, k }: GlyphBodyDrawParams,
   { inner, outer }: RadialBand,
   id: string,
 ): readonly Mark[] {
@@ -187,14 +200,19 @@ function bandText(id: string, label: string, k: number): Mark {
  * window.
  */
 export function commitNeedleAngle(commit: number, hi: number): number | null {
-  return commit > hi - WINDOW && commit > 0 && commit <= hi ? logSlotAngle(commit) + LOG_SLOT_DEGREES : null
+  return commit > hi - WINDOW && commit > 0 && commit <= hi
+    ? logRingSlotStartAngle(commit) + LOG_RING_SLOT_DEGREES
+    : null
 }
 
 /** Draws one log entry: filled if committed, outlined if durable, hatched if only buffered. */
 function entryMarks(member: MemberView, index: number, band: RadialBand, id: string): readonly Mark[] {
-  const [from, to] = [logSlotAngle(index) + 1.6, logSlotAngle(index) + LOG_SLOT_DEGREES - 1.6]
+  const [from, to] = [
+    logRingSlotStartAngle(index) + 1.6,
+    logRingSlotStartAngle(index) + LOG_RING_SLOT_DEGREES - 1.6,
+  ]
   const [inner, outer] = [band.inner + 1.5, band.outer - 1.5]
-  const hue = termLineColor(termAtIndex(member.runs, index))
+  const hue = termLineColor(termFromTermRanges(member.runs, index))
   const name = `${id}:entry:${index}`
   const path = sectorPath(inner, outer, from, to)
   if (index <= member.commit) return [shapeMark(name, path, { z: 23, fill: hue })]
@@ -208,7 +226,7 @@ function entryMarks(member: MemberView, index: number, band: RadialBand, id: str
   ]
 }
 
-function coreMarks(input: Required<GlyphBodyInput>, id: string): readonly Mark[] {
+function coreMarks(input: Required<GlyphBodyDrawParams>, id: string): readonly Mark[] {
   const { member, k, sizeClass, minFontSize, texts, layers } = input
   const hue = termColorIfShown(layers, member.term)
   const hasTerm = layers.includes('term')
@@ -260,7 +278,7 @@ function coreRadius(sizeClass: GlyphSizeClass): number {
 
 /** Marks a crashed member with four corner strokes, which leave its name and term legible. */
 function crossMark(id: string, r: number): Mark {
-  const d = [45, 135, 225, 315].map((angle) => spokePath(r - 7.5, r, angle)).join('')
+  const d = [45, 135, 225, 315].map((angle) => radialLinePath(r - 7.5, r, angle)).join('')
   return shapeMark(`${id}:cross`, d, { z: 25, stroke: 'i3', width: 2.5 })
 }
 
@@ -268,9 +286,9 @@ function crossMark(id: string, r: number): Mark {
  * Marks a crashed member in the simplified view with four strokes across the disc's edge, which leave its key list
  * legible.
  */
-export function crashedDiscMark(id: string): Mark {
+export function crashedMemberMark(id: string): Mark {
   const d = [45, 135, 225, 315]
-    .map((angle) => spokePath(DISC_RADIUS - 5.2, DISC_RADIUS + 5.2, angle))
+    .map((angle) => radialLinePath(DISC_RADIUS - 5.2, DISC_RADIUS + 5.2, angle))
     .join('')
   return shapeMark(`${id}:cross`, d, { z: 25, stroke: 'i3', width: 2.4 })
 }
@@ -278,7 +296,7 @@ export function crashedDiscMark(id: string): Mark {
 /**
  * Returns the term of the entry at `index`, given the log's term ranges, or 0 if the index precedes the first range.
  */
-export function termAtIndex(runs: readonly TermRange[], index: number): number {
+export function termFromTermRanges(runs: readonly SameTermEntryRange[], index: number): number {
   let term = 0
   for (const run of runs) {
     if (run.index > index) break

@@ -12,7 +12,7 @@ import {
   type Point,
 } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import { OVERLAY_Z, textMark, type Mark } from './mark.ts'
+import { OVERLAY_Z_INDEX, textMark, type Mark } from './mark.ts'
 import { estimateTextWidth } from './text-width.ts'
 import { messageGlyphScale } from './tracks.ts'
 
@@ -108,7 +108,7 @@ export function memberLabelMarks(label: MemberLabel): readonly Mark[] {
   const { content, box, anchor } = label
   const id = `plate:${content.member}`
   const x = anchor === 'start' ? box.x : anchor === 'end' ? box.x + box.width : box.x + box.width / 2
-  const common = { x, anchor, halo: 'bg0', z: OVERLAY_Z + 4 } as const
+  const common = { x, anchor, halo: 'bg0', z: OVERLAY_Z_INDEX + 4 } as const
   return [
     textMark(`${id}:role`, content.role, {
       ...common,

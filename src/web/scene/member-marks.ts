@@ -1,24 +1,24 @@
 import type { MemberView, World } from '../../model/protocol/view/world.ts'
-import { glyphBodyMarks } from './member-glyph.ts'
+import { memberGlyphBodyMarks } from './member-glyph.ts'
 import type { StageLayout } from './layout.ts'
 import type { Mark } from './mark.ts'
 import { releaseBadgeMarks, type ReleaseBadge } from './release-badge.ts'
-import { removedRingMarks, roleRingMarks } from './role-ring.ts'
-import type { SceneTexts } from './scene-texts.ts'
+import { removedMemberRingMarks, roleRingMarks } from './role-ring.ts'
+import type { StageTexts } from './scene-texts.ts'
 import { keyListMarks } from './key-list.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import { isFullDetail, type Layer } from '../../model/protocol/view/layers.ts'
-import { writeRingMarks } from './write-ring.ts'
+import { isFullDetail, type StageLayer } from '../../model/protocol/view/layers.ts'
+import { simpleLogRingMarks } from './write-ring.ts'
 
-export interface MemberGlyphInput {
+export interface MemberGlyphDrawParams {
   readonly member: MemberView
   /** Highest last index among running members. */
   readonly hi: number
   readonly layout: Pick<StageLayout, 'k' | 'sizeClass' | 'minFontSize'>
-  readonly texts: SceneTexts
+  readonly texts: StageTexts
   readonly isHighRate: boolean
   readonly badge: ReleaseBadge | null
-  readonly layers: readonly Layer[]
+  readonly layers: readonly StageLayer[]
   /** Keys written by the user. */
   readonly userKeys: readonly string[]
   readonly entryAt: EntryLookup
@@ -28,13 +28,13 @@ export interface MemberGlyphInput {
  * Draws a complete member glyph, centered on the origin at scale 1. Depends only on the member's view, the log window
  * and the size.
  */
-export function memberGlyphMarks(input: MemberGlyphInput): readonly Mark[] {
+export function memberGlyphMarks(input: MemberGlyphDrawParams): readonly Mark[] {
   const { member, hi, layout, texts, isHighRate, badge, layers } = input
   const { k, sizeClass, minFontSize } = layout
   const removed = isRemovedMember(member)
   const marks = [
-    ...glyphBodyMarks({ member, hi, k, sizeClass, minFontSize, isHighRate, texts, layers }),
-    ...(removed ? removedRingMarks(member) : roleRingMarks(member, k, sizeClass, layers)),
+    ...memberGlyphBodyMarks({ member, hi, k, sizeClass, minFontSize, isHighRate, texts, layers }),
+    ...(removed ? removedMemberRingMarks(member) : roleRingMarks(member, k, sizeClass, layers)),
     ...listMarks(input),
     ...(badge === null ? [] : releaseBadgeMarks(member.name, badge, minFontSize / k)),
   ]
@@ -46,9 +46,9 @@ export function memberGlyphMarks(input: MemberGlyphInput): readonly Mark[] {
  * Draws a member's data in the simplified view, as a key list or a ring of writes. Empty at full detail, which has the
  * log band.
  */
-function listMarks({ member, layout, layers, userKeys, entryAt }: MemberGlyphInput): readonly Mark[] {
+function listMarks({ member, layout, layers, userKeys, entryAt }: MemberGlyphDrawParams): readonly Mark[] {
   if (isFullDetail({ layers })) return []
-  if (layers.includes('log')) return writeRingMarks(member, layers, entryAt)
+  if (layers.includes('log')) return simpleLogRingMarks(member, layers, entryAt)
   return layers.includes('list') ? keyListMarks({ member, k: layout.k, layers, userKeys }) : []
 }
 

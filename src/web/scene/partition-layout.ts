@@ -2,14 +2,14 @@ import { circleOverlapDepth, type Line, type Point } from './geometry.ts'
 import {
   minMemberDistance,
   spaceBelowMember,
-  MEMBER_CLEARANCE,
+  MEMBER_CLEARANCE_RADIUS,
   countLinksThroughMembers,
-  membersFit,
+  membersFitOnStage,
   spaceAboveMember,
   type MemberPlacement,
-  type LayoutInput,
+  type StageLayoutParams,
 } from './layout-constraints.ts'
-import { arrangeInRing } from './ring-layout.ts'
+import { arrangeMembersInRing } from './ring-layout.ts'
 
 interface Candidate extends MemberPlacement {
   /** Total distance in pixels that the members move from their unpartitioned positions. */
@@ -20,13 +20,13 @@ interface Candidate extends MemberPlacement {
  * Puts a partition line between two groups without reordering the ring. Returns null if the groups are not contiguous
  * or do not fit at this scale.
  */
-export function partitionInPlace(
+export function layoutPartitionInPlace(
   groups: readonly (readonly number[])[],
-  input: LayoutInput,
+  input: StageLayoutParams,
   k: number,
 ): MemberPlacement | null {
   const [a = [], b = []] = groups
-  const home = arrangeInRing(input.members.length, input, k)
+  const home = arrangeMembersInRing(input.members.length, input, k)
   const seams = home.filter((_, i) => a.includes(i) !== a.includes((i + 1) % home.length)).length
   return seams === 2 ? relax(home, a, b, input, k, 300) : null
 }
@@ -35,13 +35,13 @@ export function partitionInPlace(
  * Reorders the ring so that two groups are contiguous, with a straight partition line between them. Picks the rotation
  * with the fewest crossed members and the least movement. Returns null if none fits at this scale.
  */
-export function arrangeTwoGroups(
+export function layoutTwoWayPartition(
   groups: readonly (readonly number[])[],
-  input: LayoutInput,
+  input: StageLayoutParams,
   k: number,
 ): MemberPlacement | null {
   const [a = [], b = []] = groups
-  const home = arrangeInRing(input.members.length, input, k)
+  const home = arrangeMembersInRing(input.members.length, input, k)
   let best: Candidate | null = null
   for (let start = 0; start < home.length; start++) {
     const placement = relax(assignPositions(a, b, home, start), a, b, input, k)
@@ -93,13 +93,13 @@ function relax(
   from: readonly Point[],
   a: readonly number[],
   b: readonly number[],
-  input: LayoutInput,
+  input: StageLayoutParams,
   k: number,
   rounds = 90,
 ): MemberPlacement | null {
   const positions = from.map((p) => ({ ...p }))
   const u = normal(from, a, b)
-  const clear = MEMBER_CLEARANCE * k + 12
+  const clear = MEMBER_CLEARANCE_RADIUS * k + 12
   const along = (i: number): number => (positions[i]?.x ?? 0) * u.x + (positions[i]?.y ?? 0) * u.y
   for (let round = 0; round < rounds; round++) {
     const low = Math.min(...a.map(along))
@@ -125,7 +125,7 @@ function relax(
   }
   const low = Math.min(...a.map(along))
   const high = Math.max(...b.map(along))
-  if (high - low > -2 * clear + 3 || !membersFit(positions, input, k)) return null
+  if (high - low > -2 * clear + 3 || !membersFitOnStage(positions, input, k)) return null
   return {
     positions,
     partitionLines: [partitionLineAt(u, (low + high) / 2, input.size)],
@@ -134,7 +134,7 @@ function relax(
 }
 
 /** Pushes overlapping pairs of members apart once. Returns the largest displacement. */
-function spread(positions: { x: number; y: number }[], { size }: LayoutInput, k: number): number {
+function spread(positions: { x: number; y: number }[], { size }: StageLayoutParams, k: number): number {
   const wanted = minMemberDistance(k, size) + 1
   let pushed = 0
   positions.forEach((p, i) => {
@@ -154,13 +154,17 @@ function spread(positions: { x: number; y: number }[], { size }: LayoutInput, k:
 }
 
 /** Moves members inside the stage and off the reserved boxes. Returns the largest displacement. */
-function confine(positions: { x: number; y: number }[], { size, reserved }: LayoutInput, k: number): number {
+function confine(
+  positions: { x: number; y: number }[],
+  { size, reserved }: StageLayoutParams,
+  k: number,
+): number {
   const side = 80 * k + 4
   let pushed = 0
   for (const p of positions) {
     const before = { ...p }
     for (const box of reserved) {
-      const depth = circleOverlapDepth(box, p, MEMBER_CLEARANCE * k + 1)
+      const depth = circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k + 1)
       if (depth > 0) p.y += depth
     }
     p.x = Math.min(Math.max(p.x, side), size.width - side)
@@ -182,7 +186,7 @@ function normal(positions: readonly Point[], a: readonly number[], b: readonly n
 }
 
 /** Returns the edge-to-edge line of points whose projection onto `u` equals `at`. */
-function partitionLineAt(u: Point, at: number, size: LayoutInput['size']): Line {
+function partitionLineAt(u: Point, at: number, size: StageLayoutParams['size']): Line {
   const ends: Point[] = []
   for (const x of [0, size.width]) {
     const y = (at - u.x * x) / u.y

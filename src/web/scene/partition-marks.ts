@@ -67,7 +67,7 @@ function halfPath(line: Line, inside: Point, size: StageLayout['size']): string 
 }
 
 /** Placement of the partition label. `box` is its selection and click target, and `covers` bounds all of its text. */
-export interface PartitionLabel {
+export interface PartitionLabelPlacement {
   readonly at: Point
   readonly rotate: number
   readonly box: Box
@@ -79,7 +79,7 @@ export function placePartitionLabel(
   label: string,
   layout: StageLayout,
   taken: readonly Box[],
-): PartitionLabel | null {
+): PartitionLabelPlacement | null {
   const width = estimateTextWidth(label, 14, 560)
   for (const line of layout.partitionLines) {
     const d = Math.hypot(line.x2 - line.x1, line.y2 - line.y1)

@@ -14,7 +14,7 @@ import {
   type Point,
 } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import { OVERLAY_Z, shapeMark, textMark, type Mark } from './mark.ts'
+import { OVERLAY_Z_INDEX, shapeMark, textMark, type Mark } from './mark.ts'
 import { estimateTextWidth } from './text-width.ts'
 
 /**
@@ -33,7 +33,7 @@ export interface LabelAnchor {
  * Constraints for placing a label. It must not cover a member or a `taken` box, and avoids the message routes in
  * `lines` if possible.
  */
-export interface LabelSpace {
+export interface LabelPlacementConstraints {
   readonly layout: StageLayout
   readonly taken: readonly Box[]
   readonly lines: readonly Line[]
@@ -68,7 +68,7 @@ export function placeLabel(
   id: string,
   [word, more]: readonly [string, string],
   anchors: readonly LabelAnchor[],
-  space: LabelSpace,
+  space: LabelPlacementConstraints,
   mono = false,
 ): PlacedLabel | null {
   const size = Math.min(22, Math.max(15, (mono ? 13 : 15) * space.layout.k))
@@ -98,10 +98,10 @@ export function placeLabel(
   const { box, line } = found
   const isRight = box.x >= line.x2
   const x = isRight ? box.x : box.x + box.width
-  const style = { x, anchor: isRight ? 'start' : 'end', z: OVERLAY_Z + 4, halo: 'bg0' } as const
+  const style = { x, anchor: isRight ? 'start' : 'end', z: OVERLAY_Z_INDEX + 4, halo: 'bg0' } as const
   const marks = [
     shapeMark(`${id}:line`, linePath(line), {
-      z: OVERLAY_Z + 3,
+      z: OVERLAY_Z_INDEX + 3,
       stroke: 'i1',
       width: mono ? 1.2 : 1.8,
       round: true,
@@ -128,7 +128,7 @@ function findBestPosition(
   head: number,
   rest: number,
   anchors: readonly LabelAnchor[],
-  space: LabelSpace,
+  space: LabelPlacementConstraints,
   anchorPenalty: number,
 ): Omit<PlacedLabel, 'marks'> | null {
   const { positions, k, size } = space.layout
@@ -173,7 +173,7 @@ function angleBetween(a: number, b: number): number {
   return Math.abs(((a - b + 900) % 360) - 180)
 }
 
-function isFree(box: Box, line: Line, member: Name, { layout, taken }: LabelSpace): boolean {
+function isFree(box: Box, line: Line, member: Name, { layout, taken }: LabelPlacementConstraints): boolean {
   const { positions, k, size, partitionLines } = layout
   return (
     isBoxInside(box, size, 4) &&

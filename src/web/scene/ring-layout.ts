@@ -1,7 +1,12 @@
 import { bisectLeft, extent } from 'd3'
 
 import type { Point } from './geometry.ts'
-import { spaceBelowMember, spaceAboveMember, type LayoutInput, type StageSize } from './layout-constraints.ts'
+import {
+  spaceBelowMember,
+  spaceAboveMember,
+  type StageLayoutParams,
+  type StageSize,
+} from './layout-constraints.ts'
 
 /** The ellipse along which members are placed. */
 export interface Ellipse {
@@ -14,7 +19,12 @@ export interface Ellipse {
 /**
  * Spaces members evenly along an ellipse. The first is at the top for an odd count and left of the top for an even one.
  */
-export function arrangeInRing(count: number, input: LayoutInput, k: number, topOffset = 0): readonly Point[] {
+export function arrangeMembersInRing(
+  count: number,
+  input: StageLayoutParams,
+  k: number,
+  topOffset = 0,
+): readonly Point[] {
   const turns = Array.from({ length: count }, (_, i) => (i - (count % 2 === 0 ? 0.5 : 0)) / count)
   return pointsOnEllipse(turns, fitEllipse(turns, input, k, topOffset))
 }
@@ -22,7 +32,7 @@ export function arrangeInRing(count: number, input: LayoutInput, k: number, topO
 /** Fits an ellipse so that members at the given fractions of its perimeter fill the stage at scale `k`. */
 export function fitEllipse(
   turns: readonly number[],
-  input: LayoutInput,
+  input: StageLayoutParams,
   k: number,
   topOffset: number,
 ): Ellipse {

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../base/quorum.ts'
-import type { BallotsView, MemberView } from '../../model/protocol/view/world.ts'
+import type { ElectionVotesView, MemberView } from '../../model/protocol/view/world.ts'
 import type { SimMicros } from '../../model/position.ts'
 import {
   arcPath,
@@ -7,13 +7,13 @@ import {
   circlePath,
   polarToPoint,
   sectorPath,
-  spokePath,
+  radialLinePath,
   type Box,
   type Point,
 } from './geometry.ts'
 import type { GlyphSizeClass } from './layout.ts'
 import { termColorIfShown, termLineColor, shapeMark, textMark, type Mark, type ColorToken } from './mark.ts'
-import { isFullDetail, LAYERS, type Layer } from '../../model/protocol/view/layers.ts'
+import { isFullDetail, STAGE_LAYERS, type StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** SVG path of the leader icon (a crown), with its base at the origin. */
 const LEADER_ICON = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
@@ -31,7 +31,7 @@ export function roleRingMarks(
   member: MemberView,
   k: number,
   sizeClass: GlyphSizeClass,
-  layers: readonly Layer[] = LAYERS,
+  layers: readonly StageLayer[] = STAGE_LAYERS,
 ): readonly Mark[] {
   const id = `member:${member.name}:ring`
   if (!isFullDetail({ layers })) return member.status === 'down' ? [] : simpleRingMarks(member, layers, id)
@@ -42,7 +42,7 @@ export function roleRingMarks(
 }
 
 /** Draws the dotted ring of a removed member, whether or not its process is running. */
-export function removedRingMarks({ name }: MemberView): readonly Mark[] {
+export function removedMemberRingMarks({ name }: MemberView): readonly Mark[] {
   const dotted = { dash: [0.1, 6], round: true } as const
   return [
     shapeMark(`member:${name}:ring`, circlePath(TIMER_RADIUS), {
@@ -55,7 +55,7 @@ export function removedRingMarks({ name }: MemberView): readonly Mark[] {
 }
 
 /** Draws the role ring in the simplified view, with only the layers introduced so far: timer, votes and leader icon. */
-function simpleRingMarks(member: MemberView, layers: readonly Layer[], id: string): readonly Mark[] {
+function simpleRingMarks(member: MemberView, layers: readonly StageLayer[], id: string): readonly Mark[] {
   const hue = termColorIfShown(layers, member.term)
   if (member.role === 'leader')
     return layers.includes('crown')
@@ -123,8 +123,8 @@ function ticks(id: string, sizeClass: GlyphSizeClass): Mark {
   for (let angle = 0; angle < 360; angle += every) {
     d.push(
       angle % 90 === 0
-        ? spokePath(TIMER_RADIUS - 4, TIMER_RADIUS + 4, angle)
-        : spokePath(TIMER_RADIUS - 2, TIMER_RADIUS + 2, angle),
+        ? radialLinePath(TIMER_RADIUS - 4, TIMER_RADIUS + 4, angle)
+        : radialLinePath(TIMER_RADIUS - 2, TIMER_RADIUS + 2, angle),
     )
   }
   return shapeMark(`${id}:ticks`, d.join(''), { z: 22, stroke: 'l3', width: 1.2 })
@@ -134,14 +134,16 @@ function ticks(id: string, sizeClass: GlyphSizeClass): Mark {
  * One voter's sector of the vote ring, in degrees. Granted votes run clockwise from 12 o'clock, rejected ones
  * counterclockwise, and pending ones lie between.
  */
-export interface VoteSector {
+export interface VoteRingSector {
   readonly voter: string
   readonly state: 'granted' | 'refused' | 'open'
   readonly from: number
   readonly to: number
 }
 
-export function layoutVoteSectors(ballots: Pick<BallotsView, 'voters' | 'votes'>): readonly VoteSector[] {
+export function layoutVoteSectors(
+  ballots: Pick<ElectionVotesView, 'voters' | 'votes'>,
+): readonly VoteRingSector[] {
   const { voters } = ballots
   const wide = 360 / Math.max(1, voters.length)
   const votes = ballots.votes.filter((vote) => voters.includes(vote.voter))
@@ -195,7 +197,7 @@ function ballotMarks(member: MemberView, k: number, sizeClass: GlyphSizeClass, i
 }
 
 function ballotRing(
-  ballots: Pick<BallotsView, 'voters' | 'votes'>,
+  ballots: Pick<ElectionVotesView, 'voters' | 'votes'>,
   quorum: number,
   ring: BallotRing,
   { k, sizeClass, hue }: { readonly k: number; readonly sizeClass: GlyphSizeClass; readonly hue: ColorToken },
@@ -244,7 +246,7 @@ function notchMarks(angle: number, { notch, head }: BallotRing, id: string): rea
   const { x, y } = polarToPoint(tip, angle)
   const d = `M${x} ${y}L${left.x} ${left.y}L${right.x} ${right.y}Z`
   return [
-    shapeMark(`${id}:notch`, spokePath(notch[0], notch[1], angle), { z: 28, stroke: 'i1', width: 3 }),
+    shapeMark(`${id}:notch`, radialLinePath(notch[0], notch[1], angle), { z: 28, stroke: 'i1', width: 3 }),
     shapeMark(`${id}:notch-head`, d, { z: 28, fill: 'i1' }),
   ]
 }
@@ -273,11 +275,11 @@ export type MemberTimerState = Pick<
  * Draws the moving part of the role ring: a follower's election timer, or the time until CheckQuorum makes a leader
  * step down. A full circle is twice the election timeout, so arcs are comparable across members.
  */
-export function timerMarks(
+export function electionTimerMarks(
   member: MemberTimerState,
   at: SimMicros,
   electionMicros: SimMicros,
-  layers: readonly Layer[] = LAYERS,
+  layers: readonly StageLayer[] = STAGE_LAYERS,
 ): readonly Mark[] {
   const id = `member:${member.name}:timer`
   if (member.status === 'down' || !layers.includes('timer')) return []

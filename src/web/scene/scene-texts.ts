@@ -1,10 +1,10 @@
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
-import type { ClusterView, Flight, MemberView, RequestView } from '../../model/protocol/view/world.ts'
-import type { CalloutTarget, Layer } from '../../model/protocol/view/layers.ts'
+import type { ClusterView, Flight, MemberView, ClientRequestView } from '../../model/protocol/view/world.ts'
+import type { CalloutTarget, StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** Localized texts for the stage. The UI supplies them, so scene code deals only with data and geometry. */
-export interface SceneTexts {
+export interface StageTexts {
   /** Formats a term: `term 3` in the long form and `t3` in the short one. */
   termLong(term: number): string
   termShort(term: number): string
@@ -45,16 +45,16 @@ export interface SceneTexts {
   /** Formats the number of pending requests for a compact chip, such as `2 wait`. */
   waits(requests: number): string
   /** Formats a request, such as `put a=1`. */
-  request(request: RequestView): string
+  request(request: ClientRequestView): string
   /** Formats a request's status: `waiting 0.56 s of 5 s`, `ok, revision 7`, `outcome unknown`. */
-  state(request: RequestView, at: number): string
+  state(request: ClientRequestView, at: number): string
   /** Formats a request's status for beginners, without revisions: `ok`, `waits`, `no answer`. */
-  simpleState(request: RequestView): string
+  simpleState(request: ClientRequestView): string
   /**
    * Returns the callout for a layer on a member: a name and a details line, such as `votes` and `1 of 5, needs 3`.
    * Either may be empty.
    */
-  layerCallout(layerCallout: Layer, member: MemberView): readonly [word: string, facts: string]
+  layerCallout(layerCallout: StageLayer, member: MemberView): readonly [word: string, facts: string]
   /**
    * Returns the annotation with which a story introduces a stage element: a name and up to two lines of explanation.
    * Either may be empty.
@@ -66,10 +66,10 @@ export interface SceneTexts {
   writeOutcome(outcome: WriteOutcome): readonly [string, string]
 }
 
-export type MovingSceneTexts = Pick<
-  SceneTexts,
+export type StageAnimationTexts = Pick<
+  StageTexts,
   'flight' | 'dropped' | 'state' | 'heartbeat' | 'vote' | 'yes' | 'no'
 >
 
 /** Returns a member's accessible name, such as `n2, leader, term 3, log to 22, commit 21`. */
-export type MemberAriaLabel = (member: MemberView) => string
+export type MemberAriaLabelFn = (member: MemberView) => string

@@ -1,13 +1,13 @@
 import type { Name } from '../../model/input/input.ts'
-import { boxAround, bracketsPath, inflateBox, linePath, type Box, type Point } from './geometry.ts'
+import { boxAround, cornerBracketsPath, inflateBox, linePath, type Box, type Point } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import type { StageLink } from './links.ts'
-import { OVERLAY_Z, shapeMark, type Mark } from './mark.ts'
-import type { ClientCard } from './client-cards.ts'
+import type { StageLinkLine } from './links.ts'
+import { OVERLAY_Z_INDEX, shapeMark, type Mark } from './mark.ts'
+import type { ClientCardPlacement } from './client-cards.ts'
 import type { StageSize } from './layout-constraints.ts'
 
 /** Something that can be selected on the stage. A subset of the store's selection type. */
-export type StageTarget =
+export type SelectableStageItem =
   | { readonly kind: 'member'; readonly member: Name }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
@@ -18,18 +18,18 @@ export type StageTarget =
  * Reason for drawing brackets around a target: it is selected, hovered in another view (`linked`) or highlighted by a
  * caption (`lit`).
  */
-export type BracketEmphasis = 'selected' | 'linked' | 'lit'
+export type SelectionBracketReason = 'selected' | 'linked' | 'lit'
 
 /** Draws selection brackets around a static target: a member, a link, a client or the partition. */
 export function selectionBracketMarks(
-  target: StageTarget,
-  emphasis: BracketEmphasis,
+  target: SelectableStageItem,
+  emphasis: SelectionBracketReason,
   layout: StageLayout,
-  links: readonly StageLink[],
-  cards: readonly ClientCard[],
+  links: readonly StageLinkLine[],
+  cards: readonly ClientCardPlacement[],
   partitionLabel: Box | null,
 ): readonly Mark[] {
-  const around = stageTargetBox(target, layout, links, cards, partitionLabel)
+  const around = stageItemBoundingBox(target, layout, links, cards, partitionLabel)
   if (around === null) return []
   const box = clipToStage(around, layout.size)
   const arm = Math.min(16, Math.max(7, box.width / 10))
@@ -38,9 +38,9 @@ export function selectionBracketMarks(
     ...(line === undefined || emphasis === 'linked'
       ? []
       : [shapeMark('selection:line', linePath(line.line), { z: 14, stroke: 'i1', width: 2 })]),
-    shapeMark(`selection:${emphasis}`, bracketsPath(box, arm), {
+    shapeMark(`selection:${emphasis}`, cornerBracketsPath(box, arm), {
       // Below the member labels, so that their text is not crossed.
-      z: OVERLAY_Z + 3,
+      z: OVERLAY_Z_INDEX + 3,
       stroke: 'i1',
       width: emphasis === 'selected' ? 2 : 1,
     }),
@@ -60,9 +60,14 @@ function clipToStage(box: Box, size: StageSize): Box {
 }
 
 /** Draws the selection brackets that move with a message. */
-export function messageBrackets(message: number, at: Point, scale: number, emphasis: BracketEmphasis): Mark {
+export function messageSelectionBrackets(
+  message: number,
+  at: Point,
+  scale: number,
+  emphasis: SelectionBracketReason,
+): Mark {
   const id = emphasis === 'lit' ? `lit:message:${message}` : `selection:${emphasis}`
-  return shapeMark(id, bracketsPath(boxAround(at, 36 * scale, 34 * scale), 8), {
+  return shapeMark(id, cornerBracketsPath(boxAround(at, 36 * scale, 34 * scale), 8), {
     layer: 'moving',
     z: 48,
     stroke: 'i1',
@@ -70,11 +75,11 @@ export function messageBrackets(message: number, at: Point, scale: number, empha
   })
 }
 
-export function stageTargetBox(
-  target: StageTarget,
+export function stageItemBoundingBox(
+  target: SelectableStageItem,
   layout: StageLayout,
-  links: readonly StageLink[],
-  cards: readonly ClientCard[],
+  links: readonly StageLinkLine[],
+  cards: readonly ClientCardPlacement[],
   partitionLabel: Box | null,
 ): Box | null {
   switch (target.kind) {
@@ -97,7 +102,7 @@ export function stageTargetBox(
   }
 }
 
-export function linkMidpoint({ line }: StageLink): Point {
+export function linkMidpoint({ line }: StageLinkLine): Point {
   return { x: (line.x1 + line.x2) / 2, y: (line.y1 + line.y2) / 2 }
 }
 
@@ -108,6 +113,6 @@ function partitionCenterBox({ partitionLines }: StageLayout): Box | null {
     : boxAround({ x: (divider.x1 + divider.x2) / 2, y: (divider.y1 + divider.y2) / 2 }, 30, 30)
 }
 
-function isPair(link: StageLink, a: Name, b: Name): boolean {
+function isPair(link: StageLinkLine, a: Name, b: Name): boolean {
   return (link.a === a && link.b === b) || (link.a === b && link.b === a)
 }

@@ -1,7 +1,7 @@
-import type { ClientView, RequestView, World } from '../../model/protocol/view/world.ts'
-import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
+import type { ClientView, ClientRequestView, World } from '../../model/protocol/view/world.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
-import { isColumnLayout } from './braces.ts'
+import { areMembersInColumn } from './braces.ts'
 import {
   boxPath,
   segmentIntersection,
@@ -18,21 +18,21 @@ import {
 } from './geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { shapeMark, textMark, type Mark } from './mark.ts'
-import type { SceneTexts } from './scene-texts.ts'
-import { truncateToWidth } from './key-list.ts'
+import type { StageTexts } from './scene-texts.ts'
+import { truncateMonospaceToWidth } from './key-list.ts'
 import { estimateTextWidth } from './text-width.ts'
-import type { DetailLevel, Layer } from '../../model/protocol/view/layers.ts'
+import type { StageDetailLevel, StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** Below this stage width, a simplified client card is small and may sit among the members. */
 const NARROW_STAGE_WIDTH = 560
-export const SMALL_CARD_SIZE = { width: 90, height: 60 }
+export const SMALL_CLIENT_CARD_SIZE = { width: 90, height: 60 }
 /** Size of the smallest client card, in which the name and the request share a line. */
-export const TINY_CARD_SIZE = { width: 78, height: 38 }
+export const TINY_CLIENT_CARD_SIZE = { width: 78, height: 38 }
 /** Depth in pixels to which a card's corner may lie under a member's disc. */
 const MAX_DISC_OVERLAP = 8
 
 /** Layers that use the space between the members or have nothing to do with clients. */
-const CENTER_LAYERS: readonly (Layer | null)[] = ['timer', 'votes', 'crown', 'heartbeat', 'log']
+const CENTER_LAYERS: readonly (StageLayer | null)[] = ['timer', 'votes', 'crown', 'heartbeat', 'log']
 
 /**
  * Returns the clients that get a card in the simplified view. Excludes the background workload, and all clients when a
@@ -42,13 +42,13 @@ const CENTER_LAYERS: readonly (Layer | null)[] = ['timer', 'votes', 'crown', 'he
 export function clientsWithSimpleCards(
   { clients, members }: World,
   { width }: StageLayout['size'],
-  { layers, named, arrangement }: DetailLevel,
+  { layers, named, arrangement }: StageDetailLevel,
 ): readonly ClientView[] {
   if (width < NARROW_STAGE_WIDTH && CENTER_LAYERS.includes(named)) return []
   if (arrangement !== undefined && !layers.includes('client')) return []
-  const active = clients.filter(({ name, requests }) => name !== BACKGROUND_CLIENT && requests.length > 0)
+  const active = clients.filter(({ name, requests }) => name !== WORKLOAD_CLIENT_NAME && requests.length > 0)
   const last = active.flatMap(({ requests }) => requests.slice(-1))
-  const isOver = (one: RequestView | undefined): boolean =>
+  const isOver = (one: ClientRequestView | undefined): boolean =>
     last.some((other) => isOutdated(one, other)) ||
     (one?.state === 'ok' && members.some(({ name, status }) => name === one.to && status === 'down'))
   return active.filter((_, i) => arrangement === undefined || !isOver(last[i]))
@@ -58,7 +58,7 @@ export function clientsWithSimpleCards(
  * Returns whether a finished request is superseded by a later one. Two writes to different members both stay, for
  * comparison.
  */
-function isOutdated(one: RequestView | undefined, by: RequestView): boolean {
+function isOutdated(one: ClientRequestView | undefined, by: ClientRequestView): boolean {
   if (one?.doneAt == null || one === by || one.doneAt > by.sentAt) return false
   return one.to === by.to || one.what.verb !== 'put' || by.what.verb !== 'put'
 }
@@ -67,7 +67,7 @@ function isOutdated(one: RequestView | undefined, by: RequestView): boolean {
  * Places simplified client cards: beside the members, else among them, else near the target member. Omits a card that
  * would lie under a member.
  */
-export function placeSimpleCards(
+export function placeSimpleClientCards(
   layout: StageLayout,
   clients: readonly ClientView[],
 ): readonly { readonly client: Name; readonly box: Box }[] {
@@ -75,7 +75,7 @@ export function placeSimpleCards(
   const scale = Math.min(1, Math.max(0.8, k / 1.45))
   const [width, height] =
     size.width < NARROW_STAGE_WIDTH
-      ? [SMALL_CARD_SIZE.width, SMALL_CARD_SIZE.height]
+      ? [SMALL_CLIENT_CARD_SIZE.width, SMALL_CLIENT_CARD_SIZE.height]
       : [184 * scale, 76 * scale]
   const all = [...positions.values()]
   const lowest = Math.max(...all.map(({ y }) => y))
@@ -121,7 +121,7 @@ function outerPositions(
   const { k, positions, size } = layout
   const isLine = size.arrangement === 'abreast' && positions.size <= 3
   const away = (Math.atan2(target.x - middle.x, middle.y - target.y) * 180) / Math.PI
-  const best = !isLine ? away : isColumnLayout(layout) ? 270 : 0
+  const best = !isLine ? away : areMembersInColumn(layout) ? 270 : 0
   const gaps = [64, 40, 18, 6]
   const ways = isLine
     ? [0, target.x > middle.x ? 90 : -90].flatMap((turn) => gaps.map((gap) => ({ turn, gap })))
@@ -182,9 +182,9 @@ function mean(numbers: readonly number[]): number {
  * that `fits`.
  */
 function shortRequestText(
-  request: RequestView,
-  layers: readonly Layer[],
-  texts: Pick<SceneTexts, 'request'>,
+  request: ClientRequestView,
+  layers: readonly StageLayer[],
+  texts: Pick<StageTexts, 'request'>,
   fits: (words: string) => boolean,
 ): string {
   const { what } = request
@@ -203,22 +203,22 @@ function shortRequestText(
  * Returns a card's title. `c1` alone means nothing to a beginner, so show "client", plus the name that captions use if
  * it fits.
  */
-function cardName(name: Name, room: number, size: number, texts: SceneTexts): string {
+function cardName(name: Name, room: number, size: number, texts: StageTexts): string {
   if (!/^c\d+$/.test(name)) return texts.clientName(name)
   const long = `${texts.client} ${name}`
   return estimateTextWidth(long, size) <= room ? long : texts.client
 }
 
 /** Draws a simplified client card: the client's name, its latest request and the response. */
-export function simpleCardMarks(
+export function simpleClientCardMarks(
   box: Box,
   client: ClientView,
-  layers: readonly Layer[],
-  texts: SceneTexts,
+  layers: readonly StageLayer[],
+  texts: StageTexts,
 ): readonly Mark[] {
   const id = `client:${client.name}`
   const request = client.requests.at(-1)
-  if (box.height <= TINY_CARD_SIZE.height && request !== undefined)
+  if (box.height <= TINY_CLIENT_CARD_SIZE.height && request !== undefined)
     return tinyCardMarks(box, client.name, request, texts)
   const slim = box.width < 100
   const scale = box.width / 184
@@ -243,7 +243,7 @@ export function simpleCardMarks(
       size: small,
       fill: 'i3',
     }),
-    textMark(`${id}:word`, truncateToWidth(word, right - left, size), {
+    textMark(`${id}:word`, truncateMonospaceToWidth(word, right - left, size), {
       ...start,
       y: low,
       mono: true,
@@ -260,10 +260,15 @@ export function simpleCardMarks(
 
 /** Shortens proportional text only if it is wider than `room`. */
 function fitted(words: string, room: number, size: number): string {
-  return estimateTextWidth(words, size) <= room ? words : truncateToWidth(words, room, size)
+  return estimateTextWidth(words, size) <= room ? words : truncateMonospaceToWidth(words, room, size)
 }
 
-function tinyCardMarks(box: Box, client: Name, request: RequestView, texts: SceneTexts): readonly Mark[] {
+function tinyCardMarks(
+  box: Box,
+  client: Name,
+  request: ClientRequestView,
+  texts: StageTexts,
+): readonly Mark[] {
   const id = `client:${client}`
   const name = texts.clientName(client)
   const room = box.width - 13 - estimateTextWidth(name, 13.6)
@@ -277,7 +282,7 @@ function tinyCardMarks(box: Box, client: Name, request: RequestView, texts: Scen
   return [
     shapeMark(id, boxPath(box, 6), { z: 15, fill: 'bg2', stroke: 'l2' }),
     textMark(`${id}:name`, name, { ...style, fill: 'i3' }),
-    textMark(`${id}:word`, truncateToWidth(word, room, 13.6), {
+    textMark(`${id}:word`, truncateMonospaceToWidth(word, room, 13.6), {
       ...style,
       x: box.x + box.width - 4 - room,
       mono: true,
@@ -292,7 +297,7 @@ function tinyCardMarks(box: Box, client: Name, request: RequestView, texts: Scen
 }
 
 /** Returns the line from a client card to the edge of its target member, or null if they touch. */
-export function clientRequestLine(box: Box, to: Point, k: number): Line | null {
+export function clientToMemberLine(box: Box, to: Point, k: number): Line | null {
   const near = {
     x: Math.min(Math.max(to.x, box.x), box.x + box.width),
     y: Math.min(Math.max(to.y, box.y), box.y + box.height),
@@ -309,6 +314,6 @@ export function clientRequestLine(box: Box, to: Point, k: number): Line | null {
   }
 }
 
-export function clientRequestLineMark(client: Name, line: Line): Mark {
+export function clientToMemberLineMark(client: Name, line: Line): Mark {
   return shapeMark(`client:${client}:asks`, linePath(line), { z: 10, stroke: 'l3', width: 2 })
 }

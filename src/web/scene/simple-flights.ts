@@ -1,6 +1,6 @@
 import type { Flight, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
-import type { FlightDrawInput } from './flights.ts'
+import type { FlightDrawParams } from './flights.ts'
 import {
   boxAround,
   boxPath,
@@ -13,10 +13,15 @@ import {
 } from './geometry.ts'
 import { termColorIfShown, transformMarks, shapeMark, textMark, type Mark } from './mark.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import type { DetailLevel } from '../../model/protocol/view/layers.ts'
-import { truncateToWidth } from './key-list.ts'
+import type { StageDetailLevel } from '../../model/protocol/view/layers.ts'
+import { truncateMonospaceToWidth } from './key-list.ts'
 import { estimateTextWidth } from './text-width.ts'
-import { positionOnTrack, isBehindMember, visibleTrackPath, getMessageTrack } from './tracks.ts'
+import {
+  flightPositionOnTrack,
+  isPointHiddenByMember,
+  visibleMessageTrackPath,
+  getMessageTrack,
+} from './tracks.ts'
 
 /** Minimum stage width in pixels for text labels on messages. */
 const MIN_WIDTH_FOR_LABELS = 560
@@ -37,8 +42,8 @@ type SimpleMessage =
   | { readonly kind: 'stored'; readonly word: string }
   | { readonly kind: 'heartbeat' }
 
-export interface SimpleFlightInput extends FlightDrawInput {
-  readonly detail: DetailLevel
+export interface SimpleFlightDrawParams extends FlightDrawParams {
+  readonly detail: StageDetailLevel
   readonly clients: World['clients']
   /** Members that are down. Messages to them are not drawn. */
   readonly down: readonly Name[]
@@ -49,7 +54,10 @@ export interface SimpleFlightInput extends FlightDrawInput {
 }
 
 /** Draws messages for the simplified view, showing only writes, acknowledgments, votes and heartbeats. */
-export function simpleFlightMarks(flights: readonly Flight[], input: SimpleFlightInput): readonly Mark[] {
+export function simpleFlightMarks(
+  flights: readonly Flight[],
+  input: SimpleFlightDrawParams,
+): readonly Mark[] {
   const all = flights.flatMap((flight) => {
     const message = simplifyMessage(flight, input)
     const track = message === null || !isInTransit(flight, input) ? null : getMessageTrack(flight, input)
@@ -94,7 +102,7 @@ export function simpleFlightMarks(flights: readonly Flight[], input: SimpleFligh
 function coversText(
   from: Name,
   box: Box,
-  { detail, cards, positions, partitionLabel }: SimpleFlightInput,
+  { detail, cards, positions, partitionLabel }: SimpleFlightDrawParams,
 ): boolean {
   if (detail.arrangement === undefined) return false
   const onCard = [...cards].some(
@@ -106,13 +114,13 @@ function coversText(
   return onCard || onName || (partitionLabel !== null && overlapArea(box, partitionLabel) > 0)
 }
 
-function isInTransit({ sent, arrivesAt, dropped }: Flight, { at }: SimpleFlightInput): boolean {
+function isInTransit({ sent, arrivesAt, dropped }: Flight, { at }: SimpleFlightDrawParams): boolean {
   return sent.at <= at && at < Math.min(arrivesAt, dropped?.at ?? Infinity)
 }
 
 function simplifyMessage(
   flight: Flight,
-  { detail, clients, down, candidates, entryAt }: SimpleFlightInput,
+  { detail, clients, down, candidates, entryAt }: SimpleFlightDrawParams,
 ): SimpleMessage | null {
   const { layers, named } = detail
   if (down.includes(flight.to) || (down.includes(flight.from) && layers.includes('value'))) return null
@@ -174,19 +182,23 @@ function drawFlight(
   flight: Flight,
   message: SimpleMessage,
   track: Line,
-  input: SimpleFlightInput,
+  input: SimpleFlightDrawParams,
 ): { readonly point: Point; readonly box: Box; readonly marks: readonly Mark[] } {
   const id = `message:${flight.id}`
   // Only heartbeats get a term color: a key may itself name a color, and a pre-vote's term has not begun.
   const hue = message.kind === 'heartbeat' ? termColorIfShown(input.detail.layers, flight.term) : 'i1'
   const { marks, extent } = messageIcon(message, id, hue, input)
-  const point = positionOnTrack(flight, track, input, extent)
+  const point = flightPositionOnTrack(flight, track, input, extent)
   const line = (part: string, way: Line, paint: { stroke: 'l2' | typeof hue; z: number }): Mark =>
-    shapeMark(`${id}:${part}`, visibleTrackPath(way, flight, input), { layer: 'moving', width: 2, ...paint })
+    shapeMark(`${id}:${part}`, visibleMessageTrackPath(way, flight, input), {
+      layer: 'moving',
+      width: 2,
+      ...paint,
+    })
   const all = [
     line('travelled', { ...track, x2: point.x, y2: point.y }, { stroke: hue, z: 32 }),
     line('rest', { ...track, x1: point.x, y1: point.y }, { stroke: 'l2', z: 31 }),
-    ...(isBehindMember(point, flight, input) ? [] : transformMarks(marks, point.x, point.y, 1)),
+    ...(isPointHiddenByMember(point, flight, input) ? [] : transformMarks(marks, point.x, point.y, 1)),
   ]
   return { point, box: boxAround(point, 2 * extent.x, 2 * extent.y), marks: all }
 }
@@ -195,7 +207,7 @@ function drawFlight(
 function heartbeatLabelMark(
   id: string,
   { x, y }: Point,
-  { k, size: stage, positions, taken, texts }: SimpleFlightInput,
+  { k, size: stage, positions, taken, texts }: SimpleFlightDrawParams,
 ): Mark | null {
   const word = texts.heartbeat
   const size = Math.max(15, 15 * k)
@@ -218,7 +230,7 @@ function messageIcon(
   message: SimpleMessage,
   id: string,
   hue: ReturnType<typeof termColorIfShown>,
-  { k, size: stage, texts, detail }: SimpleFlightInput,
+  { k, size: stage, texts, detail }: SimpleFlightDrawParams,
 ): { readonly marks: readonly Mark[]; readonly extent: Point } {
   const moving = { layer: 'moving', z: 40 } as const
   const size = Math.max(14, 13 * k)
@@ -228,7 +240,7 @@ function messageIcon(
   }
   const height = size * 1.5
   if (message.kind === 'word') {
-    const word = truncateToWidth(
+    const word = truncateMonospaceToWidth(
       message.word,
       estimateTextWidth('m'.repeat(MAX_LABEL_CHARS), size, 440, true),
       size,
@@ -254,7 +266,7 @@ function messageIcon(
   const answer = message.kind === 'stored' ? 'yes' : message.answer
   const words =
     message.kind === 'stored'
-      ? truncateToWidth(message.word, size * 6, size)
+      ? truncateMonospaceToWidth(message.word, size * 6, size)
       : answer === null
         ? texts.vote
         : texts[answer]

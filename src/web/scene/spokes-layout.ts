@@ -1,10 +1,10 @@
 import { distanceToLine, polarToPoint, type Line, type Point } from './geometry.ts'
 import {
-  MEMBER_CLEARANCE,
-  membersFit,
-  ringTopOffsets,
+  MEMBER_CLEARANCE_RADIUS,
+  membersFitOnStage,
+  memberRingTopOffsets,
   type MemberPlacement,
-  type LayoutInput,
+  type StageLayoutParams,
 } from './layout-constraints.ts'
 import { fitEllipse, pointsOnEllipse } from './ring-layout.ts'
 
@@ -12,9 +12,9 @@ import { fitEllipse, pointsOnEllipse } from './ring-layout.ts'
  * Arranges three or more partition groups as arcs of the ring, with a partition line from the center through each gap.
  * Returns null if they do not fit.
  */
-export function arrangeSpokes(
+export function layoutMultiWayPartition(
   groups: readonly (readonly number[])[],
-  input: LayoutInput,
+  input: StageLayoutParams,
   k: number,
 ): MemberPlacement | null {
   const count = input.members.length
@@ -28,21 +28,21 @@ export function arrangeSpokes(
     for (const member of group) turns[member] = at++ / total
     at += wide
   }
-  for (const topOffset of ringTopOffsets(input)) {
+  for (const topOffset of memberRingTopOffsets(input)) {
     const oval = fitEllipse(turns, input, k, topOffset)
     const positions = pointsOnEllipse(turns, oval)
     const hub = { x: oval.cx, y: oval.cy }
     const partitionLines = pointsOnEllipse(gaps, oval).map((p) => outward(hub, p, input.size))
     const clear = positions.every((p) =>
-      partitionLines.every((divider) => distanceToLine(p, divider) >= MEMBER_CLEARANCE * k + 10),
+      partitionLines.every((divider) => distanceToLine(p, divider) >= MEMBER_CLEARANCE_RADIUS * k + 10),
     )
-    if (clear && membersFit(positions, input, k)) return { positions, partitionLines, crossed: 0 }
+    if (clear && membersFitOnStage(positions, input, k)) return { positions, partitionLines, crossed: 0 }
   }
   return null
 }
 
 /** Returns the line from the hub through a point to the edge of the stage. */
-function outward(hub: Point, through: Point, size: LayoutInput['size']): Line {
+function outward(hub: Point, through: Point, size: StageLayoutParams['size']): Line {
   const d = Math.hypot(through.x - hub.x, through.y - hub.y)
   const u = d < 0.01 ? polarToPoint(1, 0) : { x: (through.x - hub.x) / d, y: (through.y - hub.y) / d }
   const reach = Math.min(

@@ -7,7 +7,7 @@ import type { StageLayout } from './layout.ts'
 import { shapeMark, type Mark } from './mark.ts'
 import { highestLogIndex, isRemovedMember } from './member-marks.ts'
 import type { MemberLabelText } from './member-labels.ts'
-import type { SceneTexts } from './scene-texts.ts'
+import type { StageTexts } from './scene-texts.ts'
 
 /**
  * Returns whether a member is a running leader that cannot exchange messages with a quorum of its own configuration.
@@ -22,7 +22,7 @@ export function isLeaderCutOff(member: MemberView, world: World): boolean {
 export function memberLabelTexts(
   world: World,
   layout: StageLayout,
-  texts: SceneTexts,
+  texts: StageTexts,
 ): readonly MemberLabelText[] {
   if (layout.sizeClass === 'small') return []
   const hi = highestLogIndex(world)

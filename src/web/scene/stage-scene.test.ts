@@ -4,19 +4,19 @@ import { circleOverlapDepth, distanceToLine, overlapArea, type Box } from './geo
 import { leaderIconBox } from './role-ring.ts'
 import {
   buildMovingMarks,
-  planStage,
+  planStageLayout,
   buildStageScene,
   buildStaticMarks,
-  type StagePlan,
+  type StageLayoutPlan,
 } from './stage-scene.ts'
 import { isLeaderCutOff } from './stage-annotations.ts'
 import {
-  aFlight,
-  aMember,
-  aStage,
-  aWorld,
+  createTestFlight,
+  createTestMemberView,
+  createTestStageScene,
+  createTestWorld,
   FIXTURE_TIME,
-  healthyWorld,
+  createHealthyTestWorld,
 } from '../../../tests/support/worlds.ts'
 import { estimateTextWidth } from './text-width.ts'
 import { marksToSvg } from './to-svg-string.ts'
@@ -27,11 +27,11 @@ const SIZES = [
   { width: 720, height: 360 },
 ]
 
-function leaderIconOf({ layout }: StagePlan, leader: string): Box {
+function leaderIconOf({ layout }: StageLayoutPlan, leader: string): Box {
   return leaderIconBox(layout.positions.get(leader)!, layout.k)
 }
 
-function findOverlaps(plan: StagePlan): string[] {
+function findOverlaps(plan: StageLayoutPlan): string[] {
   const found: string[] = []
   const { layout } = plan
   const boxes: [string, Box][] = [
@@ -65,11 +65,11 @@ function findOverlaps(plan: StagePlan): string[] {
 
 describe.each(SIZES)('on a stage of $width × $height', (size) => {
   test.each([3, 4, 5, 7, 9])('the labels and client cards of %i members cover nothing', (count) => {
-    const all = healthyWorld(count).members.map((member) => member.name)
+    const all = createHealthyTestWorld(count).members.map((member) => member.name)
     const walls = [null, ['n2'], ['n1', 'n3'], all.slice(0, Math.ceil(count / 2)), ['n2', `n${count}`]]
     for (const side of walls) {
       const groups = side === null ? null : [all.filter((name) => !side.includes(name)), side]
-      const plan = planStage(aStage(healthyWorld(count, groups), { size }))
+      const plan = planStageLayout(createTestStageScene(createHealthyTestWorld(count, groups), { size }))
       expect({ side, found: findOverlaps(plan) }).toEqual({ side, found: [] })
     }
   })
@@ -78,10 +78,10 @@ describe.each(SIZES)('on a stage of $width × $height', (size) => {
 test.each(SIZES)(
   'a disabled rule is noted on the stage without covering anything ($width × $height)',
   (size) => {
-    const base = aStage(healthyWorld(5), { size })
+    const base = createTestStageScene(createHealthyTestWorld(5), { size })
     const words = ['Rule off: more than half must agree', 'A rule is off']
     const stage = { ...base, texts: { ...base.texts, rulesOff: words } }
-    const plan = planStage(stage)
+    const plan = planStageLayout(stage)
     expect(findOverlaps(plan)).toEqual([])
     for (const spot of plan.layout.positions.values())
       expect(circleOverlapDepth(plan.note!.box, spot, 74 * plan.layout.k)).toBeLessThanOrEqual(0)
@@ -92,7 +92,7 @@ test.each(SIZES)(
 test('a message label never covers the leader icon', () => {
   const tenths = [1, 2, 3, 4, 5, 6, 7, 8, 9]
   const covering = [3, 4, 5, 6, 7, 9].flatMap((count) => {
-    const world = healthyWorld(count)
+    const world = createHealthyTestWorld(count)
     const ways = world.members.flatMap(({ name }) => [
       { from: 'c1', to: name },
       { from: name, to: 'c1' },
@@ -100,9 +100,12 @@ test('a message label never covers the leader icon', () => {
     return ways.flatMap((way) =>
       tenths.filter((tenth) => {
         const sent = { at: FIXTURE_TIME - 1400 * tenth, seq: 1 }
-        const flight = aFlight(1, { ...way, type: 'MsgAppResp', sent, arrivesAt: sent.at + 14_000 })
-        const input = aStage(world, { flights: [flight], selection: { kind: 'message', id: 1 } })
-        const plan = planStage(input)
+        const flight = createTestFlight(1, { ...way, type: 'MsgAppResp', sent, arrivesAt: sent.at + 14_000 })
+        const input = createTestStageScene(world, {
+          flights: [flight],
+          selection: { kind: 'message', id: 1 },
+        })
+        const plan = planStageLayout(input)
         const label = buildMovingMarks(input, plan).find(({ id }) => id === 'message:1:label')
         if (label?.kind !== 'text') return false
         const width = estimateTextWidth(label.text, 14, 560)
@@ -115,7 +118,7 @@ test('a message label never covers the leader icon', () => {
 })
 
 test('all five members get a label on a large stage', () => {
-  const plan = planStage(aStage(healthyWorld(5)))
+  const plan = planStageLayout(createTestStageScene(createHealthyTestWorld(5)))
   expect(plan.memberLabels.map((memberLabel) => memberLabel.content.member).sort()).toEqual([
     'n1',
     'n2',
@@ -135,22 +138,22 @@ test('mark ids are unique, and the SVG export contains every mark on the screen'
     outgoing: [],
     votes: [{ voter: 'n3', granted: false }],
   }
-  const world = aWorld([
-    aMember('n1', { role: 'candidate', ballots, durable: 17, commit: 15 }),
-    aMember('n2', { status: 'paused' }),
-    aMember('n3', { status: 'down' }),
+  const world = createTestWorld([
+    createTestMemberView('n1', { role: 'candidate', ballots, durable: 17, commit: 15 }),
+    createTestMemberView('n2', { status: 'paused' }),
+    createTestMemberView('n3', { status: 'down' }),
   ])
   const flights = [
-    aFlight(1),
-    aFlight(2, { type: 'MsgVoteResp', from: 'n3', to: 'n1', reject: true }),
-    aFlight(3, { type: 'MsgApp', dropped: { at: FIXTURE_TIME - 1000, why: 'loss' } }),
+    createTestFlight(1),
+    createTestFlight(2, { type: 'MsgVoteResp', from: 'n3', to: 'n1', reject: true }),
+    createTestFlight(3, { type: 'MsgApp', dropped: { at: FIXTURE_TIME - 1000, why: 'loss' } }),
   ]
-  const input = aStage(world, {
+  const input = createTestStageScene(world, {
     flights,
     selection: { kind: 'message', id: 2 },
     hover: { kind: 'member', member: 'n1' },
   })
-  const plan = planStage(input)
+  const plan = planStageLayout(input)
   const ids = [...buildStaticMarks(input, plan), ...buildMovingMarks(input, plan)].map((mark) => mark.id)
   expect(new Set(ids).size).toBe(ids.length)
   const svg = marksToSvg(buildStageScene(input), input.size, (token) => `var(--${token})`)
@@ -158,19 +161,19 @@ test('mark ids are unique, and the SVG export contains every mark on the screen'
 })
 
 test('exactly the marks that follow the playhead are in the moving layer', () => {
-  const input = aStage(healthyWorld(3), { flights: [aFlight(1)] })
-  const plan = planStage(input)
+  const input = createTestStageScene(createHealthyTestWorld(3), { flights: [createTestFlight(1)] })
+  const plan = planStageLayout(input)
   expect(buildStaticMarks(input, plan).every((mark) => mark.layer === 'still')).toBe(true)
   expect(buildMovingMarks(input, plan).every((mark) => mark.layer === 'moving')).toBe(true)
 })
 
 test('a leader is cut off on the minority side of a partition but not on the majority side', () => {
-  const leader = healthyWorld(5).members[1]!
-  expect(isLeaderCutOff(leader, healthyWorld(5))).toBe(false)
+  const leader = createHealthyTestWorld(5).members[1]!
+  expect(isLeaderCutOff(leader, createHealthyTestWorld(5))).toBe(false)
   expect(
     isLeaderCutOff(
       leader,
-      healthyWorld(5, [
+      createHealthyTestWorld(5, [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5'],
       ]),
@@ -179,7 +182,7 @@ test('a leader is cut off on the minority side of a partition but not on the maj
   expect(
     isLeaderCutOff(
       leader,
-      healthyWorld(5, [
+      createHealthyTestWorld(5, [
         ['n1', 'n2', 'n3'],
         ['n4', 'n5'],
       ]),
@@ -188,13 +191,13 @@ test('a leader is cut off on the minority side of a partition but not on the maj
 })
 
 test('planning the same moment twice returns the same object', () => {
-  const input = aStage(healthyWorld(5))
-  expect(planStage(input)).toBe(planStage({ ...input }))
+  const input = createTestStageScene(createHealthyTestWorld(5))
+  expect(planStageLayout(input)).toBe(planStageLayout({ ...input }))
 })
 
 test('the violation color appears only on the members involved in a violation', () => {
-  const violationMarkIds = (violations: Parameters<typeof aWorld>[1]): string[] =>
-    buildStageScene(aStage(aWorld(healthyWorld(3).members, violations)))
+  const violationMarkIds = (violations: Parameters<typeof createTestWorld>[1]): string[] =>
+    buildStageScene(createTestStageScene(createTestWorld(createHealthyTestWorld(3).members, violations)))
       .filter((mark) => mark.kind === 'shape' && mark.fill === 'bad')
       .map((mark) => mark.id)
   expect(violationMarkIds({})).toEqual([])
@@ -203,10 +206,10 @@ test('the violation color appears only on the members involved in a violation', 
 })
 
 test('a commit index outside the glyph’s log window is shown in the member label', () => {
-  const members = healthyWorld(3).members.map((member) =>
+  const members = createHealthyTestWorld(3).members.map((member) =>
     member.name === 'n3' ? { ...member, commit: 2 } : member,
   )
-  const plan = planStage(aStage(aWorld(members)))
+  const plan = planStageLayout(createTestStageScene(createTestWorld(members)))
   const facts = plan.memberLabels.map(
     (memberLabel) => `${memberLabel.content.member} ${memberLabel.content.details}`,
   )
@@ -215,10 +218,10 @@ test('a commit index outside the glyph’s log window is shown in the member lab
 })
 
 test('a removed member is faded and has no links', () => {
-  const members = healthyWorld(3).members.map((member) =>
+  const members = createHealthyTestWorld(3).members.map((member) =>
     member.name === 'n3' ? { ...member, isVoter: false, status: 'down' as const } : member,
   )
-  const marks = buildStageScene(aStage(aWorld(members)))
+  const marks = buildStageScene(createTestStageScene(createTestWorld(members)))
   const ghost = marks.filter(({ id }) => id.startsWith('member:n3:'))
   expect(ghost.length).toBeGreaterThan(3)
   expect(ghost.filter(({ kind }) => kind === 'shape').every(({ opacity }) => opacity < 0.5)).toBe(true)

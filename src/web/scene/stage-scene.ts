@@ -1,23 +1,23 @@
 import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { partitionBraceMarks, neighborLinkMarks } from './braces.ts'
 import { layerCalloutMarks } from './callouts.ts'
-import { crashedDiscMark } from './member-glyph.ts'
+import { crashedMemberMark } from './member-glyph.ts'
 import { simpleFlightMarks } from './simple-flights.ts'
-import { flightMarks, isFlightVisible, type FlightDrawInput } from './flights.ts'
+import { inFlightMessageMarks, isFlightVisible, type FlightDrawParams } from './flights.ts'
 import { distanceToLine, inflateBox, type Box } from './geometry.ts'
 import { annotationMarks } from './annotations.ts'
 import { MemoCache } from './memo-cache.ts'
 import { interpolateLayout, layoutStage, type StageLayout } from './layout.ts'
-import { isRelevantToCaption, type Highlights } from './highlights.ts'
-import { highlightMarks } from './highlight-marks.ts'
-import { linkMarks, buildStageLinks, type StageLink } from './links.ts'
+import { isFlightRelevantToCaption, type CaptionHighlights } from './highlights.ts'
+import { highlightBracketMarks } from './highlight-marks.ts'
+import { networkLinkMarks, buildStageLinks, type StageLinkLine } from './links.ts'
 import { transformMarks, type Mark } from './mark.ts'
 import { highestLogIndex, isRemovedMember, memberGlyphMarks } from './member-marks.ts'
 import { releaseBadgeBox, getReleaseBadge } from './release-badge.ts'
-import type { LabelSpace } from './place-label.ts'
+import type { LabelPlacementConstraints } from './place-label.ts'
 import {
   placeMemberLabels,
   memberLabelMarks,
@@ -30,52 +30,52 @@ import {
   clientCardMarks,
   clientCardCacheKey,
   pendingRequestMarks,
-  type ClientCard,
+  type ClientCardPlacement,
 } from './client-cards.ts'
-import { leaderIconBox, timerMarks, type MemberTimerState } from './role-ring.ts'
+import { leaderIconBox, electionTimerMarks, type MemberTimerState } from './role-ring.ts'
 import type { StageSize } from './layout-constraints.ts'
 import {
   placeDisabledRulesNote,
   disabledRulesNoteMarks,
   type DisabledRulesNote,
 } from './disabled-rules-note.ts'
-import type { MovingSceneTexts, SceneTexts } from './scene-texts.ts'
+import type { StageAnimationTexts, StageTexts } from './scene-texts.ts'
 import {
-  messageBrackets,
+  messageSelectionBrackets,
   selectionBracketMarks,
-  type BracketEmphasis,
-  type StageTarget,
+  type SelectionBracketReason,
+  type SelectableStageItem,
 } from './selection.ts'
 import { EMPTY_ENTRY_LOOKUP, type EntryLookup } from './entry-lookup.ts'
-import { isFullDetail, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import { isFullDetail, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
 import { flightPosition, messageGlyphScale } from './tracks.ts'
-import { clientRequestLine, clientRequestLineMark, clientsWithSimpleCards } from './simple-client-card.ts'
+import { clientToMemberLine, clientToMemberLineMark, clientsWithSimpleCards } from './simple-client-card.ts'
 import {
   partitionLabelMarks,
   placePartitionLabel,
   partitionLineMarks,
   minorityShadingMarks,
-  type PartitionLabel,
+  type PartitionLabelPlacement,
 } from './partition-marks.ts'
 import { memberLabelTexts, minoritySidePoints, violationMarks } from './stage-annotations.ts'
 
 /** Input for the static layer of the stage, which changes only on events. */
-export interface StaticSceneInput {
+export interface StaticSceneParams {
   readonly world: World
   readonly size: StageSize
   /** Boxes covered by the buttons that float over the stage. */
   readonly reserved: readonly Box[]
   /** Groups of a partition that the user is still choosing, or null to draw the actual network. */
   readonly plannedGroups: readonly (readonly Name[])[] | null
-  readonly selection: StageTarget | null
-  readonly hover: StageTarget | null
-  readonly highlights: Highlights | null
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  readonly highlights: CaptionHighlights | null
   /** Whether more than 30 entries are appended per second of playback. */
   readonly isHighRate: boolean
   /** The layers to draw. */
-  readonly detail: DetailLevel
+  readonly detail: StageDetailLevel
   readonly entryAt: EntryLookup
-  readonly texts: SceneTexts
+  readonly texts: StageTexts
 }
 
 /** The parts of the world state that the moving layer needs. */
@@ -89,48 +89,48 @@ export interface MovingSceneWorld {
   readonly clientsUntil?: SimMicros
 }
 
-/** Input for the moving layer of the stage, in addition to the `StagePlan`. */
-export interface MovingSceneInput {
+/** Input for the moving layer of the stage, in addition to the `StageLayoutPlan`. */
+export interface MovingSceneParams {
   readonly world: MovingSceneWorld
   readonly flights: readonly Flight[]
   readonly at: SimMicros
   readonly electionMicros: SimMicros
   readonly viewMs: (at: SimMicros) => number
-  readonly selection: StageTarget | null
-  readonly hover: StageTarget | null
-  readonly highlights: Highlights | null
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  readonly highlights: CaptionHighlights | null
   /** Looks up entry contents, to label messages in the simplified view and to filter them during a caption. */
   readonly entryAt?: EntryLookup
-  readonly texts: MovingSceneTexts
+  readonly texts: StageAnimationTexts
 }
 
-export type StageSceneInput = StaticSceneInput & MovingSceneInput
+export type StageSceneParams = StaticSceneParams & MovingSceneParams
 
 /** Positions of everything on the stage, computed before drawing. */
-export interface StagePlan {
+export interface StageLayoutPlan {
   readonly layout: StageLayout
-  readonly links: readonly StageLink[]
-  readonly cards: readonly ClientCard[]
+  readonly links: readonly StageLinkLine[]
+  readonly cards: readonly ClientCardPlacement[]
   readonly memberLabels: readonly MemberLabel[]
   /** Members that show the leader icon, which labels must not cover. */
   readonly leaders: readonly Name[]
-  readonly partitionLabel: PartitionLabel | null
+  readonly partitionLabel: PartitionLabelPlacement | null
   readonly note: DisabledRulesNote | null
-  readonly detail: DetailLevel
+  readonly detail: StageDetailLevel
 }
 
 /** Builds all marks, static and moving, for one moment of the cluster, in paint order. */
-export function buildStageScene(input: StageSceneInput): readonly Mark[] {
-  return buildSceneFromPlan(input, planStage(input))
+export function buildStageScene(input: StageSceneParams): readonly Mark[] {
+  return buildSceneFromPlan(input, planStageLayout(input))
 }
 
 /** Builds all marks from an existing plan, such as one interpolated during a layout transition. */
-export function buildSceneFromPlan(input: StageSceneInput, plan: StagePlan): readonly Mark[] {
+export function buildSceneFromPlan(input: StageSceneParams, plan: StageLayoutPlan): readonly Mark[] {
   return [...buildStaticMarks(input, plan), ...buildMovingMarks(input, plan)].sort((a, b) => a.z - b.z)
 }
 
 /** Computes the position of everything on the stage. Called on every event, but cached until something has to move. */
-export function planStage(input: StaticSceneInput): StagePlan {
+export function planStageLayout(input: StaticSceneParams): StageLayoutPlan {
   const { world, plannedGroups, texts, detail } = input
   const isFull = isFullDetail(detail)
   const size = {
@@ -216,14 +216,18 @@ function badgeBoxes(badged: readonly Badged[], { positions, k, minFontSize }: St
 }
 
 const layouts = new MemoCache<StageLayout>(24)
-const places = new MemoCache<StagePlan>(48)
-const plans = new MemoCache<StagePlan>(48)
+const places = new MemoCache<StageLayoutPlan>(48)
+const plans = new MemoCache<StageLayoutPlan>(48)
 
 /**
  * Interpolates a plan from an earlier layout, moving links and member labels along with the members. `share` runs from
  * 0 to 1.
  */
-export function interpolatePlan(from: StageLayout, plan: StagePlan, share: number): StagePlan {
+export function interpolateStagePlan(
+  from: StageLayout,
+  plan: StageLayoutPlan,
+  share: number,
+): StageLayoutPlan {
   if (share >= 1) return plan
   const layout = interpolateLayout(from, plan.layout, share)
   const { positions } = layout
@@ -241,7 +245,7 @@ export function interpolatePlan(from: StageLayout, plan: StagePlan, share: numbe
   return { ...plan, layout, memberLabels, links: buildStageLinks(layout) }
 }
 
-export function buildStaticMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
+export function buildStaticMarks(input: StaticSceneParams, plan: StageLayoutPlan): readonly Mark[] {
   const { world, texts } = input
   const { layout } = plan
   const marks: Mark[] = [...buildBackgroundMarks(input, plan)]
@@ -265,12 +269,12 @@ export function buildStaticMarks(input: StaticSceneInput, plan: StagePlan): read
 
 /** Returns the keys that the user has written. */
 export function keysWrittenByUser({ clients }: Pick<World, 'clients'>): readonly string[] {
-  const user = clients.find(({ name }) => name === USER_CLIENT)
+  const user = clients.find(({ name }) => name === USER_CLIENT_NAME)
   return (user?.requests ?? []).flatMap(({ what }) => (what.verb === 'put' ? [what.key] : []))
 }
 
 /** Builds the marks below the members: minority shading, links, partition lines and client cards. */
-export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
+export function buildBackgroundMarks(input: StaticSceneParams, plan: StageLayoutPlan): readonly Mark[] {
   const { world, texts, plannedGroups } = input
   const isFull = isFullDetail(plan.detail)
   // In the simplified view, shade the minority side only when the braces explain it.
@@ -285,7 +289,7 @@ export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): 
   ]
   const gone = new Set(world.members.filter(isRemovedMember).map(({ name }) => name))
   for (const link of isFull ? plan.links : [])
-    if (!gone.has(link.a) && !gone.has(link.b)) marks.push(...linkMarks(link, world.links))
+    if (!gone.has(link.a) && !gone.has(link.b)) marks.push(...networkLinkMarks(link, world.links))
   plan.layout.partitionLines.forEach((divider, i) =>
     marks.push(...partitionLineMarks(divider, i, plannedGroups !== null)),
   )
@@ -303,25 +307,25 @@ export function buildBackgroundMarks(input: StaticSceneInput, plan: StagePlan): 
  * another member is in the way.
  */
 function requestLineMarks(
-  { box }: ClientCard,
+  { box }: ClientCardPlacement,
   client: World['clients'][number],
   { members }: World,
-  { layout }: StagePlan,
+  { layout }: StageLayoutPlan,
 ): readonly Mark[] {
   const request = client.requests.at(-1)
   const target = members.find(({ name }) => name === request?.to)
   const spot = layout.positions.get(request?.to ?? '')
   if (spot === undefined || target?.status === 'down' || request?.state === 'timeout') return []
-  const line = clientRequestLine(box, spot, layout.k)
+  const line = clientToMemberLine(box, spot, layout.k)
   if (line === null) return []
   const isBehind = [...layout.positions].some(
     ([name, other]) => name !== target?.name && distanceToLine(other, line) < 76 * layout.k,
   )
-  return isBehind ? [] : [clientRequestLineMark(client.name, line)]
+  return isBehind ? [] : [clientToMemberLineMark(client.name, line)]
 }
 
 /** Builds the marks above everything else: member labels, the partition label, selection brackets and annotations. */
-export function buildOverlayMarks(input: StaticSceneInput, plan: StagePlan): readonly Mark[] {
+export function buildOverlayMarks(input: StaticSceneParams, plan: StageLayoutPlan): readonly Mark[] {
   const { texts, plannedGroups, selection, hover, highlights } = input
   const marks: Mark[] = plan.memberLabels.flatMap(memberLabelMarks)
   if (plan.partitionLabel !== null && plannedGroups === null)
@@ -332,8 +336,8 @@ export function buildOverlayMarks(input: StaticSceneInput, plan: StagePlan): rea
   if (!isFullDetail(plan.detail)) marks.push(...crashPreviewMarks(hover, input.world, plan.layout))
   else {
     marks.push(...emphasisMarks(selection, 'selected', plan))
-    if (!isSameTarget(selection, hover)) marks.push(...emphasisMarks(hover, 'linked', plan))
-    marks.push(...highlightMarks(highlights, input.world, plan, labelBox(plan)))
+    if (!isSameStageItem(selection, hover)) marks.push(...emphasisMarks(hover, 'linked', plan))
+    marks.push(...highlightBracketMarks(highlights, input.world, plan, labelBox(plan)))
   }
   if (!isFullDetail(plan.detail)) {
     const boxes = plan.cards.map(({ box }) => box)
@@ -347,11 +351,11 @@ export function buildOverlayMarks(input: StaticSceneInput, plan: StagePlan): rea
 }
 
 /** Returns the boxes and message routes that an annotation must avoid. */
-function labelSpaceOf(plan: StagePlan, { clients, members }: World): LabelSpace {
+function labelSpaceOf(plan: StageLayoutPlan, { clients, members }: World): LabelPlacementConstraints {
   const { layout, cards, links } = plan
   const requestLines = cards.flatMap(({ client, box }) => {
     const spot = layout.positions.get(clients.find(({ name }) => name === client)?.requests.at(-1)?.to ?? '')
-    return (spot === undefined ? null : clientRequestLine(box, spot, layout.k)) ?? []
+    return (spot === undefined ? null : clientToMemberLine(box, spot, layout.k)) ?? []
   })
   // Followers do not message each other.
   const senders = members.filter(({ role }) => role !== 'follower').map(({ name }) => name)
@@ -359,7 +363,13 @@ function labelSpaceOf(plan: StagePlan, { clients, members }: World): LabelSpace 
   return { layout, taken: takenBoxes(plan), lines: [...ways, ...requestLines] }
 }
 
-function takenBoxes({ memberLabels, cards, leaders, layout, partitionLabel }: StagePlan): readonly Box[] {
+function takenBoxes({
+  memberLabels,
+  cards,
+  leaders,
+  layout,
+  partitionLabel,
+}: StageLayoutPlan): readonly Box[] {
   return [
     ...memberLabels.map((memberLabel) => memberLabel.box),
     ...cards.map((card) => card.box),
@@ -369,19 +379,19 @@ function takenBoxes({ memberLabels, cards, leaders, layout, partitionLabel }: St
   ]
 }
 
-export function buildMovingMarks(input: MovingSceneInput, plan: StagePlan): readonly Mark[] {
+export function buildMovingMarks(input: MovingSceneParams, plan: StageLayoutPlan): readonly Mark[] {
   const { world, at, electionMicros, texts } = input
   const { layout } = plan
   const marks: Mark[] = []
   for (const member of world.members) {
     const spot = layout.positions.get(member.name)
     if (spot === undefined || isRemovedMember(member)) continue
-    const timer = timerMarks(member, at, electionMicros, plan.detail.layers)
+    const timer = electionTimerMarks(member, at, electionMicros, plan.detail.layers)
     marks.push(...transformMarks(timer, spot.x, spot.y, layout.k))
   }
-  const flying = toFlightDrawInput(input, plan)
+  const flying = toFlightDrawParams(input, plan)
   if (isFullDetail(plan.detail))
-    marks.push(...flightMarks(filterFlightsForCaption(input, flying.labeledIds), flying))
+    marks.push(...inFlightMessageMarks(filterFlightsForCaption(input, flying.labeledIds), flying))
   else {
     const down = world.members.filter(({ status }) => status === 'down').map(({ name }) => name)
     const first = {
@@ -403,26 +413,27 @@ export function buildMovingMarks(input: MovingSceneInput, plan: StagePlan): read
   // Messages in the simplified view carry text and get no brackets.
   if (!isFullDetail(plan.detail)) return marks.sort((a, b) => a.z - b.z)
   const highlighted = (input.highlights?.targets ?? []).filter(
-    (target) => !isSameTarget(target, input.selection),
+    (target) => !isSameStageItem(target, input.selection),
   )
   for (const [target, emphasis] of [
     [input.selection, 'selected'],
     [input.hover, 'linked'],
     ...highlighted.map((target) => [target, 'lit'] as const),
   ] as const) {
-    if (target?.kind !== 'message' || (emphasis === 'linked' && isSameTarget(target, input.selection)))
+    if (target?.kind !== 'message' || (emphasis === 'linked' && isSameStageItem(target, input.selection)))
       continue
     const flight = input.flights.find((one) => one.id === target.id)
     const point =
       flight !== undefined && isFlightVisible(flight, flying) ? flightPosition(flight, flying) : null
-    if (point !== null) marks.push(messageBrackets(target.id, point, messageGlyphScale(layout.k), emphasis))
+    if (point !== null)
+      marks.push(messageSelectionBrackets(target.id, point, messageGlyphScale(layout.k), emphasis))
   }
   return marks.sort((a, b) => a.z - b.z)
 }
 
 /** Filters out messages that are irrelevant to the current caption, except selected or highlighted ones. */
 export function filterFlightsForCaption(
-  { flights, highlights, entryAt, at, world }: MovingSceneInput,
+  { flights, highlights, entryAt, at, world }: MovingSceneParams,
   named: ReadonlySet<number>,
 ): readonly Flight[] {
   if (highlights === null || entryAt === undefined) return flights
@@ -432,12 +443,12 @@ export function filterFlightsForCaption(
     (one) =>
       named.has(one.id) ||
       ((one.sent.at < at || meant.includes(one.type)) &&
-        isRelevantToCaption(one, at, world.members, entryAt)),
+        isFlightRelevantToCaption(one, at, world.members, entryAt)),
   )
 }
 
 /** Builds the input for positioning and drawing messages. Used by both the renderers and hit testing. */
-export function toFlightDrawInput(input: MovingSceneInput, plan: StagePlan): FlightDrawInput {
+export function toFlightDrawParams(input: MovingSceneParams, plan: StageLayoutPlan): FlightDrawParams {
   const { layout } = plan
   const named = [input.selection, input.hover, ...(input.highlights?.targets ?? [])].flatMap((target) =>
     target?.kind === 'message' ? [target.id] : [],
@@ -459,30 +470,30 @@ export function toFlightDrawInput(input: MovingSceneInput, plan: StagePlan): Fli
 
 /** Draws a faint crash mark on the hovered member, previewing what a click would do. */
 function crashPreviewMarks(
-  hover: StageTarget | null,
+  hover: SelectableStageItem | null,
   { members }: World,
   { positions, k }: StageLayout,
 ): readonly Mark[] {
   const member = hover?.kind === 'member' ? members.find(({ name }) => name === hover.member) : undefined
   const spot = positions.get(member?.name ?? '')
   if (member === undefined || spot === undefined || member.status === 'down') return []
-  return transformMarks([{ ...crashedDiscMark(`press:${member.name}`), opacity: 0.4 }], spot.x, spot.y, k)
+  return transformMarks([{ ...crashedMemberMark(`press:${member.name}`), opacity: 0.4 }], spot.x, spot.y, k)
 }
 
 function emphasisMarks(
-  target: StageTarget | null,
-  emphasis: BracketEmphasis,
-  plan: StagePlan,
+  target: SelectableStageItem | null,
+  emphasis: SelectionBracketReason,
+  plan: StageLayoutPlan,
 ): readonly Mark[] {
   return target === null
     ? []
     : selectionBracketMarks(target, emphasis, plan.layout, plan.links, plan.cards, labelBox(plan))
 }
 
-function labelBox({ partitionLabel }: StagePlan): Box | null {
+function labelBox({ partitionLabel }: StageLayoutPlan): Box | null {
   return partitionLabel === null ? null : inflateBox(partitionLabel.box, 3)
 }
 
-export function isSameTarget(a: StageTarget | null, b: StageTarget | null): boolean {
+export function isSameStageItem(a: SelectableStageItem | null, b: SelectableStageItem | null): boolean {
   return a !== null && b !== null && JSON.stringify(a) === JSON.stringify(b)
 }

@@ -1,11 +1,11 @@
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import type { StageTarget } from './selection.ts'
-import type { Highlights } from './highlights.ts'
+import type { SelectableStageItem } from './selection.ts'
+import type { CaptionHighlights } from './highlights.ts'
 import type { Mark } from './mark.ts'
 import type { StageSize } from './layout-constraints.ts'
-import type { SceneTexts } from './scene-texts.ts'
-import { FULL_DETAIL, type DetailLevel } from '../../model/protocol/view/layers.ts'
+import type { StageTexts } from './scene-texts.ts'
+import { FULL_DETAIL_LEVEL, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
 import { buildStageScene } from './stage-scene.ts'
 import { simplifyCommitsForLesson } from './write-ring.ts'
 
@@ -15,11 +15,11 @@ const PLAYBACK_MS_PER_MICRO = 0.1
 /** Builds the marks of a still frame for print and static pages. Clients that have sent no request are omitted. */
 export function buildStillFrameScene(
   { world, flights, entries, at, electionMs }: StillFrame,
-  highlights: Highlights | null,
+  highlights: CaptionHighlights | null,
   size: StageSize,
-  texts: SceneTexts,
-  detail: DetailLevel = FULL_DETAIL,
-  more: { readonly selection?: StageTarget | null; readonly entryAt?: EntryLookup } = {},
+  texts: StageTexts,
+  detail: StageDetailLevel = FULL_DETAIL_LEVEL,
+  more: { readonly selection?: SelectableStageItem | null; readonly entryAt?: EntryLookup } = {},
 ): readonly Mark[] {
   const entriesByKey = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
   return buildStageScene({

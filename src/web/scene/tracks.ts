@@ -3,20 +3,20 @@ import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { segmentIntersection, linePath, type Box, type Line, type Point } from './geometry.ts'
 import { messageGlyphExtent } from './message-glyphs.ts'
-import { TRACK_END_RADIUS } from './layout-constraints.ts'
+import { MESSAGE_TRACK_END_RADIUS } from './layout-constraints.ts'
 
 /** Radius in pixels of a member glyph including its ring, at scale 1. */
 const GLYPH_RADIUS = 76
 
 /** Positions of the members and client cards that message tracks connect. */
-export interface TrackInput {
+export interface MessageTrackEndpoints {
   readonly k: number
   readonly positions: ReadonlyMap<Name, Point>
   readonly cards: ReadonlyMap<Name, Box>
 }
 
 /** Input for computing a message's position along its track. */
-export interface FlightPositionInput extends TrackInput {
+export interface FlightPositionParams extends MessageTrackEndpoints {
   readonly at: SimMicros
   readonly partitionLines: readonly Line[]
 }
@@ -27,7 +27,7 @@ export interface FlightPositionInput extends TrackInput {
  */
 export function getMessageTrack(
   flight: Pick<Flight, 'from' | 'to' | 'type'>,
-  input: TrackInput,
+  input: MessageTrackEndpoints,
 ): Line | null {
   const from = trackEndAt(flight.from, flight.to, input)
   const to = trackEndAt(flight.to, flight.from, input)
@@ -37,7 +37,7 @@ export function getMessageTrack(
   const d = Math.hypot(dx, dy)
   if (d < 1) return null
   const [ux, uy] = [dx / d, dy / d]
-  const side = trackLaneOffset(flight.type) * Math.max(0.6, Math.min(1, input.k))
+  const side = messageTrackOffset(flight.type) * Math.max(0.6, Math.min(1, input.k))
   return {
     x1: from.center.x + ux * from.reach - uy * side,
     y1: from.center.y + uy * from.reach + ux * side,
@@ -50,23 +50,23 @@ export function getMessageTrack(
  * Returns a track's offset in pixels from the center of the link. Forwarded proposals and ReadIndex messages get their
  * own lane.
  */
-export function trackLaneOffset(type: Flight['type']): number {
+export function messageTrackOffset(type: Flight['type']): number {
   return type === 'MsgProp' || type === 'MsgReadIndex' || type === 'MsgReadIndexResp' ? 34 : 6
 }
 
 /** Returns a message's position at `at`, or null if it has no track on this stage. */
-export function flightPosition(flight: Flight, input: FlightPositionInput): Point | null {
+export function flightPosition(flight: Flight, input: FlightPositionParams): Point | null {
   const track = getMessageTrack(flight, input)
-  return track === null ? null : positionOnTrack(flight, track, input)
+  return track === null ? null : flightPositionOnTrack(flight, track, input)
 }
 
 /**
  * Returns a message's position, mapping its progress onto the part of the track where its glyph covers neither member.
  */
-export function positionOnTrack(
+export function flightPositionOnTrack(
   flight: Flight,
   track: Line,
-  input: Pick<FlightPositionInput, 'at' | 'k' | 'partitionLines'>,
+  input: Pick<FlightPositionParams, 'at' | 'k' | 'partitionLines'>,
   /** Half the width and height of the drawn glyph. */
   extent: Point = scaledExtent(flight, input.k),
 ): Point {
@@ -75,7 +75,7 @@ export function positionOnTrack(
   const length = Math.hypot(track.x2 - track.x1, track.y2 - track.y1)
   const [ux, uy] = [(track.x2 - track.x1) / length, (track.y2 - track.y1) / length]
   const half = Math.abs(ux) * extent.x + Math.abs(uy) * extent.y
-  const pad = Math.min(0.45, Math.max(0, half - (TRACK_END_RADIUS - GLYPH_RADIUS) * input.k) / length)
+  const pad = Math.min(0.45, Math.max(0, half - (MESSAGE_TRACK_END_RADIUS - GLYPH_RADIUS) * input.k) / length)
   return along(track, pad + share * (1 - 2 * pad))
 }
 
@@ -85,10 +85,10 @@ function scaledExtent(flight: Flight, k: number): Point {
 }
 
 /** Returns the SVG path of a track with gaps where it passes behind members other than its endpoints. */
-export function visibleTrackPath(
+export function visibleMessageTrackPath(
   line: Line,
   { from, to }: Pick<Flight, 'from' | 'to'>,
-  { positions, k }: TrackInput,
+  { positions, k }: MessageTrackEndpoints,
 ): string {
   const gaps: (readonly [number, number])[] = []
   for (const [name, spot] of positions) {
@@ -106,10 +106,10 @@ export function visibleTrackPath(
 }
 
 /** Returns whether a point on a track is hidden behind a member other than the sender or receiver. */
-export function isBehindMember(
+export function isPointHiddenByMember(
   point: Point,
   { from, to }: Pick<Flight, 'from' | 'to'>,
-  { positions, k }: TrackInput,
+  { positions, k }: MessageTrackEndpoints,
 ): boolean {
   for (const [name, spot] of positions) {
     if (name !== from && name !== to && Math.hypot(spot.x - point.x, spot.y - point.y) < GLYPH_RADIUS * k)
@@ -143,7 +143,7 @@ function piece(line: Line, from: number, to: number): Line {
 function progressOf(
   flight: Flight,
   track: Line,
-  { at, partitionLines }: Pick<FlightPositionInput, 'at' | 'partitionLines'>,
+  { at, partitionLines }: Pick<FlightPositionParams, 'at' | 'partitionLines'>,
 ): number {
   const span = Math.max(1, flight.arrivesAt - flight.sent.at)
   const died = flight.dropped
@@ -176,9 +176,13 @@ interface TrackEnd {
   readonly reach: number
 }
 
-function trackEndAt(name: Name, other: Name, { k, positions, cards }: TrackInput): TrackEnd | null {
+function trackEndAt(
+  name: Name,
+  other: Name,
+  { k, positions, cards }: MessageTrackEndpoints,
+): TrackEnd | null {
   const spot = positions.get(name)
-  if (spot !== undefined) return { center: spot, reach: TRACK_END_RADIUS * k }
+  if (spot !== undefined) return { center: spot, reach: MESSAGE_TRACK_END_RADIUS * k }
   const card = cards.get(name)
   const toward = positions.get(other)
   if (card === undefined || toward === undefined) return null

@@ -1,10 +1,15 @@
 import type { MemberView, World } from '../../model/protocol/view/world.ts'
 import type { EntryKind } from '../../model/events/trace.ts'
-import { LOG_BAND, LOG_SLOTS, LOG_SLOT_DEGREES, termAtIndex } from './member-glyph.ts'
+import {
+  LOG_RING_RADII,
+  LOG_RING_SLOT_COUNT,
+  LOG_RING_SLOT_DEGREES,
+  termFromTermRanges,
+} from './member-glyph.ts'
 import { sectorHatchPath, sectorPath } from './geometry.ts'
 import { termColorIfShown, shapeMark, type Mark } from './mark.ts'
 import type { EntryLookup } from './entry-lookup.ts'
-import type { DetailLevel, Layer } from '../../model/protocol/view/layers.ts'
+import type { StageDetailLevel, StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** Entry kinds that come from client writes. All others are internal to the cluster. */
 const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
@@ -28,7 +33,7 @@ export function findWritesInLog(
 ): readonly LoggedWrite[] {
   const writes: LoggedWrite[] = []
   for (let index = firstIndex; index <= last.index; index++) {
-    const term = termAtIndex(runs, index)
+    const term = termFromTermRanges(runs, index)
     const entry = entryAt(index, term, name)
     if (entry !== undefined && WRITE_KINDS.has(entry.kind))
       writes.push({
@@ -45,31 +50,36 @@ export function findWritesInLog(
 /**
  * Returns the angle in degrees of the middle of a write's slot in the simplified ring, where only writes have slots.
  */
-export function writeSlotMidAngle(ordinal: number): number {
-  return (ordinal % LOG_SLOTS) * LOG_SLOT_DEGREES + LOG_SLOT_DEGREES / 2
+export function simpleRingSlotMidAngle(ordinal: number): number {
+  return (ordinal % LOG_RING_SLOT_COUNT) * LOG_RING_SLOT_DEGREES + LOG_RING_SLOT_DEGREES / 2
 }
 
 /**
  * Draws the simplified log ring, with one slot per write, clockwise from the top. A write is filled once committed and
  * hatched while not on disk.
  */
-export function writeRingMarks(
+export function simpleLogRingMarks(
   member: MemberView,
-  layers: readonly Layer[],
+  layers: readonly StageLayer[],
   entryAt: EntryLookup,
 ): readonly Mark[] {
   const id = `member:${member.name}:write`
   const down = member.status === 'down'
-  const [inner, outer] = [LOG_BAND.inner + 1.5, LOG_BAND.outer - 1.5]
+  const [inner, outer] = [LOG_RING_RADII.inner + 1.5, LOG_RING_RADII.outer - 1.5]
   const slot = (ordinal: number): string => {
-    const middle = writeSlotMidAngle(ordinal)
-    return sectorPath(inner, outer, middle - LOG_SLOT_DEGREES / 2 + 1.4, middle + LOG_SLOT_DEGREES / 2 - 1.4)
+    const middle = simpleRingSlotMidAngle(ordinal)
+    return sectorPath(
+      inner,
+      outer,
+      middle - LOG_RING_SLOT_DEGREES / 2 + 1.4,
+      middle + LOG_RING_SLOT_DEGREES / 2 - 1.4,
+    )
   }
-  const empty = Array.from({ length: LOG_SLOTS }, (_, ordinal) => slot(ordinal)).join('')
+  const empty = Array.from({ length: LOG_RING_SLOT_COUNT }, (_, ordinal) => slot(ordinal)).join('')
   return [
     shapeMark(`${id}:slots`, empty, { z: 22, fill: 'bg3' }),
     ...findWritesInLog(member, entryAt)
-      .slice(1 - LOG_SLOTS)
+      .slice(1 - LOG_RING_SLOT_COUNT)
       .flatMap(({ ordinal, index, term }) => {
         const hue = termColorIfShown(layers, term)
         const isKnown = index <= member.commit
@@ -82,8 +92,8 @@ export function writeRingMarks(
           ...(isFilled ? { fill: hue } : { fill: 'bg1', stroke: hue, width: isHatched ? 0.8 : 1.8 }),
         })
         if (!isHatched) return [mark]
-        const from = writeSlotMidAngle(ordinal) - LOG_SLOT_DEGREES / 2
-        const hatch = sectorHatchPath(inner, outer, from + 1.4, from + LOG_SLOT_DEGREES - 1.4)
+        const from = simpleRingSlotMidAngle(ordinal) - LOG_RING_SLOT_DEGREES / 2
+        const hatch = sectorHatchPath(inner, outer, from + 1.4, from + LOG_RING_SLOT_DEGREES - 1.4)
         return [mark, shapeMark(`${id}:${index}:hatch`, hatch, { z: 23, stroke: hue, width: 1.2 })]
       }),
   ]
@@ -93,12 +103,16 @@ export function writeRingMarks(
  * Adjusts the world for lessons: an entry counts as committed on every member that has it on disk, even if that member
  * does not know yet or forgot it in a crash.
  */
-export function simplifyCommitsForLesson(world: World, { arrangement }: DetailLevel): World {
+export function simplifyCommitsForLesson(world: World, { arrangement }: StageDetailLevel): World {
   if (arrangement === undefined) return world
   const { last, runs } = world.cluster.committed
   const members = world.members.map((member) => {
     let commit = Math.min(last, member.durable)
-    while (commit > member.commit && termAtIndex(member.runs, commit) !== termAtIndex(runs, commit)) commit--
+    while (
+      commit > member.commit &&
+      termFromTermRanges(member.runs, commit) !== termFromTermRanges(runs, commit)
+    )
+      commit--
     return commit > member.commit ? { ...member, commit } : member
   })
   return { ...world, members }

@@ -1,14 +1,14 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { createApi } from '../api/js-api.ts'
-import { resolveRunFromHash, parseHash } from '../api/url-state.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { createPublicApi } from '../api/js-api.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { endOfInstant, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
+import { posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import {
   createInProcessWorker,
-  spawnInProcess,
+  spawnInProcessWorker,
   type InProcessWorker,
 } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
@@ -23,7 +23,7 @@ afterEach(() => {
 
 async function started(options: Partial<SessionOptions> = {}): Promise<Session> {
   const session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: DEFAULT_RECORDING,
     at: null,
     view: {},
@@ -32,7 +32,7 @@ async function started(options: Partial<SessionOptions> = {}): Promise<Session> 
     ...options,
   })
   open.push(session)
-  await createApi(session).ready()
+  await createPublicApi(session).ready()
   await settled()
   return session
 }
@@ -55,7 +55,7 @@ const lastMs = new WeakMap<Session, number>()
 
 const mode = (session: Session) => selectPlaybackMode(session.modes.getSnapshot())
 const world = (session: Session) => session.store.getState().moment?.world
-const seconds = (n: number): Pos => endOfInstant(Math.round(n * 1_000_000))
+const seconds = (n: number): Pos => posAtEndOfInstant(Math.round(n * 1_000_000))
 
 test('playback starts at once, and the first leader is elected after five to nine seconds of playback', async () => {
   const session = await started({ play: true })
@@ -211,9 +211,9 @@ test('a link opens the same moment of the same run in another session', async ()
   })
   await session.seek(seconds(2.2))
   session.select({ kind: 'member', member: 'n3' })
-  const { state, errors } = parseHash(new URL(session.link()).hash)
+  const { state, errors } = parseUrlHash(new URL(session.link()).hash)
   expect(errors).toEqual([])
-  const run = resolveRunFromHash(state)
+  const run = resolveRunFromUrlHash(state)
   const elsewhere = await started({ recording: run.recording, at: run.at })
   expect(elsewhere.traceHash()).toBe(session.traceHash())
   expect(elsewhere.playhead()).toBe(session.playhead())
@@ -239,7 +239,7 @@ test('the client form sends to the leader and reports a missing key', async () =
 })
 
 test('playback pauses with a notice at the maximum run length', async () => {
-  const alone = { ...DEFAULT_RECORDING, config: defaultConfig(1), inputs: [] }
+  const alone = { ...DEFAULT_RECORDING, config: defaultClusterConfig(1), inputs: [] }
   const session = await started({
     recording: alone,
     at: { at: MAX_RUN_MICROS - 50_000, seq: 0 },
@@ -273,9 +273,15 @@ test('loading an invalid recording shows an error and keeps the current run', as
 
 test('an invalid initial recording sets the status to failed', async () => {
   const broken = { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, electionMs: -1 } }
-  const session = createSession({ spawn: spawnInProcess, recording: broken, at: null, view: {}, play: false })
+  const session = createSession({
+    spawn: spawnInProcessWorker,
+    recording: broken,
+    at: null,
+    view: {},
+    play: false,
+  })
   open.push(session)
-  await expect(createApi(session).ready()).rejects.toThrow(/\w/)
+  await expect(createPublicApi(session).ready()).rejects.toThrow(/\w/)
   expect(session.store.getState().status.kind).toBe('failed')
 })
 
@@ -326,7 +332,7 @@ test('scrubbing beyond the loaded frames ends at the last requested position', a
 const split: Recording = {
   version: 1,
   seed: 2,
-  config: { ...defaultConfig(3), rulesOff: ['majority-quorum'] },
+  config: { ...defaultClusterConfig(3), rulesOff: ['majority-quorum'] },
   inputs: [{ pos: { at: 500_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } }],
 }
 
@@ -355,7 +361,7 @@ test('seekLandmark jumps to the next invariant violation', async () => {
 })
 
 test('viewMs and atViewMs are inverses', async () => {
-  const quiet: Recording = { version: 1, seed: 3, config: defaultConfig(3), inputs: [] }
+  const quiet: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
   const session = await started({ recording: quiet, at: seconds(2) })
   await settled()
   for (const at of [0, 400_000, 1_050_000, 1_900_000]) {

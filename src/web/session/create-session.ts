@@ -3,27 +3,27 @@ import { createStore } from 'zustand/vanilla'
 
 import { assert } from '../../base/assert.ts'
 import { ok } from '../../base/result.ts'
-import { EngineClient, type EngineCrash } from './engine-client.ts'
-import type { GuideResponse, GuideQuery } from '../../model/protocol/view/guide.ts'
+import { SimWorkerClient, type SimWorkerCrash } from './engine-client.ts'
+import type { GuideResponseOf, GuideWorkerQuery } from '../../model/protocol/view/guide.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
-import { computeFingerprint } from '../../model/recording/link-fingerprint.ts'
-import { endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { AppState } from './store/app-state.ts'
 import { createInitialAppState } from './store/initial-state.ts'
-import { formatMomentHash, formatStoryHash } from './store/share-state.ts'
-import { FramePlayer, type PlayheadSource } from './playback/frame-player.ts'
-import { modesMachine, selectPlaybackMode } from './machines/modes.ts'
-import { NoticeBoard } from './notice-board.ts'
+import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
+import { FramePlayer, type MainRunPlayhead } from './playback/frame-player.ts'
+import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
+import { NoticePublisher } from './notice-board.ts'
 import { watchUserActivity } from './user-activity.ts'
-import { createRunControls } from './run-controls.ts'
-import { RunClient } from './run-client.ts'
+import { createRunMutationMethods } from './run-controls.ts'
+import { WorkerRunManager } from './run-client.ts'
 import type { SessionOptions } from './session-options.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from './session.ts'
-import { createStoryPlayer } from './story-player.ts'
-import { createTimeControls } from './time-controls.ts'
-import { createViewControls } from './view-controls.ts'
-import { createNavigation } from './navigation.ts'
+import { createStoryActor } from './story-player.ts'
+import { createPlayheadMethods } from './time-controls.ts'
+import { createViewStateMethods } from './view-controls.ts'
+import { createPageNavigator } from './navigation.ts'
 import { loadStoryLanguage } from './load-story-language.ts'
 
 /**
@@ -33,8 +33,8 @@ import { loadStoryLanguage } from './load-story-language.ts'
 export function createSession(options: SessionOptions): Session {
   const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed))
   const { mainSession } = options
-  const modes = mainSession?.modes ?? createActor(modesMachine)
-  const client = new EngineClient(options.spawn, {
+  const modes = mainSession?.modes ?? createActor(uiModesMachine)
+  const client = new SimWorkerClient(options.spawn, {
     onFrames: (report) =>
       report.kind === 'window' ? frames.receiveWindow(report) : frames.receiveFrames(report),
     onCrash: halt,
@@ -50,8 +50,8 @@ export function createSession(options: SessionOptions): Session {
     mainSession === undefined ? null : playheadSourceOf(mainSession),
     catchUp,
   )
-  const notices = new NoticeBoard(store)
-  const run = new RunClient(client, store, modes, notices)
+  const notices = new NoticePublisher(store)
+  const run = new WorkerRunManager(client, store, modes, notices)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
 
   let isSeeking = false
@@ -65,9 +65,9 @@ export function createSession(options: SessionOptions): Session {
       void run.seek({ kind: 'pos', pos: frames.currentPos() })
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
-  const controls = createRunControls(store, frames, run, modes, notices, recording)
-  const story = createStoryPlayer(store, frames, run, modes, client)
-  const navigation = createNavigation(store, story, (next) => {
+  const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
+  const story = createStoryActor(store, frames, run, modes, client)
+  const navigation = createPageNavigator(store, story, (next) => {
     const loaded = run.load(next, null)
     modes.send({ type: 'PLAY' })
     return loaded
@@ -79,10 +79,10 @@ export function createSession(options: SessionOptions): Session {
     store,
     modes,
     story,
-    ...createTimeControls(frames, run, modes),
+    ...createPlayheadMethods(frames, run, modes),
     ...controls,
     ...navigation,
-    ...createViewControls(store, modes),
+    ...createViewStateMethods(store, modes),
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
       await run.opened()
       const at = moment ?? frames.currentPos()
@@ -94,11 +94,11 @@ export function createSession(options: SessionOptions): Session {
       )
       return ok({ at, view: response.value.view as PanelResponseOf<Q> })
     },
-    queryGuide: async <Q extends GuideQuery>(query: Q) => {
+    queryGuide: async <Q extends GuideWorkerQuery>(query: Q) => {
       await run.opened()
       const response = await client.request({ kind: 'guide', query })
       return response.ok && response.value.kind === 'guide'
-        ? loadStoryLanguage(response.value.view as GuideResponse<Q>)
+        ? loadStoryLanguage(response.value.view as GuideResponseOf<Q>)
         : null
     },
     compare: (change) => {
@@ -129,13 +129,13 @@ export function createSession(options: SessionOptions): Session {
       const { step } = suspended ?? storyState.context
       const hash =
         source !== null && storyState.hasTag('narrating')
-          ? formatStoryHash(source, step)
-          : formatMomentHash(
+          ? formatStoryUrlHash(source, step)
+          : formatMomentUrlHash(
               { view, route },
               recording(),
               at ?? frames.currentPos(),
               storyState.hasTag('attempting') ? source : null,
-              at === undefined && moment !== null ? computeFingerprint(moment.world) : null,
+              at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null,
             )
       return `${page}#${hash}`
     },
@@ -165,10 +165,10 @@ export function createSession(options: SessionOptions): Session {
   function catchUp(at: SimMicros): void {
     if (isSeeking || store.getState().status.kind !== 'ready') return
     isSeeking = true
-    void run.seek({ kind: 'pos', pos: endOfInstant(at) }).finally(() => (isSeeking = false))
+    void run.seek({ kind: 'pos', pos: posAtEndOfInstant(at) }).finally(() => (isSeeking = false))
   }
 
-  function halt(crash: EngineCrash): void {
+  function halt(crash: SimWorkerCrash): void {
     const at = crash.recording === null ? frames.micros() : crash.at
     const last = crash.recording ?? store.getState().run.recording
     store.setState({ status: { kind: 'halted', claim: crash.claim, at, recording: last } })
@@ -176,7 +176,7 @@ export function createSession(options: SessionOptions): Session {
   }
 }
 
-function playheadSourceOf(beside: Session): PlayheadSource {
+function playheadSourceOf(beside: Session): MainRunPlayhead {
   return {
     playhead: () => beside.playhead(),
     clock: () => beside.clock(),

@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { createApi } from '../api/js-api.ts'
+import { createPublicApi } from '../api/js-api.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { endOfInstant } from '../../model/position.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
 import type { EmbedSettings } from './store/app-state.ts'
-import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
 import { withEmbedLocks } from './embed-locks.ts'
 import type { Session } from './session.ts'
@@ -14,15 +14,15 @@ afterEach(() => session?.dispose())
 
 async function locked(lock: EmbedSettings['lock']): Promise<{ inner: Session; guarded: Session }> {
   const inner = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: DEFAULT_RECORDING,
-    at: endOfInstant(1_400_000),
+    at: posAtEndOfInstant(1_400_000),
     view: { embed: { parts: [], controls: 'full', lock } },
     play: false,
     pageUrl: 'https://example.org/',
   })
   session = inner
-  await createApi(inner).ready()
+  await createPublicApi(inner).ready()
   return { inner, guarded: withEmbedLocks(inner) }
 }
 
@@ -48,7 +48,7 @@ test.each(['seek', 'all'] as const)(
   async (lock) => {
     const { inner, guarded } = await locked(lock)
     const at = inner.playhead()
-    await guarded.seek(endOfInstant(500_000))
+    await guarded.seek(posAtEndOfInstant(500_000))
     await guarded.step(1, 'event')
     await guarded.seekLandmark('next', 'election')
     guarded.scrubStart()
@@ -62,6 +62,6 @@ test('lock=seek still allows actions, and locks do not apply to the underlying s
   const { inner, guarded } = await locked('seek')
   await guarded.act({ kind: 'crash', member: 'n1' })
   expect(inner.store.getState().moment?.world.members[0]?.status).toBe('down')
-  await inner.seek(endOfInstant(500_000))
+  await inner.seek(posAtEndOfInstant(500_000))
   expect(inner.playhead()).toBe(500_000)
 })

@@ -1,9 +1,9 @@
-import type { LineResult } from './run-controls.ts'
+import type { CommandLineResult } from './run-controls.ts'
 import type { Session } from './session.ts'
 
 const LOCKED = { act: { why: 'act-locked' }, seek: { why: 'seek-locked' } } as const
 /** Result of a line that a lock prevented from running. */
-const LOCKED_RESULT: LineResult = { stdout: '', stderr: '', exit: 2 }
+const LOCKED_RESULT: CommandLineResult = { stdout: '', stderr: '', exit: 2 }
 
 /**
  * Wraps a session for the UI so that calls locked by the URL (`lock=act`, `seek` or both) are rejected. Trusted scripts

@@ -1,5 +1,5 @@
-import type { WorkerResponse, WorkerMessage, WorkerRequest } from '../../model/protocol/messages.ts'
-import { PROTOCOL_VERSION } from '../../model/protocol/messages.ts'
+import type { WorkerResponse, MessageFromWorker, WorkerRequest } from '../../model/protocol/messages.ts'
+import { WORKER_PROTOCOL_VERSION } from '../../model/protocol/messages.ts'
 import { err, type Result, ok } from '../../base/result.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
@@ -7,35 +7,35 @@ import type { SimMicros } from '../../model/position.ts'
 
 export type SpawnWorker = () => Promise<Worker>
 
-/** A worker request before `EngineClient` has assigned its id. */
-export type EngineRequest = WithoutRequest<Extract<WorkerRequest, { readonly request: number }>>
+/** A worker request before `SimWorkerClient` has assigned its id. */
+export type WorkerRequestWithoutId = WithoutRequest<Extract<WorkerRequest, { readonly request: number }>>
 type WithoutRequest<T> = T extends unknown ? Omit<T, 'request'> : never
 
-export interface EngineCrash {
+export interface SimWorkerCrash {
   readonly claim: string
   readonly at: SimMicros
   readonly recording: Recording | null
 }
 
-export interface EngineListener {
+export interface SimWorkerListener {
   /** Receives windows and frame batches in the order the worker sent them. */
-  onFrames(report: Extract<WorkerMessage, { readonly kind: 'window' | 'frames' }>): void
+  onFrames(report: Extract<MessageFromWorker, { readonly kind: 'window' | 'frames' }>): void
   /** Called when the worker has crashed, after all pending requests have failed. */
-  onCrash(crash: EngineCrash): void
+  onCrash(crash: SimWorkerCrash): void
 }
 
 /**
  * Main-thread client of the simulation worker. Assigns request ids, routes responses and reports a crash once. Every
  * request settles, with a response or an error.
  */
-export class EngineClient {
+export class SimWorkerClient {
   private worker: Worker | null = null
   private nextRequest = 1
   private readonly pending = new Map<number, (response: Result<WorkerResponse, UserError>) => void>()
   private readonly spawn: SpawnWorker
-  private readonly listener: EngineListener
+  private readonly listener: SimWorkerListener
 
-  constructor(spawn: SpawnWorker, listener: EngineListener) {
+  constructor(spawn: SpawnWorker, listener: SimWorkerListener) {
     this.spawn = spawn
     this.listener = listener
   }
@@ -45,7 +45,7 @@ export class EngineClient {
     this.stop({ why: 'no-worker' })
     const worker = await this.spawn()
     this.worker = worker
-    worker.addEventListener('message', (event: MessageEvent<WorkerMessage>) => {
+    worker.addEventListener('message', (event: MessageEvent<MessageFromWorker>) => {
       if (this.worker === worker) this.handleMessage(event.data)
     })
     worker.addEventListener('error', (event) => {
@@ -63,7 +63,7 @@ export class EngineClient {
     return this.worker !== null
   }
 
-  request(payload: EngineRequest): Promise<Result<WorkerResponse, UserError>> {
+  request(payload: WorkerRequestWithoutId): Promise<Result<WorkerResponse, UserError>> {
     const worker = this.worker
     if (worker === null) return Promise.resolve(err({ why: 'no-worker' }))
     const request = this.nextRequest++
@@ -86,10 +86,10 @@ export class EngineClient {
     for (const settle of pending) settle(err(error))
   }
 
-  private handleMessage(report: WorkerMessage): void {
+  private handleMessage(report: MessageFromWorker): void {
     switch (report.kind) {
       case 'ready':
-        if (report.version !== PROTOCOL_VERSION) {
+        if (report.version !== WORKER_PROTOCOL_VERSION) {
           this.handleCrash({
             claim: 'the page and the worker must come from the same build',
             at: 0,
@@ -118,7 +118,7 @@ export class EngineClient {
     resolve?.(response)
   }
 
-  private handleCrash(crash: EngineCrash): void {
+  private handleCrash(crash: SimWorkerCrash): void {
     this.stop({ why: 'worker-stopped', claim: crash.claim })
     this.listener.onCrash(crash)
   }

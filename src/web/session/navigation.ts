@@ -1,34 +1,34 @@
 import type { StoreApi } from 'zustand'
 
 import type { Recording } from '../../model/recording/recording.ts'
-import { FULL_DETAIL } from '../../model/protocol/view/layers.ts'
-import type { StorySource } from '../../model/story/source.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import type { StoryUrlRef } from '../../model/story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
-import { PLAYGROUND, storyRoute, type Route } from './route.ts'
-import type { AppState, ViewState } from './store/app-state.ts'
-import { readStored } from './store/browser-storage.ts'
+import { PLAYGROUND_ROUTE, routeToStoryPage, type Route } from './route.ts'
+import type { AppState, UiViewState } from './store/app-state.ts'
+import { readBrowserStorage } from './store/browser-storage.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
-export interface Navigation {
+export interface PageNavigator {
   /** Shows a page. The current run stays, unless the page is a story, which loads its own. */
   navigate(route: Route): void
   /** Opens a guide page at a zero-based step. */
-  openStory(source: StorySource, step?: number): void
+  openStory(source: StoryUrlRef, step?: number): void
   /** Plays a new run in the playground, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording): Promise<void>
 }
 
 /** @param play Loads a recording and plays it from the start. */
-export function createNavigation(
+export function createPageNavigator(
   store: StoreApi<AppState>,
   story: StoryActor,
   play: (recording: Recording) => Promise<void>,
-): Navigation {
+): PageNavigator {
   const navigate = (route: Route, isNewRun = false): void => {
     store.setState(({ route: from, visit, view }) => ({
       route,
-      visit: isNewRun || !isSamePage(from, route) ? visit + 1 : visit,
-      view: { ...view, ...entryView(route), ...(isNewRun && { tour: null, detail: FULL_DETAIL }) },
+      visit: isNewRun || !isSameHistoryEntry(from, route) ? visit + 1 : visit,
+      view: { ...view, ...entryView(route), ...(isNewRun && { tour: null, detail: FULL_DETAIL_LEVEL }) },
     }))
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
     story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes })
@@ -46,24 +46,25 @@ export function createNavigation(
 
   return {
     navigate: (route) => navigate(route),
-    openStory: (source, step) => navigate(storyRoute(source, step)),
+    openStory: (source, step) => navigate(routeToStoryPage(source, step)),
     startRun: (recording) => {
-      navigate(PLAYGROUND, true)
+      navigate(PLAYGROUND_ROUTE, true)
       return play(recording)
     },
   }
 }
 
 /** Returns true if both routes belong to one history entry, such as two steps of a story. */
-export function isSamePage(a: Route, b: Route): boolean {
+export function isSameHistoryEntry(a: Route, b: Route): boolean {
   if (a.page !== 'story' || b.page !== 'story') return a.page === b.page
   return a.source.kind === b.source.kind && a.source.id === b.source.id && a.source.list === b.source.list
 }
 
 /** Returns the view settings that a page needs when it opens. */
-function entryView({ page }: Route): Partial<ViewState> {
-  if (page === 'editor') return { panel: 'guide', isTimelineOpen: false, tour: null, detail: FULL_DETAIL }
+function entryView({ page }: Route): Partial<UiViewState> {
+  if (page === 'editor')
+    return { panel: 'guide', isTimelineOpen: false, tour: null, detail: FULL_DETAIL_LEVEL }
   if (page === 'story')
-    return { tour: null, ...(readStored('timeline') !== 'open' && { isTimelineOpen: false }) }
+    return { tour: null, ...(readBrowserStorage('timeline') !== 'open' && { isTimelineOpen: false }) }
   return {}
 }

@@ -5,7 +5,7 @@ import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState, Notice } from './store/app-state.ts'
 
 /** Posts error and info notices to the store, one at a time. */
-export class NoticeBoard {
+export class NoticePublisher {
   private readonly store: StoreApi<AppState>
   private lastId = 0
 

@@ -1,15 +1,15 @@
-import type { ViewState } from './store/app-state.ts'
-import { readStored } from './store/browser-storage.ts'
+import type { UiViewState } from './store/app-state.ts'
+import { readBrowserStorage } from './store/browser-storage.ts'
 import { isLang, langFromTag } from '../../base/lang.ts'
 
 /**
  * Returns the theme, language and motion settings stored on an earlier visit, falling back to the browser's
  * preferences.
  */
-export function loadViewPreferences(): Pick<ViewState, 'theme' | 'lang' | 'motion'> {
-  const theme = readStored('theme')
-  const lang = readStored('lang')
-  const motion = readStored('motion')
+export function loadViewPreferences(): Pick<UiViewState, 'theme' | 'lang' | 'motion'> {
+  const theme = readBrowserStorage('theme')
+  const lang = readBrowserStorage('lang')
+  const motion = readBrowserStorage('motion')
   const reduced = matchMedia('(prefers-reduced-motion: reduce)').matches
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',

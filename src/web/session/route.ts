@@ -1,21 +1,21 @@
-import type { SettingChange } from '../../model/recording/setting-change.ts'
-import { isBugCatalog, type StorySource } from '../../model/story/source.ts'
-import type { Release } from '../../model/releases/release-name.ts'
+import type { ComparisonSettingChange } from '../../model/recording/setting-change.ts'
+import { isBugCatalog, type StoryUrlRef } from '../../model/story/source.ts'
+import type { EtcdRelease } from '../../model/releases/release-name.ts'
 
 /** The editors of the Create menu. */
-export const EDITORS = ['assignment', 'captions', 'script', 'grades'] as const
-export type EditorId = (typeof EDITORS)[number]
+export const AUTHORING_EDITOR_IDS = ['assignment', 'captions', 'script', 'grades'] as const
+export type AuthoringEditorId = (typeof AUTHORING_EDITOR_IDS)[number]
 
 /** The top-level page. `app/routes.tsx` maps each one to its URL keys and its screen. */
 export type Route =
   | { readonly page: 'playground' }
   /** The current run beside a replay of it with one setting changed. */
-  | { readonly page: 'compare'; readonly change: SettingChange }
-  | { readonly page: 'editor'; readonly editor: EditorId }
+  | { readonly page: 'compare'; readonly change: ComparisonSettingChange }
+  | { readonly page: 'editor'; readonly editor: AuthoringEditorId }
   /** A scene, lesson, exercise, drill or user-written story. */
   | {
       readonly page: 'story'
-      readonly source: StorySource
+      readonly source: StoryUrlRef
       /** Zero-based. A step past the end means the last one. */
       readonly step: number
       /** True if the current run is an attempt at this exercise, which continues instead of starting over. */
@@ -24,12 +24,12 @@ export type Route =
       readonly author: string | null
     }
   /** The catalog of real etcd bugs, optionally for one release. */
-  | { readonly page: 'bugs'; readonly release: Release | null }
+  | { readonly page: 'bugs'; readonly release: EtcdRelease | null }
 
-export const PLAYGROUND: Route = { page: 'playground' }
+export const PLAYGROUND_ROUTE: Route = { page: 'playground' }
 
 /** Returns the route that opens a guide page at a zero-based step. */
-export function storyRoute(source: StorySource, step = 0): Route {
+export function routeToStoryPage(source: StoryUrlRef, step = 0): Route {
   return isBugCatalog(source)
     ? { page: 'bugs', release: null }
     : { page: 'story', source, step, resumes: false, author: null }

@@ -1,19 +1,19 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { err, type Result } from '../../base/result.ts'
-import type { EngineClient, EngineRequest } from './engine-client.ts'
-import type { UserActionPoint, WorkerResponse, SeekTarget } from '../../model/protocol/messages.ts'
+import type { SimWorkerClient, WorkerRequestWithoutId } from './engine-client.ts'
+import type { UndoPoint, WorkerResponse, SeekTarget } from '../../model/protocol/messages.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Pos } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
-import type { ModesActor } from './machines/modes.ts'
-import type { NoticeBoard } from './notice-board.ts'
+import type { UiModesActor } from './machines/modes.ts'
+import type { NoticePublisher } from './notice-board.ts'
 
-export interface LoadOptions {
+export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
-  readonly undo?: readonly UserActionPoint[]
+  readonly undo?: readonly UndoPoint[]
   /** True if the recording was built from text pasted into Inspect. */
   readonly isPasted?: boolean
 }
@@ -21,19 +21,19 @@ export interface LoadOptions {
 type PendingResponse = Promise<Result<WorkerResponse, UserError>>
 
 /** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
-export class RunClient {
+export class WorkerRunManager {
   private opening: Promise<void> = Promise.resolve()
   private lastChange: Promise<unknown> = Promise.resolve()
 
   constructor(
-    private readonly client: EngineClient,
+    private readonly client: SimWorkerClient,
     private readonly store: StoreApi<AppState>,
-    private readonly modes: ModesActor,
-    private readonly notices: NoticeBoard,
+    private readonly modes: UiModesActor,
+    private readonly notices: NoticePublisher,
   ) {}
 
   /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
-  open(recording: unknown, at: Pos | null, undo?: readonly UserActionPoint[]): Promise<void> {
+  open(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
     this.opening = this.startAndLoad(recording, at, undo)
     return this.opening
   }
@@ -52,7 +52,7 @@ export class RunClient {
   async load(
     recording: unknown,
     at: Pos | null,
-    { undo, isPasted = false }: LoadOptions = {},
+    { undo, isPasted = false }: LoadRecordingOptions = {},
   ): Promise<void> {
     await this.opening
     const before = this.store.getState()
@@ -72,7 +72,7 @@ export class RunClient {
   }
 
   /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
-  change(buildRequest: () => EngineRequest): PendingResponse {
+  change(buildRequest: () => WorkerRequestWithoutId): PendingResponse {
     this.modes.send({ type: 'CHANGE' })
     const turn = Promise.all([this.opening, this.lastChange])
     const response = turn
@@ -90,11 +90,7 @@ export class RunClient {
     return response
   }
 
-  private async startAndLoad(
-    recording: unknown,
-    at: Pos | null,
-    undo?: readonly UserActionPoint[],
-  ): Promise<void> {
+  private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
     this.store.setState({ status: { kind: 'loading' } })
     try {
       await this.client.start()
@@ -111,7 +107,7 @@ export class RunClient {
   private async requestLoad(
     recording: unknown,
     at: Pos | null,
-    undo?: readonly UserActionPoint[],
+    undo?: readonly UndoPoint[],
   ): PendingResponse {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })

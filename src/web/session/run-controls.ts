@@ -2,23 +2,23 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import type { World } from '../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
-import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Input } from '../../model/input/input.ts'
 import { findRecordingDivergence } from '../../model/recording/recording-divergence.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
-import type { AppState, OldBranch, ClientFormFields } from './store/app-state.ts'
+import type { AppState, AbandonedRunBranch, ClientFormFields } from './store/app-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import type { ModesActor } from './machines/modes.ts'
-import type { NoticeBoard } from './notice-board.ts'
+import type { UiModesActor } from './machines/modes.ts'
+import type { NoticePublisher } from './notice-board.ts'
 import { playUntil } from './playback/play-to.ts'
-import type { LoadOptions, RunClient } from './run-client.ts'
+import type { LoadRecordingOptions, WorkerRunManager } from './run-client.ts'
 
 /** Session methods that change the current run. Errors are reported as a `notice` in the store. */
-export interface RunControls {
+export interface RunMutationMethods {
   /** Applies a user input at the playhead. */
   act(input: Input): Promise<void>
   /** Sends the request entered in the client form. */
@@ -27,18 +27,18 @@ export interface RunControls {
    * Runs a line of lab script or, if `typed`, console input: a command, a control key or input for the previous
    * command. With `watch`, it plays out on the stage.
    */
-  runLine(text: string, watch: boolean, typed?: boolean): Promise<LineResult>
+  runLine(text: string, watch: boolean, typed?: boolean): Promise<CommandLineResult>
   undo(): Promise<void>
   redo(): Promise<void>
   /**
    * Restores an old branch at time `at`. If `at` is null, goes to where it diverges from the current run, or stays at
    * the playhead if that is earlier.
    */
-  restoreBranch(branch: OldBranch, at: SimMicros | null): Promise<void>
-  load(recording: unknown, at: Pos | null, options?: LoadOptions): Promise<void>
+  restoreBranch(branch: AbandonedRunBranch, at: SimMicros | null): Promise<void>
+  load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
 }
 
-export interface LineResult {
+export interface CommandLineResult {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
@@ -47,14 +47,14 @@ export interface LineResult {
 /** Exit code of a watched line that was interrupted because the run changed or the playhead moved back. */
 const EXIT_INTERRUPTED = 130
 
-export function createRunControls(
+export function createRunMutationMethods(
   store: StoreApi<AppState>,
   frames: FramePlayer,
-  run: RunClient,
-  modes: ModesActor,
-  notices: NoticeBoard,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  notices: NoticePublisher,
   recording: () => Recording,
-): RunControls {
+): RunMutationMethods {
   const act = async (input: Input): Promise<void> => {
     run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.currentPos(), input })))
     dismissInvitation()
@@ -108,7 +108,7 @@ export function createRunControls(
           kind: 'return',
           recording: branch.recording,
           acts: branch.userActions,
-          at: at === null ? defaultPos : endOfInstant(at),
+          at: at === null ? defaultPos : posAtEndOfInstant(at),
           seenTo: branch.seenTo,
         }
       })
@@ -127,7 +127,7 @@ function formToInput(form: ClientFormFields, world: World | undefined): Result<I
   const running = world?.members.find((member) => member.status === 'running')
   const to = form.to ?? world?.cluster.leader ?? running?.name
   if (to === undefined) return err({ why: 'nobody-runs' })
-  return ok({ kind: 'client', client: USER_CLIENT, request: requestOf(form), to: [to] })
+  return ok({ kind: 'client', client: USER_CLIENT_NAME, request: requestOf(form), to: [to] })
 }
 
 function requestOf({ verb, key, value }: ClientFormFields): KeyRequest {

@@ -5,10 +5,10 @@ import { useShallow } from 'zustand/react/shallow'
 
 import type { World } from '../../model/protocol/view/world.ts'
 import type { AppState } from './store/app-state.ts'
-import { stableWorld } from './store/stable-world.ts'
-import type { ModesSnapshot } from './machines/modes.ts'
+import { memoizeWorldIgnoringTimers } from './store/stable-world.ts'
+import type { UiModesSnapshot } from './machines/modes.ts'
 import type { Session } from './session.ts'
-import type { StoryState } from './machines/story-machine.ts'
+import type { StoryMachineState } from './machines/story-machine.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -34,7 +34,7 @@ export function useSession(): Session {
  * has loaded.
  */
 export function useWorldWithoutTimers(): World | null {
-  return useApp(({ moment }) => (moment === null ? null : stableWorld(moment.world)))
+  return useApp(({ moment }) => (moment === null ? null : memoizeWorldIgnoringTimers(moment.world)))
 }
 
 /** Subscribes to a slice of the app state, compared shallowly. The selector must not create nested objects. */
@@ -42,12 +42,12 @@ export function useApp<T>(selector: (state: AppState) => T): T {
   return useStore(useSession().store, useShallow(selector))
 }
 
-/** Subscribes to a value of the modes machine, as in `useMode(selectPlaybackMode)`. */
-export function useMode<T>(selector: (snapshot: ModesSnapshot) => T): T {
+/** Subscribes to a value of the modes machine, as in `useUiModeSelector(selectPlaybackMode)`. */
+export function useUiModeSelector<T>(selector: (snapshot: UiModesSnapshot) => T): T {
   return useSelector(useSession().modes, selector)
 }
 
 /** Subscribes to a value of the story machine, which tracks the open scene or lesson. */
-export function useStory<T>(selector: (snapshot: StoryState) => T): T {
+export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T): T {
   return useSelector(useSession().story, selector)
 }

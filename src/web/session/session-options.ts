@@ -1,16 +1,16 @@
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { Session } from './session.ts'
-import type { ViewState, PlaybackSpeed } from './store/app-state.ts'
-import type { UserActionPoint } from '../../model/protocol/messages.ts'
+import type { UiViewState, PlaybackSpeed } from './store/app-state.ts'
+import type { UndoPoint } from '../../model/protocol/messages.ts'
 
 export interface SessionOptions {
   readonly spawn: () => Promise<Worker>
   readonly recording: Recording
   readonly at: Pos | null
   /** The user actions in `recording` that can be undone. */
-  readonly undo?: readonly UserActionPoint[]
-  readonly view: Partial<ViewState>
+  readonly undo?: readonly UndoPoint[]
+  readonly view: Partial<UiViewState>
   readonly play: boolean
   readonly speed?: PlaybackSpeed
   /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */

@@ -1,19 +1,19 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Result } from '../../base/result.ts'
-import type { GuideResponse, GuideQuery } from '../../model/protocol/view/guide.ts'
+import type { GuideResponseOf, GuideWorkerQuery } from '../../model/protocol/view/guide.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
-import type { SettingChange } from '../../model/recording/setting-change.ts'
+import type { ComparisonSettingChange } from '../../model/recording/setting-change.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
-import type { ModesActor } from './machines/modes.ts'
-import type { RunControls } from './run-controls.ts'
+import type { UiModesActor } from './machines/modes.ts'
+import type { RunMutationMethods } from './run-controls.ts'
 import type { StoryActor } from './machines/story-machine.ts'
-import type { TimeControls } from './time-controls.ts'
-import type { ViewControls } from './view-controls.ts'
-import type { Navigation } from './navigation.ts'
+import type { PlayheadMethods } from './time-controls.ts'
+import type { ViewStateMethods } from './view-controls.ts'
+import type { PageNavigator } from './navigation.ts'
 
 /** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
@@ -22,13 +22,13 @@ export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
  * call its methods and read `store` and `modes`, but never write to them directly.
  */
-export interface Session extends Navigation, TimeControls, RunControls, ViewControls {
+export interface Session extends PageNavigator, PlayheadMethods, RunMutationMethods, ViewStateMethods {
   readonly store: StoreApi<AppState>
-  /** The modes state machine. Components read it with `useMode`. */
-  readonly modes: ModesActor
+  /** The modes state machine. Components read it with `useUiModeSelector`. */
+  readonly modes: UiModesActor
   /**
    * The story state machine: the open scene, lesson or exercise and the user's position in it. Components read it with
-   * `useStory`.
+   * `useStorySelector`.
    */
   readonly story: StoryActor
 
@@ -43,11 +43,11 @@ export interface Session extends Navigation, TimeControls, RunControls, ViewCont
   /**
    * Queries the worker about the guide or other runs, leaving the current run unchanged. Resolves to null on failure.
    */
-  readonly queryGuide: <Q extends GuideQuery>(query: Q) => Promise<GuideResponse<Q> | null>
+  readonly queryGuide: <Q extends GuideWorkerQuery>(query: Q) => Promise<GuideResponseOf<Q> | null>
   /**
    * Opens the side-by-side comparison with one setting changed (by default, PreVote is toggled). Closes any open story.
    */
-  compare(change?: SettingChange): void
+  compare(change?: ComparisonSettingChange): void
   /** Resolves when the first run is shown, or has failed to load. */
   loaded(): Promise<void>
   /** Starts a new worker with the same recording after a crash. */

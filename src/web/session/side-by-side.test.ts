@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest'
 
 import { applySettingChange } from '../../model/recording/setting-change.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
 import { selectPlaybackMode } from './machines/modes.ts'
 import type { Session } from './session.ts'
@@ -13,11 +13,11 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
-const RECORDING: Recording = { version: 1, seed: 7, config: defaultConfig(5), inputs: [] }
+const RECORDING: Recording = { version: 1, seed: 7, config: defaultClusterConfig(5), inputs: [] }
 
 function started(recording: Recording, mainSession?: Session): Session {
   const session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording,
     at: { at: 1_000_000, seq: 0 },
     view: {},

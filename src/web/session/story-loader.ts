@@ -1,25 +1,25 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { assert } from '../../base/assert.ts'
-import type { GuideResponse, GuideQuery, StoryQuery } from '../../model/protocol/view/guide.ts'
-import { comparePos, endOfInstant, type Pos } from '../../model/position.ts'
+import type { GuideResponseOf, GuideWorkerQuery, PlayStoryQuery } from '../../model/protocol/view/guide.ts'
+import { comparePos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
-import { formatSetting } from '../../model/recording/settings.ts'
-import { loadPage } from '../../model/story/load-guide.ts'
-import { generateQuestionPage } from '../../model/story/questions/generate-question.ts'
+import { formatClusterSetting } from '../../model/recording/settings.ts'
+import { loadStoryMarkdown } from '../../model/story/load-guide.ts'
+import { generateQuizPage } from '../../model/story/questions/generate-question.ts'
 import {
-  actsBeforeStart,
+  actedBeforeExerciseStart,
   recordingStartsWith,
-  storyPartAt,
-  type DueLine,
+  storyPartContainingStep,
+  type DueScriptLine,
   type PlayedStory,
 } from '../../model/story/story.ts'
-import type { EngineClient } from './engine-client.ts'
+import type { SimWorkerClient } from './engine-client.ts'
 import type { StoryLoadRequest } from './machines/story-machine.ts'
-import type { GoalStatus, LoadedStory } from './machines/story-state.ts'
+import type { ExerciseGoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
-import { getLanguage, tryLoadTranslations } from '../i18n/translator.ts'
+import { getLanguagePack, tryLoadTranslations } from '../i18n/translator.ts'
 import { loadStoryLanguage } from './load-story-language.ts'
 
 /**
@@ -31,29 +31,29 @@ const SEED = 1
 const GOAL_CHECK_INTERVAL_MS = 200
 
 /** The parts of a session needed to load stories and check goals. */
-export interface StoryLoaderContext {
+export interface StoryLoaderDeps {
   readonly store: StoreApi<AppState>
-  readonly client: EngineClient
+  readonly client: SimWorkerClient
   readonly currentPos: () => Pos
   /** Runs a scripted line on behalf of another operator at its position, discarding the run after it. */
-  readonly runScriptedLine: (due: DueLine) => Promise<unknown>
+  readonly runScriptedLine: (due: DueScriptLine) => Promise<unknown>
 }
 
 /** Loads a story's page in the user's language and has the worker simulate it. Rejects with an English message. */
 export async function loadAndSimulateStory(
-  { store, client }: StoryLoaderContext,
+  { store, client }: StoryLoaderDeps,
   { source, settings, resumes, randomQuestion, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
-  const play = async (how: Omit<StoryQuery, 'about'>): Promise<PlayedStory> =>
+  const play = async (how: Omit<PlayStoryQuery, 'about'>): Promise<PlayedStory> =>
     (await queryGuide(client, { about: 'story', ...how })).story
   if (randomQuestion !== null) {
     await tryLoadTranslations(view.lang)
-    const { questions } = getLanguage(view.lang).story
-    const text = generateQuestionPage(randomQuestion.id, randomQuestion.seed, questions)
+    const { questions } = getLanguagePack(view.lang).story
+    const text = generateQuizPage(randomQuestion.id, randomQuestion.seed, questions)
     return { source, text, story: await play({ text, seed: randomQuestion.seed }) }
   }
-  const found = await loadPage(source, view.lang)
+  const found = await loadStoryMarkdown(source, view.lang)
   if (!found.ok) throw new Error(found.error)
   const attempt = resumes ? run.recording : null
   const how = {
@@ -62,25 +62,25 @@ export async function loadAndSimulateStory(
     settings,
     untrusted: source.kind === 'story',
   }
-  const story = storyPartAt(await play(how), resumes || isAssignment ? Infinity : step)
+  const story = storyPartContainingStep(await play(how), resumes || isAssignment ? Infinity : step)
   const config = story.runs[0]?.recording.config
   if (attempt === null || config === undefined) return { ...found.value, story }
   // If the attempt changed an adjustable setting, simulate the story again with that value.
   const changed = (story.task?.free ?? [])
-    .map((key) => [key, formatSetting(attempt.config, key)] as const)
-    .filter(([key, value]) => value !== formatSetting(config, key))
+    .map((key) => [key, formatClusterSetting(attempt.config, key)] as const)
+    .filter(([key, value]) => value !== formatClusterSetting(config, key))
   const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
-  return { ...found.value, story: storyPartAt(again, Infinity) }
+  return { ...found.value, story: storyPartContainingStep(again, Infinity) }
 }
 
 /**
  * Checks the goal whenever the run advances or changes, one request at a time, and reports each result. Returns a
  * function that stops checking.
  */
-export function watchGoal(
-  { store, client, currentPos, runScriptedLine }: StoryLoaderContext,
+export function monitorExerciseGoal(
+  { store, client, currentPos, runScriptedLine }: StoryLoaderDeps,
   { text, story: { task, runs } }: LoadedStory,
-  onResult: (status: GoalStatus) => void,
+  onResult: (status: ExerciseGoalStatus) => void,
 ): () => void {
   const start = runs[0]?.recording
   if (task === null || start === undefined) return () => undefined
@@ -90,17 +90,17 @@ export function watchGoal(
    * The recording right after the last scripted line was run. Prevents an endless retry if it still lacks that line.
    */
   let afterScriptedLine: Recording | null = null
-  let due: DueLine | null = null
+  let due: DueScriptLine | null = null
   const isDue = (): boolean => due !== null && currentPos().at > due.pos.at
   let busy = false
   let isStopped = false
   const checkGoal = async (
     recording: Recording,
     until: Pos,
-  ): Promise<GoalStatus & { readonly due?: DueLine | null }> => {
+  ): Promise<ExerciseGoalStatus & { readonly due?: DueScriptLine | null }> => {
     const isAlike =
       recordingStartsWith(recording, start) &&
-      !actsBeforeStart(recording, start, begins) &&
+      !actedBeforeExerciseStart(recording, start, begins) &&
       JSON.stringify(recording.config) === JSON.stringify(start.config)
     if (isAlike)
       return {
@@ -118,7 +118,7 @@ export function watchGoal(
   }
   const check = async (): Promise<void> => {
     const { recording, seenTo } = store.getState().run
-    const until = currentPos().at >= seenTo ? currentPos() : endOfInstant(seenTo)
+    const until = currentPos().at >= seenTo ? currentPos() : posAtEndOfInstant(seenTo)
     if (busy || isStopped || recording === null) return
     if (lastChecked?.recording === recording && comparePos(lastChecked.until, until) === 0 && !isDue()) return
     busy = true
@@ -145,9 +145,12 @@ export function watchGoal(
   }
 }
 
-async function queryGuide<Q extends GuideQuery>(client: EngineClient, query: Q): Promise<GuideResponse<Q>> {
+async function queryGuide<Q extends GuideWorkerQuery>(
+  client: SimWorkerClient,
+  query: Q,
+): Promise<GuideResponseOf<Q>> {
   const response = await client.request({ kind: 'guide', query })
   if (!response.ok) throw new Error(formatUserError(response.error))
   assert(response.value.kind === 'guide', 'a guide query gets a guide response')
-  return loadStoryLanguage(response.value.view as GuideResponse<Q>)
+  return loadStoryLanguage(response.value.view as GuideResponseOf<Q>)
 }

@@ -2,24 +2,29 @@ import { createActor, fromCallback, fromPromise } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../model/position.ts'
-import type { StoryCaption } from '../../model/story/story.ts'
-import type { EngineClient } from './engine-client.ts'
-import type { ModesActor } from './machines/modes.ts'
+import type { PlayedStoryCaption } from '../../model/story/story.ts'
+import type { SimWorkerClient } from './engine-client.ts'
+import type { UiModesActor } from './machines/modes.ts'
 import {
   toStoryLoadRequest,
   storyMachine,
   type StoryLoadRequest,
   type StoryActor,
-  type StoryEvent,
-  type AdvanceResult,
+  type StoryMachineEvent,
+  type StoryAdvanceResult,
 } from './machines/story-machine.ts'
-import { getStoryMode, getCaptionAt, type LoadedStory, type StoryMoment } from './machines/story-state.ts'
+import {
+  getStoryMode,
+  getStoryCaptionAt,
+  type LoadedStory,
+  type StoryMoment,
+} from './machines/story-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import { playUntil } from './playback/play-to.ts'
-import type { RunClient } from './run-client.ts'
+import type { WorkerRunManager } from './run-client.ts'
 import type { AppState } from './store/app-state.ts'
 import { sideViewToViewState } from './store/side-view-state.ts'
-import type { StoryLoaderContext } from './story-loader.ts'
+import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = 7000
@@ -30,12 +35,12 @@ const MIN_REMAINING_MS = 900
  * Creates the story actor with its side effects: simulating pages in the worker, seeking to steps and playing between
  * them.
  */
-export function createStoryPlayer(
+export function createStoryActor(
   store: StoreApi<AppState>,
   frames: FramePlayer,
-  run: RunClient,
-  modes: ModesActor,
-  client: EngineClient,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  client: SimWorkerClient,
 ): StoryActor {
   /** The story run loaded last, and the recording that the store held right after loading it. */
   let loaded: { readonly run: string; readonly as: string } | null = null
@@ -55,7 +60,7 @@ export function createStoryPlayer(
     loaded = { run: JSON.stringify(staged.recording), as: recording() }
   }
 
-  const walk = async (moment: StoryMoment, signal: AbortSignal): Promise<AdvanceResult> => {
+  const walk = async (moment: StoryMoment, signal: AbortSignal): Promise<StoryAdvanceResult> => {
     const { pos, from } = moment
     if (from === null || comparePos(from, pos) >= 0 || store.getState().view.motion === 'reduced') {
       await show(moment, pos)
@@ -85,9 +90,9 @@ export function createStoryPlayer(
 
   /** The Markdown parser and the guide's pages are loaded with the first story. */
   const importLoader = () => import('./story-loader.ts')
-  const runScriptedLine: StoryLoaderContext['runScriptedLine'] = ({ pos, text }) =>
+  const runScriptedLine: StoryLoaderDeps['runScriptedLine'] = ({ pos, text }) =>
     run.change(() => ({ kind: 'line', at: pos, line: text, watch: true, typed: false }))
-  const staging: StoryLoaderContext = {
+  const staging: StoryLoaderDeps = {
     store,
     client,
     currentPos: () => frames.currentPos(),
@@ -109,19 +114,21 @@ export function createStoryPlayer(
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
         seek: fromPromise<unknown, StoryMoment>(({ input }) => show(input, input.pos)),
-        playTo: fromPromise<AdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
-        watchPlayhead: fromCallback<StoryEvent, StoryMoment>(({ sendBack }) => {
+        playTo: fromPromise<StoryAdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
+        watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
           const here = frames.currentPos()
           return store.subscribe(() => {
             if (comparePos(frames.currentPos(), here) !== 0) sendBack({ type: 'DIVERGE' })
           })
         }),
-        checkGoal: fromCallback<StoryEvent, LoadedStory>(({ input, sendBack }) => {
+        checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
           let leave = (): void => undefined
-          void importLoader().then(({ watchGoal }) => {
+          void importLoader().then(({ monitorExerciseGoal }) => {
             if (!isOver)
-              leave = watchGoal(staging, input, (judged) => sendBack({ type: 'GOAL_CHECKED', judged }))
+              leave = monitorExerciseGoal(staging, input, (judged) =>
+                sendBack({ type: 'GOAL_CHECKED', judged }),
+              )
           })
           return () => {
             isOver = true
@@ -138,10 +145,10 @@ export function createStoryPlayer(
 
 /** Syncs the view with the story: opens each caption's side view, and hides the cluster during a drill. */
 function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
-  let shown: StoryCaption | null = null
+  let shown: PlayedStoryCaption | null = null
   let covered: boolean | null = null
   actor.subscribe(({ context }) => {
-    const caption = getCaptionAt(context.story, context)
+    const caption = getStoryCaptionAt(context.story, context)
     const covers = getStoryMode(context) === 'drill' ? context.revealedAt === null : null
     const beside =
       caption === null || caption === shown

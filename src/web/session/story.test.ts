@@ -1,19 +1,19 @@
 import { afterEach, expect, test } from 'vitest'
 import { waitFor } from 'xstate'
 
-import { createApi } from '../api/js-api.ts'
-import { parseHash } from '../api/url-state.ts'
-import { gradeRun } from '../../sim/story/grade-run.ts'
-import type { StorySource } from '../../model/story/source.ts'
+import { createPublicApi } from '../api/js-api.ts'
+import { parseUrlHash } from '../api/url-state.ts'
+import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
+import type { StoryUrlRef } from '../../model/story/source.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
-import { comparePos, endOfInstant } from '../../model/position.ts'
-import { spawnInProcess } from '../../../tests/support/in-process-worker.ts'
-import { encodeLinkText } from '../../model/recording/text-link.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import { createSession } from './create-session.ts'
 import type { Session } from './session.ts'
 import { isAwaitingQuizAnswer } from './machines/story-machine.ts'
-import { getRandomQuestionId, getCaptionAt } from './machines/story-state.ts'
+import { getOfferedQuizQuestionId, getStoryCaptionAt } from './machines/story-state.ts'
 
 const open: Session[] = []
 afterEach(() => {
@@ -21,9 +21,9 @@ afterEach(() => {
 })
 
 /** Opens a story with reduced motion, so that each step is shown at once and no test waits for frames. */
-async function openStory(source: StorySource): Promise<Session> {
+async function openStory(source: StoryUrlRef): Promise<Session> {
   const session = createSession({
-    spawn: spawnInProcess,
+    spawn: spawnInProcessWorker,
     recording: DEFAULT_RECORDING,
     at: null,
     view: { motion: 'reduced' },
@@ -31,7 +31,7 @@ async function openStory(source: StorySource): Promise<Session> {
     pageUrl: 'https://example.org/',
   })
   open.push(session)
-  await createApi(session).ready()
+  await createPublicApi(session).ready()
   session.story.send({ type: 'OPEN', source })
   await (source.kind === 'exercise' ? waitForState(session, 'trying') : waitForStep(session))
   return session
@@ -46,7 +46,7 @@ const now = (session: Session) => session.story.getSnapshot()
 
 /** Asserts that the session displays exactly the moment that the current caption describes. */
 function expectShown(session: Session): void {
-  const caption = getCaptionAt(now(session).context.story, now(session).context)
+  const caption = getStoryCaptionAt(now(session).context.story, now(session).context)
   const at = session.store.getState().moment?.pos
   expect(at).toBeDefined()
   expect(caption === null || at === undefined ? null : comparePos(at, caption.pos)).toBe(0)
@@ -103,23 +103,23 @@ test('a user action leaves the story, Next restores the step, and closing the st
 test('an exercise is solved when its goal is reached, its link grades as solved, and undo or restart reopens it', async () => {
   const session = await openStory({ kind: 'exercise', id: 'as-many-as-you-can' })
   const start = session.traceHash()
-  const on = (seconds: number) => session.seek(endOfInstant(session.playhead() + seconds * 1_000_000))
+  const on = (seconds: number) => session.seek(posAtEndOfInstant(session.playhead() + seconds * 1_000_000))
   await session.act({ kind: 'crash', member: 'n1' })
   await session.act({ kind: 'crash', member: 'n2' })
   await on(1)
   expect(now(session).matches('trying')).toBe(true)
   await session.act({
     kind: 'client',
-    client: USER_CLIENT,
+    client: USER_CLIENT_NAME,
     request: { verb: 'put', key: 'color', value: 'red' },
     to: ['n3'],
   })
   await on(1)
   const { solved } = (await waitForState(session, 'solved')).context
-  const { state } = parseHash(session.link(solved ?? undefined).split('#')[1] ?? '')
+  const { state } = parseUrlHash(session.link(solved ?? undefined).split('#')[1] ?? '')
   expect(state.exercise).toBe('as-many-as-you-can')
   if (state.recording === null || state.at === null) throw new Error('a solution has its run and its moment')
-  expect(gradeRun(now(session).context.text, state.recording, state.at)).toMatchObject({
+  expect(gradeExerciseRun(now(session).context.text, state.recording, state.at)).toMatchObject({
     ok: true,
     value: { solved: true, at: solved, actions: 3, differs: [] },
   })
@@ -144,11 +144,11 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
   await waitForState(session, 'trying')
   expect(session.recording().config).toMatchObject({ preVote: true, checkQuorum: true })
   await session.act({ kind: 'heal' })
-  await session.seek(endOfInstant(session.playhead() + 3_000_000))
+  await session.seek(posAtEndOfInstant(session.playhead() + 3_000_000))
   await waitForState(session, 'solved')
 
   // Opening the link resumes the same attempt.
-  const { state } = parseHash(session.link().split('#')[1] ?? '')
+  const { state } = parseUrlHash(session.link().split('#')[1] ?? '')
   await session.load(state.recording, state.at)
   session.story.send({ type: 'OPEN', source: { kind: 'exercise', id: 'undisturbed' }, resumes: true })
   await waitForState(session, 'solved')
@@ -156,7 +156,7 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
 
 test('random questions use other runs, and the lesson then resumes where it was', async () => {
   const session = await openStory({ kind: 'lesson', id: 'the-life-of-a-write' })
-  while (getRandomQuestionId(now(session).context) === null) {
+  while (getOfferedQuizQuestionId(now(session).context) === null) {
     session.story.send({ type: 'NEXT' })
     await waitForStep(session)
   }
@@ -201,11 +201,11 @@ test('a user-written page with a goal is an assignment with scripted actions, an
   const task =
     '# Wait\n\n~~~lab\nwait until everybody is up\nafter 1s crash n3\ngoal n3 is down\n~~~\n\nWait.'
   const session = await openStory({ kind: 'scene', id: 'one-server' })
-  session.story.send({ type: 'OPEN', source: { kind: 'story', id: encodeLinkText(task) } })
+  session.story.send({ type: 'OPEN', source: { kind: 'story', id: compressTextForUrl(task) } })
   await waitForState(session, 'trying')
-  await session.seek(endOfInstant(session.playhead() + 2_000_000))
+  await session.seek(posAtEndOfInstant(session.playhead() + 2_000_000))
   const later = async (): Promise<boolean> => {
-    await session.seek(endOfInstant(session.playhead() + 100_000))
+    await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
     return now(session).matches('solved')
   }
   await expect.poll(later, { timeout: 30_000 }).toBe(true)
@@ -215,7 +215,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
 test('steps before an assignment are narrated first, and the assignment uses the last cluster', async () => {
   const first = '~~~lab\nwait until everybody is up\n~~~\n\nLook.'
   const task = '~~~lab new\nset members=5\nwait until everybody is up\ngoal n5 is down\n~~~\n\nCrash n5.'
-  const source = { kind: 'story', id: encodeLinkText(`# Two parts\n\n${first}\n\n${task}`) } as const
+  const source = { kind: 'story', id: compressTextForUrl(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })
   await waitFor(session.story, (state) => state.matches('away'), { timeout: 30_000 })
@@ -224,7 +224,7 @@ test('steps before an assignment are narrated first, and the assignment uses the
   session.story.send({ type: 'OPEN', source, step: Infinity })
   await waitForState(session, 'trying')
   await session.act({ kind: 'crash', member: 'n5' })
-  await session.seek(endOfInstant(session.playhead() + 100_000))
+  await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
   expect((await waitForState(session, 'solved')).context.setupDiffers).toBe(false)
 })
 
@@ -265,13 +265,16 @@ wait until somebody leads
 `
 
 test('a user-written page plays from its link: a correct answer advances, while wrong answers and follow-ups return', async () => {
-  const session = await openStory({ kind: 'story', id: encodeLinkText(PAGE) })
+  const session = await openStory({ kind: 'story', id: compressTextForUrl(PAGE) })
   expect(now(session).context.story?.title).toBe('Who leads?')
   session.story.send({ type: 'NEXT' })
   await waitForStep(session)
   expect(isAwaitingQuizAnswer(now(session))).toBe(true)
   const link = session.link()
-  expect(parseHash(link.split('#')[1] ?? '').state).toMatchObject({ story: encodeLinkText(PAGE), step: 2 })
+  expect(parseUrlHash(link.split('#')[1] ?? '').state).toMatchObject({
+    story: compressTextForUrl(PAGE),
+    step: 2,
+  })
   for (const answer of [2, 0]) {
     session.story.send({ type: 'ANSWER', answer })
     await waitForStep(session)
@@ -291,7 +294,7 @@ test('an invalid page reports the line of the error', async () => {
   const session = await openStory({ kind: 'scene', id: 'one-server' })
   session.story.send({
     type: 'OPEN',
-    source: { kind: 'story', id: encodeLinkText(PAGE.replace('{leader}', '{laeder}')) },
+    source: { kind: 'story', id: compressTextForUrl(PAGE.replace('{leader}', '{laeder}')) },
   })
   const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
   expect(context.problem).toContain('line 34: there is no {laeder}. Did you mean {leader}?')

@@ -1,22 +1,22 @@
-import type { Landmark } from '../../model/protocol/messages.ts'
+import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import {
   comparePos,
-  END_OF_INSTANT,
-  endOfInstant,
+  END_OF_INSTANT_SEQ,
+  posAtEndOfInstant,
   START_POS,
   type Pos,
   type SimMicros,
 } from '../../model/position.ts'
-import type { StepUnit } from '../../model/events/event-display.ts'
+import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
 import type { PlaybackSpeed } from './store/app-state.ts'
 import type { PlayheadClock } from './playback/clock.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import type { ModesActor } from './machines/modes.ts'
-import type { RunClient } from './run-client.ts'
-import { Scrubber } from './playback/scrubber.ts'
+import type { UiModesActor } from './machines/modes.ts'
+import type { WorkerRunManager } from './run-client.ts'
+import { ScrubSeekQueue } from './playback/scrubber.ts'
 
 /** Session methods that move or read the playhead. */
-export interface TimeControls {
+export interface PlayheadMethods {
   /**
    * Returns the playhead's simulated time, which may be between steps. Read by the frame loop and the renderers; not
    * React state.
@@ -44,21 +44,25 @@ export interface TimeControls {
   /** Suspends playback while the user reads something. Returns a function that releases the hold. */
   hold(): () => void
   /** Pauses playback and moves `n` steps of the given unit, backward if negative. */
-  step(n: number, unit: StepUnit): Promise<void>
+  step(n: number, unit: PlaybackStepUnit): Promise<void>
   /**
    * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
    */
   seek(to: Pos): Promise<void>
   /** Pauses playback and moves to the next or previous landmark, such as an election. */
-  seekLandmark(direction: 'next' | 'previous', what: Landmark): Promise<void>
+  seekLandmark(direction: 'next' | 'previous', what: JumpToEventKind): Promise<void>
   scrubStart(): void
   scrub(at: SimMicros): void
   scrubEnd(): void
 }
 
-export function createTimeControls(frames: FramePlayer, run: RunClient, modes: ModesActor): TimeControls {
+export function createPlayheadMethods(
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
-  const scrubber = new Scrubber((at) => seekPos({ at, seq: END_OF_INSTANT }))
+  const scrubber = new ScrubSeekQueue((at) => seekPos({ at, seq: END_OF_INSTANT_SEQ }))
   return {
     playhead: () => frames.micros(),
     playheadIn: (ms) => frames.microsIn(ms),
@@ -91,7 +95,7 @@ export function createTimeControls(frames: FramePlayer, run: RunClient, modes: M
     },
     seek: async (to) => {
       await run.settled()
-      const pos = comparePos(to, START_POS) === 0 ? endOfInstant(0) : to
+      const pos = comparePos(to, START_POS) === 0 ? posAtEndOfInstant(0) : to
       if (!frames.jump(pos)) await seekPos(pos)
     },
     seekLandmark: async (direction, what) => {
@@ -102,7 +106,7 @@ export function createTimeControls(frames: FramePlayer, run: RunClient, modes: M
     scrubStart: () => modes.send({ type: 'SCRUB_START' }),
     scrub: (at) => {
       const to = Math.max(0, Math.floor(at))
-      if (frames.jump({ at: to, seq: END_OF_INSTANT })) scrubber.cancelQueued()
+      if (frames.jump({ at: to, seq: END_OF_INSTANT_SEQ })) scrubber.cancelQueued()
       else scrubber.seekTo(to)
     },
     scrubEnd: () => modes.send({ type: 'SCRUB_END' }),

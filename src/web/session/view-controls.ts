@@ -1,25 +1,31 @@
 import type { Lang } from '../../base/lang.ts'
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { AppState, ClientFormFields, ViewState, AppSelection, ThemeSetting } from './store/app-state.ts'
+import type {
+  AppState,
+  ClientFormFields,
+  UiViewState,
+  AppSelection,
+  ThemeSetting,
+} from './store/app-state.ts'
 import type { PanelId } from './store/panels.ts'
-import type { ArmedTool } from './machines/mode-events.ts'
-import type { ModesActor } from './machines/modes.ts'
+import type { ArmedStageTool } from './machines/mode-events.ts'
+import type { UiModesActor } from './machines/modes.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
-export interface ViewControls {
+export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
   setView(view: {
     panel?: PanelId
-    serverLog?: ViewState['serverLog']
+    serverLog?: UiViewState['serverLog']
     theme?: ThemeSetting
     lang?: Lang
     motion?: 'full' | 'reduced'
     present?: boolean
     isTimelineOpen?: boolean
-    tour?: ViewState['tour']
-    detail?: ViewState['detail']
+    tour?: UiViewState['tour']
+    detail?: UiViewState['detail']
     simplifiesLessons?: boolean
     showsSideView?: boolean
     showsDbPages?: boolean
@@ -27,7 +33,7 @@ export interface ViewControls {
     selection?: AppSelection | null
   }): void
   /** Arms a stage tool to wait for its target, or disarms with null. */
-  armTool(tool: ArmedTool | null): void
+  armTool(tool: ArmedStageTool | null): void
   /** Opens or closes the stage toolbar on a phone. */
   setToolbarOpen(isOpen: boolean): void
   setFormOpen(isOpen: boolean): void
@@ -37,8 +43,8 @@ export interface ViewControls {
   setPrivateFilesOpen(open: boolean): void
 }
 
-export function createViewControls(store: StoreApi<AppState>, modes: ModesActor): ViewControls {
-  const change = (part: Partial<ViewState>): void => {
+export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModesActor): ViewStateMethods {
+  const change = (part: Partial<UiViewState>): void => {
     store.setState((state) => ({ view: { ...state.view, ...part } }))
   }
   return {

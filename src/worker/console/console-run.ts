@@ -1,10 +1,10 @@
-import { SCRIPT_CLIENT } from '../../model/input/client-name.ts'
+import { SCRIPT_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
-import type { RecordedInput, TypedLine } from '../../model/recording/recording.ts'
+import type { RecordedInput, TypedTerminalLine } from '../../model/recording/recording.ts'
 import { inputErrorMessage } from '../../sim/script/input-error-message.ts'
-import { Terminal, type TerminalLine } from '../../sim/script/terminal.ts'
-import type { Player } from '../../sim/cluster/player.ts'
+import { SimTerminal, type TerminalLine } from '../../sim/script/terminal.ts'
+import type { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 
@@ -14,10 +14,10 @@ const NOT_IN_RUN = 'the line does not continue in this run'
  * A terminal on its own copy of the simulation, for one period of the run in which the terminal is active. It first
  * replays a recording, matching its commands' requests to the recorded inputs. After `goLive` it creates new inputs.
  */
-export class ConsoleRun {
+export class TerminalSimulation {
   /** Inputs created since `goLive`. */
   readonly newInputs: RecordedInput[] = []
-  private readonly terminal: Terminal
+  private readonly terminal: SimTerminal
   private readonly sim: Simulation
   private live = false
 
@@ -26,12 +26,12 @@ export class ConsoleRun {
    * lines.
    */
   constructor(
-    private readonly player: Player,
+    private readonly player: RecordingPlayer,
     readonly first: number,
     readonly typedFrom: number,
   ) {
     this.sim = player.sim
-    this.terminal = new Terminal(this.sim, (input) => this.attempt(input), first)
+    this.terminal = new SimTerminal(this.sim, (input) => this.attempt(input), first)
   }
 
   get pos(): Pos {
@@ -54,7 +54,7 @@ export class ConsoleRun {
     this.live = true
   }
 
-  type({ text, apart, client = SCRIPT_CLIENT }: TypedLine): void {
+  type({ text, apart, client = SCRIPT_CLIENT_NAME }: TypedTerminalLine): void {
     this.terminal.type(text, client, apart === true)
   }
 

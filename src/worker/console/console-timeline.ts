@@ -1,26 +1,26 @@
 import { assert } from '../../base/assert.ts'
-import { MAX_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
+import { MAX_LAB_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
 import type { TerminalLine } from '../../sim/script/terminal.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
-import { comparePos, endOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
-import type { RecordedInput, Recording, TypedLine } from '../../model/recording/recording.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { RecordedInput, Recording, TypedTerminalLine } from '../../model/recording/recording.ts'
 import { CTRL_C } from '../../model/input/terminal-keys.ts'
 import type { SeekableRun } from '../seekable-run.ts'
-import { ConsoleRun } from './console-run.ts'
+import { TerminalSimulation } from './console-run.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 
 /** How far ahead of the displayed position new commands are simulated. */
 const MAX_LOOKAHEAD: SimMicros = 120_000_000
 
-export interface ContinueOptions {
+export interface ConsoleContinueOptions {
   readonly act?: Input
   readonly texts?: readonly string[]
   readonly apart?: boolean
   readonly toEnd?: boolean
 }
 
-export interface ContinueResult {
+export interface ConsoleContinueResult {
   readonly recording: Recording
   /** Position after all lines were typed and, if requested, the last one finished. */
   readonly pos: Pos
@@ -32,13 +32,13 @@ export interface ContinueResult {
 
 /** A period of the run during which the terminal was active. */
 interface ActivePeriod {
-  readonly run: ConsoleRun
+  readonly run: TerminalSimulation
   /** Number of the period's first line. */
   readonly first: number
   /** Range of the period's entries in the recording's typed lines. */
   readonly typedFrom: number
   typedTo: number
-  /** Position up to which the period has been simulated. If `isAtEndOfSequence`, it ends there. */
+  /** Position up to which the period has been simulated. If `isAtEndOfLastStory`, it ends there. */
   reached: Pos
   isOver: boolean
   lines: readonly TerminalLine[]
@@ -48,7 +48,7 @@ interface ActivePeriod {
  * The contents of the user's terminal over one run, computed lazily from the recording. Only periods with running
  * commands are re-simulated; the rest of the run is skipped.
  */
-export class ConsoleTimeline {
+export class ConsoleTranscript {
   private recording: Recording
   private periods: ActivePeriod[] = []
 
@@ -56,9 +56,9 @@ export class ConsoleTimeline {
     this.recording = run.recording
   }
 
-  static of(run: SeekableRun): ConsoleTimeline {
+  static of(run: SeekableRun): ConsoleTranscript {
     let timeline = TIMELINES.get(run)
-    if (timeline === undefined) TIMELINES.set(run, (timeline = new ConsoleTimeline(run)))
+    if (timeline === undefined) TIMELINES.set(run, (timeline = new ConsoleTranscript(run)))
     return timeline
   }
 
@@ -74,7 +74,7 @@ export class ConsoleTimeline {
    * recording, including the inputs of lines still running. With `toEnd`, waits for the last line and interrupts it if
    * it does not finish.
    */
-  continueFrom(prefix: Recording, at: Pos, options: ContinueOptions): ContinueResult {
+  continueFrom(prefix: Recording, at: Pos, options: ConsoleContinueOptions): ConsoleContinueResult {
     this.adopt(prefix)
     this.periods = this.periods.filter(({ reached }) => comparePos(reached, at) <= 0)
     this.runTo(at)
@@ -92,9 +92,9 @@ export class ConsoleTimeline {
     run.runTo({ at: at.at, seq: 0 })
     const made = run.newInputs.length
     if (act !== undefined) run.act(act)
-    const typed: TypedLine[] = [...(prefix.typed ?? [])]
+    const typed: TypedTerminalLine[] = [...(prefix.typed ?? [])]
     const type = (text: string): void => {
-      const line = { pos: run.pos, text, ...(apart ? { apart } : { client: USER_CLIENT }) }
+      const line = { pos: run.pos, text, ...(apart ? { apart } : { client: USER_CLIENT_NAME }) }
       typed.push(line)
       run.type(line)
     }
@@ -104,12 +104,12 @@ export class ConsoleTimeline {
       const line = run.lines[index]
       return toEnd && line?.endedAt === null && !line.ampersand
     }
-    run.runTo(endOfInstant(at.at + MAX_WAIT_MICROS), isAwaited)
+    run.runTo(posAtEndOfInstant(at.at + MAX_LAB_WAIT_MICROS), isAwaited)
     const { pos } = run
     const timedOut = isAwaited()
     if (timedOut) type(`${CTRL_C}${period.first + index}`)
     const awaited = run.lines[index] ?? null
-    run.runTo(endOfInstant(at.at + MAX_LOOKAHEAD), () => run.isBusy())
+    run.runTo(posAtEndOfInstant(at.at + MAX_LOOKAHEAD), () => run.isBusy())
     const line = toEnd ? awaited : (run.lines[index] ?? null)
     period.typedTo = typed.length
     this.syncPeriod(period)
@@ -166,7 +166,7 @@ export class ConsoleTimeline {
     const player = this.run.player.fork(this.recording, at)
     assert(comparePos(player.sim.pos, at) <= 0, 'a period begins at a typed line')
     const first = this.count
-    const run = new ConsoleRun(player, first, index)
+    const run = new TerminalSimulation(player, first, index)
     const period = {
       run,
       first,
@@ -180,7 +180,7 @@ export class ConsoleTimeline {
     return period
   }
 
-  private typeIn(period: ActivePeriod, typed: TypedLine): void {
+  private typeIn(period: ActivePeriod, typed: TypedTerminalLine): void {
     period.run.type(typed)
     period.typedTo++
     this.syncPeriod(period)
@@ -197,7 +197,7 @@ function withInputs(recording: Recording, more: readonly RecordedInput[]): Recor
   return { ...recording, inputs: [...recording.inputs, ...more] }
 }
 
-const TIMELINES = new WeakMap<SeekableRun, ConsoleTimeline>()
+const TIMELINES = new WeakMap<SeekableRun, ConsoleTranscript>()
 
 /** Returns the length of two lists' common prefix. */
 function commonPrefixLength<T>(one: readonly T[], other: readonly T[]): number {

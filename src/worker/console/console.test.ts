@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 
 import type {
   WorkerResponse,
-  WorkerMessage,
+  MessageFromWorker,
   WorkerRequest,
-  RunWindow,
+  RunResetMessage,
 } from '../../model/protocol/messages.ts'
-import type { CompletionView, ConsoleView, RequestLifecycleStep } from '../../model/protocol/view/console.ts'
+import type { TabCompletions, ConsoleView, RequestLifecycleStep } from '../../model/protocol/view/console.ts'
 import type { PanelQuery } from '../../model/protocol/view/panel.ts'
 import { Rng } from '../../base/rng.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
-import { endOfInstant, type Pos } from '../../model/position.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
+import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -19,13 +19,13 @@ import * as line from '../run-line.ts'
 import { handleGuideRequest } from '../guide/handle-guide-request.ts'
 import { handleInspectRequest, validateDataDirs } from '../inspect/inspect-chunk.ts'
 import { handlePanelQuery } from '../panels/handle-panel-query.ts'
-import { seeds } from '../../../tests/support/seeds.ts'
+import { fuzzSeeds } from '../../../tests/support/seeds.ts'
 
 type WithoutRequest<T> = T extends unknown ? Omit<T, 'request'> : never
 
 /** A fake page that drives the worker host in the same thread. */
 class Page {
-  private readonly reports: WorkerMessage[] = []
+  private readonly reports: MessageFromWorker[] = []
   private readonly host = new WorkerHost({
     post: (report) => this.reports.push(report),
     defer: (go) => go(),
@@ -47,7 +47,7 @@ class Page {
     return page
   }
 
-  get window(): RunWindow {
+  get window(): RunResetMessage {
     const window = this.reports.findLast((report) => report.kind === 'window')
     if (window?.kind !== 'window') throw new Error('no window')
     return window
@@ -75,7 +75,7 @@ class Page {
     return answer.view
   }
 
-  async console(at: Pos = endOfInstant(this.window.pos.at + 1_000_000)): Promise<ConsoleView> {
+  async console(at: Pos = posAtEndOfInstant(this.window.pos.at + 1_000_000)): Promise<ConsoleView> {
     return ((await this.queryPanel({ about: 'console' }, at)) as { console: ConsoleView }).console
   }
 
@@ -95,8 +95,8 @@ function formatLines({ lines }: ConsoleView): readonly string[] {
   })
 }
 
-const RUN: Recording = { version: 1, seed: 3, config: defaultConfig(3), inputs: [] }
-const seconds = (n: number): Pos => endOfInstant(Math.round(n * 1_000_000))
+const RUN: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
+const seconds = (n: number): Pos => posAtEndOfInstant(Math.round(n * 1_000_000))
 const atLeader = (): Promise<Page> => Page.open(RUN, seconds(4))
 
 test('a line prints etcdctl’s output only once the response has arrived', async () => {
@@ -209,10 +209,14 @@ test('a line with several requests is one action, and another action in the midd
   const { at } = page.window.pos
   const before = page.window.recording.inputs.length
   expect(before).toBeGreaterThan(1)
-  await page.send({ kind: 'act', at: endOfInstant(at + 5_000), input: { kind: 'pause', member: 'n1' } })
+  await page.send({ kind: 'act', at: posAtEndOfInstant(at + 5_000), input: { kind: 'pause', member: 'n1' } })
   expect(page.window.recording.inputs.some(({ input }) => input.kind === 'pause')).toBe(true)
-  await page.send({ kind: 'act', at: endOfInstant(at + 10_000), input: { kind: 'resume', member: 'n1' } })
-  const [line] = (await page.console(endOfInstant(at + 6_000_000))).lines
+  await page.send({
+    kind: 'act',
+    at: posAtEndOfInstant(at + 10_000),
+    input: { kind: 'resume', member: 'n1' },
+  })
+  const [line] = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines
   expect(line?.exit).toBe(0)
   expect(line?.pieces[0]?.text.match(/3\.7\.4/g)).toHaveLength(3)
   await page.send({ kind: 'undo', at: page.window.pos, input: null })
@@ -262,12 +266,12 @@ test('without a quorum a put shows as waiting, then times out like etcdctl with 
   const page = await atLeader()
   await page.type('crash n1\ncrash n2\nput a 1')
   const { at } = page.window.pos
-  expect((await page.console(endOfInstant(at + 4_000_000))).lines.at(-1)?.state).toBe('waits')
-  const last = (await page.console(endOfInstant(at + 6_000_000))).lines.at(-1)
+  expect((await page.console(posAtEndOfInstant(at + 4_000_000))).lines.at(-1)?.state).toBe('waits')
+  const last = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines.at(-1)
   expect(last).toMatchObject({ exit: 1, pieces: [{ to: 'err', text: 'Error: context deadline exceeded\n' }] })
   const { steps } = (await page.queryPanel(
     { about: 'life', line: last?.number ?? 0, until: 0 },
-    endOfInstant(at + 6_000_000),
+    posAtEndOfInstant(at + 6_000_000),
   )) as { steps: readonly RequestLifecycleStep[] }
   expect(steps.at(-1)?.stage).toBe('unknown')
 })
@@ -275,7 +279,7 @@ test('without a quorum a put shows as waiting, then times out like etcdctl with 
 test('the lifecycle of a put: sent, received, appended, stored by a quorum, committed, applied, acknowledged', async () => {
   const page = await atLeader()
   await page.type('put a 1')
-  const at = endOfInstant(page.window.pos.at + 1_000_000)
+  const at = posAtEndOfInstant(page.window.pos.at + 1_000_000)
   const { steps } = (await page.queryPanel({ about: 'life', line: 0, until: 0 }, at)) as {
     steps: readonly RequestLifecycleStep[]
   }
@@ -294,9 +298,9 @@ test('the lifecycle of a put: sent, received, appended, stored by a quorum, comm
 test('completion offers commands, flags, flag values, members, endpoints and keys', async () => {
   const page = await atLeader()
   await page.type('put colour red\nput "two words" x')
-  const words = async (text: string): Promise<CompletionView> => {
+  const words = async (text: string): Promise<TabCompletions> => {
     const view = await page.queryPanel({ about: 'completion', text, caret: text.length }, seconds(6))
-    return (view as { completion: CompletionView }).completion
+    return (view as { completion: TabCompletions }).completion
   }
   expect((await words('pu')).words).toEqual(['put'])
   expect((await words('etcdctl lease k')).words).toEqual(['keep-alive'])
@@ -329,8 +333,8 @@ const ANY_LINES = [
 ]
 
 test('typing later lines never changes the output of earlier ones', async () => {
-  const config = { ...defaultConfig(3), release: '3.7.4' } as const
-  for (const seed of seeds(8)) {
+  const config = { ...defaultClusterConfig(3), release: '3.7.4' } as const
+  for (const seed of fuzzSeeds(8)) {
     const rng = Rng.fromSeed(seed)
     const page = await Page.open({ version: 1, seed, config, inputs: [] }, seconds(6))
     let at = 6

@@ -1,17 +1,17 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { gradeAttempt } from '../../sim/story/grade-run.ts'
+import { gradeExerciseAttempt } from '../../sim/story/grade-run.ts'
 import {
   makeAssignment,
   dropNoOpInputs,
-  playSolution,
-  withinBudget,
+  playAssignmentSolution,
+  catchBudgetExceeded,
 } from '../../sim/story/make-assignment.ts'
 import { parseStory, playStory } from '../../sim/story/play-story.ts'
-import { summarizeAttempt } from '../../sim/story/summarize-attempt.ts'
+import { summarizeAssignmentAttempt } from '../../sim/story/summarize-attempt.ts'
 import type { AuthoringQuery, AuthoringResponse } from '../../model/protocol/view/authoring.ts'
-import type { SolutionSummary } from '../../model/story/assignment.ts'
+import type { AssignmentSolutionSummary } from '../../model/story/assignment.ts'
 import { formatStoryError } from '../../model/story/page.ts'
-import { formatCaptionedPage } from '../../model/story/write-page.ts'
+import { recordingToStoryMarkdown } from '../../model/story/write-page.ts'
 
 type RequestAbout<About> = Extract<AuthoringQuery, { readonly about: About }>
 
@@ -22,20 +22,20 @@ export function handleAssignmentRequest(request: AuthoringQuery): AuthoringRespo
     case 'make-task':
       return { about, result: makeAssignment(request.options) }
     case 'captioned':
-      return { about, result: withinBudget(() => buildCaptionedPage(request)) }
+      return { about, result: catchBudgetExceeded(() => buildCaptionedPage(request)) }
     case 'solution':
-      return { about, result: playSolution(request.text, request.seed) }
+      return { about, result: playAssignmentSolution(request.text, request.seed) }
     case 'way':
-      return { about, result: withinBudget(() => summarizeSubmission(request)) }
+      return { about, result: catchBudgetExceeded(() => summarizeSubmission(request)) }
     case 'attempt':
-      return { about, result: gradeAttempt(request.text, request.run) }
+      return { about, result: gradeExerciseAttempt(request.text, request.run) }
     case 'draft':
       return { about, result: playStory(request.text, { seed: 1, untrusted: true, verify: true }) }
   }
 }
 
 function buildCaptionedPage({ recording, title, captions }: RequestAbout<'captioned'>): Result<string> {
-  const page = formatCaptionedPage(dropNoOpInputs(recording), title, captions)
+  const page = recordingToStoryMarkdown(dropNoOpInputs(recording), title, captions)
   if (!page.ok) return page
   const played = playStory(page.value, { seed: recording.seed })
   return played.ok ? page : err(played.error.text)
@@ -47,8 +47,8 @@ function summarizeSubmission({
   given,
   begins,
   until,
-}: RequestAbout<'way'>): Result<SolutionSummary> {
+}: RequestAbout<'way'>): Result<AssignmentSolutionSummary> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
-  return ok(summarizeAttempt(opened.value.outline, recording, given, begins, until))
+  return ok(summarizeAssignmentAttempt(opened.value.outline, recording, given, begins, until))
 }

@@ -1,50 +1,50 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { RunComparison } from '../../sim/compare/compare-runs.ts'
-import { WorkBudget } from '../../sim/story/budget.ts'
-import { GoalTracker } from '../../sim/story/goal-tracker.ts'
-import { gradeRun } from '../../sim/story/grade-run.ts'
-import { withinBudget } from '../../sim/story/make-assignment.ts'
-import { measureOutages } from '../../sim/story/outages.ts'
+import { StoryWorkBudget } from '../../sim/story/budget.ts'
+import { ExerciseGoalReplayer } from '../../sim/story/goal-tracker.ts'
+import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
+import { catchBudgetExceeded } from '../../sim/story/make-assignment.ts'
+import { measureFailovers } from '../../sim/story/outages.ts'
 import { parseStory, playStory } from '../../sim/story/play-story.ts'
 import type {
   CompareRunsQuery,
-  GoalQuery,
-  GuideQuery,
-  GuideView,
-  StoryQuery,
+  GoalCheckQuery,
+  GuideWorkerQuery,
+  AnyGuideResponse,
+  PlayStoryQuery,
 } from '../../model/protocol/view/guide.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
-import { GoalProgress } from '../../model/story/goals.ts'
+import { ExerciseGoalTracker } from '../../model/story/goals.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { handleAssignmentRequest } from './handle-assignment-request.ts'
-import { buildStills } from './stills.ts'
+import { buildStoryStillFrames } from './stills.ts'
 
 /**
  * Handles a guide request, such as playing a story or grading a run. Independent of the current run. Errors are in
  * English.
  */
-export function handleGuideRequest(request: GuideQuery): Result<GuideView> {
+export function handleGuideRequest(request: GuideWorkerQuery): Result<AnyGuideResponse> {
   switch (request.about) {
     case 'story':
       return playRequestedStory(request)
     case 'goal':
-      return withinBudget(() => checkGoal(request))
+      return catchBudgetExceeded(() => checkGoal(request))
     case 'grade': {
-      const grade = gradeRun(request.text, request.recording, request.until)
+      const grade = gradeExerciseRun(request.text, request.recording, request.until)
       return grade.ok ? ok({ about: 'grade', grade: grade.value }) : grade
     }
     case 'two-runs':
       return ok({ about: 'two-runs', runs: compareRuns(request) })
     case 'outages':
-      return ok({ about: 'outages', outages: measureOutages(request.settings, request) })
+      return ok({ about: 'outages', outages: measureFailovers(request.settings, request) })
     case 'stills':
-      return ok({ about: 'stills', stills: buildStills(request.story) })
+      return ok({ about: 'stills', stills: buildStoryStillFrames(request.story) })
     default:
       return ok(handleAssignmentRequest(request))
   }
 }
 
-function playRequestedStory(request: StoryQuery): Result<GuideView> {
+function playRequestedStory(request: PlayStoryQuery): Result<AnyGuideResponse> {
   const played = playStory(request.text, request)
   if (!played.ok) return err(formatStoryError(played.error))
   return played.value.steps.length === 0
@@ -61,18 +61,18 @@ function compareRuns({ a, b, until }: CompareRunsQuery): RunComparisonResult {
 }
 
 /** The last requested exercise, cached so that the next request can continue it. */
-let trackedGoal: { readonly text: string; readonly watch: GoalTracker } | null = null
+let trackedGoal: { readonly text: string; readonly watch: ExerciseGoalReplayer } | null = null
 
-function checkGoal({ text, recording, begins, until }: GoalQuery): Result<GuideView> {
+function checkGoal({ text, recording, begins, until }: GoalCheckQuery): Result<AnyGuideResponse> {
   if (trackedGoal?.text !== text || !trackedGoal.watch.switchRecording(recording)) {
     const opened = parseStory(text)
     if (!opened.ok) return err(formatStoryError(opened.error))
     const { outline } = opened.value
     // Use the larger budget, because a user may take a long time.
-    const budget = WorkBudget.forVerification(new WorkBudget())
+    const budget = StoryWorkBudget.forVerification(new StoryWorkBudget())
     trackedGoal = {
       text,
-      watch: new GoalTracker(recording, begins, new GoalProgress(outline), outline, budget),
+      watch: new ExerciseGoalReplayer(recording, begins, new ExerciseGoalTracker(outline), outline, budget),
     }
   }
   const { watch } = trackedGoal

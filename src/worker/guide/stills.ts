@@ -1,11 +1,11 @@
-import { Player } from '../../sim/cluster/player.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
-import { EntryCatalog } from '../views/entry-catalog.ts'
-import { projectRecentFlights } from '../views/flight.ts'
-import { projectWorld } from '../views/world.ts'
+import { LogEntryCatalog } from '../views/entry-catalog.ts'
+import { buildRecentFlightViews } from '../views/flight.ts'
+import { buildWorldFromSim } from '../views/world.ts'
 
 interface Moments {
   readonly runs: readonly { readonly recording: Recording }[]
@@ -13,15 +13,15 @@ interface Moments {
 }
 
 /** Returns a still frame for each story step, in order. Plays each run only once. */
-export function buildStills({ runs, steps }: Moments): readonly StillFrame[] {
+export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillFrame[] {
   const stills = new Map<number, StillFrame>()
   for (const [runIndex, { recording }] of runs.entries()) {
     const own = steps
       .flatMap(({ run, pos }, step) => (run === runIndex ? [{ step, pos }] : []))
       .sort((a, b) => comparePos(a.pos, b.pos))
-    const player = Player.start(recording)
+    const player = RecordingPlayer.start(recording)
     const outcomes = new WriteOutcomeIndex()
-    const entries = new EntryCatalog()
+    const entries = new LogEntryCatalog()
     let traced = 0
     for (const { step, pos } of own) {
       player.runTo(pos, (sim) => {
@@ -32,10 +32,10 @@ export function buildStills({ runs, steps }: Moments): readonly StillFrame[] {
         traced = sim.trace.length
       })
       const { sim } = player
-      const world = projectWorld(sim, { violations: [], checkers: 0, outcomes })
+      const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes })
       stills.set(step, {
         world,
-        flights: projectRecentFlights(sim),
+        flights: buildRecentFlightViews(sim),
         entries: [...entries.all],
         at: pos.at,
         electionMs: recording.config.electionMs,

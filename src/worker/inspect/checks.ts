@@ -1,15 +1,15 @@
-import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
-import type { WalLog } from '../../etcd/wal/wal-log.ts'
-import type { ConsistencyCheckView } from '../../model/protocol/view/inspect.ts'
+import type { ParsedMemberDir } from '../../etcd/datadir/parsed-member.ts'
+import type { WalRecordIndex } from '../../etcd/wal/wal-log.ts'
+import type { ConsistencyCheckResult } from '../../model/protocol/view/inspect.ts'
 
 /** Runs consistency checks on one member's WAL, snapshots and db. Returns every failure and the main passing checks. */
-export function runDataDirChecks(member: ParsedMember): ConsistencyCheckView[] {
+export function runDataDirChecks(member: ParsedMemberDir): ConsistencyCheckResult[] {
   const { wal } = member
   return [...(wal.segments.length === 0 ? [] : walChecks(wal)), ...snapChecks(member), ...dbChecks(member)]
 }
 
-function walChecks(wal: WalLog): ConsistencyCheckView[] {
-  const out: ConsistencyCheckView[] = []
+function walChecks(wal: WalRecordIndex): ConsistencyCheckResult[] {
+  const out: ConsistencyCheckResult[] = []
   const { torn, corrupt, files, segments } = wal
   if (corrupt !== null) out.push({ ok: false, kind: 'broken', ...corrupt })
   else out.push({ ok: true, kind: 'crc-chain', records: wal.length, files: files.length })
@@ -30,8 +30,8 @@ function walChecks(wal: WalLog): ConsistencyCheckView[] {
   return out
 }
 
-function snapChecks({ wal, snaps }: ParsedMember): ConsistencyCheckView[] {
-  const out: ConsistencyCheckView[] = []
+function snapChecks({ wal, snaps }: ParsedMemberDir): ConsistencyCheckResult[] {
+  const out: ConsistencyCheckResult[] = []
   for (const { name, error } of snaps) {
     if (error !== null) out.push({ ok: false, kind: 'snapshot-broken', file: name, message: error })
   }
@@ -56,7 +56,7 @@ function snapChecks({ wal, snaps }: ParsedMember): ConsistencyCheckView[] {
   return out
 }
 
-function dbChecks({ wal, db }: ParsedMember): ConsistencyCheckView[] {
+function dbChecks({ wal, db }: ParsedMemberDir): ConsistencyCheckResult[] {
   if (db === null) return []
   if (!db.ok) return [{ ok: false, kind: 'db-unreadable', message: db.error }]
   const applied = db.value.consistentIndex

@@ -1,17 +1,20 @@
 import { quorumSize } from '../../base/quorum.ts'
-import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
-import type { WalLog } from '../../etcd/wal/wal-log.ts'
-import type { DataDirComparisonView } from '../../model/protocol/view/inspect.ts'
+import type { ParsedMemberDir } from '../../etcd/datadir/parsed-member.ts'
+import type { WalRecordIndex } from '../../etcd/wal/wal-log.ts'
+import type { DataDirComparisonResult } from '../../model/protocol/view/inspect.ts'
 
 /**
  * Compares members' logs by entry term, since equal index and term imply the same entry (Log Matching). Entries before
  * a log's first one were committed and compacted, so they count as present. `voters` is the configuration's voter
  * count, or 0 if unknown.
  */
-export function compareMembers(members: readonly ParsedMember[], voters: number): DataDirComparisonView {
+export function compareMemberLogs(
+  members: readonly ParsedMemberDir[],
+  voters: number,
+): DataDirComparisonResult {
   const logs = members.filter(({ wal }) => wal.entries > 0)
   const clusters = new Set(logs.map(({ wal }) => wal.metadata?.clusterId))
-  const best = logs.reduce<ParsedMember | null>(
+  const best = logs.reduce<ParsedMemberDir | null>(
     (leading, one) => (leading === null || isAhead(one, leading) ? one : leading),
     null,
   )
@@ -40,13 +43,13 @@ export function compareMembers(members: readonly ParsedMember[], voters: number)
   }
 }
 
-function isAhead(one: ParsedMember, other: ParsedMember): boolean {
+function isAhead(one: ParsedMemberDir, other: ParsedMemberDir): boolean {
   const [a, b] = [one.wal, other.wal]
   return a.lastTerm !== b.lastTerm ? a.lastTerm > b.lastTerm : a.lastIndex > b.lastIndex
 }
 
 /** Finds the lowest index at which two logs have entries with different terms. */
-function findDivergence(logs: readonly ParsedMember[]): DataDirComparisonView['divergent'] {
+function findDivergence(logs: readonly ParsedMemberDir[]): DataDirComparisonResult['divergent'] {
   const from = Math.min(...logs.map(({ wal }) => wal.firstIndex))
   const to = Math.max(...logs.map(({ wal }) => wal.lastIndex))
   if (logs.length < 2) return null
@@ -62,7 +65,7 @@ function findDivergence(logs: readonly ParsedMember[]): DataDirComparisonView['d
 }
 
 /** Returns the last index of the most up-to-date log that at least `quorum` members have. */
-function lastIndexOnQuorum(best: WalLog, logs: readonly ParsedMember[], quorum: number): number {
+function lastIndexOnQuorum(best: WalRecordIndex, logs: readonly ParsedMemberDir[], quorum: number): number {
   const cursors = logs.map(({ wal }) => ({ cursor: new Cursor(wal), first: wal.firstIndex }))
   let last = 0
   for (let i = 0; i < best.entries; i++) {
@@ -78,7 +81,7 @@ function lastIndexOnQuorum(best: WalLog, logs: readonly ParsedMember[], quorum: 
 class Cursor {
   private at = 0
 
-  constructor(private readonly wal: WalLog) {}
+  constructor(private readonly wal: WalRecordIndex) {}
 
   /** Returns the term at `index`, or null if the log has no entry there. */
   termAt(index: number): number | null {

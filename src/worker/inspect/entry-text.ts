@@ -8,7 +8,7 @@ import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 
 /** Formats the request in a log entry as one line, using etcd's terms. */
-export function formatEntry(entry: Entry): string {
+export function formatEntryRequest(entry: Entry): string {
   if (entry.type !== 'EntryNormal') return confChangeText(entry)
   const payload = decodeEntryPayload(entry.data)
   if (!payload.ok) return payload.error

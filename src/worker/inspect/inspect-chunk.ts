@@ -1,16 +1,16 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { err, type Result } from '../../base/result.ts'
-import type { InspectQuery, InspectView } from '../../model/protocol/view/inspect.ts'
-import { Inspector } from './inspector.ts'
+import type { InspectQuery, InspectResponse } from '../../model/protocol/view/inspect.ts'
+import { DataDirInspector } from './inspector.ts'
 
 /** Each worker holds one set of open files, for its whole lifetime. */
-const inspector = new Inspector()
+const inspector = new DataDirInspector()
 
 /**
  * Handles a request from the Inspect panel. Returns an error if a file changed after it was selected, which the browser
  * signals by throwing.
  */
-export function handleInspectRequest(request: InspectQuery): Result<InspectView> {
+export function handleInspectRequest(request: InspectQuery): Result<InspectResponse> {
   try {
     if (request.about !== 'open') return inspector.query(request)
     return inspector.open(request.files.map(({ path, blob }) => ({ path, source: blobSource(blob as Blob) })))

@@ -1,17 +1,17 @@
 import { compareBytes, equalBytes, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
+import type { ParsedMemberDir } from '../../etcd/datadir/parsed-member.ts'
 import { formatTextOrHex } from '../../etcd/datadir/format-bytes.ts'
 import { formatValuePreview, formatFullValue } from '../../etcd/datadir/format-value.ts'
-import type { KeyEntry, KeyHistoryView, KeyRevision } from '../../model/protocol/view/inspect.ts'
-import { formatEntry, entryTouchesKey } from './entry-text.ts'
+import type { KeyHistoryLogEntry, KeyHistoryView, KeyRevision } from '../../model/protocol/view/inspect.ts'
+import { formatEntryRequest, entryTouchesKey } from './entry-text.ts'
 
 const MAX_ROWS = 500
 const MAX_SUGGESTIONS = 20
 const MAX_TEXT_LENGTH = 120
 
 /** Returns the revisions of a key that are still in the db, and the WAL entries that touch it. */
-export function buildKeyHistory(member: ParsedMember, keyText: string): KeyHistoryView {
+export function buildKeyHistory(member: ParsedMemberDir, keyText: string): KeyHistoryView {
   const key = keyBytes(keyText)
   const db = member.db?.ok === true ? member.db.value : null
   const rows = db?.rows
@@ -44,7 +44,7 @@ export function buildKeyHistory(member: ParsedMember, keyText: string): KeyHisto
 }
 
 /** Returns the full value at a revision, or null if there is none. */
-export function valueAtRevision({ db }: ParsedMember, main: number, sub: number): string | null {
+export function valueAtRevision({ db }: ParsedMemberDir, main: number, sub: number): string | null {
   const rows = db?.ok === true ? db.value.rows : undefined
   for (let i = 0; rows !== undefined && i < rows.length; i++) {
     if (rows.main(i) !== main) continue
@@ -54,8 +54,8 @@ export function valueAtRevision({ db }: ParsedMember, main: number, sub: number)
   return null
 }
 
-function entriesOf({ wal }: ParsedMember, key: Uint8Array, applied: number): KeyEntry[] {
-  const entries: KeyEntry[] = []
+function entriesOf({ wal }: ParsedMemberDir, key: Uint8Array, applied: number): KeyHistoryLogEntry[] {
+  const entries: KeyHistoryLogEntry[] = []
   const matches = (one: Uint8Array, end: Uint8Array): boolean =>
     end.length === 0
       ? equalBytes(one, key)
@@ -67,7 +67,14 @@ function entriesOf({ wal }: ParsedMember, key: Uint8Array, applied: number): Key
     const entry = wal.entry(row)
     if (entry === null || !entryTouchesKey(entry, matches)) continue
     const { index, term } = entry
-    entries.push({ row, index, term, kind, text: truncate(formatEntry(entry)), pending: index > applied })
+    entries.push({
+      row,
+      index,
+      term,
+      kind,
+      text: truncate(formatEntryRequest(entry)),
+      pending: index > applied,
+    })
     if (entries.length > MAX_ROWS) entries.shift()
   }
   return entries

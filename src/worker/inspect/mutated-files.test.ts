@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { FIRST_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { Rng } from '../../base/rng.ts'
-import { expandArchive } from '../../etcd/datadir/inspect.ts'
-import { Inspector } from './inspector.ts'
+import { extractIfArchive } from '../../etcd/datadir/inspect.ts'
+import { DataDirInspector } from './inspector.ts'
 
 type Files = readonly (readonly [path: string, bytes: Uint8Array])[]
 
@@ -16,7 +16,7 @@ test.each(['a-single', 'c-snapshots'])(
   'with one file of %s mutated, Inspect describes or rejects the data directory and never throws',
   (name) => {
     const files = sample(name)
-    const rng = Rng.fromSeed(FIRST_SEED)
+    const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
     const outcomes = new Set<string>()
     for (let i = 0; i < 200 * FUZZ_SCALE; i++) {
       const target = rng.below(files.length)
@@ -31,7 +31,7 @@ test.each(['a-single', 'c-snapshots'])(
 
 function sample(name: string): Files {
   const url = new URL(`../../../tests/fixtures/datadir/${name}.tar.gz`, import.meta.url)
-  const found = expandArchive(name, sourceFromBytes(readFileSync(url)))
+  const found = extractIfArchive(name, byteSourceFromArray(readFileSync(url)))
   if (!found.ok) throw new Error(`${name} cannot be read`)
   return found.value.map(({ path, source }) => [
     path,
@@ -58,8 +58,8 @@ function mutate(bytes: Uint8Array, rng: Rng): Uint8Array {
 
 /** Opens the files and sends every kind of request that the Inspect panel sends. */
 function inspect(files: Files, row: number): 'rejected' | 'fatal' | 'boots' {
-  const inspector = new Inspector()
-  const opened = inspector.open(files.map(([path, bytes]) => ({ path, source: sourceFromBytes(bytes) })))
+  const inspector = new DataDirInspector()
+  const opened = inspector.open(files.map(([path, bytes]) => ({ path, source: byteSourceFromArray(bytes) })))
   if (!opened.ok) return 'rejected'
   inspector.query({
     about: 'records',

@@ -1,40 +1,45 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, ID_NONE } from '../../base/id64.ts'
 import { type DbFile, getBucketRows } from '../../etcd/datadir/db-file.ts'
-import { type ParsedMember, findMemberName } from '../../etcd/datadir/parsed-member.ts'
+import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-member.ts'
 import type { OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
 import type { BootReport } from '../../etcd/datadir/verdicts.ts'
-import type { WalLog } from '../../etcd/wal/wal-log.ts'
+import type { WalRecordIndex } from '../../etcd/wal/wal-log.ts'
 import { isSnapFileName } from '../../etcd/snap/snap-file.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { EMPTY_HARD_STATE } from '../../model/pb/raftpb.ts'
 import type {
-  ClusterMemberView,
-  DbView,
+  InspectedMemberListItem,
+  DbFileSummary,
   InspectedMember,
-  OpenedFilesView,
-  SnapView,
-  BootVerdictView,
-  WalView,
+  InspectedFilesReport,
+  SnapFileSummary,
+  BootVerdictSummary,
+  InspectedWalSummary,
 } from '../../model/protocol/view/inspect.ts'
 import { runDataDirChecks } from './checks.ts'
-import { compareMembers } from './compare.ts'
+import { compareMemberLogs } from './compare.ts'
 
 const MAX_TERMS = 100
 
 /** Builds the Inspect panel's overview of the opened files. */
-export function buildInspectOverview({ members, verdict, problem, backup }: OpenedDataDirs): OpenedFilesView {
+export function buildInspectOverview({
+  members,
+  verdict,
+  problem,
+  backup,
+}: OpenedDataDirs): InspectedFilesReport {
   return {
     backup,
     members: members.map(openedMemberView),
     verdict: verdict === null ? null : verdictView(verdict),
     problem,
-    compared: members.length < 2 ? null : compareMembers(members, verdict?.after?.members.length ?? 0),
+    compared: members.length < 2 ? null : compareMemberLogs(members, verdict?.after?.members.length ?? 0),
   }
 }
 
-function verdictView(verdict: BootReport): BootVerdictView {
+function verdictView(verdict: BootReport): BootVerdictSummary {
   const { release, byRelease, boots, serves, repaired, fatal, problems, after, warnings } = verdict
   const kept = problems.find((problem) => problem.kind === 'db-kept')
   const noWal = problems.some(({ kind }) => kind === 'no-wal')
@@ -61,7 +66,7 @@ function verdictView(verdict: BootReport): BootVerdictView {
   }
 }
 
-function openedMemberView(member: ParsedMember): InspectedMember {
+function openedMemberView(member: ParsedMemberDir): InspectedMember {
   const { dir, wal, snaps, db } = member
   const file = db?.ok === true ? db.value : null
   return {
@@ -70,7 +75,7 @@ function openedMemberView(member: ParsedMember): InspectedMember {
     memberId: idToHex(wal.metadata?.nodeId ?? ID_NONE),
     clusterId: idToHex(wal.metadata?.clusterId ?? ID_NONE),
     wal: wal.segments.length === 0 ? null : walView(wal),
-    snaps: snaps.map(({ name, size, snapshot, error }): SnapView => {
+    snaps: snaps.map(({ name, size, snapshot, error }): SnapFileSummary => {
       const { index = 0, term = 0 } = snapshot?.metadata ?? {}
       const named = wal.snapshots.some((one) => one.index === index && one.term === term)
       return { name, size, index, term, error, inWal: snapshot !== null && named }
@@ -83,7 +88,7 @@ function openedMemberView(member: ParsedMember): InspectedMember {
   }
 }
 
-function walView(wal: WalLog): WalView {
+function walView(wal: WalRecordIndex): InspectedWalSummary {
   const { term, vote, commit } = wal.hardState ?? EMPTY_HARD_STATE
   const kinds = new Map<string, number>()
   const terms = new Map<number, number>()
@@ -113,7 +118,7 @@ function walView(wal: WalLog): WalView {
   }
 }
 
-function dbView(db: DbFile): DbView {
+function dbView(db: DbFile): DbFileSummary {
   const { bolt, rows } = db
   const enabled = getBucketRows(db, 'auth').find(({ key }) => decodeUtf8(key) === 'authEnabled')
   return {
@@ -135,7 +140,7 @@ function dbView(db: DbFile): DbView {
 }
 
 /** Returns the cluster's members from the backend db or, if it has none, from the WAL's configuration changes. */
-function clusterMembers({ wal, db }: ParsedMember): ClusterMemberView[] {
+function clusterMembers({ wal, db }: ParsedMemberDir): InspectedMemberListItem[] {
   const stored = db?.ok === true ? getBucketRows(db.value, 'members').map(({ value }) => value) : []
   const contexts = stored.length > 0 ? stored : contextsIn(wal)
   const members = contexts.flatMap((bytes) => {
@@ -147,7 +152,7 @@ function clusterMembers({ wal, db }: ParsedMember): ClusterMemberView[] {
   return [...new Map(members.map((member) => [member.id, member])).values()]
 }
 
-function contextsIn(wal: WalLog): Uint8Array[] {
+function contextsIn(wal: WalRecordIndex): Uint8Array[] {
   const byNode = new Map<string, Uint8Array>()
   for (let i = 0; i < wal.entries; i++) {
     const row = wal.entryRow(i)

@@ -1,32 +1,32 @@
 import { NumericColumn } from '../../base/numeric-column.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
-import type { WalLog } from '../../etcd/wal/wal-log.ts'
+import type { ParsedMemberDir } from '../../etcd/datadir/parsed-member.ts'
+import type { WalRecordIndex } from '../../etcd/wal/wal-log.ts'
 import { decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalMetadata } from '../../model/pb/walpb.ts'
 import type { WalRecordDetails, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
-import type { RecordFilter, RecordRow, RecordsView } from '../../model/protocol/view/inspect.ts'
-import { buildRecordCard } from '../panels/record-card.ts'
-import { HEX_NAME_RESOLVER, buildRecordItem } from '../panels/record-item.ts'
-import { formatEntry } from './entry-text.ts'
+import type { WalRecordFilter, WalRecordRow, WalRecordPage } from '../../model/protocol/view/inspect.ts'
+import { buildWalRecordDetails } from '../panels/record-card.ts'
+import { HEX_MEMBER_NAME_RESOLVER, buildWalStripRecord } from '../panels/record-item.ts'
+import { formatEntryRequest } from './entry-text.ts'
 
 const MAX_TEXT_LENGTH = 120
 const MAX_ROWS = 500
 
 /** A paged, filterable list of a WAL's records. Caches the result of the last filter. */
 export class WalRecordList {
-  private readonly wal: WalLog
+  private readonly wal: WalRecordIndex
   private readonly live: Set<number> | null
   private filtered: { readonly key: string; readonly rows: NumericColumn } | null = null
 
-  constructor({ wal }: ParsedMember) {
+  constructor({ wal }: ParsedMemberDir) {
     this.wal = wal
     const replaced = wal.entryRecords > wal.entries
     this.live = replaced ? new Set(Array.from({ length: wal.entries }, (_, i) => wal.entryRow(i))) : null
   }
 
-  page(filter: RecordFilter, from: number, count: number): RecordsView {
+  page(filter: WalRecordFilter, from: number, count: number): WalRecordPage {
     const rows = this.rows(filter)
     const total = rows === null ? this.wal.length : rows.length
     const start = Math.max(0, Math.min(from, total))
@@ -42,14 +42,14 @@ export class WalRecordList {
     if (file === undefined || row >= wal.length) return null
     const frame = wal.frame(row)
     const location = { offset: 0, bytes: frame.length, crc: wal.record(row)?.crc ?? 0 }
-    const item = buildRecordItem(frame, location, this.status(row), HEX_NAME_RESOLVER)
+    const item = buildWalStripRecord(frame, location, this.status(row), HEX_MEMBER_NAME_RESOLVER)
     const before = row === 0 ? 0 : (wal.record(row - 1)?.crc ?? 0)
-    const card = buildRecordCard(file.name, frame, item, before)
+    const card = buildWalRecordDetails(file.name, frame, item, before)
     return { ...card, item: { ...item, offset: wal.offset(row) } }
   }
 
   /** Returns the rows that match a filter, or null if the filter is empty. */
-  private rows(filter: RecordFilter): NumericColumn | null {
+  private rows(filter: WalRecordFilter): NumericColumn | null {
     const { kind, text, term } = filter
     if (kind === '' && text === '' && term === null) return null
     const key = JSON.stringify(filter)
@@ -66,7 +66,7 @@ export class WalRecordList {
     return rows
   }
 
-  private row(row: number): RecordRow {
+  private row(row: number): WalRecordRow {
     const { wal } = this
     const type = wal.type(row) ?? 'unknown'
     const isPoint = type === 'entry' || type === 'snapshot' || type === 'state'
@@ -90,7 +90,7 @@ export class WalRecordList {
     switch (wal.type(row)) {
       case 'entry': {
         const entry = wal.entry(row)
-        return entry === null ? (wal.recordErrors.get(row) ?? '') : formatEntry(entry)
+        return entry === null ? (wal.recordErrors.get(row) ?? '') : formatEntryRequest(entry)
       }
       case 'state': {
         const state = decodeHardState(data)

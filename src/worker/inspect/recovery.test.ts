@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { readDataDirFixture } from '../../../tests/datadir.ts'
-import { sourceFromBytes } from '../../base/byte-source.ts'
-import { expandArchive, openDataDirs } from '../../etcd/datadir/inspect.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
+import { extractIfArchive, openDataDirs } from '../../etcd/datadir/inspect.ts'
 import { buildRecoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
 import { formatRecoveryCommands } from '../../web/i18n/inspect-report.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
@@ -14,7 +14,7 @@ import { planAndTestRecovery } from './recovery.ts'
 function planOf(keep: (path: string) => boolean, rename = (path: string): string => path) {
   const files = [...readDataDirFixture('b-three')].filter(([path]) => keep(path))
   const opened = openDataDirs(
-    files.map(([path, bytes]) => ({ path: rename(path), source: sourceFromBytes(bytes) })),
+    files.map(([path, bytes]) => ({ path: rename(path), source: byteSourceFromArray(bytes) })),
   )
   const found = opened.ok ? planAndTestRecovery(opened.value) : null
   if (found === null) throw new Error('no recovery plan')
@@ -66,8 +66,8 @@ test('all three members are restored from a single db file', () => {
 
 test('a damaged data dir is backed up first, and never overwritten by the restore', () => {
   const file = '../../../tests/fixtures/started/log-zeroed-35.tar.gz'
-  const archive = sourceFromBytes(readFileSync(new URL(file, import.meta.url)))
-  const files = expandArchive('log-zeroed-35', archive)
+  const archive = byteSourceFromArray(readFileSync(new URL(file, import.meta.url)))
+  const files = extractIfArchive('log-zeroed-35', archive)
   const planFor = (dir: string) => {
     const renamed = files.ok ? files.value.map((one) => ({ ...one, path: one.path.replace(/^m1/, dir) })) : []
     const opened = openDataDirs(renamed)
@@ -105,7 +105,7 @@ test.each([
 ])(
   '%s: the restore bumps the revision so that clients notice the loss, if the release supports it',
   (_, bytes, bumps) => {
-    const opened = openDataDirs([{ path: 'saved.db', source: sourceFromBytes(bytes) }])
+    const opened = openDataDirs([{ path: 'saved.db', source: byteSourceFromArray(bytes) }])
     const plan = opened.ok ? buildRecoveryPlan(opened.value) : null
     const [restore] = plan?.steps ?? []
     expect(restore?.command.includes('--bump-revision 1000000000 --mark-compacted')).toBe(bumps)

@@ -2,9 +2,9 @@ import { AssertionError } from '../../base/assert.ts'
 import type { OpenedDataDirs } from '../../etcd/datadir/inspect.ts'
 import { buildRecoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
 import { buildRecoveryConfig } from '../../etcd/datadir/recovery-run.ts'
-import { LabRunner } from '../../sim/script/lab-runner.ts'
+import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
-import type { RecoveryView } from '../../model/protocol/view/inspect.ts'
+import type { SimulatedRecoveryPlan } from '../../model/protocol/view/inspect.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import { validateDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
@@ -14,7 +14,7 @@ import { recoveryPlanToScript, type RecoveryPlan } from '../../model/data-dirs/r
  * Builds a recovery plan for the opened files and tests it in the simulator. Returns null if there is nothing to
  * recover from.
  */
-export function planAndTestRecovery(opened: OpenedDataDirs): RecoveryView | null {
+export function planAndTestRecovery(opened: OpenedDataDirs): SimulatedRecoveryPlan | null {
   const plan = buildRecoveryPlan(opened)
   if (plan === null) return null
   const config = buildRecoveryConfig(opened)
@@ -29,12 +29,12 @@ export function planAndTestRecovery(opened: OpenedDataDirs): RecoveryView | null
   }
 }
 
-function simulatePlan(config: ClusterConfig, plan: RecoveryPlan): RecoveryView['trial'] {
+function simulatePlan(config: ClusterConfig, plan: RecoveryPlan): SimulatedRecoveryPlan['trial'] {
   const lines = parseLabScript(recoveryPlanToScript(plan))
   if (!lines.ok) return { problem: lines.error }
   const sim = Simulation.create(1, config)
   while ((sim.nextAt() ?? Infinity) === 0) sim.step()
-  const runner = new LabRunner(sim)
+  const runner = new LabScriptRunner(sim)
   for (const line of lines.value) {
     const { exit, stderr } = runner.runLine(line)
     if (exit !== 0) return { problem: `${line.text}: ${stderr.trim()}` }

@@ -1,26 +1,26 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { sourceFromBytes } from '../../base/byte-source.ts'
-import { Player } from '../../sim/cluster/player.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { DataDirRunOptions } from '../../model/protocol/view/inspect.ts'
-import { endOfInstant } from '../../model/position.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
-import { Inspector } from './inspector.ts'
+import { DataDirInspector } from './inspector.ts'
 
 const AS_IT_IS: DataDirRunOptions = { member: null, release: null, upgradeTo: null, snapshotFirst: false }
 
 /** Replays a fixture data dir with the given plan, until a few seconds after the last input. */
 function played(name: string, plan: Partial<DataDirRunOptions>): Simulation {
   const url = new URL(`../../../tests/fixtures/upgrade/${name}.tar.gz`, import.meta.url)
-  const inspector = new Inspector()
-  inspector.open([{ path: `${name}.tar.gz`, source: sourceFromBytes(readFileSync(url)) }])
+  const inspector = new DataDirInspector()
+  inspector.open([{ path: `${name}.tar.gz`, source: byteSourceFromArray(readFileSync(url)) }])
   const answer = inspector.query({ about: 'replay', ...AS_IT_IS, ...plan })
   if (!answer.ok || answer.value.about !== 'replay') throw new Error('the files cannot be replayed')
   const { config, inputs } = answer.value
-  const player = Player.start({ version: RECORDING_VERSION, seed: 1, config, inputs })
-  player.runTo(endOfInstant((inputs.at(-1)?.pos.at ?? 0) + 8_000_000))
+  const player = RecordingPlayer.start({ version: RECORDING_VERSION, seed: 1, config, inputs })
+  player.runTo(posAtEndOfInstant((inputs.at(-1)?.pos.at ?? 0) + 8_000_000))
   return player.sim
 }
 

@@ -1,6 +1,6 @@
 import { hasStableLeader } from '../../sim/script/wait-goals.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
@@ -8,7 +8,7 @@ import {
   clusterVersionOf,
   minorVersionOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
   resolveRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
@@ -27,7 +27,7 @@ const SETTLE_TIMEOUT: SimMicros = 12_000_000
  * a member does not come back. Mutates `sim` and returns the inputs applied. `writeFirst` writes a key before each
  * release, so that members that snapshot every other entry have a snapshot.
  */
-export function rollingUpgrade(
+export function simulateRollingUpgrade(
   sim: Simulation,
   to: ReleaseName,
   writeFirst: boolean,
@@ -42,7 +42,7 @@ export function rollingUpgrade(
     const leader = sim.leader()
     if (leader === null) return
     const request = { verb: 'put', key: 'upgrade', value: 'ready' } as const
-    act({ kind: 'client', client: USER_CLIENT, request, to: [leader.name] })
+    act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [leader.name] })
     runUntil(sim, () => false, sim.pos.at + WRITE_WAIT)
   }
   const running = sim.members.filter(({ status }) => status === 'running').map(({ name }) => name)
@@ -61,7 +61,7 @@ export function rollingUpgrade(
   return inputs
 }
 
-function upgradePath(from: Release, to: ReleaseName): readonly Release[] {
+function upgradePath(from: EtcdRelease, to: ReleaseName): readonly EtcdRelease[] {
   const minors = MINOR_VERSIONS.slice(
     MINOR_VERSIONS.indexOf(minorVersionOf(from)) + 1,
     MINOR_VERSIONS.indexOf(minorVersionOf(to)) + 1,

@@ -1,5 +1,5 @@
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { ParsedMember } from '../../etcd/datadir/parsed-member.ts'
+import type { ParsedMemberDir } from '../../etcd/datadir/parsed-member.ts'
 import { formatTextOrHex } from '../../etcd/datadir/format-bytes.ts'
 import type { SpaceUsageView } from '../../model/protocol/view/inspect.ts'
 
@@ -30,7 +30,7 @@ interface Usage {
  * Breaks down a db's space usage by key prefix (the first `depth` path segments), and lists the keys that use the most
  * bytes.
  */
-export function buildSpaceView({ db }: ParsedMember, depth: number): SpaceUsageView {
+export function buildDbSpaceUsage({ db }: ParsedMemberDir, depth: number): SpaceUsageView {
   if (db?.ok !== true) return EMPTY_VIEW
   const { rows, bolt, currentRevision: revision } = db.value
   const perKey = rows.keys.map((): Usage => ({ keys: 1, revisions: 0, bytes: 0, liveBytes: 0 }))

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
 import { Simulation } from '../../sim/cluster/simulation.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
-import { buildCompletionView } from './completion.ts'
+import { buildTabCompletions } from './completion.ts'
 
 function words(release: ReleaseName, text: string): readonly string[] {
-  const sim = Simulation.create(1, defaultConfig(1, release))
-  return buildCompletionView(sim, text, text.length).words
+  const sim = Simulation.create(1, defaultClusterConfig(1, release))
+  return buildTabCompletions(sim, text, text.length).words
 }
 
 test('completions match the release and the named program', () => {

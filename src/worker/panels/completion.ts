@@ -3,14 +3,14 @@ import { decodeUtf8 } from '../../base/bytes.ts'
 import { commandName } from '../../etcd/etcdctl/command-spec.ts'
 import { getEtcdctl } from '../../etcd/etcdctl/etcdctl.ts'
 import { getEtcdutl } from '../../etcd/etcdctl/etcdutl.ts'
-import { matchCommand } from '../../etcd/etcdctl/find-command.ts'
+import { findCommandByPrefix } from '../../etcd/etcdctl/find-command.ts'
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import type { FlagSpec } from '../../etcd/etcdctl/pflag.ts'
 import type { CliTool } from '../../etcd/etcdctl/tool.ts'
-import { newestRelease } from '../../sim/cluster/newest-release.ts'
+import { newestMemberRelease } from '../../sim/cluster/newest-release.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { CompletionView } from '../../model/protocol/view/console.ts'
+import type { TabCompletions } from '../../model/protocol/view/console.ts'
 import { isLabVerb, LAB_VERBS } from '../../model/script/lab-script.ts'
 
 const MAX_COMPLETIONS = 60
@@ -25,7 +25,7 @@ const CHOICES: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Returns the completions at the caret: commands, flags, flag values, members, endpoints and keys. */
-export function buildCompletionView(sim: Simulation, text: string, caret: number): CompletionView {
+export function buildTabCompletions(sim: Simulation, text: string, caret: number): TabCompletions {
   const before = text.slice(0, caret)
   const word = /(?:[^\s"'|&]|"[^"]*"?|'[^']*'?)*$/.exec(before)?.[0] ?? ''
   const words = before
@@ -34,7 +34,7 @@ export function buildCompletionView(sim: Simulation, text: string, caret: number
     .split(/\s+/)
     .filter((one) => one !== '')
   const isNamed = words[0] === 'etcdctl' || words[0] === 'etcdutl'
-  const release = newestRelease(sim)
+  const release = newestMemberRelease(sim)
   const tool = words[0] === 'etcdutl' ? getEtcdutl(release) : getEtcdctl(release)
   const args = isNamed ? words.slice(1) : words
   const isLab = !isNamed && words.length > 0 && isLabVerb(words[0] ?? '')
@@ -85,8 +85,8 @@ function toolWords(
   if (tool === null) return []
   const { globalFlags } = tool
   const commands = tool.commands()
-  const spec = plain[0] === undefined ? null : matchCommand(commands, plain[0])
-  const sub = plain[1] === undefined ? null : matchCommand(spec?.subcommands ?? [], plain[1])
+  const spec = plain[0] === undefined ? null : findCommandByPrefix(commands, plain[0])
+  const sub = plain[1] === undefined ? null : findCommandByPrefix(spec?.subcommands ?? [], plain[1])
   const flags = [...(sub?.flags ?? spec?.flags ?? []), ...(spec?.persistent ?? []), ...globalFlags]
   if (flag !== '') return valuesOf(sim, flag.replace(/^--([\w-]+)=.*$/s, '$1'))
   const last = words.at(-1) ?? ''
@@ -97,7 +97,7 @@ function toolWords(
     return [
       ...commands.map(commandName),
       ...(isFirst
-        ? ['etcdctl', ...(getEtcdutl(newestRelease(sim)) === null ? [] : ['etcdutl']), ...LAB_VERBS]
+        ? ['etcdctl', ...(getEtcdutl(newestMemberRelease(sim)) === null ? [] : ['etcdutl']), ...LAB_VERBS]
         : []),
     ]
   if (spec.subcommands !== undefined && sub === null) return spec.subcommands.map(commandName)

@@ -4,14 +4,14 @@ import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import type { ConsoleLine, ConsoleView } from '../../model/protocol/view/console.ts'
 import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
-import { ConsoleTimeline } from '../console/console-timeline.ts'
-import type { RunAtMoment } from './run-at-moment.ts'
+import { ConsoleTranscript } from '../console/console-timeline.ts'
+import type { RunWithPosition } from './run-at-moment.ts'
 
 const MAX_LINES = 300
 
 /** Builds the terminal's contents as of a position, excluding later output and other branches of the run. */
-export function buildConsoleView({ run, at }: RunAtMoment, { members }: Simulation): ConsoleView {
-  const known = ConsoleTimeline.of(run).linesUpTo(at)
+export function buildConsoleView({ run, at }: RunWithPosition, { members }: Simulation): ConsoleView {
+  const known = ConsoleTranscript.of(run).linesUpTo(at)
   const isPast = (pos: Pos | null): boolean => pos !== null && comparePos(pos, at) <= 0
   const shown = known.flatMap((line, number) =>
     isPast(line.typedAt) && !isPast(line.readAt) ? [{ line, view: lineAt(line, number, isPast) }] : [],

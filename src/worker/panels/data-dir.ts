@@ -1,6 +1,6 @@
 import { zipSync } from 'fflate'
 
-import { bootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
+import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { DataDirExportView } from '../../model/protocol/view/disk.ts'
@@ -23,6 +23,6 @@ export function buildDataDirDownload(sim: Simulation, members: readonly SimMembe
   return {
     zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME }),
     name: `etcd-${stem}-${formatSimTime(sim.pos.at)}.zip`,
-    commands: members.map((member) => bootCommand(sim, member, alone)),
+    commands: members.map((member) => realEtcdBootCommand(sim, member, alone)),
   }
 }

@@ -4,41 +4,41 @@ import { describe, expect, test } from 'vitest'
 import { defined } from '../../base/assert.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import {
-  createCluster,
-  eventsOf,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
   leaderOf,
-  put,
-  runFor,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { WalRecordItem, WalStripItem } from '../../model/protocol/view/bytes.ts'
+import type { WalStripRecord, WalStripItem } from '../../model/protocol/view/bytes.ts'
 import type {
   DiskFilesView,
-  DiskQuery,
-  PowerLossView,
+  DiskPanelQuery,
+  PowerLossPrediction,
   WalReplayView,
 } from '../../model/protocol/view/disk.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
-import { snapshotState } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000, maxWals: 2 }
 
 function query<Q extends PanelQuery>(sim: Simulation, request: Q, past = sim): PanelResponseOf<Q> {
   const hash = sim.hash()
-  const state = snapshotState(sim)
+  const state = deepSnapshotObject(sim)
   const view = handlePanelQuery(sim, request, () => past)
   if (!view.ok) throw new Error(view.error.why)
   // A query must not change the simulation.
   expect(sim.hash()).toBe(hash)
-  expect(snapshotState(sim)).toEqual(state)
+  expect(deepSnapshotObject(sim)).toEqual(state)
   return view.value as PanelResponseOf<Q>
 }
 
-function disk(sim: Simulation, member: string, more: Partial<DiskQuery> = {}): DiskFilesView {
+function disk(sim: Simulation, member: string, more: Partial<DiskPanelQuery> = {}): DiskFilesView {
   const request = {
     about: 'disk',
     member,
@@ -52,7 +52,7 @@ function disk(sim: Simulation, member: string, more: Partial<DiskQuery> = {}): D
   return query(sim, request).disk
 }
 
-const power = (sim: Simulation, member: string): PowerLossView =>
+const power = (sim: Simulation, member: string): PowerLossPrediction =>
   defined(query(sim, { about: 'power', member }).power, 'a started member')
 
 const replay = (sim: Simulation, member: string, past = sim): WalReplayView =>
@@ -62,15 +62,15 @@ const replay = (sim: Simulation, member: string, past = sim): WalReplayView =>
   )
 
 function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
-  const sim = createCluster(members, 1, changes)
+  const sim = createTestCluster(members, 1, changes)
   runUntilLeader(sim)
-  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
-  runFor(sim, 1)
+  for (let i = 0; i < puts; i++) putAndWait(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
+  runSimFor(sim, 1)
   return sim
 }
 
-const isRecord = (item: WalStripItem): item is WalRecordItem => 'kind' in item
-const records = ({ strips }: DiskFilesView): WalRecordItem[] =>
+const isRecord = (item: WalStripItem): item is WalStripRecord => 'kind' in item
+const records = ({ strips }: DiskFilesView): WalStripRecord[] =>
   strips.flatMap(({ items }) => items).filter(isRecord)
 const put1 = (sim: Simulation): void =>
   sim.apply({
@@ -86,8 +86,8 @@ describe('a data dir', () => {
     const whys = (): string[] =>
       disk(sim, 'n1').files.map(({ path, why }) => `${path.slice(7, 15)} ${why.kind}`)
     expect(whys()).toEqual(['snap/db db', 'wal/0.tm ready', 'wal/0000 tail'])
-    for (let i = 0; i < 60; i++) put(sim, 'n1', 'more', String(i))
-    runFor(sim, 1)
+    for (let i = 0; i < 60; i++) putAndWait(sim, 'n1', 'more', String(i))
+    runSimFor(sim, 1)
     const before = disk(sim, 'n1', { segments: 99 })
     expect(before.files.filter(({ why }) => why.kind === 'tail').length).toBe(1)
     const released = before.files.filter(({ why }) => why.kind === 'released')
@@ -95,8 +95,8 @@ describe('a data dir', () => {
     const goes = released.filter(({ why }) => why.kind === 'released' && why.willBePurged)
     const [first] = goes
     const purgeAt = first?.why.kind === 'released' ? first.why.purgeAt : null
-    runFor(sim, (defined(purgeAt, 'a purge is set') - sim.pos.at) / 1e6)
-    const gone = eventsOf(sim, 'purged')
+    runSimFor(sim, (defined(purgeAt, 'a purge is set') - sim.pos.at) / 1e6)
+    const gone = traceEventsOfKind(sim, 'purged')
       .map(({ path }) => path)
       .filter((path) => path.endsWith('.wal'))
     expect(gone).toEqual(goes.map(({ path }) => path))
@@ -120,9 +120,9 @@ describe('a data dir', () => {
   })
 
   test('summarizes thousands of records in at most 401 items without omitting any', () => {
-    const sim = createCluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
+    const sim = createTestCluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
     runUntilLeader(sim)
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     const [strip] = disk(sim, 'n1').strips
     expect(strip!.records).toBeGreaterThan(2000)
     expect(strip!.items.length).toBeLessThanOrEqual(401)
@@ -143,20 +143,20 @@ describe('a data dir', () => {
     const old = leaderOf(sim).name
     sim.apply({ kind: 'partition', groups: [[old], followerNames(sim)] })
     put1(sim)
-    runUntil(sim, () => records(disk(sim, old)).some(({ status }) => status === 'buffered'))
-    runUntil(sim, () => sim.leader()?.name !== old && sim.leader() !== null)
+    runSimUntil(sim, () => records(disk(sim, old)).some(({ status }) => status === 'buffered'))
+    runSimUntil(sim, () => sim.leader()?.name !== old && sim.leader() !== null)
     expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('durable')
-    runFor(sim, 2)
+    runSimFor(sim, 2)
     sim.apply({ kind: 'heal' })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('overwritten')
   })
 
   test('maps an entry to its record and bytes, including long and Chinese keys', () => {
     const sim = clusterWithWrites(1, 1)
     const key = `颜色/${'很长的键'.repeat(60)}`
-    put(sim, 'n1', key, 'v')
-    runFor(sim, 1)
+    putAndWait(sim, 'n1', key, 'v')
+    runSimFor(sim, 1)
     const item = defined(
       records(disk(sim, 'n1')).find(({ entry }) => entry?.key.startsWith('颜色')),
       'the put',
@@ -195,7 +195,7 @@ describe('the power-failure preview', () => {
       const twin = sim.clone()
       twin.apply({ kind: 'crash', member: name })
       twin.apply({ kind: 'restart', member: name })
-      const { last, term, commit } = eventsOf(twin, 'started').at(-1)!
+      const { last, term, commit } = traceEventsOfKind(twin, 'started').at(-1)!
       expect(reported.start).toMatchObject({ kind: 'runs', last, term, commit })
       expect(reported.firstLostAckedIndex).toBeNull()
       if (reported.lost !== null) {
@@ -207,12 +207,12 @@ describe('the power-failure preview', () => {
   })
 
   test('reports the acknowledged entries at risk when a member responds before its fsync', () => {
-    const sim = createCluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 200 })
+    const sim = createTestCluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 200 })
     runUntilLeader(sim)
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     put1(sim)
     const [name = ''] = followerNames(sim)
-    runUntil(sim, () => power(sim, name).lost !== null && power(sim, name).firstLostAckedIndex !== null)
+    runSimUntil(sim, () => power(sim, name).lost !== null && power(sim, name).firstLostAckedIndex !== null)
     const { firstLostAckedIndex, ackedIndex, lost } = power(sim, name)
     expect(firstLostAckedIndex).toBe(lost!.first)
     expect(ackedIndex).toBeGreaterThanOrEqual(lost!.first)
@@ -248,7 +248,7 @@ describe('a WAL replay', () => {
     expect(did.before).toEqual(past.pos)
     expect(did.steps).toEqual(would.steps)
     expect(did.steps.length).toBe(did.total)
-    const { last, term, commit } = eventsOf(sim, 'started').at(-1)!
+    const { last, term, commit } = traceEventsOfKind(sim, 'started').at(-1)!
     expect(did.end).toMatchObject({ kind: 'runs', last, term, commit })
     expect(did.steps.at(-1)).toMatchObject({ last, term, commit })
     expect(did.steps.filter(({ effect }) => effect.kind === 'snapshot' && effect.used).length).toBe(1)

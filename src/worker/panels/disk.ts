@@ -1,31 +1,36 @@
-import { sourceFromBytes } from '../../base/byte-source.ts'
+import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { readDb } from '../../etcd/datadir/db-file.ts'
-import { decodeSnapFile, readStoredCrc } from '../../etcd/snap/snap-file.ts'
-import { BACKUP_FILE, SCRIPT_CLIENT } from '../../model/input/client-name.ts'
+import { decodeSnapFile, readSnapFileCrc } from '../../etcd/snap/snap-file.ts'
+import { BACKUP_FILE, SCRIPT_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { idToHex } from '../../base/id64.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type {
   DiskFilesView,
-  DiskQuery,
-  FileDetails,
-  DiskSelection,
+  DiskPanelQuery,
+  DiskFileDetails,
+  DiskPanelSelection,
   DbFileDetails,
   SnapFileDetails,
 } from '../../model/protocol/view/disk.ts'
-import { buildFileViews } from './file-reasons.ts'
-import { buildRecordCard } from './record-card.ts'
-import { type MemberNameResolver, buildRecordItem, formatCrc } from './record-item.ts'
-import { findSegmentDamage, damagedFrame, buildWalStrip } from './strips.ts'
-import { type ScannedSegment, memberLogProgress, createRecordClassifier, scanWal } from './wal-chain.ts'
+import { listDataDirFileInfos } from './file-reasons.ts'
+import { buildWalRecordDetails } from './record-card.ts'
+import { type MemberIdToName, buildWalStripRecord, formatCrc } from './record-item.ts'
+import { findWalSegmentDamage, findCorruptWalFrame, buildWalStrip } from './strips.ts'
+import {
+  type ScannedWalSegment,
+  getCommitAndAppliedIndex,
+  createWalRecordClassifier,
+  scanWal,
+} from './wal-chain.ts'
 
 /** Builds the disk panel's view of a member's data dir, whether or not the member is running. */
-export function buildDiskView(sim: Simulation, member: SimMember, query: DiskQuery): DiskFilesView {
+export function buildDiskView(sim: Simulation, member: SimMember, query: DiskPanelQuery): DiskFilesView {
   const { disk, server } = member
-  const nameOf: MemberNameResolver = (id) => sim.memberById(id)?.name ?? idToHex(id)
+  const nameOf: MemberIdToName = (id) => sim.memberById(id)?.name ?? idToHex(id)
   const chain = scanWal(disk)
   const chosen = query.selected
   const location = chosen === null ? null : locateRecord(chain, chosen)
@@ -33,13 +38,13 @@ export function buildDiskView(sim: Simulation, member: SimMember, query: DiskQue
     ({ path }, i) => i >= chain.length - query.segments || path === location?.segment.path,
   )
   const shownPaths = new Set(shown.map(({ path }) => path))
-  const reached = memberLogProgress(member)
+  const reached = getCommitAndAppliedIndex(member)
   const tail = chain.at(-1)
   return {
     dir: `${member.name}.etcd`,
     running: server !== null,
-    files: buildFileViews(sim, member).filter(
-      ({ path }) => parseSegmentPath(path) === null || shownPaths.has(path),
+    files: listDataDirFileInfos(sim, member).filter(
+      ({ path }) => parseWalSegmentPath(path) === null || shownPaths.has(path),
     ),
     olderSegments: chain.length - shown.length,
     strips: shown.map((segment) => {
@@ -54,18 +59,21 @@ export function buildDiskView(sim: Simulation, member: SimMember, query: DiskQue
     fsyncLies: disk.ignoresFsync,
     tearsNextWrite: member.tearNextSync,
     copies: sim.dataDirCopies(member.name),
-    backup: sim.readFile(SCRIPT_CLIENT, BACKUP_FILE) !== null,
+    backup: sim.readFile(SCRIPT_CLIENT_NAME, BACKUP_FILE) !== null,
     fatalError: server === null ? lastFatalExit(sim, member) : null,
   }
 }
 
 interface RecordLocation {
-  readonly segment: ScannedSegment
+  readonly segment: ScannedWalSegment
   readonly offset: number | null
 }
 
 /** Finds a WAL record by its file and offset, or by its entry's index and term. */
-function locateRecord(chain: readonly ScannedSegment[], chosen: DiskSelection): RecordLocation | null {
+function locateRecord(
+  chain: readonly ScannedWalSegment[],
+  chosen: DiskPanelSelection,
+): RecordLocation | null {
   if ('path' in chosen) {
     const segment = chain.find(({ path }) => path === chosen.path)
     return segment === undefined ? null : { segment, offset: chosen.offset }
@@ -83,10 +91,10 @@ function locateRecord(chain: readonly ScannedSegment[], chosen: DiskSelection): 
 
 function cardOf(
   member: SimMember,
-  chosen: DiskSelection,
+  chosen: DiskPanelSelection,
   found: RecordLocation | null,
-  nameOf: MemberNameResolver,
-): FileDetails | null {
+  nameOf: MemberIdToName,
+): DiskFileDetails | null {
   if (found !== null) {
     const record = found.offset === null ? null : recordCardOf(member, found.segment, found.offset, nameOf)
     return record === null ? null : { kind: 'record', record }
@@ -100,25 +108,25 @@ function cardOf(
 }
 
 /** Describes the record that contains the byte at `offset`, including a corrupt record at which reading stopped. */
-function recordCardOf(
-  member: SimMember,
-  segment: ScannedSegment,
-  offset: number,
-  nameOf: MemberNameResolver,
-) {
+function recordCardOf(member: SimMember, segment: ScannedWalSegment, offset: number, nameOf: MemberIdToName) {
   const { records, file, initialCrc, crc } = segment.scan
   const bytes = file.read()
   const at = records.findIndex((record) => record.offset <= offset && offset < record.offset + record.bytes)
   const record = records[at]
   if (record !== undefined) {
-    const status = createRecordClassifier(segment, memberLogProgress(member))(record, at)
-    const item = buildRecordItem(bytes, record, status, nameOf)
-    return buildRecordCard(segment.path, bytes, item, records[at - 1]?.crc ?? initialCrc)
+    const status = createWalRecordClassifier(segment, getCommitAndAppliedIndex(member))(record, at)
+    const item = buildWalStripRecord(bytes, record, status, nameOf)
+    return buildWalRecordDetails(segment.path, bytes, item, records[at - 1]?.crc ?? initialCrc)
   }
-  const broken = findSegmentDamage(segment)
-  const damaged = broken === null ? null : damagedFrame(bytes, broken.offset)
+  const broken = findWalSegmentDamage(segment)
+  const damaged = broken === null ? null : findCorruptWalFrame(bytes, broken.offset)
   if (damaged === null || offset < damaged.offset || offset >= damaged.offset + damaged.bytes) return null
-  return buildRecordCard(segment.path, bytes, buildRecordItem(bytes, damaged, 'durable', nameOf), crc)
+  return buildWalRecordDetails(
+    segment.path,
+    bytes,
+    buildWalStripRecord(bytes, damaged, 'durable', nameOf),
+    crc,
+  )
 }
 
 /** Returns the fatal error that ended a member's last process, or null if it ended otherwise. */
@@ -137,12 +145,12 @@ function lastFatalExit(sim: Simulation, { name, startedAt }: SimMember): DiskFil
 const HEAD_BYTES = 96
 
 /** Describes a `.snap` file: its CRC, index, term and members. */
-function snapCard(bytes: Uint8Array, nameOf: MemberNameResolver): SnapFileDetails {
+function snapCard(bytes: Uint8Array, nameOf: MemberIdToName): SnapFileDetails {
   const read = decodeSnapFile(bytes)
   const metadata = read.ok ? read.value.metadata : null
   return {
     bytes: bytes.length,
-    crc: formatCrc(readStoredCrc(bytes)),
+    crc: formatCrc(readSnapFileCrc(bytes)),
     error: read.ok ? null : read.error,
     at: { index: metadata?.index ?? 0, term: metadata?.term ?? 0 },
     voters: (metadata?.confState.voters ?? []).map(nameOf),
@@ -154,7 +162,7 @@ function snapCard(bytes: Uint8Array, nameOf: MemberNameResolver): SnapFileDetail
 
 /** Describes a backend db file: its pages, buckets and consistent index. */
 function dbCard(bytes: Uint8Array, { server }: SimMember): DbFileDetails {
-  const db = readDb(sourceFromBytes(bytes))
+  const db = readDb(byteSourceFromArray(bytes))
   const file = db.ok ? db.value.bolt : null
   return {
     bytes: bytes.length,

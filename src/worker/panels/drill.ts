@@ -1,24 +1,24 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { DrillView } from '../../model/protocol/view/drill.ts'
-import { BACKGROUND_CLIENT } from '../../model/input/client-name.ts'
+import type { DrillSymptoms } from '../../model/protocol/view/drill.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { FoldedLogLines } from './folded-lines.ts'
+import { RepeatedLogLineGrouper } from './folded-lines.ts'
 
 const MAX_LOG_LINES = 60
 
 /** Builds the drill panel's view: the state of the background client's writes and the recent server log lines. */
-export function buildDrillView(sim: Simulation): DrillView {
+export function buildDrillSymptoms(sim: Simulation): DrillSymptoms {
   const { trace } = sim
   const waiting = new Map<number, SimMicros>()
   let [failed, unanswered] = [0, 0]
   let since: SimMicros | null = null
   let took: SimMicros | null = null
-  const logs = new FoldedLogLines()
+  const logs = new RepeatedLogLineGrouper()
   for (let id = trace.firstRetainedId; id < trace.length; id++) {
     const event = trace.at(id)
     if (event.kind === 'log-line') logs.add(event)
     if (event.kind !== 'client-sent' && event.kind !== 'client-done') continue
-    if (event.client !== BACKGROUND_CLIENT) continue
+    if (event.client !== WORKLOAD_CLIENT_NAME) continue
     if (event.kind === 'client-sent') waiting.set(event.request, event.at)
     else {
       const isOk = event.status === 'ok'

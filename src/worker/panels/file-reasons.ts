@@ -2,20 +2,24 @@ import { findStartSnapshot } from '../../etcd/server/start/recover.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
-import { findSegmentChain } from '../../etcd/wal/segments.ts'
-import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
-import type { FileView, FileRole } from '../../model/protocol/view/disk.ts'
+import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
+import type { DiskFileInfo, DataDirFileRole } from '../../model/protocol/view/disk.ts'
 
 /** Lists the files in a member's data dir, each with the reason it exists. */
-export function buildFileViews(sim: Simulation, member: SimMember): readonly FileView[] {
+export function listDataDirFileInfos(sim: Simulation, member: SimMember): readonly DiskFileInfo[] {
   const files = member.disk.list()
   const reasonOf = reasons(sim, member, files)
   return files.map((file) => ({ ...file, why: reasonOf(file) }))
 }
 
-type File = Omit<FileView, 'why'>
+type File = Omit<DiskFileInfo, 'why'>
 
-function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (file: File) => FileRole {
+function reasons(
+  sim: Simulation,
+  member: SimMember,
+  files: readonly File[],
+): (file: File) => DataDirFileRole {
   const segmentOf = segmentReasons(sim, member, files)
   const ready = preallocatedSegments(member)
   const snaps = files.filter(({ path }) => isSnapFile(path))
@@ -26,7 +30,7 @@ function reasons(sim: Simulation, member: SimMember, files: readonly File[]): (f
   return (file) => {
     const { path } = file
     if (path.endsWith('.broken')) return { kind: 'broken' }
-    if (parseSegmentPath(path) !== null) return segmentOf(file)
+    if (parseWalSegmentPath(path) !== null) return segmentOf(file)
     if (path.endsWith('.tmp')) {
       return ready.has(path) ? { kind: 'ready', seq: ready.get(path) ?? 0 } : { kind: 'other' }
     }
@@ -46,12 +50,14 @@ function segmentReasons(
   sim: Simulation,
   { name, disk, server }: SimMember,
   files: readonly File[],
-): (file: File) => FileRole {
+): (file: File) => DataDirFileRole {
   if (server === null) {
-    const read = new Set(findSegmentChain(disk, findStartSnapshot(disk)?.index ?? 0).map(({ path }) => path))
+    const read = new Set(
+      findWalSegmentsFromIndex(disk, findStartSnapshot(disk)?.index ?? 0).map(({ path }) => path),
+    )
     return ({ path }) => ({ kind: read.has(path) ? 'read' : 'unread' })
   }
-  const segments = files.filter(({ path }) => parseSegmentPath(path) !== null)
+  const segments = files.filter(({ path }) => parseWalSegmentPath(path) !== null)
   const { maxWals: maxFiles } = sim.config
   const surplus = new Set(maxFiles === 0 ? [] : segments.slice(0, Math.max(0, segments.length - maxFiles)))
   const since = findStartSnapshot(disk)?.index ?? 0
@@ -65,7 +71,7 @@ function segmentReasons(
 
 /** Maps the preallocated `.tmp` file to the sequence number of the WAL segment it will become. */
 function preallocatedSegments({ disk, server }: SimMember): ReadonlyMap<string, number> {
-  const tail = server === null ? null : parseSegmentPath(server.wal.tailPath())
+  const tail = server === null ? null : parseWalSegmentPath(server.wal.tailPath())
   const ready = disk.paths().filter((path) => path.endsWith('.tmp'))
   return new Map(tail === null ? [] : ready.map((path) => [path, tail.seq + 1]))
 }

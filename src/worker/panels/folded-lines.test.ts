@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { FoldedLogLines } from './folded-lines.ts'
+import { RepeatedLogLineGrouper } from './folded-lines.ts'
 
 test('lines that differ only in numbers are merged, counted and ordered by their last occurrence', () => {
-  const lines = new FoldedLogLines()
+  const lines = new RepeatedLogLineGrouper()
   lines.add({ at: 1, member: 'n1', text: 'became candidate at term 3' })
   lines.add({ at: 2, member: 'n1', text: 'lost leader n3' })
   lines.add({ at: 3, member: 'n2', text: 'became candidate at term 4' })

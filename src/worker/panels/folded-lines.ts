@@ -2,7 +2,7 @@ import type { GroupedLogLine } from '../../model/protocol/view/drill.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 
 /** Collects server log lines, merging a member's repeated lines that differ only in their numbers. */
-export class FoldedLogLines {
+export class RepeatedLogLineGrouper {
   private readonly lines = new Map<string, GroupedLogLine>()
 
   add({ member, text, at }: Pick<TraceEventOf<'log-line'>, 'member' | 'text' | 'at'>): void {

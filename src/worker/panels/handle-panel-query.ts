@@ -5,22 +5,22 @@ import type { PanelQuery, PanelResponse } from '../../model/protocol/view/panel.
 import type { Name } from '../../model/input/input.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { Pos } from '../../model/position.ts'
-import type { RevisionOrigin } from '../views/history.ts'
-import { buildCompletionView } from './completion.ts'
+import type { RevisionSourceEntry } from '../views/history.ts'
+import { buildTabCompletions } from './completion.ts'
 import { buildConsoleView } from './console.ts'
 import { buildDataDirDownload } from './data-dir.ts'
 import { buildDiskView } from './disk.ts'
-import { buildDrillView } from './drill.ts'
-import { buildKeysView } from './keys.ts'
+import { buildDrillSymptoms } from './drill.ts'
+import { buildKeysPanelResponse } from './keys.ts'
 import { buildRequestLifecycle } from './request-lifecycle.ts'
-import type { RunAtMoment } from './run-at-moment.ts'
-import { buildMembersView } from './members.ts'
-import { buildMetricsView, renderScrapeText } from './metrics.ts'
+import type { RunWithPosition } from './run-at-moment.ts'
+import { buildMemberStatusList } from './members.ts'
+import { buildMetricsView, renderMetricsEndpointText } from './metrics.ts'
 import { buildDbPagesView } from './pages.ts'
-import { buildPowerLossView } from './power.ts'
+import { predictPowerLoss } from './power.ts'
 import { buildWalReplayView } from './replay.ts'
-import { buildWhyView } from './why.ts'
-import { RevisionOrigins } from './revision-origins.ts'
+import { buildWhyCardResponse } from './why.ts'
+import { RevisionToEntryLookup } from './revision-origins.ts'
 
 /**
  * Handles a panel's query against the current simulation state, without modifying it. `past` returns the simulation at
@@ -30,8 +30,8 @@ export function handlePanelQuery(
   sim: Simulation,
   query: PanelQuery,
   past: (pos: Pos) => Simulation,
-  origins: readonly RevisionOrigin[] = [],
-  run: RunAtMoment | null = null,
+  origins: readonly RevisionSourceEntry[] = [],
+  run: RunWithPosition | null = null,
 ): Result<PanelResponse, UserError> {
   switch (query.about) {
     case 'disk':
@@ -42,7 +42,7 @@ export function handlePanelQuery(
     case 'power':
       return withMember(sim, query.member, (member) => ({
         about: 'power',
-        power: buildPowerLossView(sim, member),
+        power: predictPowerLoss(sim, member),
       }))
     case 'replay':
       return withMember(sim, query.member, (member) => ({
@@ -52,15 +52,15 @@ export function handlePanelQuery(
     case 'keys':
       return withMember(sim, query.member, (member) => ({
         about: 'keys',
-        keys: buildKeysView(sim, member, query, new RevisionOrigins(origins)),
+        keys: buildKeysPanelResponse(sim, member, query, new RevisionToEntryLookup(origins)),
       }))
     case 'pages':
       return withMember(sim, query.member, (member) => ({
         about: 'pages',
-        pages: buildDbPagesView(member, query, new RevisionOrigins(origins)),
+        pages: buildDbPagesView(member, query, new RevisionToEntryLookup(origins)),
       }))
     case 'completion':
-      return ok({ about: 'completion', completion: buildCompletionView(sim, query.text, query.caret) })
+      return ok({ about: 'completion', completion: buildTabCompletions(sim, query.text, query.caret) })
     case 'console':
       return run === null
         ? err({ why: 'no-run' })
@@ -70,7 +70,7 @@ export function handlePanelQuery(
         ? err({ why: 'no-run' })
         : ok({ about: 'life', steps: buildRequestLifecycle(run, query.line, query.until) })
     case 'members':
-      return ok({ about: 'members', members: buildMembersView(sim) })
+      return ok({ about: 'members', members: buildMemberStatusList(sim) })
     case 'metrics':
       return run === null
         ? err({ why: 'no-run' })
@@ -80,12 +80,14 @@ export function handlePanelQuery(
         ? err({ why: 'no-run' })
         : withMember(sim, query.member, ({ name }) => ({
             about: 'scrape',
-            text: renderScrapeText(run, sim, name),
+            text: renderMetricsEndpointText(run, sim, name),
           }))
     case 'drill':
-      return ok({ about: 'drill', drill: buildDrillView(sim) })
+      return ok({ about: 'drill', drill: buildDrillSymptoms(sim) })
     case 'why':
-      return run === null ? err({ why: 'no-run' }) : ok({ about: 'why', ...buildWhyView(run, sim, query) })
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'why', ...buildWhyCardResponse(run, sim, query) })
     case 'data-dir':
       if (query.member === null)
         return ok({ about: 'data-dir', dataDir: buildDataDirDownload(sim, sim.members) })

@@ -1,6 +1,6 @@
-import type { Generation, KeyIndex } from '../../etcd/mvcc/key-index.ts'
+import type { KeyGeneration, KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import type { IndexGeneration, TreeIndexView, DbPagesQuery } from '../../model/protocol/view/pages.ts'
+import type { KeyIndexGeneration, TreeIndexView, DbPagesQuery } from '../../model/protocol/view/pages.ts'
 
 /** Limits on the revisions and generations shown per key. The selected key has a higher limit. */
 const REVISIONS_SHOWN = 6
@@ -29,7 +29,7 @@ function rowOf(key: string, { closed, open }: KeyIndex, selected: boolean): Tree
   return { key, generations, more: closed.length - shown.length }
 }
 
-function generationOf({ revisions }: Generation, closed: boolean, limit: number): IndexGeneration {
+function generationOf({ revisions }: KeyGeneration, closed: boolean, limit: number): KeyIndexGeneration {
   const more = Math.max(0, revisions.length - limit)
   return { revisions: revisions.slice(more), more, closed }
 }

@@ -1,13 +1,18 @@
 import { idToHex } from '../../base/id64.ts'
-import type { Generation, KeyIndex } from '../../etcd/mvcc/key-index.ts'
+import type { KeyGeneration, KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { Revision } from '../../etcd/mvcc/revision.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
-import type { GenerationView, KeyLane, KeyMark, KeyValueView } from '../../model/protocol/view/keys.ts'
-import type { RevisionOrigins } from './revision-origins.ts'
+import type {
+  KeyGenerationView,
+  KeyHistoryLane,
+  KeyChangeMark,
+  KeyValueView,
+} from '../../model/protocol/view/keys.ts'
+import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 /** The revision axis of the keys panel: `count` columns of `per` revisions each, starting at revision `from`. */
-export interface RevisionColumns {
+export interface RevisionColumnRange {
   readonly from: number
   readonly per: number
   readonly count: number
@@ -17,14 +22,14 @@ export interface RevisionColumns {
 const VALUE_BYTES = 256
 
 /** Builds one key's lane for a range of revisions. `at` is the revision to read, or 0 if that read would fail. */
-export function buildKeyLane(
+export function buildKeyHistoryLane(
   kv: KvStore,
   key: string,
   index: KeyIndex,
-  columns: RevisionColumns,
+  columns: RevisionColumnRange,
   at: number,
-  origins: RevisionOrigins,
-): KeyLane {
+  origins: RevisionToEntryLookup,
+): KeyHistoryLane {
   const generations = generationsIn(index, columns)
   return {
     key,
@@ -37,8 +42,8 @@ export function buildKeyLane(
 /** Returns the key's generations that overlap the columns, oldest first. */
 function generationsIn(
   { closed, open }: KeyIndex,
-  { from, per, count }: RevisionColumns,
-): readonly Generation[] {
+  { from, per, count }: RevisionColumnRange,
+): readonly KeyGeneration[] {
   const end = from + per * count
   const before = closed.partitionPoint((generation) => lastOf(generation).main < from)
   const begun = closed.partitionPoint((generation) => generation.created.main < end)
@@ -48,11 +53,11 @@ function generationsIn(
 
 /** Merges generations that end and begin within the same column. */
 function mergeGenerations(
-  generations: readonly Generation[],
+  generations: readonly KeyGeneration[],
   { open }: KeyIndex,
-  columns: RevisionColumns,
-): readonly GenerationView[] {
-  const out: GenerationView[] = []
+  columns: RevisionColumnRange,
+): readonly KeyGenerationView[] {
+  const out: KeyGenerationView[] = []
   for (const generation of generations) {
     const { created, compacted } = generation
     const ended = generation === open ? null : lastOf(generation).main
@@ -80,14 +85,14 @@ interface Group {
 /** Builds one mark per column. A value is looked up only for a change that is alone in its column. */
 function marksOf(
   kv: KvStore,
-  generations: readonly Generation[],
+  generations: readonly KeyGeneration[],
   { open }: KeyIndex,
-  columns: RevisionColumns,
-  origins: RevisionOrigins,
-): readonly KeyMark[] {
+  columns: RevisionColumnRange,
+  origins: RevisionToEntryLookup,
+): readonly KeyChangeMark[] {
   const groups: Group[] = []
   for (const generation of generations) addToGroups(groups, generation, generation !== open, columns)
-  return groups.map(({ column, first, last, puts, deletes }): KeyMark => {
+  return groups.map(({ column, first, last, puts, deletes }): KeyChangeMark => {
     const { index, term } = origins.entryFor(last.main)
     if (puts + deletes > 1) {
       return { kind: 'fold', column, first: first.main, last: last.main, puts, deletes, term }
@@ -100,9 +105,9 @@ function marksOf(
 /** Adds one generation's changes to the column groups, in order. */
 function addToGroups(
   groups: Group[],
-  { revisions }: Generation,
+  { revisions }: KeyGeneration,
   closed: boolean,
-  columns: RevisionColumns,
+  columns: RevisionColumnRange,
 ): void {
   const { from, per, count } = columns
   const end = revisions.partitionPoint(({ main }) => main < from + per * count)
@@ -151,10 +156,10 @@ const EMPTY_VALUE: KeyValueView = {
   lease: '0',
 }
 
-export function revisionToColumn(revision: number, { from, per }: RevisionColumns): number {
+export function revisionToColumn(revision: number, { from, per }: RevisionColumnRange): number {
   return Math.floor((revision - from) / per)
 }
 
-function lastOf({ revisions }: Generation): Revision {
+function lastOf({ revisions }: KeyGeneration): Revision {
   return revisions.at(revisions.length - 1)
 }

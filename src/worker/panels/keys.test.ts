@@ -3,17 +3,17 @@ import { expect, test } from 'vitest'
 
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE, parseId64 } from '../../base/id64.ts'
-import { ApiState } from '../../etcd/server/rpc/api-state.ts'
+import { ClientApiState } from '../../etcd/server/rpc/api-state.ts'
 import { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { KeysQuery, KeySpaceView, KeyMark } from '../../model/protocol/view/keys.ts'
-import { buildKeysView } from './keys.ts'
-import { RevisionOrigins } from './revision-origins.ts'
+import type { KeysPanelQuery, KeySpaceView, KeyChangeMark } from '../../model/protocol/view/keys.ts'
+import { buildKeysPanelResponse } from './keys.ts'
+import { RevisionToEntryLookup } from './revision-origins.ts'
 import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
 
-const DEFAULT_QUERY: KeysQuery = {
+const DEFAULT_QUERY: KeysPanelQuery = {
   about: 'keys',
   member: 'n1',
   prefix: '',
@@ -26,11 +26,20 @@ const DEFAULT_QUERY: KeysQuery = {
   key: null,
 }
 
-function queryKeys(kv: KvStore, query: Partial<KeysQuery> = {}, api = new ApiState(1000)): KeySpaceView {
+function queryKeys(
+  kv: KvStore,
+  query: Partial<KeysPanelQuery> = {},
+  api = new ClientApiState(1000),
+): KeySpaceView {
   const member = { name: 'n1', clock: MachineClock.ACCURATE, server: { kv, api } } as unknown as SimMember
   const sim = { clients: [], members: [member] } as unknown as Simulation
   const made = Array.from({ length: kv.rev }, (_, i) => ({ id: i, revision: i + 2, index: i + 10, term: 3 }))
-  const { space } = buildKeysView(sim, member, { ...DEFAULT_QUERY, ...query }, new RevisionOrigins(made))
+  const { space } = buildKeysPanelResponse(
+    sim,
+    member,
+    { ...DEFAULT_QUERY, ...query },
+    new RevisionToEntryLookup(made),
+  )
   return space!
 }
 
@@ -201,7 +210,7 @@ test('any page of keys is a slice of the full list, and the selected key is foun
 })
 
 test('leases are listed with their keys, and those that do not fit are counted', () => {
-  const api = new ApiState(1000)
+  const api = new ClientApiState(1000)
   api.lessor.promote(0, 0)
   for (let i = 1; i <= 30; i++) api.lessor.grant(parseId64(String(i))!, 60, 0)
   for (let i = 0; i < 12; i++) api.lessor.attach(`k${String.fromCharCode(97 + i)}`, parseId64('1')!)
@@ -232,7 +241,7 @@ test('the response for 2,000 keys with 50,000 revisions contains only one screen
   expect(JSON.stringify(newest).length).toBeLessThan(10_000)
 })
 
-function sum(marks: readonly KeyMark[], kind: 'put' | 'delete'): number {
+function sum(marks: readonly KeyChangeMark[], kind: 'put' | 'delete'): number {
   return marks.reduce((total, mark) => {
     if (mark.kind === 'fold') return total + (kind === 'put' ? mark.puts : mark.deletes)
     return total + (mark.kind === kind ? 1 : 0)

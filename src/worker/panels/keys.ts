@@ -10,16 +10,16 @@ import type { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
-  RevisionsView,
-  KeysQuery,
+  KeysPanelResponse,
+  KeysPanelQuery,
   KeySpaceView,
   LeaseView,
   WatcherView,
 } from '../../model/protocol/view/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { buildKeyLane, type RevisionColumns } from './key-lane.ts'
-import type { RevisionOrigins } from './revision-origins.ts'
+import { buildKeyHistoryLane, type RevisionColumnRange } from './key-lane.ts'
+import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 /** An empty store is at revision 1, so the first change creates revision 2. */
 const FIRST_REVISION = 2
@@ -31,12 +31,12 @@ const MAX_COLUMNS = 400
 const MAX_ROWS = 400
 
 /** Builds one page of a member's key space. Visits only the keys up to that page and the changes within it. */
-export function buildKeysView(
+export function buildKeysPanelResponse(
   sim: Simulation,
   member: SimMember,
-  query: KeysQuery,
-  origins: RevisionOrigins,
-): RevisionsView {
+  query: KeysPanelQuery,
+  origins: RevisionToEntryLookup,
+): KeysPanelResponse {
   const { server, clock } = member
   if (server === null) return { space: null }
   const { kv, api } = server
@@ -44,7 +44,7 @@ export function buildKeysView(
   const at = query.read <= 0 ? kv.rev : query.read
   const readError = checkReadRevision(kv, at)
   const lane = (key: string, index: KeyIndex) =>
-    buildKeyLane(kv, key, index, columns, readError === null ? at : 0, origins)
+    buildKeyHistoryLane(kv, key, index, columns, readError === null ? at : 0, origins)
   const { keys, first, rows, rank, index } = windowOf(kv, query)
   const { all } = api.lessor
   const space: KeySpaceView = {
@@ -69,7 +69,7 @@ function checkReadRevision(kv: KvStore, at: number): MvccError | null {
   return at < kv.compactRev ? 'ErrCompacted' : null
 }
 
-function columnsOf({ columns, per, from }: KeysQuery, newest: number): RevisionColumns {
+function columnsOf({ columns, per, from }: KeysPanelQuery, newest: number): RevisionColumnRange {
   const count = Math.min(MAX_COLUMNS, Math.max(1, columns))
   const all = Math.max(1, newest - FIRST_REVISION + 1)
   const each = per > 0 ? per : Math.ceil(all / count)
@@ -85,9 +85,9 @@ function aligned(from: number, per: number): number {
 }
 
 function termsOf(
-  { from, per, count }: RevisionColumns,
+  { from, per, count }: RevisionColumnRange,
   newest: number,
-  origins: RevisionOrigins,
+  origins: RevisionToEntryLookup,
 ): readonly number[] {
   return Array.from({ length: count }, (_, i) => {
     const begin = from + i * per
@@ -104,7 +104,7 @@ interface KeyWindow {
   readonly index: KeyIndex | null
 }
 
-function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysQuery): KeyWindow {
+function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysPanelQuery): KeyWindow {
   const limit = Math.min(MAX_ROWS, Math.max(0, rows))
   const out: (readonly [string, KeyIndex])[] = []
   let keys = 0

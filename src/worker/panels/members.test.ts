@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 
 import { Simulation } from '../../sim/cluster/simulation.ts'
-import { defaultConfig } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
 
 it('reports each member’s endpoint status, and none for a member that is down', () => {
-  const sim = Simulation.create(1, defaultConfig(3))
+  const sim = Simulation.create(1, defaultClusterConfig(3))
   while (sim.pos.at < 6_000_000) sim.step()
   const leader = sim.leader()
   const down = sim.members.find(({ name }) => name !== leader?.name)

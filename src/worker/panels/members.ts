@@ -1,12 +1,12 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { buildStatusResponse } from '../../etcd/server/rpc/maintenance.ts'
-import type { MembersView } from '../../model/protocol/view/members.ts'
+import type { MemberStatusList } from '../../model/protocol/view/members.ts'
 
 /**
  * Returns the `member list` and `endpoint status` fields that frames do not carry. A member that is down or paused has
  * no status.
  */
-export function buildMembersView(sim: Simulation): MembersView {
+export function buildMemberStatusList(sim: Simulation): MemberStatusList {
   const source = sim.leader()?.server ?? sim.members.find(({ server }) => server !== null)?.server
   return {
     members: sim.members.map(({ name, id, server, status: process }) => {

@@ -1,7 +1,7 @@
 import { compareBytes } from '../../base/bytes.ts'
-import { openBolt, type ParsedPage } from '../../etcd/backend/bolt-reader.ts'
-import { buildPageMap, type PageMap } from '../../etcd/backend/page-map.ts'
-import { decodeKeyRow, readRevision } from '../../etcd/backend/key-rows.ts'
+import { openBolt, type ParsedBoltPage } from '../../etcd/backend/bolt-reader.ts'
+import { buildBoltPageMap, type BoltPageMap } from '../../etcd/backend/page-map.ts'
+import { decodeKeyBucketRow, decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { keyText } from '../../etcd/mvcc/key-range.ts'
 import { revisionToBytes } from '../../etcd/mvcc/revision.ts'
@@ -10,14 +10,14 @@ import type {
   BranchPageView,
   LeafPageView,
   BoltFileView,
-  PageRow,
-  PageRun,
+  LeafPageRowView,
+  BoltPageRange,
   DbPagesView,
   DbPagesQuery,
   BoltTreeView,
 } from '../../model/protocol/view/pages.ts'
 import { buildKeyIndexView } from './index-view.ts'
-import type { RevisionOrigins } from './revision-origins.ts'
+import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 /** Display limits: leaves side by side, rows per leaf, and children per branch page. */
 const LEAVES_SHOWN = 3
@@ -29,7 +29,7 @@ const VALUE_BYTES = 64
 export function buildDbPagesView(
   member: SimMember,
   query: DbPagesQuery,
-  origins: RevisionOrigins,
+  origins: RevisionToEntryLookup,
 ): DbPagesView {
   const kv = member.server?.kv ?? null
   return {
@@ -38,13 +38,13 @@ export function buildDbPagesView(
   }
 }
 
-function fileView(member: SimMember, focus: number, origins: RevisionOrigins): BoltFileView | string {
+function fileView(member: SimMember, focus: number, origins: RevisionToEntryLookup): BoltFileView | string {
   const content = member.disk.contentOf(DB_PATH)
   const bytes = content === null ? member.disk.read(DB_PATH) : content.bytes()
   const file = openBolt(bytes)
   if (!file.ok) return file.error
   const { pageSize, txid, pages } = file.value
-  const map = buildPageMap(file.value, 'key')
+  const map = buildBoltPageMap(file.value, 'key')
   return {
     pageSize,
     txid,
@@ -56,8 +56,8 @@ function fileView(member: SimMember, focus: number, origins: RevisionOrigins): B
   }
 }
 
-function runsOf({ kinds, bucketPages }: PageMap): readonly PageRun[] {
-  const runs: PageRun[] = []
+function runsOf({ kinds, bucketPages }: BoltPageMap): readonly BoltPageRange[] {
+  const runs: BoltPageRange[] = []
   let inKeyBucket = false
   for (const [page, kind] of kinds.entries()) {
     if (kind !== 'overflow') inKeyBucket = bucketPages.has(page)
@@ -69,7 +69,11 @@ function runsOf({ kinds, bucketPages }: PageMap): readonly PageRun[] {
   return runs
 }
 
-function treeView({ levels, leaves }: PageMap, focus: number, origins: RevisionOrigins): BoltTreeView | null {
+function treeView(
+  { levels, leaves }: BoltPageMap,
+  focus: number,
+  origins: RevisionToEntryLookup,
+): BoltTreeView | null {
   if (leaves.length === 0) return null
   // A key that sorts after every row of the focused revision.
   const end = revisionToBytes({ main: focus > 0 ? focus + 1 : Number.MAX_SAFE_INTEGER, sub: 0 }, false)
@@ -88,7 +92,7 @@ function treeView({ levels, leaves }: PageMap, focus: number, origins: RevisionO
 }
 
 /** Returns the index of the last leaf that starts before `end`, or 0 if there is none. */
-function leafBefore(leaves: readonly ParsedPage[], end: Uint8Array): number {
+function leafBefore(leaves: readonly ParsedBoltPage[], end: Uint8Array): number {
   let low = 0
   let high = leaves.length
   while (low < high) {
@@ -102,7 +106,7 @@ function leafBefore(leaves: readonly ParsedPage[], end: Uint8Array): number {
 
 /** Returns the branch pages on the path from the root to the focused leaf. */
 function openedBranches(
-  levels: readonly (readonly ParsedPage[])[],
+  levels: readonly (readonly ParsedBoltPage[])[],
   end: Uint8Array,
 ): readonly BranchPageView[] {
   const out: BranchPageView[] = []
@@ -135,16 +139,16 @@ function openedBranches(
  * it (1).
  */
 function leafView(
-  { id, items }: ParsedPage,
+  { id, items }: ParsedBoltPage,
   side: number,
   end: Uint8Array,
-  origins: RevisionOrigins,
+  origins: RevisionToEntryLookup,
 ): LeafPageView {
   const count = items.length
   const spare = Math.max(0, count - ROWS_SHOWN)
   const before = side < 0 ? spare : side > 0 ? 0 : Math.min(spare, Math.max(0, rowsBefore(items, end) - 8))
-  const rows = items.slice(before, before + ROWS_SHOWN).flatMap((row): PageRow[] => {
-    const read = decodeKeyRow(row)
+  const rows = items.slice(before, before + ROWS_SHOWN).flatMap((row): LeafPageRowView[] => {
+    const read = decodeKeyBucketRow(row)
     if (read === null) return []
     const { main, sub, tombstone, kv } = read
     const value = kv.value.slice(0, VALUE_BYTES)
@@ -153,11 +157,11 @@ function leafView(
   return { page: id, count, before, rows }
 }
 
-function rowsBefore(items: ParsedPage['items'], end: Uint8Array): number {
+function rowsBefore(items: ParsedBoltPage['items'], end: Uint8Array): number {
   return items.filter(({ key }) => compareBytes(key, end) < 0).length
 }
 
 function revisionLabel(key: Uint8Array): string {
-  const revision = readRevision(key)
+  const revision = decodeRevisionBytes(key)
   return revision === null ? '' : `${revision.main}_${revision.sub}`
 }

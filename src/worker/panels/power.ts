@@ -1,14 +1,14 @@
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { hasWal, findStartSnapshot } from '../../etcd/server/start/recover.ts'
-import { findSegmentChain } from '../../etcd/wal/segments.ts'
-import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
-import type { PowerLossView, StartupOutcome } from '../../model/protocol/view/disk.ts'
+import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
+import type { PowerLossPrediction, StartupOutcome } from '../../model/protocol/view/disk.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { scanWal } from './wal-chain.ts'
 
 /** Builds the *If it lost power now* preview by crashing and restarting the member in a clone of the simulation. */
-export function buildPowerLossView(sim: Simulation, { name }: SimMember): PowerLossView | null {
+export function predictPowerLoss(sim: Simulation, { name }: SimMember): PowerLossPrediction | null {
   const trial = sim.clone()
   const member = trial.member(name)
   if (member.unstarted) return null
@@ -33,14 +33,16 @@ export function simulateRestart(trial: Simulation, name: string): StartupOutcome
   const { disk } = trial.member(name)
   const fresh = !hasWal(disk)
   const snapshot = findStartSnapshot(disk)?.index ?? 0
-  const segments = findSegmentChain(disk, snapshot).map(({ path }) => parseSegmentPath(path)?.seq ?? 0)
+  const segments = findWalSegmentsFromIndex(disk, snapshot).map(
+    ({ path }) => parseWalSegmentPath(path)?.seq ?? 0,
+  )
   const traceStart = trial.trace.length
   trial.apply({ kind: 'restart', member: name })
-  return startOutcome(trial.trace.since(traceStart), name, { snapshot, segments, fresh })
+  return startupOutcomeFromEvents(trial.trace.since(traceStart), name, { snapshot, segments, fresh })
 }
 
 /** Derives the outcome of a member's start from its trace events. */
-export function startOutcome(
+export function startupOutcomeFromEvents(
   events: readonly TraceEvent[],
   name: string,
   from: { readonly snapshot: number; readonly segments: readonly number[]; readonly fresh: boolean },
@@ -61,7 +63,7 @@ export function startOutcome(
 
 const NOTHING_LOST = { lostRecords: 0, lostBytes: 0, lost: null } as const
 
-function lostRecords({ disk }: SimMember): Pick<PowerLossView, 'lostRecords' | 'lostBytes' | 'lost'> {
+function lostRecords({ disk }: SimMember): Pick<PowerLossPrediction, 'lostRecords' | 'lostBytes' | 'lost'> {
   let [records, bytes, first, last] = [0, 0, 0, 0]
   for (const { scan, durableBytes } of scanWal(disk)) {
     bytes += Math.max(0, scan.file.length - durableBytes)
@@ -107,7 +109,7 @@ function highestAcknowledgedIndex(sim: Simulation, { name, id, server }: SimMemb
  * Returns the last committed entry that this disk would lose and the number of voters that still have it durably, or
  * null if it loses none.
  */
-function committedLost(sim: Simulation, lacking: SimMember, last: number): PowerLossView['committed'] {
+function committedLost(sim: Simulation, lacking: SimMember, last: number): PowerLossPrediction['committed'] {
   const leader = sim.leader() ?? lacking
   const status = leader.server?.node.status()
   const commit = Math.max(0, ...sim.members.map(({ server }) => server?.node.status().committed ?? 0))

@@ -1,15 +1,15 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import { decodeFrameSize, FRAME_LENGTH_BYTES } from '../../etcd/wal/frame.ts'
-import { dissectMessage } from '../../model/pb/byte-fields.ts'
+import { decodeWalFrameSize, WAL_LENGTH_FIELD_BYTES } from '../../etcd/wal/frame.ts'
+import { dissectProtoMessage } from '../../model/pb/byte-fields.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import {
   CONF_CHANGE_SCHEMA,
-  entrySchema,
+  entryProtoSchema,
   HARD_STATE_SCHEMA,
   INTERNAL_RAFT_REQUEST_SCHEMA,
   WAL_METADATA_SCHEMA,
-  type MessageSchema,
+  type ProtoMessageSchema,
   walRecordSchema,
   V2_REQUEST_SCHEMA,
   WAL_SNAPSHOT_SCHEMA,
@@ -18,26 +18,26 @@ import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
 import type { WalRecord } from '../../model/pb/walpb.ts'
 import {
   MAX_RECORD_DETAIL_BYTES,
-  type FieldView,
+  type ProtoFieldView,
   type WalRecordDetails,
-  type WalRecordItem,
+  type WalStripRecord,
 } from '../../model/protocol/view/bytes.ts'
-import { formatCrc, decodeRecordAt } from './record-item.ts'
+import { formatCrc, decodeWalRecordAt } from './record-item.ts'
 
 /**
  * Builds the byte-level details of a WAL record. `bytes` is the whole segment file and `crcBefore` the running CRC
  * before the record.
  */
-export function buildRecordCard(
+export function buildWalRecordDetails(
   path: string,
   bytes: Uint8Array,
-  item: WalRecordItem,
+  item: WalStripRecord,
   crcBefore: number,
 ): WalRecordDetails {
   const { offset } = item
   const frame = bytes.subarray(offset, offset + item.bytes)
   const size = sizeOf(frame)
-  const record = decodeRecordAt(bytes, offset)
+  const record = decodeWalRecordAt(bytes, offset)
   return {
     path,
     item,
@@ -60,34 +60,34 @@ function isCrcValid({ type, crc, data }: WalRecord, before: number): boolean {
 
 function sizeOf(frame: Uint8Array): { readonly recordBytes: number; readonly padBytes: number } {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.length)
-  const size = frame.length < FRAME_LENGTH_BYTES ? null : decodeFrameSize(view, 0)
-  return size ?? { recordBytes: Math.max(0, frame.length - FRAME_LENGTH_BYTES), padBytes: 0 }
+  const size = frame.length < WAL_LENGTH_FIELD_BYTES ? null : decodeWalFrameSize(view, 0)
+  return size ?? { recordBytes: Math.max(0, frame.length - WAL_LENGTH_FIELD_BYTES), padBytes: 0 }
 }
 
 function frameFields(
   frame: Uint8Array,
   { recordBytes, padBytes }: { readonly recordBytes: number; readonly padBytes: number },
   record: WalRecord | null,
-): readonly FieldView[] {
-  const end = Math.min(frame.length, FRAME_LENGTH_BYTES + recordBytes)
-  const length: FieldView = {
+): readonly ProtoFieldView[] {
+  const end = Math.min(frame.length, WAL_LENGTH_FIELD_BYTES + recordBytes)
+  const length: ProtoFieldView = {
     from: 0,
-    to: FRAME_LENGTH_BYTES,
+    to: WAL_LENGTH_FIELD_BYTES,
     depth: 0,
     name: 'length',
     value: `${recordBytes} B`,
   }
-  const inner = dissectMessage(
-    frame.subarray(FRAME_LENGTH_BYTES, end),
+  const inner = dissectProtoMessage(
+    frame.subarray(WAL_LENGTH_FIELD_BYTES, end),
     walRecordSchema(dataFields(record)),
-    FRAME_LENGTH_BYTES,
+    WAL_LENGTH_FIELD_BYTES,
   )
-  const pad: FieldView = { from: end, to: frame.length, depth: 0, name: 'pad', value: `${padBytes} B` }
+  const pad: ProtoFieldView = { from: end, to: frame.length, depth: 0, name: 'pad', value: `${padBytes} B` }
   return [length, ...inner, ...(end < frame.length ? [pad] : [])]
 }
 
 /** Returns the protobuf field layout of a record's data, or null if it is opaque. */
-function dataFields(record: WalRecord | null): MessageSchema | null {
+function dataFields(record: WalRecord | null): ProtoMessageSchema | null {
   switch (record?.type) {
     case 'metadata':
       return WAL_METADATA_SCHEMA
@@ -96,13 +96,13 @@ function dataFields(record: WalRecord | null): MessageSchema | null {
     case 'snapshot':
       return WAL_SNAPSHOT_SCHEMA
     case 'entry':
-      return entrySchema(payloadFields(record.data ?? EMPTY_BYTES))
+      return entryProtoSchema(payloadFields(record.data ?? EMPTY_BYTES))
     default:
       return null
   }
 }
 
-function payloadFields(data: Uint8Array): MessageSchema | null {
+function payloadFields(data: Uint8Array): ProtoMessageSchema | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
   if (entry.value.type === 'EntryConfChange') return CONF_CHANGE_SCHEMA

@@ -1,26 +1,26 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
-import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
-import type { LogEntryView, WalRecordItem, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
+import type { LogEntryView, WalStripRecord, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
 
 const MAX_TEXT_LENGTH = 60
 /** Size of the length field that precedes each WAL record. */
 const LENGTH_BYTES = 8
 
-export type MemberNameResolver = (id: Id64) => string
+export type MemberIdToName = (id: Id64) => string
 
 /**
  * Builds the display item for a WAL record. `bytes` is the whole segment file and `location` the record's frame in it.
  */
-export function buildRecordItem(
+export function buildWalStripRecord(
   bytes: Uint8Array,
   location: { readonly offset: number; readonly bytes: number; readonly crc: number },
   status: WalRecordStatus,
-  nameOf: MemberNameResolver,
-): WalRecordItem {
-  const record = decodeRecordAt(bytes, location.offset)
+  nameOf: MemberIdToName,
+): WalStripRecord {
+  const record = decodeWalRecordAt(bytes, location.offset)
   const data = record?.data ?? EMPTY_BYTES
   const state = record?.type === 'state' ? decodeHardState(data) : null
   const snapshot = record?.type === 'snapshot' ? decodeWalSnapshot(data) : null
@@ -40,7 +40,7 @@ export function buildRecordItem(
  * Decodes the WAL record whose frame starts at `offset`, without verifying its CRC. Returns null if it cannot be
  * decoded.
  */
-export function decodeRecordAt(bytes: Uint8Array, offset: number): WalRecord | null {
+export function decodeWalRecordAt(bytes: Uint8Array, offset: number): WalRecord | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   if (offset + LENGTH_BYTES > bytes.length) return null
   const start = offset + LENGTH_BYTES
@@ -52,14 +52,14 @@ export function formatCrc(crc: number): string {
   return crc.toString(16).padStart(8, '0')
 }
 
-function entryView(data: Uint8Array, nameOf: MemberNameResolver): LogEntryView | null {
+function entryView(data: Uint8Array, nameOf: MemberIdToName): LogEntryView | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
-  const { index, term, kind, key, value, subject } = summarizeEntry(entry.value, nameOf)
+  const { index, term, kind, key, value, subject } = summarizeEntryPayload(entry.value, nameOf)
   return { index, term, kind, key: truncate(key), value: truncate(value), subject: truncate(subject) }
 }
 
-function voteName(vote: Id64, nameOf: MemberNameResolver): string | null {
+function voteName(vote: Id64, nameOf: MemberIdToName): string | null {
   return vote === ID_NONE ? null : nameOf(vote)
 }
 
@@ -71,4 +71,4 @@ function truncate(text: string): string {
 }
 
 /** Name resolver that returns IDs in hex, for files whose members have no known names. */
-export const HEX_NAME_RESOLVER: MemberNameResolver = idToHex
+export const HEX_MEMBER_NAME_RESOLVER: MemberIdToName = idToHex

@@ -1,11 +1,11 @@
-import type { LogPoint } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { Disk } from '../../etcd/disk/disk.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { hasWal, findStartSnapshot } from '../../etcd/server/start/recover.ts'
-import { findSegmentChain } from '../../etcd/wal/segments.ts'
-import type { WalRecordItem } from '../../model/protocol/view/bytes.ts'
+import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
+import type { WalStripRecord } from '../../model/protocol/view/bytes.ts'
 import type {
   WalReplayEffect,
   WalReplayView,
@@ -14,8 +14,8 @@ import type {
 } from '../../model/protocol/view/disk.ts'
 import type { Pos } from '../../model/position.ts'
 import { simulateRestart } from './power.ts'
-import { type MemberNameResolver, buildRecordItem } from './record-item.ts'
-import { type ScannedSegment, scanWal } from './wal-chain.ts'
+import { type MemberIdToName, buildWalStripRecord } from './record-item.ts'
+import { type ScannedWalSegment, scanWal } from './wal-chain.ts'
 
 /** Maximum number of replay steps per response. */
 const MAX_STEPS = 200
@@ -37,7 +37,7 @@ export function buildWalReplayView(
   const trial = before === null ? sim.clone() : past(before).clone()
   const { disk } = trial.member(member.name)
   if (!hasWal(disk)) return null
-  const nameOf: MemberNameResolver = (id) => trial.memberById(id)?.name ?? idToHex(id)
+  const nameOf: MemberIdToName = (id) => trial.memberById(id)?.name ?? idToHex(id)
   const read = replayRange(disk)
   const end = simulateRestart(trial, member.name)
   const steps = stepsOf(read, nameOf, from, from + Math.min(count, MAX_STEPS))
@@ -62,15 +62,15 @@ function lastStart(sim: Simulation, { name, startedAt, status }: SimMember): Pos
 }
 
 interface ReplayRange {
-  readonly chain: readonly ScannedSegment[]
-  readonly snapshot: LogPoint
+  readonly chain: readonly ScannedWalSegment[]
+  readonly snapshot: TermAndIndex
   readonly total: number
 }
 
 /** Returns the WAL segments that a start reads, up to the record at which it stops. */
 function replayRange(disk: Disk): ReplayRange {
   const snapshot = findStartSnapshot(disk) ?? { index: 0, term: 0 }
-  const paths = new Set(findSegmentChain(disk, snapshot.index).map(({ path }) => path))
+  const paths = new Set(findWalSegmentsFromIndex(disk, snapshot.index).map(({ path }) => path))
   const all = scanWal(disk).filter(({ path }) => paths.has(path))
   const broken = all.findIndex(({ scan }) => scan.end.kind !== 'clean')
   const chain = broken < 0 ? all : all.slice(0, broken + 1)
@@ -79,7 +79,7 @@ function replayRange(disk: Disk): ReplayRange {
 
 function stepsOf(
   { chain, snapshot }: ReplayRange,
-  nameOf: MemberNameResolver,
+  nameOf: MemberIdToName,
   from: number,
   to: number,
 ): readonly WalReplayStep[] {
@@ -95,7 +95,7 @@ function stepsOf(
       // Records before the requested page are only counted, but a HardState must still be decoded.
       const item =
         isOnPage || record.type === 'state'
-          ? buildRecordItem(file, record, 'durable', nameOf)
+          ? buildWalStripRecord(file, record, 'durable', nameOf)
           : plainItem(record)
       const effect = effectOf(item, record.index, snapshot, known.last)
       if (item.state !== null) Object.assign(known, item.state)
@@ -113,14 +113,19 @@ function plainItem({
   type,
   index,
   term,
-}: ScannedSegment['scan']['records'][number]): WalRecordItem {
+}: ScannedWalSegment['scan']['records'][number]): WalStripRecord {
   const kind = typeof type === 'number' ? 'unknown' : type
   const entry =
     kind === 'entry' ? ({ index, term, kind: 'other', key: '', value: '', subject: '' } as const) : null
   return { offset, bytes, kind, status: 'durable', crc: '', entry, state: null, snapshot: null }
 }
 
-function effectOf(item: WalRecordItem, index: number, snapshot: LogPoint, last: LogPoint): WalReplayEffect {
+function effectOf(
+  item: WalStripRecord,
+  index: number,
+  snapshot: TermAndIndex,
+  last: TermAndIndex,
+): WalReplayEffect {
   switch (item.kind) {
     case 'metadata':
       return { kind: 'identity' }

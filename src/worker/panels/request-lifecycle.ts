@@ -1,8 +1,8 @@
 import type { RequestLifecycleStep } from '../../model/protocol/view/console.ts'
-import { comparePos, endOfInstant, type SimMicros } from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
-import { ConsoleTimeline } from '../console/console-timeline.ts'
-import type { RunAtMoment } from './run-at-moment.ts'
+import { ConsoleTranscript } from '../console/console-timeline.ts'
+import type { RunWithPosition } from './run-at-moment.ts'
 
 const MAX_REQUESTS = 9
 const MAX_STEPS = 80
@@ -11,12 +11,12 @@ const STAGES: readonly RequestLifecycleStep['stage'][] = ['committed', 'applied'
 
 /** Returns the lifecycle of a command line's requests: each stage they went through, in order. */
 export function buildRequestLifecycle(
-  { run, at }: RunAtMoment,
+  { run, at }: RunWithPosition,
   number: number,
   until: SimMicros,
 ): readonly RequestLifecycleStep[] {
-  const to = comparePos(at, endOfInstant(until)) > 0 ? at : endOfInstant(until)
-  const line = ConsoleTimeline.of(run).linesUpTo(to)[number]
+  const to = comparePos(at, posAtEndOfInstant(until)) > 0 ? at : posAtEndOfInstant(until)
+  const line = ConsoleTranscript.of(run).linesUpTo(to)[number]
   if (line === undefined || line.requests.length === 0) return []
   const { sim } = run
   const { trace } = comparePos(sim.pos, to) >= 0 ? sim : run.simAt(to)

@@ -1,12 +1,12 @@
-import type { RevisionOrigin } from '../views/history.ts'
+import type { RevisionSourceEntry } from '../views/history.ts'
 
 /**
  * Looks up the log entry that created a revision. Revisions loaded from a pre-existing disk are unknown (index and term
  * 0).
  */
-export class RevisionOrigins {
+export class RevisionToEntryLookup {
   /** `origins` must be sorted by revision. */
-  constructor(private readonly origins: readonly RevisionOrigin[]) {}
+  constructor(private readonly origins: readonly RevisionSourceEntry[]) {}
 
   entryFor(revision: number): { readonly index: number; readonly term: number } {
     const { origins } = this

@@ -2,7 +2,7 @@ import type { Pos } from '../../model/position.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 
 /** A position together with its whole run, for panels that need more than the state at that position. */
-export interface RunAtMoment {
+export interface RunWithPosition {
   readonly run: SeekableRun
   readonly at: Pos
 }

@@ -1,20 +1,20 @@
-import { decodeFrameSize, isFrameTooLarge, FRAME_LENGTH_BYTES } from '../../etcd/wal/frame.ts'
-import type { IndexedRecord } from '../../etcd/wal/segment-index.ts'
+import { decodeWalFrameSize, isWalFrameTooLarge, WAL_LENGTH_FIELD_BYTES } from '../../etcd/wal/frame.ts'
+import type { IndexedWalRecord } from '../../etcd/wal/segment-index.ts'
 import type {
   WalDamage,
   WalRecordGroup,
-  WalRecordItem,
+  WalStripRecord,
   WalRecordStatus,
   WalStripItem,
   WalStripView,
 } from '../../model/protocol/view/bytes.ts'
-import { formatCrc, type MemberNameResolver, buildRecordItem } from './record-item.ts'
-import { type ScannedSegment, type LogProgress, createRecordClassifier } from './wal-chain.ts'
+import { formatCrc, type MemberIdToName, buildWalStripRecord } from './record-item.ts'
+import { type ScannedWalSegment, type CommitAndAppliedIndex, createWalRecordClassifier } from './wal-chain.ts'
 
 /** Maximum number of items in a strip, regardless of the window's size. */
 const MAX_ITEMS = 400
 
-export interface StripWindow {
+export interface WalStripByteRange {
   /** Start offset in bytes, or null to show the end of the segment. */
   readonly from: number | null
   readonly bytes: number
@@ -24,20 +24,20 @@ export interface StripWindow {
 
 /** Builds the strip for a byte range of a WAL segment, merging records that are too small to draw at that scale. */
 export function buildWalStrip(
-  segment: ScannedSegment,
-  window: StripWindow,
-  progress: LogProgress,
-  nameOf: MemberNameResolver,
+  segment: ScannedWalSegment,
+  window: WalStripByteRange,
+  progress: CommitAndAppliedIndex,
+  nameOf: MemberIdToName,
 ): WalStripView {
   const { path, seq, index, scan, durableBytes } = segment
   const file = scan.file.read()
   const from = Math.max(0, Math.floor(window.from ?? file.length - window.bytes))
   const to = Math.min(file.length, from + window.bytes)
-  const broken = findSegmentDamage(segment)
-  const classify = createRecordClassifier(segment, progress)
+  const broken = findWalSegmentDamage(segment)
+  const classify = createWalRecordClassifier(segment, progress)
   const folds = new RecordFolder(
     Math.max(window.foldBytes, Math.ceil((to - from) / MAX_ITEMS)),
-    (record, status) => buildRecordItem(file, record, status, nameOf),
+    (record, status) => buildWalStripRecord(file, record, status, nameOf),
   )
   const { records } = scan
   for (let i = firstAt(records, from); i < records.length; i++) {
@@ -46,7 +46,7 @@ export function buildWalStrip(
     folds.add(record, classify(record, i))
   }
   if (broken !== null && broken.offset < to) {
-    const damaged = damagedFrame(file, broken.offset)
+    const damaged = findCorruptWalFrame(file, broken.offset)
     if (damaged !== null)
       folds.add(damaged, damaged.offset + damaged.bytes > durableBytes ? 'buffered' : 'durable')
   }
@@ -67,7 +67,7 @@ export function buildWalStrip(
   }
 }
 
-export function findSegmentDamage({ scan }: ScannedSegment): WalDamage | null {
+export function findWalSegmentDamage({ scan }: ScannedWalSegment): WalDamage | null {
   const { end, validBytes } = scan
   if (end.kind === 'clean') return null
   const message = end.kind === 'torn' ? 'unexpected EOF' : end.error
@@ -75,23 +75,25 @@ export function findSegmentDamage({ scan }: ScannedSegment): WalDamage | null {
 }
 
 /** Returns the extent of the corrupt frame at which reading stopped, using its length field if that is plausible. */
-export function damagedFrame(file: Uint8Array, offset: number): IndexedRecord | null {
+export function findCorruptWalFrame(file: Uint8Array, offset: number): IndexedWalRecord | null {
   const left = file.length - offset
   if (left <= 0) return null
   const view = new DataView(file.buffer, file.byteOffset, file.length)
-  const size = left < FRAME_LENGTH_BYTES ? null : decodeFrameSize(view, offset)
+  const size = left < WAL_LENGTH_FIELD_BYTES ? null : decodeWalFrameSize(view, offset)
   const frameBytes =
-    size === null || isFrameTooLarge(size) ? left : FRAME_LENGTH_BYTES + size.recordBytes + size.padBytes
+    size === null || isWalFrameTooLarge(size)
+      ? left
+      : WAL_LENGTH_FIELD_BYTES + size.recordBytes + size.padBytes
   return { offset, bytes: Math.min(left, frameBytes), type: 0, crc: 0, index: 0, term: 0 }
 }
 
 /** Returns the index of the first record that ends after `offset`. */
-function firstAt(records: readonly IndexedRecord[], offset: number): number {
+function firstAt(records: readonly IndexedWalRecord[], offset: number): number {
   let low = 0
   let high = records.length
   while (low < high) {
     const middle = (low + high) >> 1
-    const record = records[middle] as IndexedRecord
+    const record = records[middle] as IndexedWalRecord
     if (record.offset + record.bytes <= offset) low = middle + 1
     else high = middle
   }
@@ -103,14 +105,14 @@ function firstAt(records: readonly IndexedRecord[], offset: number): number {
  */
 class RecordFolder {
   private readonly items: WalStripItem[] = []
-  private open: { records: IndexedRecord[]; status: WalRecordStatus; bytes: number } | null = null
+  private open: { records: IndexedWalRecord[]; status: WalRecordStatus; bytes: number } | null = null
 
   constructor(
     private readonly foldBytes: number,
-    private readonly toItem: (record: IndexedRecord, status: WalRecordStatus) => WalRecordItem,
+    private readonly toItem: (record: IndexedWalRecord, status: WalRecordStatus) => WalStripRecord,
   ) {}
 
-  add(record: IndexedRecord, status: WalRecordStatus): void {
+  add(record: IndexedWalRecord, status: WalRecordStatus): void {
     if (record.bytes >= this.foldBytes) {
       this.close()
       this.items.push(this.toItem(record, status))
@@ -139,7 +141,7 @@ class RecordFolder {
 }
 
 function foldOf(
-  records: readonly IndexedRecord[],
+  records: readonly IndexedWalRecord[],
   { bytes, status: status }: { readonly bytes: number; readonly status: WalRecordStatus },
 ): WalRecordGroup {
   const entries = records.filter(({ type }) => type === 'entry')

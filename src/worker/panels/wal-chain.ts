@@ -1,19 +1,23 @@
 import type { Disk } from '../../etcd/disk/disk.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { type IndexedRecord, indexSegment, type SegmentIndex } from '../../etcd/wal/segment-index.ts'
-import { listSegments, type WalSegment } from '../../etcd/wal/segments.ts'
+import {
+  type IndexedWalRecord,
+  indexWalSegment,
+  type WalSegmentRecordIndex,
+} from '../../etcd/wal/segment-index.ts'
+import { listWalSegments, type WalSegment } from '../../etcd/wal/segments.ts'
 import type { WalRecordStatus } from '../../model/protocol/view/bytes.ts'
 
 /** A WAL segment with its scanned records and its context within the whole WAL. */
-export interface ScannedSegment extends WalSegment {
-  readonly scan: SegmentIndex
+export interface ScannedWalSegment extends WalSegment {
+  readonly scan: WalSegmentRecordIndex
   readonly durableBytes: number
   /** Lowest entry index in any later segment. This segment's entries from that index on were overwritten. */
   readonly overwrittenFrom: number
 }
 
 /** A member's commit index and applied index. */
-export interface LogProgress {
+export interface CommitAndAppliedIndex {
   readonly commit: number
   readonly applied: number
 }
@@ -22,25 +26,25 @@ export interface LogProgress {
  * Cache of segment scans by path. Each is only a starting point that the next scan verifies, so it may come from
  * another member, position or run.
  */
-const SCAN_CACHE = new Map<string, SegmentIndex>()
+const SCAN_CACHE = new Map<string, WalSegmentRecordIndex>()
 const MAX_CACHED_SCANS = 64
 
 /** Scans all WAL segments on a disk as etcd reads them, carrying the running CRC from one segment to the next. */
-export function scanWal(disk: Disk): readonly ScannedSegment[] {
-  const segments = listSegments(disk)
+export function scanWal(disk: Disk): readonly ScannedWalSegment[] {
+  const segments = listWalSegments(disk)
   const durable = new Map(disk.list(isWal).map(({ path, durableBytes }) => [path, durableBytes]))
   let crc = 0
   const scanned = segments.flatMap((segment, i) => {
     const file = disk.plainFile(segment.path)
     if (file === null) return []
-    const scan = indexSegment(file, crc, i === segments.length - 1, SCAN_CACHE.get(segment.path) ?? null)
+    const scan = indexWalSegment(file, crc, i === segments.length - 1, SCAN_CACHE.get(segment.path) ?? null)
     remember(segment.path, scan)
     // After a damaged segment, restart the CRC from the next segment's own header.
     crc = scan.end.kind === 'clean' ? scan.crc : 0
     return [{ ...segment, scan, durableBytes: durable.get(segment.path) ?? 0 }]
   })
   let least = Infinity
-  const chain: ScannedSegment[] = []
+  const chain: ScannedWalSegment[] = []
   for (const one of scanned.reverse()) {
     chain.push({ ...one, overwrittenFrom: least })
     least = Math.min(least, minEntryIndex(one.scan))
@@ -48,7 +52,7 @@ export function scanWal(disk: Disk): readonly ScannedSegment[] {
   return chain.reverse()
 }
 
-function remember(path: string, scan: SegmentIndex): void {
+function remember(path: string, scan: WalSegmentRecordIndex): void {
   SCAN_CACHE.delete(path)
   SCAN_CACHE.set(path, scan)
   for (const oldest of SCAN_CACHE.keys()) {
@@ -57,9 +61,9 @@ function remember(path: string, scan: SegmentIndex): void {
   }
 }
 
-const MIN_INDEX_CACHE = new WeakMap<readonly IndexedRecord[], number>()
+const MIN_INDEX_CACHE = new WeakMap<readonly IndexedWalRecord[], number>()
 
-function minEntryIndex({ records }: SegmentIndex): number {
+function minEntryIndex({ records }: WalSegmentRecordIndex): number {
   let least = MIN_INDEX_CACHE.get(records)
   if (least === undefined) {
     least = records.reduce(
@@ -74,10 +78,10 @@ function minEntryIndex({ records }: SegmentIndex): number {
 /**
  * Returns a function that gives the status of a segment's record: overwritten, buffered, durable, committed or applied.
  */
-export function createRecordClassifier(
-  { scan, durableBytes, overwrittenFrom }: ScannedSegment,
-  { commit, applied }: LogProgress,
-): (record: IndexedRecord, position: number) => WalRecordStatus {
+export function createWalRecordClassifier(
+  { scan, durableBytes, overwrittenFrom }: ScannedWalSegment,
+  { commit, applied }: CommitAndAppliedIndex,
+): (record: IndexedWalRecord, position: number) => WalRecordStatus {
   const { records } = scan
   const least = new Float64Array(records.length + 1)
   least[records.length] = overwrittenFrom
@@ -95,7 +99,7 @@ export function createRecordClassifier(
   }
 }
 
-export function memberLogProgress(member: SimMember): LogProgress {
+export function getCommitAndAppliedIndex(member: SimMember): CommitAndAppliedIndex {
   const { server, diskState } = member
   if (server !== null) return { commit: server.node.status().committed, applied: server.applied }
   return { commit: diskState?.hardState.commit ?? 0, applied: 0 }

@@ -1,4 +1,4 @@
-import { summarizeEntry } from '../../etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { EntryView } from '../../model/protocol/view/world.ts'
 import { isSameEntry, type EntrySummary } from '../../model/events/entry-summary.ts'
@@ -9,7 +9,7 @@ import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
  * index and term identify it from then on. That fails if a term had two leaders or a cluster was recreated, so such
  * conflicting entries are sent again whenever one enters a log.
  */
-export class EntryCatalog {
+export class LogEntryCatalog {
   /** All entries, in order of the trace event that reported them. */
   readonly all: EntryView[] = []
   /** The distinct entries reported for each `index:term`. */
@@ -70,7 +70,7 @@ export class EntryCatalog {
       if (entry === undefined) continue
       const variants = this.variants.get(keyOf(entry)) ?? []
       if (variants.length < 2 && (index < ownFrom || entry.type !== 'EntryConfChange')) continue
-      const facts = summarizeEntry(entry, (id) => sim.nameOf(id))
+      const facts = summarizeEntryPayload(entry, (id) => sim.nameOf(id))
       if (variants.length !== 1 || !variants.every((one) => isSameEntry(one, facts))) found.push(facts)
     }
     return found

@@ -3,23 +3,23 @@ import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { Flight } from '../../model/protocol/view/world.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { DropReason } from '../../model/events/sent-event.ts'
+import type { MessageDropReason } from '../../model/events/sent-event.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
 /** How long a finished flight is still included in a new window, while its trail fades. */
 const LINGER = 1_000_000
 
-type Drop = { readonly at: SimMicros; readonly why: DropReason } | null
+type Drop = { readonly at: SimMicros; readonly why: MessageDropReason } | null
 
 /** Builds the view of an in-flight message, with its currently scheduled arrival or drop. */
-export function projectActiveFlight(sim: Simulation, flight: SimFlight): Flight {
+export function buildActiveFlightView(sim: Simulation, flight: SimFlight): Flight {
   const died: Drop =
     flight.diesAt < 0 ? null : { at: flight.diesAt, why: defined(flight.why, 'a dying message has a reason') }
   return flightOf(sentEvent(sim, flight.sentId), flight.arrivesAt, died, flight.delayed)
 }
 
 /** Builds the view of the flight that a `received` or `dropped` event ended. */
-export function projectEndedFlight(
+export function buildEndedFlightView(
   sim: Simulation,
   end: TraceEventOf<'received'> | TraceEventOf<'dropped'>,
   delayed: boolean,
@@ -29,15 +29,16 @@ export function projectEndedFlight(
 }
 
 /** Returns the messages in flight and those that ended within the last simulated second, sorted by ID. */
-export function projectRecentFlights(sim: Simulation): readonly Flight[] {
+export function buildRecentFlightViews(sim: Simulation): readonly Flight[] {
   const out: Flight[] = []
   const { trace } = sim
   for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
     const event = trace.at(id)
     if (event.at < sim.pos.at - LINGER) break
-    if (event.kind === 'received' || event.kind === 'dropped') out.push(projectEndedFlight(sim, event, false))
+    if (event.kind === 'received' || event.kind === 'dropped')
+      out.push(buildEndedFlightView(sim, event, false))
   }
-  for (const flight of sim.flights.values()) out.push(projectActiveFlight(sim, flight))
+  for (const flight of sim.flights.values()) out.push(buildActiveFlightView(sim, flight))
   return out.sort((a, b) => a.id - b.id)
 }
 

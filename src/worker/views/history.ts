@@ -1,13 +1,13 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { ViolationView } from '../../model/protocol/view/world.ts'
+import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
 import type { EventLogEntry } from '../../model/protocol/view/event-log.ts'
 import type { TimelineMark } from '../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../model/input/input.ts'
-import { isNotableEvent } from '../../model/events/event-display.ts'
+import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import { belongsInEventLog } from './event-log.ts'
-import { EntryCatalog } from './entry-catalog.ts'
+import { LogEntryCatalog } from './entry-catalog.ts'
 
 type Lane = Extract<TimelineMark, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -16,7 +16,7 @@ type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
 
 /** Identifies the log entry that created an MVCC revision. */
-export interface RevisionOrigin {
+export interface RevisionSourceEntry {
   /** Trace ID of the `applied` event. */
   readonly id: number
   readonly revision: number
@@ -30,10 +30,10 @@ export interface RevisionOrigin {
  */
 export class RunHistory {
   readonly marks: TimelineMark[] = []
-  readonly entries = new EntryCatalog()
+  readonly entries = new LogEntryCatalog()
   readonly eventLog: EventLogEntry[] = []
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
-  readonly revisions: RevisionOrigin[] = []
+  readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
   private lanes = new Map<Name, Lane>()
   /** The user's writes that have no entry yet, as `key=value`, and the log indexes of those that do. */
@@ -45,7 +45,7 @@ export class RunHistory {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
     if (belongsInEventLog(event)) this.eventLog.push(event)
-    if (isNotableEvent(event)) this.mark(event, { kind: 'news', event })
+    if (hasTimelineMarker(event)) this.mark(event, { kind: 'news', event })
     switch (event.kind) {
       case 'started':
         return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
@@ -82,7 +82,7 @@ export class RunHistory {
     }
   }
 
-  addViolation(violation: ViolationView, id: number, seq: number): void {
+  addViolation(violation: InvariantViolationView, id: number, seq: number): void {
     this.marks.push({ id, at: violation.at, seq, kind: 'violation', claim: violation.claim })
   }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
-import { Player } from '../../sim/cluster/player.ts'
-import { defaultPageConfig } from '../../model/recording/config.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
+import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type RecordedInput } from '../../model/recording/recording.ts'
 import type { Input } from '../../model/input/input.ts'
 import { DEFAULT_RELEASE } from '../../model/releases/releases.ts'
-import { projectMember } from './member.ts'
+import { buildMemberView } from './member.ts'
 
 const S = 1_000_000
 
@@ -23,15 +23,15 @@ test('a member’s key list survives a crash, and keys not yet reapplied are dim
     [2.5, put('bread')],
     [3, { kind: 'restart', member: 'n1' }],
   ] as const
-  const player = Player.start({
+  const player = RecordingPlayer.start({
     version: RECORDING_VERSION,
     seed: 12,
-    config: { ...defaultPageConfig(5, DEFAULT_RELEASE), workload: 0 },
+    config: { ...defaultAppClusterConfig(5, DEFAULT_RELEASE), workload: 0 },
     inputs: inputs.map(([at, input]): RecordedInput => ({ pos: { at: at * S, seq: 0 }, input })),
   })
   const listAt = (seconds: number) => {
     player.runTo({ at: seconds * S, seq: 1e9 })
-    const { items } = projectMember(player.sim, player.sim.member('n1')).list
+    const { items } = buildMemberView(player.sim, player.sim.member('n1')).list
     return items.map(({ key, unconfirmed }) => (unconfirmed ? `(${key})` : key)).join(' ')
   }
   expect(listAt(1.9)).toBe('milk eggs')

@@ -26,7 +26,7 @@ const cache = new WeakMap<KvStore, RecentKeys>()
  * Builds a member's key list from what its process has applied. Keys that the previous process had (`previous`) but
  * this one has not reapplied yet are dimmed.
  */
-export function projectKeyList(kv: KvStore | null, previous: KvStore | null): KeyListView {
+export function buildKeyListView(kv: KvStore | null, previous: KvStore | null): KeyListView {
   if (kv === null) return { items: [], more: 0 }
   // An empty previous list must not hide the new keys of a member whose revision went backward.
   const isBehind = previous !== null && previous.rev > kv.rev && recentKeys(previous).words.length > 0

@@ -1,23 +1,23 @@
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { parseSegmentPath } from '../../etcd/wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
-  BallotsView,
+  ElectionVotesView,
   DiskView,
   MemberView,
-  ProgressView,
+  PeerProgressView,
   QuorumCheckView,
-  TimerView,
+  ElectionTimerView,
 } from '../../model/protocol/view/world.ts'
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import type { Name } from '../../model/input/input.ts'
-import { projectKeyList } from './key-list.ts'
-import { findTermRuns } from './term-runs.ts'
+import { buildKeyListView } from './key-list.ts'
+import { splitLogByTerm } from './term-runs.ts'
 
 /** Builds the page's view of a member. A member that is down shows the state on its disk. */
-export function projectMember(sim: Simulation, member: SimMember): MemberView {
+export function buildMemberView(sim: Simulation, member: SimMember): MemberView {
   return member.server === null ? projectDown(sim, member) : projectRunning(sim, member)
 }
 
@@ -50,14 +50,14 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
           ...(names.length < ids.length && { isIncomplete: true as const }),
         }
       }),
-    runs: findTermRuns(first, status.lastIndex, (index) => node.term(index)),
+    runs: splitLogByTerm(first, status.lastIndex, (index) => node.term(index)),
     firstIndex: first,
     last: { index: status.lastIndex, term: status.lastTerm },
     durable: server.durableIndex,
     commit: status.committed,
     applied: server.applied,
     revision: server.kv.rev,
-    list: projectKeyList(server.kv, member.lastKvStore),
+    list: buildKeyListView(server.kv, member.lastKvStore),
     timer: timerOf(member, status),
     quorumCheck: quorumCheckOf(sim, member, status),
     ballots: ballotsOf(sim, status),
@@ -89,14 +89,14 @@ function projectDown(_sim: Simulation, member: SimMember): MemberView {
     lead: null,
     believesItLeads: false,
     voterSets: [],
-    runs: findTermRuns(first, last.index, (index) => entries[index - first]?.term ?? 0),
+    runs: splitLogByTerm(first, last.index, (index) => entries[index - first]?.term ?? 0),
     firstIndex: first,
     last: { index: last.index, term: last.term },
     durable: last.index,
     commit: kept?.hardState.commit ?? 0,
     applied: 0,
     revision: 0,
-    list: projectKeyList(member.lastKvStore, null),
+    list: buildKeyListView(member.lastKvStore, null),
     timer: null,
     quorumCheck: null,
     ballots: null,
@@ -108,7 +108,7 @@ function projectDown(_sim: Simulation, member: SimMember): MemberView {
 }
 
 /** Computes the election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
-function timerOf(member: SimMember, status: RaftStatus): TimerView | null {
+function timerOf(member: SimMember, status: RaftStatus): ElectionTimerView | null {
   if (status.role === 'leader' || member.status !== 'running') return null
   const tick = member.tickMicros
   const startedAt = member.nextTickAt - (status.electionElapsed + 1) * tick
@@ -131,7 +131,7 @@ function quorumCheckOf(sim: Simulation, member: SimMember, status: RaftStatus): 
   }
 }
 
-function ballotsOf(sim: Simulation, status: RaftStatus): BallotsView | null {
+function ballotsOf(sim: Simulation, status: RaftStatus): ElectionVotesView | null {
   if (status.role !== 'candidate' && status.role !== 'pre-candidate') return null
   const pre = status.role === 'pre-candidate'
   return {
@@ -144,8 +144,8 @@ function ballotsOf(sim: Simulation, status: RaftStatus): BallotsView | null {
   }
 }
 
-function progressOf(sim: Simulation, status: RaftStatus): readonly ProgressView[] {
-  const views: ProgressView[] = []
+function progressOf(sim: Simulation, status: RaftStatus): readonly PeerProgressView[] {
+  const views: PeerProgressView[] = []
   for (const { name, id } of sim.members) {
     const peer = status.progress.find((progress) => progress.id === id)
     if (peer === undefined || id === status.id) continue
@@ -175,5 +175,5 @@ export function namesInMemberOrder(sim: Simulation, ids: readonly Id64[]): reado
 }
 
 function isSegment(path: string): boolean {
-  return parseSegmentPath(path) !== null
+  return parseWalSegmentPath(path) !== null
 }

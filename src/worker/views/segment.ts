@@ -1,12 +1,12 @@
 import type { PacingSegment } from '../../model/pacing/episode.ts'
-import type { EpisodeBuilder } from '../../model/pacing/episodes.ts'
+import type { SlowMotionEpisodeBuilder } from '../../model/pacing/episodes.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 
 const SECOND = 1_000_000
 
 /** Builds the pacing segment for [from, to), with the episodes and leader periods that may overlap it. */
 export function buildPacingSegment(
-  episodes: EpisodeBuilder,
+  episodes: SlowMotionEpisodeBuilder,
   from: Pos,
   to: Pos | null,
   simulatedTo: SimMicros,

@@ -1,15 +1,15 @@
-import type { TermRange } from '../../model/protocol/view/world.ts'
+import type { SameTermEntryRange } from '../../model/protocol/view/world.ts'
 
 /**
  * Splits a log from `first` to `last` into runs of equal term. Terms never decrease, so each run's end is found by
  * binary search.
  */
-export function findTermRuns(
+export function splitLogByTerm(
   first: number,
   last: number,
   termAt: (index: number) => number,
-): readonly TermRange[] {
-  const runs: TermRange[] = []
+): readonly SameTermEntryRange[] {
+  const runs: SameTermEntryRange[] = []
   let index = first
   while (index <= last) {
     const term = termAt(index)

@@ -5,7 +5,7 @@ import type { FoundViolation } from '../seekable-run.ts'
  * Converts invariant violations to events for the feed and captions. The trace has none, because checking must not
  * affect a run. Their IDs are fractions between those of the trace.
  */
-export function violationEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
+export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
   return found.map(({ pos, violation }, i) => {
     const { event, claim, members, index, term, detail } = violation
     const facts = { kind: 'violation', claim, members, index, term, detail } as const

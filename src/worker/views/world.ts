@@ -6,31 +6,31 @@ import type { WorldPatch } from '../../model/protocol/messages.ts'
 import type {
   ClientView,
   ClusterView,
-  JointView,
-  LinksView,
+  JointConfigView,
+  NetworkLinksView,
   MemberView,
   MixedReleasesView,
   MembershipView,
-  RequestView,
-  ViolationView,
+  ClientRequestView,
+  InvariantViolationView,
   World,
 } from '../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
 import {
   compareReleases,
   minorVersionOf,
-  type Release,
+  type EtcdRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import type { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
-import { projectMember, namesInMemberOrder } from './member.ts'
+import { buildMemberView, namesInMemberOrder } from './member.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 
 /** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
 export interface RunAnalysis {
-  readonly violations: readonly ViolationView[]
+  readonly violations: readonly InvariantViolationView[]
   readonly checkers: number | null
   readonly outcomes: WriteOutcomeIndex
 }
@@ -38,7 +38,7 @@ export interface RunAnalysis {
 /** Cache of client views. Client records are immutable, so each needs only one. */
 const CLIENT_VIEWS = new WeakMap<Simulation['clients'][number], ClientView>()
 const IDLE_USER_CLIENT: Simulation['clients'][number] = {
-  name: USER_CLIENT,
+  name: USER_CLIENT_NAME,
   requests: [],
   files: new Map(),
   deferredTasks: null,
@@ -50,7 +50,7 @@ const REQUESTS_SHOWN = 6
  * Projects the simulation into the `World` that the page renders. Unchanged parts reuse the objects of `before`, so
  * `===` shows what needs redrawing. Only members for which `mayDiffer` is true are recomputed.
  */
-export function projectWorld(
+export function buildWorldFromSim(
   sim: Simulation,
   known: RunAnalysis,
   before?: World,
@@ -60,7 +60,7 @@ export function projectWorld(
     const known = before?.members[i]
     return known !== undefined && !mayDiffer(member.name)
       ? known
-      : reuseIfEqual(known, projectMember(sim, member))
+      : reuseIfEqual(known, buildMemberView(sim, member))
   })
   const { outcomes, violations } = known
   const { length } = sim.trace
@@ -77,7 +77,7 @@ export function projectWorld(
     cluster: reuseIfEqual(before?.cluster, projectCluster(sim, members, known)),
     violations,
   }
-  return before !== undefined && isEmptyPatch(diffWorlds(before, world)) ? before : world
+  return before !== undefined && isEmptyWorldPatch(diffWorlds(before, world)) ? before : world
 }
 
 /** Returns the patch that turns one world into the next. */
@@ -93,7 +93,7 @@ export function diffWorlds(before: World, after: World): WorldPatch {
   }
 }
 
-export function isEmptyPatch(patch: WorldPatch): boolean {
+export function isEmptyWorldPatch(patch: WorldPatch): boolean {
   return Object.keys(patch).length === 0
 }
 
@@ -102,7 +102,7 @@ function sameElements<T>(before: readonly T[] | undefined, after: readonly T[]):
   return same ? before : after
 }
 
-function projectLinks(sim: Simulation): LinksView {
+function projectLinks(sim: Simulation): NetworkLinksView {
   const { groups, cuts, lossPermille } = sim.links
   return { groups, cuts, lossPermille }
 }
@@ -113,7 +113,7 @@ function projectLinks(sim: Simulation): LinksView {
  */
 function clientsOf(sim: Simulation): Simulation['clients'] {
   const { clients } = sim
-  const user = clients.find(({ name }) => name === USER_CLIENT) ?? IDLE_USER_CLIENT
+  const user = clients.find(({ name }) => name === USER_CLIENT_NAME) ?? IDLE_USER_CLIENT
   return [user, ...clients.filter((client) => client !== user)]
 }
 
@@ -122,7 +122,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   if (known !== undefined) return known
   const from = client.requests.length - REQUESTS_SHOWN
   const shown = client.requests.filter(({ byUser }, i) => byUser || i >= from)
-  const requests = shown.map((one): RequestView => {
+  const requests = shown.map((one): ClientRequestView => {
     const { request, what, to, byUser, sentAt, deadline, state, doneAt, text, value, revision } = one
     const responseCount = one.received.count
     const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
@@ -220,14 +220,14 @@ function mixedOf(standings: readonly MembershipView[]): MixedReleasesView | null
   if (newest === undefined || releases.length === 1) return null
   // Use the minor version alone unless two patches of the same minor are running.
   const isShort = new Set(releases.map(minorVersionOf)).size === releases.length
-  const label = (release: Release): ReleaseName => (isShort ? minorVersionOf(release) : release)
+  const label = (release: EtcdRelease): ReleaseName => (isShort ? minorVersionOf(release) : release)
   return {
     byMember: Object.fromEntries(present.map(({ name, release }) => [name, label(release)])),
     newest: label(newest),
   }
 }
 
-function jointOf(sim: Simulation, status: RaftStatus | undefined): JointView | null {
+function jointOf(sim: Simulation, status: RaftStatus | undefined): JointConfigView | null {
   if (status === undefined || status.votersOutgoing.length === 0) return null
   const { voters, votersOutgoing, autoLeave } = status
   // A voter added only in a forked history has no machine, but still counts.

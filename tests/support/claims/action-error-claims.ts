@@ -1,10 +1,10 @@
-import type { ActionError } from '../../../src/model/recording/user-error.ts'
+import type { InputRejection } from '../../../src/model/recording/user-error.ts'
 import { hasWal } from '../../../src/etcd/server/start/recover.ts'
 import { findLeader } from '../../../src/sim/cluster/leader.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { raftStatusOf } from './sim-queries.ts'
 
-type ErrorCode = ActionError['why']
+type ErrorCode = InputRejection['why']
 
 /** Error codes that describe the input itself rather than the state of the run. */
 type InputOnlyErrorCode =
@@ -27,7 +27,7 @@ type InputOnlyErrorCode =
 
 type ErrorCheckers = {
   readonly [W in Exclude<ErrorCode, InputOnlyErrorCode>]: (
-    claim: Extract<ActionError, { readonly why: W }>,
+    claim: Extract<InputRejection, { readonly why: W }>,
     sim: Simulation,
   ) => boolean
 }
@@ -81,9 +81,9 @@ const ERROR_CHECKERS: ErrorCheckers = {
   'same-voters': (_, sim) => sim.leader() !== null,
 }
 
-export function verifyActionError(error: ActionError, sim: Simulation): boolean {
+export function verifyInputRejection(error: InputRejection, sim: Simulation): boolean {
   const check = (
-    ERROR_CHECKERS as Partial<Record<ErrorCode, (claim: ActionError, sim: Simulation) => boolean>>
+    ERROR_CHECKERS as Partial<Record<ErrorCode, (claim: InputRejection, sim: Simulation) => boolean>>
   )[error.why]
   return check === undefined || check(error, sim)
 }

@@ -1,13 +1,13 @@
-import type { ClaimedKind } from '../../../src/model/claims/claim.ts'
+import type { ClaimEventKind } from '../../../src/model/claims/claim.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
-import type { RunObservation } from './run-observer.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
 /**
  * For each event kind, a function that verifies the event's captions against the simulation right after the event's
  * step.
  */
-export type ClaimCheckers<K extends ClaimedKind = ClaimedKind> = {
-  readonly [L in K]: (claim: TraceEventOf<L>, seen: RunObservation) => boolean
+export type ClaimCheckers<K extends ClaimEventKind = ClaimEventKind> = {
+  readonly [L in K]: (claim: TraceEventOf<L>, seen: ClaimCheckEvidence) => boolean
 }
 
 /**

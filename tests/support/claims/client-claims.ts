@@ -1,21 +1,27 @@
 import { ID_NONE } from '../../../src/base/id64.ts'
-import { findDisabledPrerequisites } from '../../../src/model/claims/why-card.ts'
+import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { SimRequest } from '../../../src/sim/cluster/client.ts'
-import { formatReply } from '../../../src/sim/cluster/reply-text.ts'
+import { formatReplyAsEtcdctl } from '../../../src/sim/cluster/reply-text.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
-import { causingMessage, memberNameOf, raftStatusOf, committedTermAt, termAt } from './sim-queries.ts'
+import {
+  findCausingMessage,
+  memberNameOf,
+  raftStatusOf,
+  committedTermAt,
+  memberTermAtIndex,
+} from './sim-queries.ts'
 
 /** Claim checkers for client requests and responses, and for how requests reach the leader. */
-export const clientCheckers = {
+export const clientClaimCheckers = {
   proposed: ({ member, request, outcome, lead, index }, { sim, requestHandler }) => {
     const raft = raftStatusOf(sim, member)
     if (request > 0 && requestHandler(request) !== member) return false
     switch (outcome) {
       case 'appended':
-        return raft?.role === 'leader' && termAt(sim, member, index) > 0
+        return raft?.role === 'leader' && memberTermAtIndex(sim, member, index) > 0
       case 'forwarded':
         return raft?.role !== 'leader' && lead !== null && memberNameOf(sim, raft?.lead ?? ID_NONE) === lead
       case 'waiting':
@@ -36,7 +42,7 @@ export const clientCheckers = {
   'read-index': ({ stage, member, request, index, cause, unconfirmed, byHalf }, seen) => {
     const isUnasked = seen.sim.config.rulesOff.includes('read-index-confirmation')
     const isByHalf = seen.sim.config.rulesOff.includes('majority-quorum')
-    const answer = causingMessage({ cause }, seen.sim)
+    const answer = findCausingMessage({ cause }, seen.sim)
     const raft = raftStatusOf(seen.sim, member)
     // A single voter confirms with nobody, and after a crash its commit index may be lower than what was committed
     // (stepLeader, MsgReadIndex).
@@ -51,7 +57,7 @@ export const clientCheckers = {
           isByHalf === (byHalf === true) &&
           // The caption only reports the leader's commit index. With a safety rule disabled, that index can really be
           // stale or belong to a commit that was lost later, and the card warns of it.
-          (findDisabledPrerequisites('read-index', seen.sim.config).length > 0 || index >= minIndex) &&
+          (findDisabledPrerequisiteRules('read-index', seen.sim.config).length > 0 || index >= minIndex) &&
           (committedTermAt(seen, index) > 0 || (index > 0 && index <= seen.everCommitted)))
     )
   },
@@ -71,7 +77,7 @@ export const clientCheckers = {
   'client-heard': ({ client, request, what, text }, seen) => {
     const sent = seen.requestSent(request)
     const last = findRequest(seen.sim, client, request)?.received.last.at(-1)
-    const isAnswer = last === undefined || formatReply(what, last) === text
+    const isAnswer = last === undefined || formatReplyAsEtcdctl(what, last) === text
     return sent?.client === client && isSame(sent.what, what) && isAnswer
   },
   'client-retry': ({ client, request, what, from, to, noLeader }, seen) => {

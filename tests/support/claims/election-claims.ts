@@ -4,10 +4,10 @@ import type { Name } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
-import { hasEntry, causingMessage, memberNameOf, raftStatusOf } from './sim-queries.ts'
+import { memberHasEntry, findCausingMessage, memberNameOf, raftStatusOf } from './sim-queries.ts'
 
 /** Claim checkers for campaigns, votes and leadership. */
-export const electionCheckers = {
+export const electionClaimCheckers = {
   'timer-fired': ({ member, ticks }, seen) => seen.before(member).raft?.randomizedElectionTimeout === ticks,
   campaign: ({ cause, member, type, term, joint, quorum, voters, last }, { sim, before }) => {
     const raft = raftStatusOf(sim, member)
@@ -15,7 +15,7 @@ export const electionCheckers = {
     return (
       raft !== null &&
       (type === 'pre') === (raft.role === 'pre-candidate') &&
-      (type === 'transfer') === (causingMessage({ cause }, sim)?.type === 'MsgTimeoutNow') &&
+      (type === 'transfer') === (findCausingMessage({ cause }, sim)?.type === 'MsgTimeoutNow') &&
       was?.lastIndex === last.index &&
       was.lastTerm === last.term &&
       // A pre-candidate campaigns for a term that it has not entered yet.
@@ -29,8 +29,8 @@ export const electionCheckers = {
     const { member, candidate, term, pre, granted, reason, own, theirs, votedFor, leaseTicksLeft } = claim
     const raft = raftStatusOf(seen.sim, member)
     if (raft?.term !== claim.ownTerm || (raft.role === 'leader') !== claim.leads) return false
-    if (raft.lastIndex !== own.index || !hasEntry(seen.sim, member, own)) return false
-    const asked = causingMessage(claim, seen.sim)
+    if (raft.lastIndex !== own.index || !memberHasEntry(seen.sim, member, own)) return false
+    const asked = findCausingMessage(claim, seen.sim)
     if (
       asked?.from !== candidate ||
       asked.to !== member ||

@@ -1,8 +1,10 @@
-import type { Input, InputKind, InputOf } from '../../../src/model/input/input.ts'
+import type { Input, SimInputKind, SimInputOfKind } from '../../../src/model/input/input.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
 
-type InputEffectChecks = { readonly [K in InputKind]?: (input: InputOf<K>, sim: Simulation) => boolean }
+type InputEffectChecks = {
+  readonly [K in SimInputKind]?: (input: SimInputOfKind<K>, sim: Simulation) => boolean
+}
 
 /** Checks the effects of the user actions that emit no event of their own. */
 const INPUT_EFFECTS: InputEffectChecks = {
@@ -27,7 +29,7 @@ const INPUT_EFFECTS: InputEffectChecks = {
   'restore-dir': ({ member, copy }, sim) => sim.dataDirCopies(member).includes(copy),
 }
 
-export const inputCheckers = {
+export const inputClaimCheckers = {
   /** Verifies that the trace recorded the input and that it took effect. */
   input: ({ id, input }, { sim }) => {
     const noted = sim.trace.at(id)

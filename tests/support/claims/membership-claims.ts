@@ -1,15 +1,15 @@
 import { configuredQuorum } from '../../../src/model/recording/configured-quorum.ts'
 import { quorumSize } from '../../../src/base/quorum.ts'
 import { idToHex, ID_NONE, parseId64, type Id64 } from '../../../src/base/id64.ts'
-import type { MemberRequest } from '../../../src/model/input/client-request.ts'
+import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
 import type { Name } from '../../../src/model/input/input.ts'
-import { connectionsNeededToAdd } from '../../../src/model/releases/releases.ts'
+import { connectionsNeededToAddMember } from '../../../src/model/releases/releases.ts'
 import type { TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { Membership } from '../../../src/etcd/server/membership/membership.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
-import { raftStatusOf, eventsOfStep, termAt } from './sim-queries.ts'
-import type { RunObservation } from './run-observer.ts'
+import { raftStatusOf, eventsOfStep, memberTermAtIndex } from './sim-queries.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
 const STATUS_AFTER_CHANGE = {
   added: 'voter',
@@ -20,7 +20,7 @@ const STATUS_AFTER_CHANGE = {
 } as const
 
 /** Claim checkers for membership changes. */
-export const membershipCheckers = {
+export const membershipClaimCheckers = {
   configured: ({ member, index, change, subject, voters, quorum, learners }, seen) => {
     const { sim } = seen
     const [value, changed] = [changeAt(seen, member, index), changeSubjectAt(seen, member, index)]
@@ -79,7 +79,7 @@ export const membershipCheckers = {
       index === (seen.entryOf(request)?.index ?? 0) &&
       connected.every((name) => !isNotConnectedLongEnough(sim, member, name)) &&
       missing.every((name) => isNotConnectedLongEnough(sim, member, name)) &&
-      needs === connectionsNeededToAdd(server.options.etcd, voters) &&
+      needs === connectionsNeededToAddMember(server.options.etcd, voters) &&
       started <= voters + 1 &&
       (learner ?? 0) === match &&
       percent === Math.floor((match * 100) / Math.max(1, last)) &&
@@ -95,7 +95,7 @@ export const membershipCheckers = {
 } satisfies Partial<ClaimCheckers>
 
 /** Returns whether the member applied the entry in the step that just ran. */
-function isAppliedNow({ sim }: RunObservation, member: Name, index: number): boolean {
+function isAppliedNow({ sim }: ClaimCheckEvidence, member: Name, index: number): boolean {
   return eventsOfStep(sim.pos, sim).some(
     (event) => event.kind === 'applied' && event.member === member && event.index === index,
   )
@@ -105,17 +105,17 @@ function isAppliedNow({ sim }: RunObservation, member: Name, index: number): boo
  * Returns the kind of membership change in the entry at an index: 'none' for another kind of entry, or null if it was
  * never observed.
  */
-function changeAt(seen: RunObservation, member: Name, index: number): string | null {
-  const entry = seen.entryWritten(index, termAt(seen.sim, member, index), member)
+function changeAt(seen: ClaimCheckEvidence, member: Name, index: number): string | null {
+  const entry = seen.entryWritten(index, memberTermAtIndex(seen.sim, member, index), member)
   return entry === undefined ? null : entry.kind === 'conf-change' ? entry.value : 'none'
 }
 
 /** Returns the members that the entry at an index changes, or '' if it does not name any. */
-function changeSubjectAt(seen: RunObservation, member: Name, index: number): string {
-  return seen.entryWritten(index, termAt(seen.sim, member, index), member)?.subject ?? ''
+function changeSubjectAt(seen: ClaimCheckEvidence, member: Name, index: number): string {
+  return seen.entryWritten(index, memberTermAtIndex(seen.sim, member, index), member)?.subject ?? ''
 }
 
-function votersAfter(what: MemberRequest, { voters }: Membership): number {
+function votersAfter(what: MembershipRequest, { voters }: Membership): number {
   if (what.verb === 'member-remove') return voters.filter(({ id }) => idToHex(id) !== what.id).length
   return (
     voters.length + (what.verb === 'member-promote' || (what.verb === 'member-add' && !what.learner) ? 1 : 0)

@@ -2,11 +2,11 @@ import type { TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { ClaimCheckers } from './check.ts'
 import { hasWal } from '../../../src/etcd/server/start/recover.ts'
 import { lastStoredIndex } from '../../../src/sim/cluster/checkers/stored-log.ts'
-import { hasEntry, eventsOfStep } from './sim-queries.ts'
+import { memberHasEntry, eventsOfStep } from './sim-queries.ts'
 import { fileSizes } from './run-observer.ts'
 
 /** Claim checkers for process starts and exits, and for the network. */
-export const processCheckers = {
+export const processClaimCheckers = {
   started: (claim, seen) => {
     const { sim } = seen
     const { member, restart, term, last, repairs } = claim
@@ -15,7 +15,7 @@ export const processCheckers = {
     const now = server?.node.currentTerm ?? diskState?.hardState.term
     return (
       now === term &&
-      hasEntry(sim, member, last) &&
+      memberHasEntry(sim, member, last) &&
       lastStoredIndex(sim.member(member)) === last.index &&
       repairs.includes('log') === lines.some((line) => line.startsWith('repaired WAL')) &&
       repairs.includes('snapshot') === lines.some((line) => line.startsWith('failed to read a snap file')) &&

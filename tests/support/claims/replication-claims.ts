@@ -1,14 +1,20 @@
 import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { EntrySummary, TraceEventOf } from '../../../src/model/events/trace.ts'
-import { summarizeEntry } from '../../../src/etcd/server/payload.ts'
+import { summarizeEntryPayload } from '../../../src/etcd/server/payload.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
-import type { RunObservation } from './run-observer.ts'
-import { previousSimilarEvent, causingMessage, memberNameOf, raftStatusOf, termAt } from './sim-queries.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
+import {
+  previousSimilarEvent,
+  findCausingMessage,
+  memberNameOf,
+  raftStatusOf,
+  memberTermAtIndex,
+} from './sim-queries.ts'
 
 /** Claim checkers for appended, truncated, rejected and committed entries. */
-export const replicationCheckers = {
+export const replicationClaimCheckers = {
   appended: ({ member, first, last, term, own, entries }, seen) =>
     own === (raftStatusOf(seen.sim, member)?.role === 'leader') &&
     first + entries.length - 1 === last &&
@@ -29,7 +35,7 @@ export const replicationCheckers = {
       wasThere &&
       entriesMatch &&
       entries.length === last - from + 1 &&
-      termAt(sim, member, from) === newTerm &&
+      memberTermAtIndex(sim, member, from) === newTerm &&
       entries.every(
         ({ index, term, committed: was }) =>
           (committed.term(index) === term || seen.lostTo(index, term) !== null) === (was === true) ||
@@ -39,19 +45,20 @@ export const replicationCheckers = {
     )
   },
   'append-refused': ({ member, leader, prev, ownTerm, hint, ...event }, { sim }) => {
-    const [raft, asked] = [raftStatusOf(sim, member), causingMessage(event, sim)]
+    const [raft, asked] = [raftStatusOf(sim, member), findCausingMessage(event, sim)]
     const from = Math.min(prev.index, raft?.lastIndex ?? 0)
     return (
       asked?.to === member &&
       asked.index === prev.index &&
       asked.logTerm === prev.term &&
-      termAt(sim, member, prev.index) === ownTerm &&
+      memberTermAtIndex(sim, member, prev.index) === ownTerm &&
       ownTerm !== prev.term &&
-      termAt(sim, member, hint.index) === hint.term &&
+      memberTermAtIndex(sim, member, hint.index) === hint.term &&
       // The hint is the last entry that the leader may also have: its term is no later than that of the leader's
       // previous entry.
       hint.term <= prev.term &&
-      (hint.index === from || (hint.index < from && termAt(sim, member, hint.index + 1) > prev.term)) &&
+      (hint.index === from ||
+        (hint.index < from && memberTermAtIndex(sim, member, hint.index + 1) > prev.term)) &&
       memberNameOf(sim, raft?.lead ?? ID_NONE) === leader
     )
   },
@@ -87,7 +94,7 @@ export const replicationCheckers = {
  * Verifies the voters that the leader knows to have the entry. The configuration may have changed earlier or later in
  * the same step.
  */
-function verifyStoredVoters({ sim, before }: RunObservation, claim: TraceEventOf<'committed'>): boolean {
+function verifyStoredVoters({ sim, before }: ClaimCheckEvidence, claim: TraceEventOf<'committed'>): boolean {
   const { member: leader, to, stored, voters: count } = claim
   const now = raftStatusOf(sim, leader)
   const isCounted = (id: Id64): boolean => {
@@ -106,7 +113,7 @@ function verifyStoredVoters({ sim, before }: RunObservation, claim: TraceEventOf
 /** Returns the entry at an index of a member's log, whether durable or not, or null. */
 function entryAt(sim: Simulation, member: Name, index: number): EntrySummary | null {
   const entry = sim.member(member).server?.node.entry(index)
-  return entry === undefined ? null : summarizeEntry(entry, (id) => sim.nameOf(id))
+  return entry === undefined ? null : summarizeEntryPayload(entry, (id) => sim.nameOf(id))
 }
 
 function isSame(one: object, other: EntrySummary | null): boolean {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 
-import type { CitedRule } from '../../../src/model/claims/why-card.ts'
-import { defaultConfig } from '../../../src/model/recording/config.ts'
+import type { WhyCardRuleId } from '../../../src/model/claims/why-card.ts'
+import { defaultClusterConfig } from '../../../src/model/recording/config.ts'
 import { parseLabScript } from '../../../src/model/script/lab-script.ts'
 import type { TraceEventData } from '../../../src/model/events/trace.ts'
-import { LabRunner } from '../../../src/sim/script/lab-runner.ts'
-import { Player } from '../../../src/sim/cluster/player.ts'
+import { LabScriptRunner } from '../../../src/sim/script/lab-runner.ts'
+import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import { rulesRefutedBy } from './rules.ts'
-import { RunObserver, type RunObservation, type MemberSnapshot } from './run-observer.ts'
+import { rulesRefutedByEvent } from './rules.ts'
+import { ClaimEvidenceRecorder, type ClaimCheckEvidence, type ObservedMemberState } from './run-observer.ts'
 
 /** n1 becomes leader, grants a lease, writes and compacts. n3 is partitioned and keeps losing pre-votes. */
 const SCRIPT = `wait 50ms
@@ -21,7 +21,7 @@ etcdctl put a 1
 etcdctl compaction 3
 wait 3s`
 
-const config = { ...defaultConfig(3, '3.4'), preVote: true }
+const config = { ...defaultClusterConfig(3, '3.4'), preVote: true }
 const LAST = 12
 const own = { term: 2, index: LAST }
 const vote = {
@@ -135,7 +135,7 @@ const fatalExit = (text: string): TraceEventData => ({ kind: 'stopped', member: 
 type CheckedByInvariant = 'majority-wins' | 'log-matching' | 'read-index'
 
 /** For each rule, an event that cannot happen if the rule is true. */
-const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, TraceEventData>> = {
+const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant>, TraceEventData>> = {
   'one-vote': { ...vote, votedFor: 'n1' },
   'pre-vote': { ...campaign, member: 'n2' },
   'up-to-date': { ...vote, theirs: { term: 1, index: 99 } },
@@ -214,21 +214,21 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<CitedRule, CheckedByInvariant>, T
 test('each cited rule is refuted by an event that violates it, and by no event of a real run', () => {
   const lines = parseLabScript(SCRIPT)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, config))
+  const runner = new LabScriptRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
   const recording = { version: 1 as const, seed: 1, config, inputs: runner.inputs }
-  const witness = new RunObserver(Player.start(recording).sim)
+  const witness = new ClaimEvidenceRecorder(RecordingPlayer.start(recording).sim)
   const refuted: string[] = []
-  Player.start(recording).runTo({ ...runner.pos, seq: Infinity }, (sim) =>
+  RecordingPlayer.start(recording).runTo({ ...runner.pos, seq: Infinity }, (sim) =>
     witness.observe(sim, (events) =>
-      refuted.push(...events.flatMap((event) => rulesRefutedBy(event, witness))),
+      refuted.push(...events.flatMap((event) => rulesRefutedByEvent(event, witness))),
     ),
   )
   expect(refuted).toEqual([])
   expect(witness.sim.member('n1').server?.node.status()).toMatchObject({ role: 'leader', lastIndex: LAST })
   // Pretend that the step raised the term, and that a client is waiting for an uncommitted entry.
-  const moved: RunObservation = Object.assign(Object.create(witness) as RunObserver, {
-    before: (name: string): MemberSnapshot => {
+  const moved: ClaimCheckEvidence = Object.assign(Object.create(witness) as ClaimEvidenceRecorder, {
+    before: (name: string): ObservedMemberState => {
       const was = witness.before(name)
       return { ...was, raft: was.raft === null ? null : { ...was.raft, term: 1 } }
     },
@@ -236,7 +236,7 @@ test('each cited rule is refuted by an event that violates it, and by no event o
   })
   const { at, seq } = witness.sim.pos
   for (const [rule, facts] of Object.entries(COUNTEREXAMPLES))
-    expect([rule, rulesRefutedBy({ id: 1e6, at, seq, cause: -1, ...facts }, moved)]).toEqual([
+    expect([rule, rulesRefutedByEvent({ id: 1e6, at, seq, cause: -1, ...facts }, moved)]).toEqual([
       rule,
       expect.arrayContaining([rule]),
     ])
@@ -246,11 +246,11 @@ test('the handover and snapshot rules still apply after the sender has stepped d
   const lines = parseLabScript(`${SCRIPT}\npartition n1 | n2 n3\nwait 5s\nheal\nwait 1s`)
   if (!lines.ok) throw new Error(lines.error)
   const sim = Simulation.create(1, config)
-  const witness = new RunObserver(sim)
-  new LabRunner(sim, () => witness.observe(sim, () => {})).runScript(lines.value)
+  const witness = new ClaimEvidenceRecorder(sim)
+  new LabScriptRunner(sim, () => witness.observe(sim, () => {})).runScript(lines.value)
   expect(sim.member('n1').server?.node.status()).toMatchObject({ role: 'follower', term: 3 })
   const refutes = (facts: TraceEventData) =>
-    rulesRefutedBy({ id: 1e6, ...sim.pos, cause: -1, ...facts }, witness)
+    rulesRefutedByEvent({ id: 1e6, ...sim.pos, cause: -1, ...facts }, witness)
   expect(refutes(COUNTEREXAMPLES.handover)).toEqual(['handover'])
   expect(refutes({ ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n2' })).toEqual([])
   expect(refutes(COUNTEREXAMPLES.snapshot)).toEqual(['snapshot'])

@@ -2,28 +2,36 @@ import { isLogBehind } from '../../../src/model/events/is-log-behind.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
 import {
   findBugsBreakingRule,
-  findDisabledPrerequisites,
-  type CitedRule,
+  findDisabledPrerequisiteRules,
+  type WhyCardRuleId,
 } from '../../../src/model/claims/why-card.ts'
 import type { Name } from '../../../src/model/input/input.ts'
-import type { TraceEvent, TraceKind, TraceEventOf } from '../../../src/model/events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
-import type { CheckerDefinition } from '../../../src/sim/cluster/checkers/checker.ts'
+import type { InvariantDefinition } from '../../../src/sim/cluster/checkers/checker.ts'
 import { checkQuorumChecker } from '../../../src/sim/cluster/checkers/check-quorum.ts'
 import { electionSafetyChecker } from '../../../src/sim/cluster/checkers/election-safety.ts'
 import { leaderCompletenessChecker } from '../../../src/sim/cluster/checkers/leader-completeness.ts'
 import { linearizabilityChecker } from '../../../src/sim/cluster/checkers/linearizability.ts'
 import { logMatchingChecker } from '../../../src/sim/cluster/checkers/log-matching.ts'
-import { unlessDisksTampered } from '../../../src/sim/cluster/checkers/trusted-disks.ts'
-import { revisionCreatedBy } from './state-claims.ts'
-import { isDbReplaced, memberNameOf, raftStatusOf, eventsOfStep, termAt } from './sim-queries.ts'
-import type { RunObservation } from './run-observer.ts'
+import { skipCheckerIfDisksTampered } from '../../../src/sim/cluster/checkers/trusted-disks.ts'
+import { revisionCreatedByEntry } from './state-claims.ts'
+import {
+  isDbReplacedBySnapshot,
+  memberNameOf,
+  raftStatusOf,
+  eventsOfStep,
+  memberTermAtIndex,
+} from './sim-queries.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
 /** Predicates that must hold for every event of a kind, in every run. */
-type EventChecks = { readonly [K in TraceKind]?: (event: TraceEventOf<K>, seen: RunObservation) => boolean }
+type EventChecks = {
+  readonly [K in TraceEventKind]?: (event: TraceEventOf<K>, seen: ClaimCheckEvidence) => boolean
+}
 
 /** The checks for each rule that a why-card can cite. The rules' texts are in `i18n/why/rules.ts`. */
-const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
+const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
   'one-vote': {
     vote: ({ granted, pre, votedFor, candidate, own, theirs }) =>
       !granted || pre || ((votedFor === null || votedFor === candidate) && !isLogBehind(theirs, own)),
@@ -67,12 +75,13 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
   'log-matching': {},
   'leaders-log': {
     truncated: ({ member, from, newTerm, entries }, { sim, committed }) =>
-      termAt(sim, member, from) === newTerm &&
+      memberTermAtIndex(sim, member, from) === newTerm &&
       entries.every(({ index, term }) => committed.term(index) !== term),
   },
   commit: { committed: isStoredByMajorities },
   'own-term': {
-    committed: ({ leads, member, to, term }, { sim }) => !leads || termAt(sim, member, to) === term,
+    committed: ({ leads, member, to, term }, { sim }) =>
+      !leads || memberTermAtIndex(sim, member, to) === term,
   },
   'check-quorum': {
     'quorum-lost': ({ member }, { sim }) => raftStatusOf(sim, member)?.role === 'follower',
@@ -101,7 +110,7 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
       if (status !== 'error' && status !== 'unavailable') return true
       const entry = seen.entryOf(request)
       const isTooLate = /space exceeded|timed out|deadline exceeded|interrupted/.test(text)
-      return entry === null || isTooLate || revisionCreatedBy(entry.index, seen.end) === 0
+      return entry === null || isTooLate || revisionCreatedByEntry(entry.index, seen.end) === 0
     },
   },
   'leader-appends': {
@@ -148,7 +157,7 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
       return (
         stage === 'begun' ||
         isFollowed ||
-        isDbReplaced({ id, member, ...pos }, sim) ||
+        isDbReplacedBySnapshot({ id, member, ...pos }, sim) ||
         total - inUse <= 3 * 4096
       )
     },
@@ -215,7 +224,8 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
       if (known === undefined) return true
       // A follower that is ahead of its leader also gets a snapshot, and the caption says so. That requires a disabled
       // Raft rule.
-      if (known.match > raft.lastIndex) return findDisabledPrerequisites('commit', seen.sim.config).length > 0
+      if (known.match > raft.lastIndex)
+        return findDisabledPrerequisiteRules('commit', seen.sim.config).length > 0
       // A response that was in flight may show that the follower has caught up in the meantime.
       return known.state === 'StateSnapshot' ? known.match + 1 < first : known.match + 1 >= first
     },
@@ -235,54 +245,55 @@ const CHECKS: Readonly<Record<CitedRule, EventChecks>> = {
   'torn-end': fatalOnlyIf(/crc mismatch/, ({ tampered }) => tampered),
 }
 
-type Check = readonly [rule: CitedRule, isTrue: (event: TraceEvent, seen: RunObservation) => boolean]
+type Check = readonly [rule: WhyCardRuleId, isTrue: (event: TraceEvent, seen: ClaimCheckEvidence) => boolean]
 
-const BY_KIND = new Map<TraceKind, Check[]>()
-for (const [rule, eventChecks] of Object.entries(CHECKS) as readonly [CitedRule, EventChecks][])
-  for (const [kind, isTrue] of Object.entries(eventChecks) as readonly [TraceKind, Check[1]][])
+const BY_KIND = new Map<TraceEventKind, Check[]>()
+for (const [rule, eventChecks] of Object.entries(CHECKS) as readonly [WhyCardRuleId, EventChecks][])
+  for (const [kind, isTrue] of Object.entries(eventChecks) as readonly [TraceEventKind, Check[1]][])
     BY_KIND.set(kind, [...(BY_KIND.get(kind) ?? []), [rule, isTrue]])
 
 /**
  * Returns the rules that an event refutes. Once a disk has been tampered with, only the rules about fatal exits still
  * apply.
  */
-export function rulesRefutedBy(event: TraceEvent, seen: RunObservation): readonly CitedRule[] {
+export function rulesRefutedByEvent(event: TraceEvent, seen: ClaimCheckEvidence): readonly WhyCardRuleId[] {
   const checks = seen.sim.tampered && event.kind !== 'stopped' ? [] : (BY_KIND.get(event.kind) ?? [])
   return checks.flatMap(([rule, isTrue]) => (isTrue(event, seen) ? [] : [rule]))
 }
 
 /** Maps each invariant checker to the rules that its violation refutes. */
-export const RULES_BY_CHECKER: ReadonlyMap<CheckerDefinition, readonly CitedRule[]> = new Map([
-  [electionSafetyChecker, ['majority-wins', 'later-term']],
-  [leaderCompletenessChecker, ['up-to-date', 'leaders-log', 'commit']],
-  [logMatchingChecker, ['log-matching']],
-  [checkQuorumChecker, ['check-quorum']],
-  [linearizabilityChecker, ['read-index']],
-])
+export const WHY_CARD_RULES_BY_INVARIANT: ReadonlyMap<InvariantDefinition, readonly WhyCardRuleId[]> =
+  new Map([
+    [electionSafetyChecker, ['majority-wins', 'later-term']],
+    [leaderCompletenessChecker, ['up-to-date', 'leaders-log', 'commit']],
+    [logMatchingChecker, ['log-matching']],
+    [checkQuorumChecker, ['check-quorum']],
+    [linearizabilityChecker, ['read-index']],
+  ])
 
 /** Checks every cited rule throughout one run. */
-export class RuleMonitor {
-  private readonly checkers = [...RULES_BY_CHECKER].map(
-    ([kind, rules]) => [unlessDisksTampered(kind).create(), rules] as const,
+export class WhyCardRuleMonitor {
+  private readonly checkers = [...WHY_CARD_RULES_BY_INVARIANT].map(
+    ([kind, rules]) => [skipCheckerIfDisksTampered(kind).create(), rules] as const,
   )
 
   /** Returns the rules that the events of a step refute. */
-  observe(events: readonly TraceEvent[], seen: RunObservation): readonly CitedRule[] {
+  observe(events: readonly TraceEvent[], seen: ClaimCheckEvidence): readonly WhyCardRuleId[] {
     const violated = this.checkers.flatMap(([checker, rules]) =>
       checker.observe(events, seen.sim).length > 0 ? rules : [],
     )
-    const refuted = new Set([...violated, ...events.flatMap((event) => rulesRefutedBy(event, seen))])
+    const refuted = new Set([...violated, ...events.flatMap((event) => rulesRefutedByEvent(event, seen))])
     // The page does not claim these: the card names the disabled Raft rules and the release's bugs that can break them.
     // Stale reads on such releases still fail the `read-index` claim and the fuzzer's linearizability checker.
     const { config } = seen.sim
     return [...refuted].filter(
       (rule) =>
-        findDisabledPrerequisites(rule, config).length + findBugsBreakingRule(rule, config).length === 0,
+        findDisabledPrerequisiteRules(rule, config).length + findBugsBreakingRule(rule, config).length === 0,
     )
   }
 }
 
-function isTermAndVoteUnchanged(member: Name, seen: RunObservation): boolean {
+function isTermAndVoteUnchanged(member: Name, seen: ClaimCheckEvidence): boolean {
   const [before, after] = [seen.before(member).raft, raftStatusOf(seen.sim, member)]
   return before === null || after === null || (before.term === after.term && before.vote === after.vote)
 }
@@ -293,7 +304,7 @@ function isTermAndVoteUnchanged(member: Name, seen: RunObservation): boolean {
  */
 function isStoredByMajorities(
   { leads, member, from, to, ...pos }: TraceEventOf<'committed'>,
-  seen: RunObservation,
+  seen: ClaimCheckEvidence,
 ): boolean {
   const raft = raftStatusOf(seen.sim, member)
   if (!leads || raft === null) return true

@@ -1,23 +1,23 @@
 import type { Id64 } from '../../../src/base/id64.ts'
-import type { LogPoint } from '../../../src/model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../src/model/pb/raft-state.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { EntrySummary, TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { Disk } from '../../../src/etcd/disk/disk.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import { CommittedLog } from '../../../src/sim/cluster/checkers/committed-log.ts'
-import type { MemberStatus } from '../../../src/sim/cluster/member.ts'
+import type { MemberProcessStatus } from '../../../src/sim/cluster/member.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 
 /** The state and history of a run right after one of its steps, against which claims about that step are verified. */
-export interface RunObservation {
+export interface ClaimCheckEvidence {
   readonly sim: Simulation
   /** The entries committed so far, by any leader. */
   readonly committed: CommittedLog
   /** The highest index that was ever committed, even if that entry has since been lost. */
   readonly everCommitted: number
   /** Returns a member's state before the step. */
-  readonly before: (member: Name) => MemberSnapshot
+  readonly before: (member: Name) => ObservedMemberState
   /**
    * Returns a member's current Raft status if it is leader, or else its status at the end of the last step in which it
    * was.
@@ -29,7 +29,7 @@ export interface RunObservation {
    */
   timerStartedAt(member: Name): SimMicros
   /** Returns whether a lone voter applied this entry before it was on its disk (etcd issue 14370). */
-  wasAppliedUnsaved(entry: LogPoint): boolean
+  wasAppliedUnsaved(entry: TermAndIndex): boolean
   /** Returns the event with which a client sent a request. */
   requestSent(request: number): TraceEventOf<'client-sent'> | undefined
   /** Returns the member that was handling a client's request before the step. */
@@ -39,7 +39,7 @@ export interface RunObservation {
   /** Returns the commit index at the time a read started. The read must not return older data. */
   commitAtReadStart(request: number): number
   /** Returns the entry that a leader has created for a client's request so far, or null. */
-  entryOf(request: number): LogPoint | null
+  entryOf(request: number): TermAndIndex | null
   /** Returns the last event in which a member dropped a client's write proposal. */
   droppedBy(request: number): TraceEventOf<'proposal-dropped'> | undefined
   /**
@@ -50,12 +50,12 @@ export interface RunObservation {
   /** Returns the leader of a term, or null for a term before the run. */
   leaderOf(term: number): Name | null
   /** Returns whether two leaders of the same term each created an entry at this index. */
-  hasTwin(entry: LogPoint): boolean
+  hasTwin(entry: TermAndIndex): boolean
   /**
    * Returns whether a leader created an entry. Null stands for a leader before the run, or for either of two leaders of
    * the entry's term.
    */
-  isCreator(leader: Name | null, entry: LogPoint): boolean
+  isCreator(leader: Name | null, entry: TermAndIndex): boolean
   /** Returns the members' revision after they applied the entry at an index. */
   revisionOf(index: number): number | undefined
   /**
@@ -69,7 +69,7 @@ export interface RunObservation {
    */
   lostTo(index: number, term: number): LeaderTerm | null
   /** The observation at the end of the run, for claims about the future. */
-  readonly end: RunObservation
+  readonly end: ClaimCheckEvidence
   /**
    * Returns the entry that a leader created with this index and term. If the term had two leaders, returns the one that
    * `member` received.
@@ -95,8 +95,8 @@ export interface LeaderTerm {
   readonly term: number
 }
 
-export interface MemberSnapshot {
-  readonly status: MemberStatus
+export interface ObservedMemberState {
+  readonly status: MemberProcessStatus
   /** Raft status, or null if the process was not running. */
   readonly raft: RaftStatus | null
   /** First index of the in-memory log. */
@@ -108,7 +108,7 @@ export interface MemberSnapshot {
   readonly disk: Disk
 }
 
-const ABSENT_MEMBER: MemberSnapshot = {
+const ABSENT_MEMBER: ObservedMemberState = {
   status: 'down',
   raft: null,
   firstIndex: 0,
@@ -118,15 +118,15 @@ const ABSENT_MEMBER: MemberSnapshot = {
 }
 
 /** Observes a run from its first step, and records the history that the simulation itself does not keep. */
-export class RunObserver implements RunObservation {
+export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
   readonly committed = new CommittedLog()
   everCommitted = 0
-  private readonly members = new Map<Name, MemberSnapshot>()
+  private readonly members = new Map<Name, ObservedMemberState>()
   private readonly requests = new Map<number, TraceEventOf<'client-sent'>>()
   private readonly reads = new Map<number, number>()
   private readonly holders = new Map<number, Name>()
   private readonly entries = new Map<string, EntrySummary>()
-  private readonly writes = new Map<number, LogPoint>()
+  private readonly writes = new Map<number, TermAndIndex>()
   private readonly leaders = new Map<number, readonly Name[]>()
   private readonly revisions = new Map<number, readonly number[]>()
   /** The term of each applied entry, keyed by index and member. Compaction removes this from the log. */
@@ -146,7 +146,7 @@ export class RunObserver implements RunObservation {
   /** `ending` is an observer that has already watched the same run to its end. */
   constructor(
     public sim: Simulation,
-    private readonly ending: RunObservation | null = null,
+    private readonly ending: ClaimCheckEvidence | null = null,
   ) {
     for (const { name } of sim.members) this.snapshotMember(name)
   }
@@ -182,7 +182,7 @@ export class RunObserver implements RunObservation {
     this.rememberLeaders()
   }
 
-  readonly before = (member: Name): MemberSnapshot => this.members.get(member) ?? ABSENT_MEMBER
+  readonly before = (member: Name): ObservedMemberState => this.members.get(member) ?? ABSENT_MEMBER
 
   asLeader(member: Name): RaftStatus | undefined {
     const raft = this.sim.member(member).server?.node.status()
@@ -193,7 +193,7 @@ export class RunObserver implements RunObservation {
     return this.timerStarts.get(member) ?? 0
   }
 
-  wasAppliedUnsaved({ index, term }: LogPoint): boolean {
+  wasAppliedUnsaved({ index, term }: TermAndIndex): boolean {
     return this.appliedUnsaved.has(`${index} ${term}`)
   }
 
@@ -223,11 +223,11 @@ export class RunObserver implements RunObservation {
     return this.lost.get(`${index} ${term}`) ?? null
   }
 
-  get end(): RunObservation {
+  get end(): ClaimCheckEvidence {
     return this.ending ?? this
   }
 
-  entryOf(request: number): LogPoint | null {
+  entryOf(request: number): TermAndIndex | null {
     return this.writes.get(request) ?? null
   }
 
@@ -243,11 +243,11 @@ export class RunObserver implements RunObservation {
     return this.leaders.get(term)?.at(-1) ?? null
   }
 
-  hasTwin(entry: LogPoint): boolean {
+  hasTwin(entry: TermAndIndex): boolean {
     return (this.leaders.get(entry.term) ?? []).filter((leader) => this.isCreator(leader, entry)).length > 1
   }
 
-  isCreator(leader: Name | null, { index, term }: LogPoint): boolean {
+  isCreator(leader: Name | null, { index, term }: TermAndIndex): boolean {
     if ((this.leaders.get(term)?.length ?? 0) < 2) return leader === this.leaderOf(term)
     return leader === null || this.entries.has(`${index} ${term} ${leader}`)
   }

@@ -1,15 +1,15 @@
-import type { LogPoint } from '../../../src/model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../src/model/pb/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { Pos } from '../../../src/model/position.ts'
-import type { TraceEvent, TraceKind, TraceEventOf } from '../../../src/model/events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import {
   isCoveredBySnapshot as isStoredInSnapshot,
-  storedTerm,
+  storedEntryTerm,
 } from '../../../src/sim/cluster/checkers/stored-log.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import type { RunObservation } from './run-observer.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
 /** Returns a member's current Raft status, or null if it has no running server. */
 export function raftStatusOf(sim: Simulation, member: Name): RaftStatus | null {
@@ -24,17 +24,19 @@ export function memberNameOf(sim: Simulation, id: Id64): Name | null {
  * Returns the term of the entry at an index of a member's log, whether durable or not, or 0 if there is none. The
  * result is meaningless for a compacted entry.
  */
-export function termAt(sim: Simulation, member: Name, index: number): number {
+export function memberTermAtIndex(sim: Simulation, member: Name, index: number): number {
   const one = sim.member(member)
-  return one.server?.node.term(index) ?? storedTerm(one, index)
+  return one.server?.node.term(index) ?? storedEntryTerm(one, index)
 }
 
-export function hasEntry(sim: Simulation, member: Name, { index, term }: LogPoint): boolean {
-  return index === 0 || termAt(sim, member, index) === term || isCompacted(sim, member, index)
+export function memberHasEntry(sim: Simulation, member: Name, { index, term }: TermAndIndex): boolean {
+  return (
+    index === 0 || memberTermAtIndex(sim, member, index) === term || isLogIndexCompacted(sim, member, index)
+  )
 }
 
 /** Returns whether an index was compacted out of a member's log by a snapshot, which may not be on disk yet. */
-export function isCompacted(sim: Simulation, member: Name, index: number): boolean {
+export function isLogIndexCompacted(sim: Simulation, member: Name, index: number): boolean {
   const one = sim.member(member)
   return one.server === null ? isStoredInSnapshot(one, index) : index < one.server.node.firstIndex
 }
@@ -43,12 +45,12 @@ export function isCompacted(sim: Simulation, member: Name, index: number): boole
  * Returns the term of the committed entry at an index, or 0 if none is committed. Bootstrap entries count as committed
  * from the start.
  */
-export function committedTermAt({ sim, committed }: RunObservation, index: number): number {
+export function committedTermAt({ sim, committed }: ClaimCheckEvidence, index: number): number {
   return committed.term(index) || (index <= sim.config.initialCluster.length ? 1 : 0)
 }
 
 /** Returns the message that caused an event, or null if none did. */
-export function causingMessage(
+export function findCausingMessage(
   { cause }: Pick<TraceEvent, 'cause'>,
   { trace }: Simulation,
 ): TraceEventOf<'sent'> | null {
@@ -67,7 +69,7 @@ export function eventsOfStep({ at, seq }: Pos, { trace }: Simulation): readonly 
 }
 
 /** Returns the previous event in the same step with the same kind, member and peer. */
-export function previousSimilarEvent<K extends TraceKind>(
+export function previousSimilarEvent<K extends TraceEventKind>(
   event: TraceEventOf<K>,
   sim: Simulation,
 ): TraceEventOf<K> | undefined {
@@ -80,7 +82,7 @@ export function previousSimilarEvent<K extends TraceKind>(
 }
 
 /** Returns whether the member restored a snapshot later in the same step, replacing the db that the event describes. */
-export function isDbReplaced(
+export function isDbReplacedBySnapshot(
   event: Pos & { readonly id: number; readonly member: Name },
   sim: Simulation,
 ): boolean {

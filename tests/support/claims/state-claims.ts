@@ -1,23 +1,34 @@
 import { configuredQuorum } from '../../../src/model/recording/configured-quorum.ts'
 import { quorumSize } from '../../../src/base/quorum.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
-import type { ClaimOf, VoterTally, EntryStatus, StateFact } from '../../../src/model/claims/claim.ts'
+import type {
+  ClaimOfKind,
+  VoterTally,
+  EntryReplicationStatus,
+  ClusterStateClaim,
+} from '../../../src/model/claims/claim.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import { isCompacted, memberNameOf, raftStatusOf, committedTermAt, termAt } from './sim-queries.ts'
-import type { RunObservation } from './run-observer.ts'
+import {
+  isLogIndexCompacted,
+  memberNameOf,
+  raftStatusOf,
+  committedTermAt,
+  memberTermAtIndex,
+} from './sim-queries.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
 type StateCheckers = {
-  readonly [K in StateFact['kind']]: (claim: ClaimOf<K>, seen: RunObservation) => boolean
+  readonly [K in ClusterStateClaim['kind']]: (claim: ClaimOfKind<K>, seen: ClaimCheckEvidence) => boolean
 }
 
 /**
  * Claim checkers for statements about state rather than events. Each recomputes its answer from the simulation,
  * independently of the page's views.
  */
-export const stateCheckers: StateCheckers = {
+export const stateClaimCheckers: StateCheckers = {
   entry: verifyEntryStatus,
   calm: (claim, { sim }) => {
     switch (claim.state) {
@@ -113,10 +124,10 @@ export const stateCheckers: StateCheckers = {
   'left-open': ({ member, from, to, term }, { sim, committed }) =>
     // The range must cover exactly the uncommitted entries of the member's last term as leader.
     from > Math.max(committed.lastIndex, raftStatusOf(sim, member)?.committed ?? 0) &&
-    (from - 1 === committed.lastIndex || termAt(sim, member, from - 1) !== term) &&
+    (from - 1 === committed.lastIndex || memberTermAtIndex(sim, member, from - 1) !== term) &&
     raftStatusOf(sim, member)?.lastIndex === to &&
-    termAt(sim, member, from) === term &&
-    termAt(sim, member, to) === term,
+    memberTermAtIndex(sim, member, from) === term &&
+    memberTermAtIndex(sim, member, to) === term,
   waited: ({ request, client, to, micros }, seen) => {
     const sent = seen.requestSent(request)
     return sent?.client === client && sent.to === to && seen.sim.pos.at - sent.at === micros
@@ -146,7 +157,7 @@ export const stateCheckers: StateCheckers = {
     const { sim, committed } = seen
     const isCommitted = committed.term(index) === term && index > 0
     const has = sim.members
-      .filter(({ name }) => index > 0 && !isCommitted && termAt(sim, name, index) === term)
+      .filter(({ name }) => index > 0 && !isCommitted && memberTermAtIndex(sim, name, index) === term)
       .map(({ name }) => name)
     const entry = seen.entryOf(request)
     const isOwn = entry === null ? index === 0 : entry.index === index && entry.term === term
@@ -166,8 +177,8 @@ export const stateCheckers: StateCheckers = {
  * may change later.
  */
 export function verifyWriteOutcome(
-  { request, outcome, index, term, revision, leader, leaderTerm }: ClaimOf<'came'>,
-  seen: RunObservation,
+  { request, outcome, index, term, revision, leader, leaderTerm }: ClaimOfKind<'came'>,
+  seen: ClaimCheckEvidence,
 ): boolean {
   const entry = seen.entryOf(request)
   const stands = seen.committed.term(index)
@@ -176,18 +187,18 @@ export function verifyWriteOutcome(
     entry.term === term &&
     stands === leaderTerm &&
     (outcome === 'committed') === (stands === term) &&
-    (outcome !== 'committed' || revisionCreatedBy(index, seen) === revision) &&
+    (outcome !== 'committed' || revisionCreatedByEntry(index, seen) === revision) &&
     seen.leaderOf(leaderTerm) === leader
   )
 }
 
 /** Returns the revision that the entry at `index` created, or 0 if it changed no key. */
-export function revisionCreatedBy(index: number, seen: RunObservation): number {
+export function revisionCreatedByEntry(index: number, seen: ClaimCheckEvidence): number {
   const [before, after] = [seen.revisionOf(index - 1), seen.revisionOf(index)]
   return before === after ? 0 : (after ?? 0)
 }
 
-function verifyEntryStatus(claim: EntryStatus, seen: RunObservation): boolean {
+function verifyEntryStatus(claim: EntryReplicationStatus, seen: ClaimCheckEvidence): boolean {
   const {
     index,
     term,
@@ -234,7 +245,9 @@ function verifyEntryStatus(claim: EntryStatus, seen: RunObservation): boolean {
         shortfall === Math.max(0, quorum - stored.length)
       : verifyJointTally(joint, stored, voterSets, sim)) &&
     (leader === null ||
-      (known?.role === 'leader' && known.term === leaderTerm && termAt(sim, leader, index) === term)) &&
+      (known?.role === 'leader' &&
+        known.term === leaderTerm &&
+        memberTermAtIndex(sim, leader, index) === term)) &&
     counted.join() === (leader === null ? '' : all.filter(heard).join()) &&
     reachable === (leader === null ? 0 : all.filter((name) => isReached(sim, leader, name)).length) &&
     verifyFate()
@@ -266,7 +279,8 @@ function verifyEntryStatus(claim: EntryStatus, seen: RunObservation): boolean {
           known.progress.some(
             ({ id, match }) =>
               match > known.lastIndex ||
-              termAt(sim, sim.nameOf(id), match) !== termAt(sim, sim.nameOf(known.id), match),
+              memberTermAtIndex(sim, sim.nameOf(id), match) !==
+                memberTermAtIndex(sim, sim.nameOf(known.id), match),
           )
         )
       case 'old-term':
@@ -275,7 +289,7 @@ function verifyEntryStatus(claim: EntryStatus, seen: RunObservation): boolean {
         return (
           top?.name === other?.leader &&
           raftStatusOf(sim, top?.name ?? '')?.term === other?.term &&
-          termAt(sim, top?.name ?? '', index) !== term
+          memberTermAtIndex(sim, top?.name ?? '', index) !== term
         )
       case 'leaderless':
         return leader === null
@@ -284,7 +298,7 @@ function verifyEntryStatus(claim: EntryStatus, seen: RunObservation): boolean {
 }
 
 function verifyJointTally(
-  { now, old }: NonNullable<EntryStatus['joint']>,
+  { now, old }: NonNullable<EntryReplicationStatus['joint']>,
   stored: readonly Name[],
   voterSets: readonly (readonly Name[])[],
   sim: Simulation,
@@ -299,7 +313,7 @@ function verifyJointTally(
   })
 }
 
-function verifyTally({ of, by, pips, quorum, index }: VoterTally, { sim }: RunObservation): boolean {
+function verifyTally({ of, by, pips, quorum, index }: VoterTally, { sim }: ClaimCheckEvidence): boolean {
   const raft = by === null ? null : raftStatusOf(sim, by)
   const acked = (name: Name): boolean => {
     const { status, server } = sim.member(name)
@@ -399,12 +413,15 @@ function votersOf(sim: Simulation): readonly Name[] {
 }
 
 function hasEntryAt(sim: Simulation, name: Name, index: number, term: number, settled: number): boolean {
-  return isCompacted(sim, name, index) ? settled === term : termAt(sim, name, index) === term
+  return isLogIndexCompacted(sim, name, index)
+    ? settled === term
+    : memberTermAtIndex(sim, name, index) === term
 }
 
 function stores(sim: Simulation, name: Name, index: number, term: number): boolean {
   return (
-    (termAt(sim, name, index) === term || isCompacted(sim, name, index)) && durableIndex(sim, name) >= index
+    (memberTermAtIndex(sim, name, index) === term || isLogIndexCompacted(sim, name, index)) &&
+    durableIndex(sim, name) >= index
   )
 }
 

@@ -4,15 +4,22 @@ import { snapDbPath } from '../../../src/etcd/server/storage/snap-dir.ts'
 import { snapFileName } from '../../../src/etcd/snap/snap-file.ts'
 import type { SimFlight } from '../../../src/sim/cluster/flight.ts'
 import type { ClaimCheckers } from './check.ts'
-import { hasEntry, isCompacted, isDbReplaced, causingMessage, eventsOfStep, termAt } from './sim-queries.ts'
+import {
+  memberHasEntry,
+  isLogIndexCompacted,
+  isDbReplacedBySnapshot,
+  findCausingMessage,
+  eventsOfStep,
+  memberTermAtIndex,
+} from './sim-queries.ts'
 
 /** Claim checkers for snapshots, files and the key space. */
-export const storageCheckers = {
+export const storageClaimCheckers = {
   'snapshot-taken': ({ member, index, term, since, applied }, seen) =>
     // A snapshot that the member has just received may have replaced its log.
-    (isCompacted(seen.sim, member, index)
+    (isLogIndexCompacted(seen.sim, member, index)
       ? seen.entryWritten(index, term) !== undefined
-      : termAt(seen.sim, member, index) === term) &&
+      : memberTermAtIndex(seen.sim, member, index) === term) &&
     (seen.sim.member(member).server?.applied ?? 0) >= index &&
     // The previous snapshot may have been taken in the same step.
     seen.before(member).snapshot <= since &&
@@ -41,8 +48,8 @@ export const storageCheckers = {
   },
   'snapshot-received': ({ member, from, index, term, ...event }, { sim }) =>
     sim.member(member).disk.has(snapDbPath(index)) &&
-    causingMessage(event, sim)?.from === from &&
-    hasEntry(sim, from, { index, term }),
+    findCausingMessage(event, sim)?.from === from &&
+    memberHasEntry(sim, from, { index, term }),
   'snapshot-restored': ({ member, index, term, consistentIndex, revision }, seen) => {
     const { sim } = seen
     const server = sim.member(member).server
@@ -51,7 +58,7 @@ export const storageCheckers = {
       // The db that came with the snapshot may be ahead of the snapshot's index.
       seen.hadRevision(Math.max(index, consistentIndex), revision) &&
       server.node.storage.firstIndex() === index + 1 &&
-      termAt(sim, member, index) === term
+      memberTermAtIndex(sim, member, index) === term
     )
   },
   'wal-cut': ({ member, path }, { sim, before }) => {
@@ -99,7 +106,9 @@ export const storageCheckers = {
     )
     return (
       (server?.api.defrag != null) === (stage === 'begun') &&
-      (total === after || (isFollowed && total > after) || isDbReplaced({ id, member, ...pos }, seen.sim)) &&
+      (total === after ||
+        (isFollowed && total > after) ||
+        isDbReplacedBySnapshot({ id, member, ...pos }, seen.sim)) &&
       before === (stage === 'begun' ? after : seen.before(member).db)
     )
   },

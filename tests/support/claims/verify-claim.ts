@@ -1,30 +1,30 @@
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import type { ClaimCheckers } from './check.ts'
-import { clientCheckers } from './client-claims.ts'
-import { storageCheckers } from './storage-claims.ts'
-import { electionCheckers } from './election-claims.ts'
-import { stateCheckers } from './state-claims.ts'
-import { inputCheckers } from './input-claims.ts'
-import { replicationCheckers } from './replication-claims.ts'
-import { processCheckers } from './process-claims.ts'
-import { membershipCheckers } from './membership-claims.ts'
-import type { RunObservation } from './run-observer.ts'
+import { clientClaimCheckers } from './client-claims.ts'
+import { storageClaimCheckers } from './storage-claims.ts'
+import { electionClaimCheckers } from './election-claims.ts'
+import { stateClaimCheckers } from './state-claims.ts'
+import { inputClaimCheckers } from './input-claims.ts'
+import { replicationClaimCheckers } from './replication-claims.ts'
+import { processClaimCheckers } from './process-claims.ts'
+import { membershipClaimCheckers } from './membership-claims.ts'
+import type { ClaimCheckEvidence } from './run-observer.ts'
 
-const CHECKERS: ClaimCheckers & typeof stateCheckers = {
-  ...electionCheckers,
-  ...replicationCheckers,
-  ...clientCheckers,
-  ...processCheckers,
-  ...membershipCheckers,
-  ...storageCheckers,
-  ...inputCheckers,
-  ...stateCheckers,
+const CHECKERS: ClaimCheckers & typeof stateClaimCheckers = {
+  ...electionClaimCheckers,
+  ...replicationClaimCheckers,
+  ...clientClaimCheckers,
+  ...processClaimCheckers,
+  ...membershipClaimCheckers,
+  ...storageClaimCheckers,
+  ...inputClaimCheckers,
+  ...stateClaimCheckers,
 }
 
 export const CLAIM_KINDS = Object.keys(CHECKERS) as readonly Claim['kind'][]
 
 /** Returns whether a claim is true of the simulation right after the step that it describes. */
-export function verifyClaim(claim: Claim, seen: RunObservation): boolean {
-  const check = CHECKERS[claim.kind] as (claim: Claim, seen: RunObservation) => boolean
+export function verifyClaim(claim: Claim, seen: ClaimCheckEvidence): boolean {
+  const check = CHECKERS[claim.kind] as (claim: Claim, seen: ClaimCheckEvidence) => boolean
   return check(claim, seen)
 }

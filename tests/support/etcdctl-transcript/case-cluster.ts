@@ -1,17 +1,24 @@
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import {
-  defaultConfig,
+  defaultClusterConfig,
   type ClusterConfig,
   type ConfiguredMember,
 } from '../../../src/model/recording/config.ts'
-import { integer, list, object, string, validate, where } from '../../../src/model/input/schema.ts'
+import {
+  integerSchema,
+  listSchema,
+  objectSchema,
+  stringSchema,
+  validateWithSchema,
+  refineSchema,
+} from '../../../src/model/input/schema.ts'
 import { RELEASE_SCHEMA } from '../../../src/model/input/input-fields.ts'
-import type { Release } from '../../../src/model/releases/releases.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
+import type { EtcdRelease } from '../../../src/model/releases/releases.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
 /** The cluster that a captured session describes. */
 interface ClusterDescription {
-  readonly release: Release
+  readonly release: EtcdRelease
   readonly token: string
   readonly members: readonly { readonly name: string; readonly client: number; readonly peer: number }[]
 }
@@ -20,7 +27,7 @@ interface ClusterDescription {
  * Builds the cluster config for a case: its release, members, ports and token. Latency is minimal, because sessions
  * were recorded on loopback.
  */
-export function caseClusterConfig(first: EtcdctlCase): Result<ClusterConfig> {
+export function clusterConfigForEtcdctlCase(first: EtcdctlTestCase): Result<ClusterConfig> {
   const description = first.cluster.startsWith('{')
     ? parseJsonDescription(first.cluster)
     : parseProseDescription(first)
@@ -30,7 +37,7 @@ export function caseClusterConfig(first: EtcdctlCase): Result<ClusterConfig> {
     return { name, peerURLs: [`http://127.0.0.1:${peer}`], clientURLs: [`http://127.0.0.1:${client}`] }
   })
   return ok({
-    ...defaultConfig(members.length, release),
+    ...defaultClusterConfig(members.length, release),
     initialCluster,
     token,
     latencyMs: 1,
@@ -47,20 +54,24 @@ const MAX_PORT = 65_535
  * ports.
  */
 function parseJsonDescription(text: string): Result<ClusterDescription> {
-  const port = integer(1, MAX_PORT)
-  const members = where(
-    list(object({ name: string(), client: port, peer: port }), MAX_MEMBERS),
+  const port = integerSchema(1, MAX_PORT)
+  const members = refineSchema(
+    listSchema(objectSchema({ name: stringSchema(), client: port, peer: port }), MAX_MEMBERS),
     (all) => all.length > 0,
     'is empty',
   )
-  return validate(object({ release: RELEASE_SCHEMA, token: string(), members }), JSON.parse(text), 'cluster')
+  return validateWithSchema(
+    objectSchema({ release: RELEASE_SCHEMA, token: stringSchema(), members }),
+    JSON.parse(text),
+    'cluster',
+  )
 }
 
 /**
  * Parses a prose description of a 3.4 cluster, such as `three members infra1 infra2 infra3` or `single member s1`. The
  * `before` lines may give the ports and the token.
  */
-function parseProseDescription({ cluster, before }: EtcdctlCase): Result<ClusterDescription> {
+function parseProseDescription({ cluster, before }: EtcdctlTestCase): Result<ClusterDescription> {
   const names = cluster.split(/[\s,]+/).filter((word) => /^[A-Za-z_-]+\d+$/.test(word))
   if (names.length === 0) return err(`"${cluster}" names no members`)
   const text = [cluster, ...before].join(' ')

@@ -1,12 +1,12 @@
 /** One command captured from a real etcdctl session, with its context and output. */
-export interface EtcdctlCase {
+export interface EtcdctlTestCase {
   readonly case: string
   readonly argv: readonly string[]
   /** The command's environment variables. An `ETCDCTL_…` variable is equivalent to a flag. */
   readonly env: Readonly<Record<string, string>>
   readonly stdin: string
   /**
-   * Description of the cluster in prose or JSON, as parsed by `caseClusterConfig`. It is identical for all cases on one
+   * Description of the cluster in prose or JSON, as parsed by `clusterConfigForEtcdctlCase`. It is identical for all cases on one
    * cluster.
    */
   readonly cluster: string

@@ -1,17 +1,17 @@
-import { withEnvironment } from '../../../src/etcd/etcdctl/environment.ts'
+import { withEtcdctlEnvFlags } from '../../../src/etcd/etcdctl/environment.ts'
 import { normalizeHostPort } from '../../../src/etcd/etcdctl/host-port.ts'
-import { EtcdctlJobs } from '../../../src/sim/script/etcdctl-jobs.ts'
+import { EtcdctlJobRunner } from '../../../src/sim/script/etcdctl-jobs.ts'
 import { hasStableLeader } from '../../../src/sim/script/wait-goals.ts'
 import { inputErrorMessage } from '../../../src/sim/script/input-error-message.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { ok, type Result } from '../../../src/base/result.ts'
-import { tokenizeLabLine, literalText } from '../../../src/model/script/lab-words.ts'
+import { tokenizeLabLine, labWordToLiteral } from '../../../src/model/script/lab-words.ts'
 import type { Input } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
-import { caseClusterConfig } from './case-cluster.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
+import { clusterConfigForEtcdctlCase } from './case-cluster.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
-export interface SessionOutput {
+export interface EtcdctlCaseOutput {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number | 'interrupted'
@@ -39,12 +39,12 @@ const ENDPOINTS_FLAG = '--endpoints='
 const SEED = 1
 
 /** A simulated cluster that runs the cases of a captured session in order. */
-export class EtcdctlSession {
-  private readonly jobs: EtcdctlJobs
+export class EtcdctlTranscriptRunner {
+  private readonly jobs: EtcdctlJobRunner
   private jobId = 0
 
   private constructor(private readonly sim: Simulation) {
-    this.jobs = new EtcdctlJobs(sim, (input) => {
+    this.jobs = new EtcdctlJobRunner(sim, (input) => {
       const error = inputErrorMessage(sim, input)
       if (error === null) sim.apply(input)
       return error
@@ -52,10 +52,10 @@ export class EtcdctlSession {
   }
 
   /** Starts the cluster that a case describes, with its members, ports and token. */
-  static start(first: EtcdctlCase): Result<EtcdctlSession> {
-    const config = caseClusterConfig(first)
+  static start(first: EtcdctlTestCase): Result<EtcdctlTranscriptRunner> {
+    const config = clusterConfigForEtcdctlCase(first)
     if (!config.ok) return config
-    const session = new EtcdctlSession(Simulation.create(SEED, config.value))
+    const session = new EtcdctlTranscriptRunner(Simulation.create(SEED, config.value))
     session.advanceTo(0)
     return ok(session)
   }
@@ -64,7 +64,7 @@ export class EtcdctlSession {
    * Applies what happened to the cluster since the previous case. Returns an error message if a step is not understood,
    * or else null.
    */
-  before(one: EtcdctlCase): string | null {
+  before(one: EtcdctlTestCase): string | null {
     for (const step of one.before) {
       const error = this.applyStep(step)
       if (error !== null) return error
@@ -72,7 +72,7 @@ export class EtcdctlSession {
     return one.leader === null ? null : this.makeLeader(one.leader)
   }
 
-  run(one: EtcdctlCase, argv: readonly string[]): SessionOutput {
+  run(one: EtcdctlTestCase, argv: readonly string[]): EtcdctlCaseOutput {
     this.advance(BETWEEN_COMMANDS)
     const jobId = ++this.jobId
     const startedAt = this.sim.pos.at
@@ -83,7 +83,7 @@ export class EtcdctlSession {
       stdin: one.stdin,
       stdinStaysOpen: interactive,
       endpoints: ETCDCTL_DEFAULT,
-      program: withEnvironment(
+      program: withEtcdctlEnvFlags(
         new Map(Object.entries(one.env)),
         () => this.sim.config.epochMs * 1000 + this.sim.pos.at,
       ),
@@ -115,7 +115,7 @@ export class EtcdctlSession {
   private command(text: string, endpoints: readonly string[]): void {
     const tokens = tokenizeLabLine(text)
     const argv = tokens.ok
-      ? tokens.value.map((token) => (token.kind === 'word' ? literalText(token.word) : null))
+      ? tokens.value.map((token) => (token.kind === 'word' ? labWordToLiteral(token.word) : null))
       : []
     const jobId = ++this.jobId
     const words = argv.filter((word) => word !== null)

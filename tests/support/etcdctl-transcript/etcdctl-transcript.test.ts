@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { normalizeCaseOutput } from './normalize-output.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
-import { devtool } from '../devtool.ts'
-import { readSession } from './read-session.ts'
+import { normalizeEtcdctlOutput } from './normalize-output.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
+import { runDevtoolCli } from '../devtool.ts'
+import { readEtcdctlTranscript } from './read-session.ts'
 
 const sessionOf = (name: string): string =>
   fileURLToPath(new URL(`../../fixtures/etcdctl/${name}.txt`, import.meta.url))
@@ -12,7 +12,7 @@ const SESSION = sessionOf('3.4')
 async function run(...argv: string[]) {
   let [out, err] = ['', '']
   const io = { out: (text: string) => void (out += text), err: (text: string) => void (err += text) }
-  return { exit: await devtool(['etcdctl-transcript', ...argv], io), out, err }
+  return { exit: await runDevtoolCli(['etcdctl-transcript', ...argv], io), out, err }
 }
 
 test.each([
@@ -51,17 +51,17 @@ test('a missing or invalid session path is a usage error', async () => {
 })
 
 /** Returns whether a case's recorded output differs from a modified copy after normalization. */
-function differs(name: string, change: (one: EtcdctlCase) => Partial<EtcdctlCase>): boolean {
-  const cases = readSession(SESSION)
+function differs(name: string, change: (one: EtcdctlTestCase) => Partial<EtcdctlTestCase>): boolean {
+  const cases = readEtcdctlTranscript(SESSION)
   if (!cases.ok) throw new Error(cases.error)
   const one = cases.value.find((other) => other.case === name)
   if (one === undefined) throw new Error(name)
-  const [want, got] = [one, { ...one, ...change(one) }].map((run) => normalizeCaseOutput(one, run, {}))
+  const [want, got] = [one, { ...one, ...change(one) }].map((run) => normalizeEtcdctlOutput(one, run, {}))
   return JSON.stringify(want) !== JSON.stringify(got)
 }
 
 test('the comparison detects a changed word, whitespace, number or exit code', () => {
-  const swap = (a: string, b: string) => (one: EtcdctlCase) => ({ stdout: one.stdout.replace(a, b) })
+  const swap = (a: string, b: string) => (one: EtcdctlTestCase) => ({ stdout: one.stdout.replace(a, b) })
   expect(differs('021-get-json', swap('"count":1', '"count":2'))).toBe(true)
   expect(differs('021-get-json', swap('"count"', ' "count"'))).toBe(true)
   expect(differs('021-get-json', swap('403640855964645870', '403640855964645871'))).toBe(true)
@@ -71,10 +71,12 @@ test('the comparison detects a changed word, whitespace, number or exit code', (
 })
 
 test('the comparison ignores values that vary between runs', () => {
-  const swap = (a: string | RegExp, b: string) => (one: EtcdctlCase) => ({ stdout: one.stdout.replace(a, b) })
+  const swap = (a: string | RegExp, b: string) => (one: EtcdctlTestCase) => ({
+    stdout: one.stdout.replace(a, b),
+  })
   expect(differs('021-get-json', swap('"raft_term":2', '"raft_term":9'))).toBe(false)
   expect(differs('102-lease-timetolive', swap('remaining(59s)', 'remaining(58s)'))).toBe(false)
   expect(differs('132-endpoint-hashkv', swap(/3678473140/g, '1'))).toBe(false)
-  const addLogNoise = (one: EtcdctlCase) => ({ stderr: `{"level":"warn"}\n${one.stderr}` })
+  const addLogNoise = (one: EtcdctlTestCase) => ({ stderr: `{"level":"warn"}\n${one.stderr}` })
   expect(differs('086-compact-older', addLogNoise)).toBe(false)
 })

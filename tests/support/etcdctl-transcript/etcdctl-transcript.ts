@@ -1,31 +1,31 @@
 import type { ParsedArgs } from '../../../src/node/cli/args.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
 import {
   extractCreatedIds,
-  normalizeCaseOutput,
-  argvWithOwnIds,
-  type SessionIds,
-  type NormalizedOutput,
+  normalizeEtcdctlOutput,
+  argvWithSimulatedIds,
+  type EtcdctlTranscriptIds,
+  type NormalizedEtcdctlOutput,
 } from './normalize-output.ts'
-import { EtcdctlSession, type SessionOutput } from './etcdctl-session.ts'
-import { readSession } from './read-session.ts'
+import { EtcdctlTranscriptRunner, type EtcdctlCaseOutput } from './etcdctl-session.ts'
+import { readEtcdctlTranscript } from './read-session.ts'
 import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
 
-interface CaseResult extends SessionOutput {
+interface CaseResult extends EtcdctlCaseOutput {
   readonly case: string
   /** The IDs created so far, in hex. */
-  readonly ids: SessionIds
+  readonly ids: EtcdctlTranscriptIds
 }
 
 /**
  * `etcdctl-transcript SESSION [--json]`: replays a captured session on a simulated cluster with the same names, ports
  * and token, and compares the output. Returns exit code 0 if all cases pass, 1 if any fails, and 2 for bad usage.
  */
-export function etcdctlTranscript(args: ParsedArgs, io: CommandIo): number {
+export function etcdctlTranscriptCommand(args: ParsedArgs, io: CommandIo): number {
   const [session, more] = args.positional
   if (session === undefined || more !== undefined)
     return usageError(io, 'etcdctl-transcript takes one session')
-  const cases = readSession(session)
+  const cases = readEtcdctlTranscript(session)
   if (!cases.ok) return usageError(io, cases.error)
   const json = args.flags.has('json')
   const run = runSession(cases.value, json ? () => undefined : io.out)
@@ -46,15 +46,15 @@ interface SessionRun {
  * Runs all cases and compares their output. A volatile case is run, because later ones depend on it, but counts as
  * skipped.
  */
-function runSession(cases: readonly EtcdctlCase[], print: (text: string) => void): SessionRun | string {
-  let session: EtcdctlSession | null = null
+function runSession(cases: readonly EtcdctlTestCase[], print: (text: string) => void): SessionRun | string {
+  let session: EtcdctlTranscriptRunner | null = null
   let cluster = ''
-  let [ownIds, recordedIds]: [SessionIds, SessionIds] = [{}, {}]
+  let [ownIds, recordedIds]: [EtcdctlTranscriptIds, EtcdctlTranscriptIds] = [{}, {}]
   let [passed, failed, skipped] = [0, 0, 0]
   const ran: CaseResult[] = []
   for (const one of cases) {
     if (session === null || one.cluster !== cluster) {
-      const started = EtcdctlSession.start(one)
+      const started = EtcdctlTranscriptRunner.start(one)
       if (!started.ok) return started.error
       session = started.value
       cluster = one.cluster
@@ -64,7 +64,7 @@ function runSession(cases: readonly EtcdctlCase[], print: (text: string) => void
       skipped++
       continue
     }
-    const output = session.run(one, argvWithOwnIds(one, ownIds))
+    const output = session.run(one, argvWithSimulatedIds(one, ownIds))
     ownIds = { ...ownIds, ...extractCreatedIds(one, output.stdout) }
     recordedIds = { ...recordedIds, ...one.binds }
     ran.push({ case: one.case, ...output, ids: ownIds })
@@ -72,8 +72,8 @@ function runSession(cases: readonly EtcdctlCase[], print: (text: string) => void
       skipped++
       continue
     }
-    const got = normalizeCaseOutput(one, output, ownIds)
-    const want = normalizeCaseOutput(one, one, recordedIds)
+    const got = normalizeEtcdctlOutput(one, output, ownIds)
+    const want = normalizeEtcdctlOutput(one, one, recordedIds)
     const differences = setupError === null ? compare(want, got) : `${setupError}\n`
     if (differences === '') passed++
     else {
@@ -85,7 +85,7 @@ function runSession(cases: readonly EtcdctlCase[], print: (text: string) => void
 }
 
 /** Describes the differences between two outputs, or returns '' if there are none. */
-function compare(want: NormalizedOutput, got: NormalizedOutput): string {
+function compare(want: NormalizedEtcdctlOutput, got: NormalizedEtcdctlOutput): string {
   return (['exit', 'stdout', 'stderr'] as const)
     .filter((part) => want[part] !== got[part])
     .map((part) => `${part} should be\n${indent(want[part])}and is\n${indent(got[part])}`)

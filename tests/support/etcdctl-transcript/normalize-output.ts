@@ -1,12 +1,12 @@
-import type { EtcdctlCase } from './etcdctl-case.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
 /** The IDs created during a session, in hex, keyed by the names that its cases bind. */
-export type SessionIds = Readonly<Record<string, string>>
+export type EtcdctlTranscriptIds = Readonly<Record<string, string>>
 
 /**
  * The part of a command's output that is comparable between two runs of a session, as defined in the fixtures' README.
  */
-export interface NormalizedOutput {
+export interface NormalizedEtcdctlOutput {
   readonly exit: string
   readonly stdout: string
   readonly stderr: string
@@ -16,11 +16,11 @@ export interface NormalizedOutput {
 const LOG_LINE = /^(?:\{"level"|WARNING: |stty: |\d{4}-\d\d-\d\dT\S+\t(?:info|warn)\t)/
 
 /** Masks the volatile parts of a command's output. Each run is normalized with its own IDs. */
-export function normalizeCaseOutput(
-  one: EtcdctlCase,
+export function normalizeEtcdctlOutput(
+  one: EtcdctlTestCase,
   output: { readonly stdout: string; readonly stderr: string; readonly exit: number | 'interrupted' },
-  ids: SessionIds,
-): NormalizedOutput {
+  ids: EtcdctlTranscriptIds,
+): NormalizedEtcdctlOutput {
   const stderr = output.stderr
     .split('\n')
     .filter((line) => !LOG_LINE.test(line))
@@ -36,7 +36,7 @@ export function normalizeCaseOutput(
 }
 
 /** Extracts the IDs that a command has just created, and assigns them to the case's names in order. */
-export function extractCreatedIds(one: EtcdctlCase, stdout: string): SessionIds {
+export function extractCreatedIds(one: EtcdctlTestCase, stdout: string): EtcdctlTranscriptIds {
   const { argv, binds } = one
   const found = argv.includes('grant')
     ? [...hexes(stdout, /^lease ([0-9a-f]+) granted/gm), ...decimals(stdout, /"ID"\s?:\s?(\d+)/g)]
@@ -45,7 +45,10 @@ export function extractCreatedIds(one: EtcdctlCase, stdout: string): SessionIds 
 }
 
 /** Returns a case's command line with the recorded IDs replaced by those of this run. */
-export function argvWithOwnIds({ argv, uses }: EtcdctlCase, ids: SessionIds): readonly string[] {
+export function argvWithSimulatedIds(
+  { argv, uses }: EtcdctlTestCase,
+  ids: EtcdctlTranscriptIds,
+): readonly string[] {
   return argv.map((word) =>
     Object.entries(uses).reduce((text, [name, old]) => text.replaceAll(old, ids[name] ?? old), word),
   )
@@ -59,7 +62,7 @@ function decimals(text: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].map(([, decimal = '0']) => BigInt(decimal).toString(16))
 }
 
-function nameIds(text: string, ids: SessionIds): string {
+function nameIds(text: string, ids: EtcdctlTranscriptIds): string {
   let out = text
   for (const [name, hex] of Object.entries(ids).sort(([, a], [, b]) => b.length - a.length)) {
     if (hex === '') continue
@@ -137,7 +140,7 @@ const VOLATILE_FIELDS = [
   'TTL',
 ]
 
-function normalizeText(one: EtcdctlCase, text: string): string {
+function normalizeText(one: EtcdctlTestCase, text: string): string {
   const { argv } = one
   const has = (...words: string[]): boolean => words.every((word) => argv.includes(word))
   const endpoints = argv.find((word) => word.startsWith('--endpoints=')) ?? ''
@@ -158,7 +161,7 @@ function normalizeText(one: EtcdctlCase, text: string): string {
   return lines.join('\n')
 }
 
-function normalizeLine({ argv }: EtcdctlCase, source: string, hasManyEndpoints: boolean): string {
+function normalizeLine({ argv }: EtcdctlTestCase, source: string, hasManyEndpoints: boolean): string {
   const json = /^[{[]/.test(source) ? normalizeJson(source, hasManyEndpoints) : null
   if (json !== null) return json
   const field = /^"(\w+)" : /.exec(source)?.[1]

@@ -1,23 +1,23 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
-import { parseSession } from './session-file.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
+import { parseEtcdctlTranscript } from './session-file.ts'
 
 /** Reads a session's cases from a session file, or from a folder with one JSON file per case, in name order. */
-export function readSession(path: string): Result<readonly EtcdctlCase[]> {
+export function readEtcdctlTranscript(path: string): Result<readonly EtcdctlTestCase[]> {
   const found = statSync(path, { throwIfNoEntry: false })
   if (found === undefined) return err(`there is no ${path}`)
   if (found.isDirectory()) return readCaseFolder(path)
-  const session = parseSession(readFileSync(path, 'utf8'))
+  const session = parseEtcdctlTranscript(readFileSync(path, 'utf8'))
   return session.ok ? session : err(`${path}: ${session.error}`)
 }
 
-function readCaseFolder(dir: string): Result<readonly EtcdctlCase[]> {
+function readCaseFolder(dir: string): Result<readonly EtcdctlTestCase[]> {
   const names = readdirSync(dir)
     .filter((name) => name.endsWith('.json'))
     .sort()
-  const cases: EtcdctlCase[] = []
+  const cases: EtcdctlTestCase[] = []
   for (const name of names) {
     const one = parseCase(readFileSync(join(dir, name), 'utf8'))
     if (!one.ok) return err(`${join(dir, name)}: ${one.error}`)
@@ -26,7 +26,7 @@ function readCaseFolder(dir: string): Result<readonly EtcdctlCase[]> {
   return cases.length === 0 ? err(`no *.json in ${dir}`) : ok(cases)
 }
 
-function parseCase(text: string): Result<EtcdctlCase> {
+function parseCase(text: string): Result<EtcdctlTestCase> {
   let json: unknown
   try {
     json = JSON.parse(text)

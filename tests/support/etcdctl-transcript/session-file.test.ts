@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
-import { readSession } from './read-session.ts'
-import { parseSession, formatSession } from './session-file.ts'
+import { readEtcdctlTranscript } from './read-session.ts'
+import { parseEtcdctlTranscript, formatEtcdctlTranscript } from './session-file.ts'
 
 test.each([
   ['an unterminated last line', 'one\ntwo'],
@@ -24,7 +24,7 @@ test.each([
       stderr: text,
     },
   ]
-  expect(casesOf(formatSession(cases))).toEqual(cases)
+  expect(casesOf(formatEtcdctlTranscript(cases))).toEqual(cases)
 })
 
 test('an ID bound by one case is tracked in later cases', () => {
@@ -35,12 +35,15 @@ test('an ID bound by one case is tracked in later cases', () => {
 })
 
 test('a parse error names the line', () => {
-  expect(parseSession('== a\n$ etcdctl get a\nexit well\n')).toEqual({
+  expect(parseEtcdctlTranscript('== a\n$ etcdctl get a\nexit well\n')).toEqual({
     ok: false,
     error: 'line 3: exit takes a number, or interrupted',
   })
-  expect(parseSession('== a\n$ etcdctl get a\n+ 1\n')).toEqual({ ok: false, error: 'line 3: what is "+"?' })
-  expect(parseSession('== a\n')).toEqual({ ok: false, error: 'a has no command line' })
+  expect(parseEtcdctlTranscript('== a\n$ etcdctl get a\n+ 1\n')).toEqual({
+    ok: false,
+    error: 'line 3: what is "+"?',
+  })
+  expect(parseEtcdctlTranscript('== a\n')).toEqual({ ok: false, error: 'a has no command line' })
 })
 
 test('a folder with one JSON file per case is read as a session', () => {
@@ -54,15 +57,15 @@ test('a folder with one JSON file per case is read as a session', () => {
     stdout: '1\n',
   }
   writeFileSync(join(dir, '01.json'), JSON.stringify(record))
-  expect(readSession(dir)).toEqual({
+  expect(readEtcdctlTranscript(dir)).toEqual({
     ok: true,
     value: casesOf('cluster single member s1\n== 01\n$ etcdctl get a\n> 1\n'),
   })
   rmSync(dir, { recursive: true })
 })
 
-function casesOf(text: string): Extract<ReturnType<typeof parseSession>, { ok: true }>['value'] {
-  const read = parseSession(text)
+function casesOf(text: string): Extract<ReturnType<typeof parseEtcdctlTranscript>, { ok: true }>['value'] {
+  const read = parseEtcdctlTranscript(text)
   if (!read.ok) throw new Error(read.error)
   return read.value
 }

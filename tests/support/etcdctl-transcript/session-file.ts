@@ -1,7 +1,7 @@
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import { shellQuote } from '../../../src/base/shell-quote.ts'
-import { literalText, tokenizeLabLine } from '../../../src/model/script/lab-words.ts'
-import type { EtcdctlCase } from './etcdctl-case.ts'
+import { labWordToLiteral, tokenizeLabLine } from '../../../src/model/script/lab-words.ts'
+import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
 /** The text format of a captured session, as documented in `tests/fixtures/etcdctl/README.md`. */
 
@@ -9,7 +9,7 @@ import type { EtcdctlCase } from './etcdctl-case.ts'
  * Applies one line to its case, and returns the updated case or an error message. The line's first word selects the
  * parser.
  */
-type LineParser = (one: EtcdctlCase, arg: string) => EtcdctlCase | string
+type LineParser = (one: EtcdctlTestCase, arg: string) => EtcdctlTestCase | string
 const LINE_PARSERS: Readonly<Record<string, LineParser>> = {
   $: withCommand,
   '<': (one, arg) => ({ ...one, stdin: one.stdin + arg }),
@@ -31,7 +31,7 @@ const LINE_PARSERS: Readonly<Record<string, LineParser>> = {
   'not-compared': (one, arg) => ({ ...one, notCompared: arg }),
 }
 
-const EMPTY_CASE: Omit<EtcdctlCase, 'case' | 'cluster'> = {
+const EMPTY_CASE: Omit<EtcdctlTestCase, 'case' | 'cluster'> = {
   argv: [],
   env: {},
   stdin: '',
@@ -48,10 +48,10 @@ const EMPTY_CASE: Omit<EtcdctlCase, 'case' | 'cluster'> = {
 }
 
 /** Parses a session file into its cases, in order. Fails on the first invalid line. */
-export function parseSession(text: string): Result<readonly EtcdctlCase[]> {
-  const cases: EtcdctlCase[] = []
+export function parseEtcdctlTranscript(text: string): Result<readonly EtcdctlTestCase[]> {
+  const cases: EtcdctlTestCase[] = []
   let cluster = ''
-  let bound: EtcdctlCase['binds'] = {}
+  let bound: EtcdctlTestCase['binds'] = {}
   for (const [i, line] of text.split('\n').entries()) {
     if (line.trim() === '' || line.startsWith('#')) continue
     const [word, arg] = splitKeyword(line)
@@ -88,10 +88,10 @@ function splitKeyword(line: string): readonly [string, string] {
 }
 
 /** Parses a shell-quoted command line such as `ETCDCTL_HEX=true etcdctl get a` into the case's `env` and `argv`. */
-function withCommand(one: EtcdctlCase, line: string): EtcdctlCase | string {
+function withCommand(one: EtcdctlTestCase, line: string): EtcdctlTestCase | string {
   const tokens = tokenizeLabLine(line)
   if (!tokens.ok) return tokens.error
-  const words = tokens.value.map((token) => (token.kind === 'word' ? literalText(token.word) : null))
+  const words = tokens.value.map((token) => (token.kind === 'word' ? labWordToLiteral(token.word) : null))
   if (words.includes(null)) return 'a command is plain words: quote | & and $'
   const argv = words.filter((word) => word !== null)
   const tool = argv.findIndex((word) => !/^[A-Z_]+=/.test(word))
@@ -102,8 +102,8 @@ function withCommand(one: EtcdctlCase, line: string): EtcdctlCase | string {
   return { ...one, env: Object.fromEntries(env), argv: argv.slice(Math.max(0, tool)) }
 }
 
-/** Formats cases as a session file that `parseSession` can read. */
-export function formatSession(cases: readonly EtcdctlCase[]): string {
+/** Formats cases as a session file that `parseEtcdctlTranscript` can read. */
+export function formatEtcdctlTranscript(cases: readonly EtcdctlTestCase[]): string {
   let cluster = ''
   return cases
     .map((one) => {
@@ -114,7 +114,7 @@ export function formatSession(cases: readonly EtcdctlCase[]): string {
     .join('\n')
 }
 
-function linesOf(one: EtcdctlCase): readonly string[] {
+function linesOf(one: EtcdctlTestCase): readonly string[] {
   const env = Object.entries(one.env).map(([name, value]) => `${name}=${shellQuote(value)}`)
   const repeated = (word: string, arg: readonly string[]): readonly string[] =>
     arg.map((text) => `${word} ${text}`)

@@ -3,20 +3,20 @@ import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import type { Snapshot } from '../../../src/model/pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../../src/etcd/raft/storage.ts'
 import {
-  parseAll,
-  findArgument,
+  parseAllOrFirstError,
+  findDirectiveArgument,
   positionalArgs,
   parseBoolArgument,
   parseIdArgument,
   parseUint,
 } from './arguments.ts'
 import {
-  DEFAULT_NODE_OPTIONS,
+  DEFAULT_RAFT_TEST_NODE_OPTIONS,
   type RaftErrorText,
   type InteractionEnv,
-  type NodeOptions,
+  type RaftTestNodeOptions,
 } from './interaction-env.ts'
-import type { Directive } from './transcript-file.ts'
+import type { DataDrivenDirective } from './transcript-file.ts'
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
@@ -37,7 +37,10 @@ const BOOTSTRAP = ['voters', 'learners', 'index', 'content']
  * Handles `add-nodes 3 voters=(1,2,3) index=2 …`, which adds identical nodes. With an index they start from a snapshot
  * at term 1, and without one they have an empty configuration.
  */
-export function addNodes(env: InteractionEnv, directive: Directive): Result<RaftErrorText> {
+export function handleAddNodesDirective(
+  env: InteractionEnv,
+  directive: DataDrivenDirective,
+): Result<RaftErrorText> {
   const count = parseUint(positionalArgs(directive)[0] ?? '')
   if (!count.ok) return count
   const snapshot = parseBootstrapSnapshot(directive)
@@ -46,14 +49,20 @@ export function addNodes(env: InteractionEnv, directive: Directive): Result<Raft
   return options.ok ? ok(env.addNodes(count.value, options.value, snapshot.value)) : options
 }
 
-function parseBootstrapSnapshot(directive: Directive): Result<Snapshot | null> {
-  const voters = parseAll(findArgument(directive, 'voters')?.values ?? [], parseIdArgument)
-  const learners = parseAll(findArgument(directive, 'learners')?.values ?? [], parseIdArgument)
-  const index = parseUint(findArgument(directive, 'index')?.values[0] ?? '0')
+function parseBootstrapSnapshot(directive: DataDrivenDirective): Result<Snapshot | null> {
+  const voters = parseAllOrFirstError(
+    findDirectiveArgument(directive, 'voters')?.values ?? [],
+    parseIdArgument,
+  )
+  const learners = parseAllOrFirstError(
+    findDirectiveArgument(directive, 'learners')?.values ?? [],
+    parseIdArgument,
+  )
+  const index = parseUint(findDirectiveArgument(directive, 'index')?.values[0] ?? '0')
   if (!voters.ok) return voters
   if (!learners.ok) return learners
   if (!index.ok) return index
-  const content = findArgument(directive, 'content')?.values[0]
+  const content = findDirectiveArgument(directive, 'content')?.values[0]
   if (voters.value.length + learners.value.length + index.value === 0 && content === undefined)
     return ok(null)
   const confState = { ...EMPTY_CONF_STATE, voters: voters.value, learners: learners.value }
@@ -61,8 +70,14 @@ function parseBootstrapSnapshot(directive: Directive): Result<Snapshot | null> {
   return ok({ data, metadata: { confState, index: index.value, term: 1 } })
 }
 
-function parseNodeOptions(directive: Directive, snapshot: Snapshot | null): Result<NodeOptions> {
-  const options: Writable<NodeOptions> = { ...DEFAULT_NODE_OPTIONS, applied: snapshot?.metadata.index ?? 0 }
+function parseNodeOptions(
+  directive: DataDrivenDirective,
+  snapshot: Snapshot | null,
+): Result<RaftTestNodeOptions> {
+  const options: Writable<RaftTestNodeOptions> = {
+    ...DEFAULT_RAFT_TEST_NODE_OPTIONS,
+    applied: snapshot?.metadata.index ?? 0,
+  }
   for (const { key, values } of directive.args.filter((arg) => arg.values.length > 0)) {
     const text = values[0] as string
     if (key === 'read-only') {

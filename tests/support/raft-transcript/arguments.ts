@@ -1,6 +1,6 @@
 import { id64, type Id64 } from '../../../src/base/id64.ts'
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import type { DirectiveArgument, Directive } from './transcript-file.ts'
+import type { DirectiveArgument, DataDrivenDirective } from './transcript-file.ts'
 
 /** Parses a non-negative decimal integer below 2^53. */
 export function parseUint(text: string): Result<number> {
@@ -21,7 +21,7 @@ export function parseBoolArgument(text: string): Result<boolean> {
 }
 
 /** Parses every text with `parse`, and returns the values or the first error. */
-export function parseAll<T>(
+export function parseAllOrFirstError<T>(
   texts: readonly string[],
   parse: (text: string) => Result<T>,
 ): Result<readonly T[]> {
@@ -34,17 +34,20 @@ export function parseAll<T>(
   return ok(values)
 }
 
-export function findArgument(directive: Directive, key: string): DirectiveArgument | undefined {
+export function findDirectiveArgument(
+  directive: DataDrivenDirective,
+  key: string,
+): DirectiveArgument | undefined {
   return directive.args.find((arg) => arg.key === key && arg.values.length > 0)
 }
 
 /** Returns the value of `key=value`, or an error unless there is exactly one. */
-export function singleArgument(directive: Directive, key: string): Result<string> {
-  const values = findArgument(directive, key)?.values ?? []
+export function singleDirectiveValue(directive: DataDrivenDirective, key: string): Result<string> {
+  const values = findDirectiveArgument(directive, key)?.values ?? []
   return values.length === 1 ? ok(values[0] as string) : err(`${directive.name} needs one ${key}=`)
 }
 
 /** Returns the arguments of a directive that have no value. */
-export function positionalArgs(directive: Directive): readonly string[] {
+export function positionalArgs(directive: DataDrivenDirective): readonly string[] {
   return directive.args.filter((arg) => arg.values.length === 0).map((arg) => arg.key)
 }

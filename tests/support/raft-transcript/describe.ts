@@ -1,4 +1,4 @@
-import type { Role } from '../../../src/model/pb/raft-state.ts'
+import type { RaftRole } from '../../../src/model/pb/raft-state.ts'
 import { idToDecimal, idToHex, ID_NONE, type Id64 } from '../../../src/base/id64.ts'
 import type { ConfState, Entry, HardState, Message, Snapshot } from '../../../src/model/pb/raftpb.ts'
 import { asV2, confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
@@ -9,7 +9,7 @@ import { goQuoteBytes } from '../../../src/base/go-quote.ts'
 
 /** Formats Raft values exactly as the raft library's own `Describe…` functions do. */
 
-export const STATE_NAMES: Readonly<Record<Role, string>> = {
+export const RAFT_STATE_NAMES: Readonly<Record<RaftRole, string>> = {
   follower: 'StateFollower',
   candidate: 'StateCandidate',
   leader: 'StateLeader',
@@ -19,7 +19,7 @@ export const STATE_NAMES: Readonly<Record<Role, string>> = {
 export function describeReady(rd: Ready): string {
   let text = ''
   if (rd.softState !== null) {
-    text += `Lead:${idToDecimal(rd.softState.lead)} State:${STATE_NAMES[rd.softState.role]}\n`
+    text += `Lead:${idToDecimal(rd.softState.lead)} State:${RAFT_STATE_NAMES[rd.softState.role]}\n`
   }
   if (rd.hardState !== null) text += `HardState ${describeHardState(rd.hardState)}\n`
   if (rd.readStates.length > 0) {

@@ -4,25 +4,30 @@ import { ok, err, type Result } from '../../../src/base/result.ts'
 import {
   type ConfChange,
   type ConfChangeV2,
-  createMessage,
+  createRaftMessage,
   MESSAGE_TYPES,
 } from '../../../src/model/pb/raftpb.ts'
-import { formatProgress } from '../../../src/etcd/raft/tracker/progress.ts'
+import { formatRaftProgress } from '../../../src/etcd/raft/tracker/progress.ts'
 import {
-  parseAll,
-  findArgument,
+  parseAllOrFirstError,
+  findDirectiveArgument,
   positionalArgs,
   parseBoolArgument,
   parseIdArgument,
-  singleArgument,
+  singleDirectiveValue,
   parseUint,
 } from './arguments.ts'
-import { addNodes } from './add-nodes.ts'
+import { handleAddNodesDirective } from './add-nodes.ts'
 import { parseConfChangeWords } from './conf-change-words.ts'
-import { describeEntries, STATE_NAMES } from './describe.ts'
-import { type RaftErrorText, stepErrorText, type InteractionEnv, type Recipient } from './interaction-env.ts'
+import { describeEntries, RAFT_STATE_NAMES } from './describe.ts'
+import {
+  type RaftErrorText,
+  raftStepErrorText,
+  type InteractionEnv,
+  type RaftMessageRecipient,
+} from './interaction-env.ts'
 import { goQuoteBytes } from '../../../src/base/go-quote.ts'
-import type { Directive } from './transcript-file.ts'
+import type { DataDrivenDirective } from './transcript-file.ts'
 import { LOG_LEVEL_NAMES } from './transcript-output.ts'
 
 /**
@@ -30,14 +35,14 @@ import { LOG_LEVEL_NAMES } from './transcript-output.ts'
  * aborts the script.
  */
 type Outcome = Result<RaftErrorText>
-type Handler = (env: InteractionEnv, directive: Directive) => Outcome
+type Handler = (env: InteractionEnv, directive: DataDrivenDirective) => Outcome
 type Node = InteractionEnv['nodes'][number]
 
 const DONE: Outcome = ok(null)
 
 const HANDLERS: Readonly<Record<string, Handler>> = {
   _breakpoint: () => DONE,
-  'add-nodes': addNodes,
+  'add-nodes': handleAddNodesDirective,
   campaign: onNode((env, node) => env.on(node, (raw) => raw.campaign())),
   compact,
   'deliver-msgs': deliverMsgs,
@@ -65,7 +70,7 @@ export function isInteractionDirective(name: string): boolean {
 }
 
 /** Runs an interaction directive and returns its output, or `ok` if it printed nothing. */
-export function runInteractionDirective(env: InteractionEnv, directive: Directive): Result<string> {
+export function runInteractionDirective(env: InteractionEnv, directive: DataDrivenDirective): Result<string> {
   const handler = HANDLERS[directive.name] as Handler
   env.begin()
   const outcome = handler(env, directive)
@@ -94,8 +99,8 @@ function onNode(act: (env: InteractionEnv, node: Node) => unknown): Handler {
   }
 }
 
-function nodesOf(env: InteractionEnv, directive: Directive): Result<readonly Node[]> {
-  return parseAll(positionalArgs(directive), (word) => nodeAt(env, word))
+function nodesOf(env: InteractionEnv, directive: DataDrivenDirective): Result<readonly Node[]> {
+  return parseAllOrFirstError(positionalArgs(directive), (word) => nodeAt(env, word))
 }
 
 /** Builds a handler that acts on each named node. With several nodes, each one's output gets a heading. */
@@ -119,7 +124,7 @@ function setLevel(env: InteractionEnv, name: string): Outcome {
   return DONE
 }
 
-function compact(env: InteractionEnv, directive: Directive): Outcome {
+function compact(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const [nodeText = '', indexText = ''] = positionalArgs(directive)
   const node = nodeAt(env, nodeText)
   if (!node.ok) return node
@@ -134,15 +139,15 @@ function compact(env: InteractionEnv, directive: Directive): Outcome {
   return DONE
 }
 
-function deliverMsgs(env: InteractionEnv, directive: Directive): Outcome {
-  const typeText = findArgument(directive, 'type')?.values[0]
+function deliverMsgs(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
+  const typeText = findDirectiveArgument(directive, 'type')?.values[0]
   const type = MESSAGE_TYPES.find((known) => known === typeText) ?? null
   if (typeText !== undefined && type === null) return err(`unknown message type "${typeText}"`)
-  const recipients: Recipient[] = []
+  const recipients: RaftMessageRecipient[] = []
   for (const { key, values } of directive.args) {
     if (key === 'type') continue
     if (values.length > 0 && key !== 'drop') return err(`unknown argument "${key}"`)
-    const ids = parseAll(values.length === 0 ? [key] : values, parseIdArgument)
+    const ids = parseAllOrFirstError(values.length === 0 ? [key] : values, parseIdArgument)
     if (!ids.ok) return ids
     for (const id of ids.value) {
       const drop = values.length > 0
@@ -156,12 +161,12 @@ function deliverMsgs(env: InteractionEnv, directive: Directive): Outcome {
   return DONE
 }
 
-function propose(env: InteractionEnv, directive: Directive): Outcome {
+function propose(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const [nodeText = '', data] = positionalArgs(directive)
   const node = nodeAt(env, nodeText)
   if (!node.ok) return node
   if (data === undefined || directive.args.length !== 2) return err('expected exactly one key with no vals')
-  return ok(stepErrorText(env.on(node.value, (raw) => raw.propose(encodeUtf8(data)))))
+  return ok(raftStepErrorText(env.on(node.value, (raw) => raw.propose(encodeUtf8(data)))))
 }
 
 const TRANSITIONS: Readonly<Record<string, ConfChangeV2['transition']>> = {
@@ -170,17 +175,17 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeV2['transition']>> = {
   explicit: 'ConfChangeTransitionJointExplicit',
 }
 
-function proposeConfChange(env: InteractionEnv, directive: Directive): Outcome {
+function proposeConfChange(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const node = nodeAt(env, positionalArgs(directive)[0] ?? '')
   if (!node.ok) return node
   const unknown = directive.args.find(
     ({ key, values }) => values.length > 0 && key !== 'v1' && key !== 'transition',
   )
   if (unknown !== undefined) return ok(`unknown command ${unknown.key}`)
-  const v1Text = findArgument(directive, 'v1')?.values[0] ?? 'false'
+  const v1Text = findDirectiveArgument(directive, 'v1')?.values[0] ?? 'false'
   const v1 = parseBoolArgument(v1Text)
   if (!v1.ok) return ok(`strconv.ParseBool: parsing ${goQuoteBytes(encodeUtf8(v1Text))}: invalid syntax`)
-  const transitionText = findArgument(directive, 'transition')?.values[0] ?? 'auto'
+  const transitionText = findDirectiveArgument(directive, 'transition')?.values[0] ?? 'auto'
   const transition = TRANSITIONS[transitionText]
   if (transition === undefined) return ok(`unknown transition ${transitionText}`)
   const changes = parseConfChangeWords(directive.input)
@@ -195,7 +200,7 @@ function proposeConfChange(env: InteractionEnv, directive: Directive): Outcome {
     change = { id: id64(0), type: only.type, nodeId: only.nodeId, context: null }
   }
   const proposed = change
-  return ok(stepErrorText(env.on(node.value, (raw) => raw.proposeConfChange(proposed))))
+  return ok(raftStepErrorText(env.on(node.value, (raw) => raw.proposeConfChange(proposed))))
 }
 
 function raftLog(env: InteractionEnv, node: Node): void {
@@ -215,13 +220,13 @@ function raftState(env: InteractionEnv): Outcome {
     const { id, role, term, lead, voters, votersOutgoing } = raw.status()
     const votes = voters.includes(id) || votersOutgoing.includes(id) ? 'Voter' : 'Non-Voter'
     env.output.write(
-      `${idToDecimal(id)}: ${STATE_NAMES[role]} (${votes}) Term:${term} Lead:${idToDecimal(lead)}\n`,
+      `${idToDecimal(id)}: ${RAFT_STATE_NAMES[role]} (${votes}) Term:${term} Lead:${idToDecimal(lead)}\n`,
     )
   }
   return DONE
 }
 
-function sendSnapshot(env: InteractionEnv, directive: Directive): Outcome {
+function sendSnapshot(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const nodes = nodesOf(env, directive)
   if (!nodes.ok) return nodes
   const [from, to] = nodes.value
@@ -229,11 +234,13 @@ function sendSnapshot(env: InteractionEnv, directive: Directive): Outcome {
     return err('send-snapshot needs two nodes')
   }
   const { id, term } = from.raw.status()
-  env.inject(createMessage('MsgSnap', { term, from: id, to: to.raw.id, snapshot: env.latestSnapshot(from) }))
+  env.inject(
+    createRaftMessage('MsgSnap', { term, from: id, to: to.raw.id, snapshot: env.latestSnapshot(from) }),
+  )
   return DONE
 }
 
-function reportUnreachable(env: InteractionEnv, directive: Directive): Outcome {
+function reportUnreachable(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const nodes = nodesOf(env, directive)
   if (!nodes.ok) return nodes
   const [node, peer] = nodes.value
@@ -244,21 +251,21 @@ function reportUnreachable(env: InteractionEnv, directive: Directive): Outcome {
   return DONE
 }
 
-function setRandomizedElectionTimeout(env: InteractionEnv, directive: Directive): Outcome {
+function setRandomizedElectionTimeout(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const node = nodeAt(env, positionalArgs(directive)[0] ?? '')
   if (!node.ok) return node
-  const text = singleArgument(directive, 'timeout')
+  const text = singleDirectiveValue(directive, 'timeout')
   const timeout = text.ok ? parseUint(text.value) : text
   if (!timeout.ok) return timeout
   node.value.raw.setRandomizedElectionTimeout(timeout.value)
   return DONE
 }
 
-function stabilize(env: InteractionEnv, directive: Directive): Outcome {
+function stabilize(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
   const nodes = nodesOf(env, directive)
   if (!nodes.ok) return nodes
   const former = env.output.level
-  const level = findArgument(directive, 'log-level')?.values[0]
+  const level = findDirectiveArgument(directive, 'log-level')?.values[0]
   if (level !== undefined) {
     const set = setLevel(env, level)
     if (!set.ok || set.value !== null) return set
@@ -271,16 +278,16 @@ function stabilize(env: InteractionEnv, directive: Directive): Outcome {
 function status(env: InteractionEnv, node: Node): void {
   const { role, progress } = node.raw.status()
   if (role !== 'leader') return
-  for (const pr of progress) env.output.write(`${idToDecimal(pr.id)}: ${formatProgress(pr)}\n`)
+  for (const pr of progress) env.output.write(`${idToDecimal(pr.id)}: ${formatRaftProgress(pr)}\n`)
 }
 
 function tick(env: InteractionEnv, node: Node, ticks: number): void {
   for (let i = 0; i < ticks; i++) env.on(node, (raw) => raw.tick())
 }
 
-function transferLeadership(env: InteractionEnv, directive: Directive): Outcome {
-  const from = singleArgument(directive, 'from')
-  const to = singleArgument(directive, 'to')
+function transferLeadership(env: InteractionEnv, directive: DataDrivenDirective): Outcome {
+  const from = singleDirectiveValue(directive, 'from')
+  const to = singleDirectiveValue(directive, 'to')
   if (!from.ok) return from
   if (!to.ok) return to
   const node = nodeAt(env, from.value)

@@ -16,7 +16,7 @@ import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/
 import { RawNode, type StepResult } from '../../../src/etcd/raft/raw-node.ts'
 import { EMPTY_SNAPSHOT, MemoryStorage } from '../../../src/etcd/raft/storage.ts'
 import { describeMessage, describeReady } from './describe.ts'
-import { TranscriptOutput } from './transcript-output.ts'
+import { DirectiveOutputBuffer } from './transcript-output.ts'
 
 /** Step limit per directive. It is far above normal use, so exceeding it means an infinite loop. */
 const MAX_STEPS = 100_000
@@ -25,12 +25,12 @@ const MAX_STEPS = 100_000
 export class StepLimitError extends Error {}
 
 /** The parts of a node's config that a script can set. */
-export type NodeOptions = Omit<
+export type RaftTestNodeOptions = Omit<
   RaftConfig,
   'id' | 'storage' | 'rng' | 'release' | 'debugLines' | 'reportsPanics' | 'rulesOff'
 >
 
-export const DEFAULT_NODE_OPTIONS: NodeOptions = {
+export const DEFAULT_RAFT_TEST_NODE_OPTIONS: RaftTestNodeOptions = {
   electionTick: 3,
   heartbeatTick: 1,
   applied: 0,
@@ -50,14 +50,14 @@ export const DEFAULT_NODE_OPTIONS: NodeOptions = {
 
 interface TranscriptNode {
   readonly raw: RawNode
-  readonly options: NodeOptions
+  readonly options: RaftTestNodeOptions
   /** The state machine's snapshot after each applied entry. The state is the concatenation of all applied data. */
   readonly history: Snapshot[]
   readonly appendWork: Message[]
   readonly applyWork: Message[]
 }
 
-export interface Recipient {
+export interface RaftMessageRecipient {
   readonly id: Id64
   readonly drop: boolean
 }
@@ -71,7 +71,7 @@ const ERROR_TEXTS: Readonly<Record<Exclude<StepResult, null>, string>> = {
 /** An error message from the raft library, or null on success. */
 export type RaftErrorText = string | null
 
-export function stepErrorText(result: StepResult): RaftErrorText {
+export function raftStepErrorText(result: StepResult): RaftErrorText {
   return result === null ? null : ERROR_TEXTS[result]
 }
 
@@ -80,7 +80,7 @@ export function stepErrorText(result: StepResult): RaftErrorText {
  * message queue that only directives drain.
  */
 export class InteractionEnv {
-  readonly output = new TranscriptOutput()
+  readonly output = new DirectiveOutputBuffer()
   readonly nodes: TranscriptNode[] = []
   private messages: Message[] = []
   /**
@@ -96,7 +96,7 @@ export class InteractionEnv {
     this.steps = this.maxSteps
   }
 
-  addNodes(count: number, options: NodeOptions, bootstrap: Snapshot | null): RaftErrorText {
+  addNodes(count: number, options: RaftTestNodeOptions, bootstrap: Snapshot | null): RaftErrorText {
     for (let i = 0; i < count; i++) {
       this.countStep()
       const storage = new MemoryStorage()
@@ -178,7 +178,7 @@ export class InteractionEnv {
   }
 
   /** Delivers or drops the matching messages in order, and returns how many there were. */
-  deliver(type: MessageType | null, recipients: readonly Recipient[]): number {
+  deliver(type: MessageType | null, recipients: readonly RaftMessageRecipient[]): number {
     let delivered = 0
     for (const recipient of recipients) {
       const wanted = (m: Message): boolean => isFor(m, recipient) && (type === null || m.type === type)
@@ -262,7 +262,7 @@ export class InteractionEnv {
     if (drop) return
     const node = this.nodes[Number(idToBigint(m.to)) - 1]
     assert(node !== undefined, `there is no node ${idToBigint(m.to)} to deliver to`)
-    const error = stepErrorText(this.on(node, (raw) => raw.step(m)))
+    const error = raftStepErrorText(this.on(node, (raw) => raw.step(m)))
     if (error !== null) this.output.write(`${error}\n`)
   }
 
@@ -314,7 +314,7 @@ export class InteractionEnv {
  * Returns whether a message matches a recipient. Messages from a node to itself or from its own threads cannot be
  * dropped.
  */
-function isFor(m: Message, { id, drop }: Recipient): boolean {
+function isFor(m: Message, { id, drop }: RaftMessageRecipient): boolean {
   const local = m.from === m.to || m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD
   return m.to === id && !(drop && local)
 }

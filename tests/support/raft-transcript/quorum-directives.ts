@@ -2,20 +2,23 @@ import { idToDecimal, idToHex, type Id64 } from '../../../src/base/id64.ts'
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import { jointCommittedIndex, jointVoters, jointVoteResult } from '../../../src/etcd/raft/quorum/joint.ts'
 import type { AckedIndexer, MajorityConfig } from '../../../src/etcd/raft/quorum/majority.ts'
-import { parseAll, findArgument, parseIdArgument, parseUint } from './arguments.ts'
-import type { Directive } from './transcript-file.ts'
+import { parseAllOrFirstError, findDirectiveArgument, parseIdArgument, parseUint } from './arguments.ts'
+import type { DataDrivenDirective } from './transcript-file.ts'
 
 /** Runs a `committed` or `vote` directive, which evaluates a majority or joint configuration. */
-export function runQuorumDirective(directive: Directive): Result<string> {
-  const incoming = parseAll(findArgument(directive, 'cfg')?.values ?? [], parseIdArgument)
+export function runQuorumDirective(directive: DataDrivenDirective): Result<string> {
+  const incoming = parseAllOrFirstError(
+    findDirectiveArgument(directive, 'cfg')?.values ?? [],
+    parseIdArgument,
+  )
   if (!incoming.ok) return incoming
   // The argument `cfgj=zero` is an empty outgoing voter set.
-  const outgoingText = findArgument(directive, 'cfgj')?.values ?? []
-  const outgoing = parseAll(outgoingText[0] === 'zero' ? [] : outgoingText, parseIdArgument)
+  const outgoingText = findDirectiveArgument(directive, 'cfgj')?.values ?? []
+  const outgoing = parseAllOrFirstError(outgoingText[0] === 'zero' ? [] : outgoingText, parseIdArgument)
   if (!outgoing.ok) return outgoing
   const sorted = (ids: readonly Id64[]): MajorityConfig => [...new Set(ids)].sort()
   const config = [sorted(incoming.value), sorted(outgoing.value)] as const
-  const values = findArgument(directive, directive.name === 'vote' ? 'votes' : 'idx')?.values ?? []
+  const values = findDirectiveArgument(directive, directive.name === 'vote' ? 'votes' : 'idx')?.values ?? []
   const voters = jointVoters(config)
   if (values.length !== voters.length) return ok(mismatchError(voters, values))
   // Values are assigned to the voters in order of first mention.

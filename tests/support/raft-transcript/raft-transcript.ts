@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import { runTranscript } from './run-transcript.ts'
+import { runRaftTranscript } from './run-transcript.ts'
 import { err, ok, type Result } from '../../../src/base/result.ts'
 import { getFlag, type ParsedArgs } from '../../../src/node/cli/args.ts'
 import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
@@ -22,7 +22,7 @@ interface Script {
  * `raft-transcript PATH… [--rewrite [--out DIR]] [--json]`: runs data-driven Raft scripts. Returns exit code 0 if all
  * pass, 1 if one fails or is invalid, and 2 for bad usage.
  */
-export function raftTranscript(args: ParsedArgs, io: CommandIo): number {
+export function raftTranscriptCommand(args: ParsedArgs, io: CommandIo): number {
   const options = parseOptions(args)
   const scripts = options.ok ? findScripts(options.value.paths) : options
   if (!options.ok || !scripts.ok)
@@ -49,7 +49,7 @@ interface ScriptReport {
 
 function runScript(script: Script, options: Options): ScriptReport {
   const { file } = script
-  const { failures, scriptError, output } = runTranscript(readFileSync(file, 'utf8'))
+  const { failures, scriptError, output } = runRaftTranscript(readFileSync(file, 'utf8'))
   // Never rewrite a script that aborted, because its remaining outputs would be lost.
   if (options.rewrite && scriptError === null) {
     const target = options.outDir === null ? file : join(options.outDir, script.relative)

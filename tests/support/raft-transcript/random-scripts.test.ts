@@ -4,7 +4,7 @@ import { idToDecimal, ID_NONE } from '../../../src/base/id64.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/raw-node.ts'
 import { runInteractionDirective } from './interaction-directives.ts'
 import { InteractionEnv } from './interaction-env.ts'
-import { parseTranscript } from './transcript-file.ts'
+import { parseRaftTranscript } from './transcript-file.ts'
 import { FUZZ_SCALE } from '../seeds.ts'
 
 /** Random scripts: no combination of lost messages, delays and conf changes may trigger the raft library's panics. */
@@ -64,7 +64,7 @@ function run(env: InteractionEnv, text: string): void {
   // Skip empty explicit or implicit changes, which cannot be applied: only an empty automatic change leaves a joint
   // configuration.
   if (/transition=(explicit|implicit)\n$/.test(script)) return
-  const parsed = parseTranscript(`${script}\n----\n`)
+  const parsed = parseRaftTranscript(`${script}\n----\n`)
   if (parsed.scriptError !== null) throw new Error(`${parsed.scriptError.reason}: ${script}`)
   for (const directive of parsed.directives) {
     const outcome = runInteractionDirective(env, directive)

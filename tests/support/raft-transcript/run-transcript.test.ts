@@ -1,19 +1,19 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { InteractionEnv } from './interaction-env.ts'
-import { runTranscript } from './run-transcript.ts'
-import { runScriptAndDiff, listScriptFiles } from './script-files.ts'
+import { runRaftTranscript } from './run-transcript.ts'
+import { runRaftTranscriptAndDiff, listRaftTranscriptFiles } from './script-files.ts'
 
 const TESTDATA_DIR = fileURLToPath(new URL('testdata/', import.meta.url))
 
 describe("this project's transcripts", () => {
-  it.each(listScriptFiles(TESTDATA_DIR))('%s matches its reviewed output', (file) => {
-    expect(runScriptAndDiff(TESTDATA_DIR + file)).toBe('')
+  it.each(listRaftTranscriptFiles(TESTDATA_DIR))('%s matches its reviewed output', (file) => {
+    expect(runRaftTranscriptAndDiff(TESTDATA_DIR + file)).toBe('')
   })
 })
 
 describe('the transcript runner', () => {
-  const run = (text: string): ReturnType<typeof runTranscript> => runTranscript(text)
+  const run = (text: string): ReturnType<typeof runRaftTranscript> => runRaftTranscript(text)
 
   it("reports a mismatch as a diff with the file's line numbers", () => {
     const result = run('# head\nadd-nodes 1\n----\nwrong\nINFO 1 became follower at term 0\n')
@@ -102,7 +102,7 @@ describe('the transcript runner', () => {
 
   it('aborts a directive that exceeds the step limit, and reports its line', () => {
     const script = 'add-nodes 3 voters=(1,2,3) index=2\n----\n\ncampaign 1\n----\n\nstabilize\n----\n'
-    expect(runTranscript(script, new InteractionEnv(5)).scriptError).toEqual({
+    expect(runRaftTranscript(script, new InteractionEnv(5)).scriptError).toEqual({
       line: 7,
       reason: 'it has not ended after 5 steps',
     })

@@ -5,27 +5,32 @@ import type { ConfChangeSingle } from '../../../src/model/pb/raftpb.ts'
 import { Changer, type ConfigChangeResult } from '../../../src/etcd/raft/confchange/changer.ts'
 import { ProgressTracker } from '../../../src/etcd/raft/tracker/progress-tracker.ts'
 import { formatTrackerConfig } from '../../../src/etcd/raft/tracker/tracker-config.ts'
-import { parseBoolArgument, singleArgument } from './arguments.ts'
+import { parseBoolArgument, singleDirectiveValue } from './arguments.ts'
 import { parseConfChangeWords } from './conf-change-words.ts'
 import { isInteractionDirective, runInteractionDirective } from './interaction-directives.ts'
 import { StepLimitError, InteractionEnv } from './interaction-env.ts'
 import { runQuorumDirective } from './quorum-directives.ts'
-import { type ScriptError, type Directive, parseTranscript, replaceOutputs } from './transcript-file.ts'
+import {
+  type RaftTranscriptError,
+  type DataDrivenDirective,
+  parseRaftTranscript,
+  rewriteExpectedOutputs,
+} from './transcript-file.ts'
 import { unifiedDiff } from './unified-diff.ts'
 
 /** A directive whose output differs from the expected output. */
-export interface DirectiveMismatch {
-  readonly directive: Directive
+export interface DirectiveOutputMismatch {
+  readonly directive: DataDrivenDirective
   readonly diff: string
 }
 
-export interface TranscriptRun {
-  readonly failures: readonly DirectiveMismatch[]
+export interface RaftTranscriptResult {
+  readonly failures: readonly DirectiveOutputMismatch[]
   /**
    * Why the script was aborted: a syntax error, an unknown name, a panic or an infinite loop. Null if it ran to its
    * end.
    */
-  readonly scriptError: ScriptError | null
+  readonly scriptError: RaftTranscriptError | null
   /** The whole file, with the actual outputs in place of the expected ones. */
   readonly output: string
 }
@@ -34,11 +39,11 @@ export interface TranscriptRun {
  * Runs a data-driven interaction, quorum or confchange script against this Raft implementation. An invalid script runs
  * up to the error, so that any earlier mismatch, which is often the cause, is reported too.
  */
-export function runTranscript(text: string, env = new InteractionEnv()): TranscriptRun {
-  const parsed = parseTranscript(text)
+export function runRaftTranscript(text: string, env = new InteractionEnv()): RaftTranscriptResult {
+  const parsed = parseRaftTranscript(text)
   let { scriptError } = parsed
   const confChanges = new ConfChangeRunner()
-  const outputs: { directive: Directive; actual: string }[] = []
+  const outputs: { directive: DataDrivenDirective; actual: string }[] = []
   for (const directive of parsed.directives) {
     const result = catchPanics(() => runDirective(env, confChanges, directive))
     if (!result.ok) {
@@ -51,13 +56,13 @@ export function runTranscript(text: string, env = new InteractionEnv()): Transcr
   const failures = outputs
     .filter(({ directive, actual }) => actual !== directive.expected)
     .map(({ directive, actual }) => ({ directive, diff: diffOf(directive, actual) }))
-  return { failures, scriptError, output: replaceOutputs(text, outputs) }
+  return { failures, scriptError, output: rewriteExpectedOutputs(text, outputs) }
 }
 
 function runDirective(
   env: InteractionEnv,
   confChanges: ConfChangeRunner,
-  directive: Directive,
+  directive: DataDrivenDirective,
 ): Result<string> {
   const { name } = directive
   if (name === 'committed' || name === 'vote') return runQuorumDirective(directive)
@@ -80,7 +85,7 @@ function catchPanics(run: () => Result<string>): Result<string> {
   }
 }
 
-function diffOf(directive: Directive, actual: string): string {
+function diffOf(directive: DataDrivenDirective, actual: string): string {
   const lines = (text: string): string[] => text.split('\n').slice(0, -1)
   return unifiedDiff(lines(directive.expected), lines(actual), directive.expectedLine)
 }
@@ -94,7 +99,7 @@ class ConfChangeRunner {
   /** Incremented for each directive, so that a member's `next` shows when it was added. */
   private lastIndex = 0
 
-  run(directive: Directive): Result<string> {
+  run(directive: DataDrivenDirective): Result<string> {
     const changes = parseConfChangeWords(directive.input)
     const lastIndex = this.lastIndex++
     if (!changes.ok) return ok(`${changes.error}\n`)
@@ -111,7 +116,7 @@ class ConfChangeRunner {
   }
 
   private change(
-    directive: Directive,
+    directive: DataDrivenDirective,
     changes: readonly ConfChangeSingle[],
     lastIndex: number,
   ): Result<Result<ConfigChangeResult>> {
@@ -120,7 +125,7 @@ class ConfChangeRunner {
     if (directive.name === 'leave-joint') {
       return ok(changes.length > 0 ? err('this command takes no input') : changer.leaveJoint())
     }
-    const text = directive.args.length === 0 ? ok('false') : singleArgument(directive, 'autoleave')
+    const text = directive.args.length === 0 ? ok('false') : singleDirectiveValue(directive, 'autoleave')
     const autoLeave = text.ok ? parseBoolArgument(text.value) : text
     return autoLeave.ok ? ok(changer.enterJoint(autoLeave.value, changes)) : autoLeave
   }

@@ -11,7 +11,7 @@ export interface DirectiveArgument {
   readonly values: readonly string[]
 }
 
-export interface Directive {
+export interface DataDrivenDirective {
   readonly name: string
   readonly args: readonly DirectiveArgument[]
   /** The trimmed text between the directive line and its `----`. */
@@ -27,7 +27,7 @@ export interface Directive {
 }
 
 /** An error in a script, with its line number. */
-export interface ScriptError {
+export interface RaftTranscriptError {
   readonly line: number
   readonly reason: string
 }
@@ -35,15 +35,15 @@ export interface ScriptError {
 const SEPARATOR = '----'
 
 /** The directives up to the first syntax error, and that error if there is one. */
-export interface ParsedTranscript {
-  readonly directives: readonly Directive[]
-  readonly scriptError: ScriptError | null
+export interface ParsedRaftTranscript {
+  readonly directives: readonly DataDrivenDirective[]
+  readonly scriptError: RaftTranscriptError | null
 }
 
 /** Parses a script. A file without any directive is an error, because it would always pass. */
-export function parseTranscript(text: string): ParsedTranscript {
+export function parseRaftTranscript(text: string): ParsedRaftTranscript {
   const lines = splitLines(text)
-  const directives: Directive[] = []
+  const directives: DataDrivenDirective[] = []
   let at = 0
   while (at < lines.length) {
     const head = (lines[at] as string).trim()
@@ -61,9 +61,9 @@ export function parseTranscript(text: string): ParsedTranscript {
 }
 
 /** Returns the script's text with the given outputs in place of the expected ones. */
-export function replaceOutputs(
+export function rewriteExpectedOutputs(
   text: string,
-  outputs: readonly { directive: Directive; actual: string }[],
+  outputs: readonly { directive: DataDrivenDirective; actual: string }[],
 ): string {
   const lines = splitLines(text)
   const out: string[] = []
@@ -88,7 +88,10 @@ function splitLines(text: string): string[] {
   return lines
 }
 
-function parseDirective(lines: readonly string[], start: number): Result<Directive, ScriptError> {
+function parseDirective(
+  lines: readonly string[],
+  start: number,
+): Result<DataDrivenDirective, RaftTranscriptError> {
   let at = start
   let head = (lines[at++] as string).trim()
   while (head.endsWith('\\') && at < lines.length) {

@@ -6,7 +6,7 @@ export const LOG_LEVEL_NAMES = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE
 const QUIET = LOG_LEVEL_NAMES.length - 1
 
 /** Collects the output of one directive: the harness's lines, and the nodes' log lines at or above a level. */
-export class TranscriptOutput {
+export class DirectiveOutputBuffer {
   private text = ''
   level = 0
 

@@ -1,14 +1,14 @@
 import { LANGS } from '../../../src/base/lang.ts'
 import { asCaptionData, partsToPlainText } from '../../../src/web/i18n/text-part.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
-import { formatWhyCard, formatFact } from '../../../src/web/i18n/explain/format-why-card.ts'
+import { formatWhyCard, formatClusterStateClaim } from '../../../src/web/i18n/explain/format-why-card.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
-import { getLanguage } from '../../../src/web/i18n/translator.ts'
+import { getLanguagePack } from '../../../src/web/i18n/translator.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>
 
-export interface Mutation<T> {
+export interface ClaimMutation<T> {
   /** Path of the changed field, such as `vote.own.index`. `*` stands for any array index. */
   readonly field: string
   readonly data: T
@@ -23,12 +23,15 @@ export class ClaimMutator {
   private readonly seen = new Map<string, Map<string, unknown>>()
 
   /** Returns every variant of `data` that differs in one field that `render` reads, and that renders differently. */
-  mutate<T extends { readonly kind: string }>(data: T, render: (data: T) => string): readonly Mutation<T>[] {
+  mutate<T extends { readonly kind: string }>(
+    data: T,
+    render: (data: T) => string,
+  ): readonly ClaimMutation<T>[] {
     const text = render(data)
     return pathsRead(data, render).flatMap((path) => {
       const field = `${data.kind}.${path.map((key) => (/^\d+$/.test(key) ? '*' : key)).join('.')}`
       return this.alternativesFor(field, valueAt(data, path))
-        .map((other): Mutation<T> => ({ field, data: withValue(data, path, other) as T }))
+        .map((other): ClaimMutation<T> => ({ field, data: withValue(data, path, other) as T }))
         .filter((mutation) => ![text, null].includes(tryOrNull(() => render(mutation.data))))
     })
   }
@@ -56,9 +59,9 @@ export function tryOrNull<T>(make: () => T): T | null {
  */
 export function renderClaimText(claim: Claim, includesCard: boolean): string {
   return LANGS.flatMap((lang) => {
-    const text = 'id' in claim ? formatEventCaption(claim, lang) : formatFact(claim, lang)
+    const text = 'id' in claim ? formatEventCaption(claim, lang) : formatClusterStateClaim(claim, lang)
     const again =
-      claim.kind === 'committed' ? getLanguage(lang).shortCommitCaption(asCaptionData(claim)) : null
+      claim.kind === 'committed' ? getLanguagePack(lang).shortCommitCaption(asCaptionData(claim)) : null
     const card = includesCard
       ? formatWhyCard({ subject: claim, relatedFacts: [], counts: [], rule: 'commit' }, lang)
       : null

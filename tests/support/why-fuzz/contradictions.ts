@@ -1,5 +1,5 @@
 import type { WhyCardData } from '../../../src/model/claims/why-card.ts'
-import type { Claim, EntryFate } from '../../../src/model/claims/claim.ts'
+import type { Claim, EntryCommitStatus } from '../../../src/model/claims/claim.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 
 /**
@@ -41,7 +41,7 @@ export class ContradictionFinder {
 }
 
 /** The fates that are final. An entry that is later lost was still committed. */
-const VERDICT_OF: Partial<Record<EntryFate, Verdict>> = {
+const VERDICT_OF: Partial<Record<EntryCommitStatus, Verdict>> = {
   committed: 'committed',
   lost: 'committed',
   struck: 'struck',

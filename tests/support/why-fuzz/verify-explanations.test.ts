@@ -1,21 +1,21 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 
 import { CLAIM_KINDS, verifyClaim } from '../claims/verify-claim.ts'
-import type { RunObservation } from '../claims/run-observer.ts'
-import { LabRunner } from '../../../src/sim/script/lab-runner.ts'
+import type { ClaimCheckEvidence } from '../claims/run-observer.ts'
+import { LabScriptRunner } from '../../../src/sim/script/lab-runner.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import { CITED_RULES, type CitedRule } from '../../../src/model/claims/why-card.ts'
+import { WHY_CARD_RULES, type WhyCardRuleId } from '../../../src/model/claims/why-card.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
-import { defaultConfig, type ClusterConfig } from '../../../src/model/recording/config.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../../../src/model/recording/config.ts'
 import { parseLabScript } from '../../../src/model/script/lab-script.ts'
 import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/recording.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
 import { randomRecording } from '../../../src/sim/fuzz/random-run.ts'
 import { ClaimMutator, tryOrNull, renderClaimText } from './claim-mutator.ts'
-import { verifyExplanations, type VerificationResult } from './verify-explanations.ts'
+import { verifyExplanations, type ExplanationCheckResult } from './verify-explanations.ts'
 
 const LARGE = 'x'.repeat(9000)
-const [ONE, FIVE] = [1, 5].map((members) => defaultConfig(members).initialCluster) as [
+const [ONE, FIVE] = [1, 5].map((members) => defaultClusterConfig(members).initialCluster) as [
   ClusterConfig['initialCluster'],
   ClusterConfig['initialCluster'],
 ]
@@ -290,9 +290,9 @@ wait 100ms
 const MAX_MUTATED_PER_KIND = 10
 
 /** Rules that no injectable fault can trigger. */
-const UNREACHABLE_RULES: readonly CitedRule[] = ['hard-state']
+const UNREACHABLE_RULES: readonly WhyCardRuleId[] = ['hard-state']
 
-const outcomes: VerificationResult[] = []
+const outcomes: ExplanationCheckResult[] = []
 const kinds = new Set<string>()
 const rules = new Set<string>()
 /** Texts with a plural noun after the number 1. */
@@ -303,7 +303,7 @@ const mutations = new Map<string, boolean>()
 beforeAll(() => {
   const mutator = new ClaimMutator()
   const count = new Map<string, number>()
-  const onClaim = (claim: Claim, seen: RunObservation): void => {
+  const onClaim = (claim: Claim, seen: ClaimCheckEvidence): void => {
     const nth = (count.get(claim.kind) ?? 0) + 1
     count.set(claim.kind, nth)
     kinds.add(claim.kind)
@@ -327,10 +327,10 @@ beforeAll(() => {
 })
 
 function recordScript([script, over]: (typeof RUNS)[number]): readonly [recording: Recording, end: number] {
-  const config = { ...defaultConfig(3, '3.4'), fsyncMs: 1, ...over }
+  const config = { ...defaultClusterConfig(3, '3.4'), fsyncMs: 1, ...over }
   const lines = parseLabScript(script)
   if (!lines.ok) throw new Error(lines.error)
-  const runner = new LabRunner(Simulation.create(1, config))
+  const runner = new LabScriptRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
   return [{ version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }, runner.pos.at]
 }
@@ -347,7 +347,7 @@ describe("the page's explanations of a run", () => {
 
   test('cover every kind of claim and every reachable rule', () => {
     expect(CLAIM_KINDS.filter((kind) => !kinds.has(kind))).toEqual([])
-    expect(Object.keys(CITED_RULES).filter((rule) => !rules.has(rule))).toEqual(UNREACHABLE_RULES)
+    expect(Object.keys(WHY_CARD_RULES).filter((rule) => !rules.has(rule))).toEqual(UNREACHABLE_RULES)
   })
 
   test('use the singular for a count of one', () => {

@@ -1,36 +1,36 @@
 import { type Lang, LANGS } from '../../../src/base/lang.ts'
 import { Rng } from '../../../src/base/rng.ts'
-import { verifyActionError } from '../claims/action-error-claims.ts'
+import { verifyInputRejection } from '../claims/action-error-claims.ts'
 import { verifyWriteOutcome } from '../claims/state-claims.ts'
 import { verifyClaim } from '../claims/verify-claim.ts'
 import { verifiableEvents } from '../claims/check.ts'
-import { RuleMonitor } from '../claims/rules.ts'
-import { type RunObservation, RunObserver } from '../claims/run-observer.ts'
-import { Player } from '../../../src/sim/cluster/player.ts'
+import { WhyCardRuleMonitor } from '../claims/rules.ts'
+import { type ClaimCheckEvidence, ClaimEvidenceRecorder } from '../claims/run-observer.ts'
+import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
-import { formatWhyCard, formatFact } from '../../../src/web/i18n/explain/format-why-card.ts'
-import type { WhyQuery } from '../../../src/model/protocol/view/why.ts'
+import { formatWhyCard, formatClusterStateClaim } from '../../../src/web/i18n/explain/format-why-card.ts'
+import type { WhyCardQuery } from '../../../src/model/protocol/view/why.ts'
 import {
-  findDisabledPrerequisites,
+  findDisabledPrerequisiteRules,
   type WhyCardData,
-  type CitedRule,
+  type WhyCardRuleId,
 } from '../../../src/model/claims/why-card.ts'
-import type { Claim, ClaimedEvent } from '../../../src/model/claims/claim.ts'
-import { randomInput } from '../../../src/model/input/random-input.ts'
-import { INPUT_KINDS } from '../../../src/model/input/input.ts'
-import type { ActionError } from '../../../src/model/recording/user-error.ts'
-import { endOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
+import type { Claim, EventClaim } from '../../../src/model/claims/claim.ts'
+import { randomFuzzInput } from '../../../src/model/input/random-input.ts'
+import { SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
+import type { InputRejection } from '../../../src/model/recording/user-error.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
 import type { Recording } from '../../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
-import { getIdleStatus } from '../../../src/model/explain/idle-status.ts'
-import { getEntryStatus } from '../../../src/model/explain/entry-status.ts'
+import { getIdleClusterStatus } from '../../../src/model/explain/idle-status.ts'
+import { getEntryReplicationStatus } from '../../../src/model/explain/entry-status.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
-import { SeekableRun, SETTLE_MICROS } from '../../../src/worker/seekable-run.ts'
-import { buildWhyContext, buildWhyCard, buildWhyView } from '../../../src/worker/panels/why.ts'
+import { SeekableRun, CLUSTER_SETTLE_MICROS } from '../../../src/worker/seekable-run.ts'
+import { buildWhyCardInputs, buildWhyCard, buildWhyCardResponse } from '../../../src/worker/panels/why.ts'
 import { ContradictionFinder } from './contradictions.ts'
 
-export interface VerificationResult {
+export interface ExplanationCheckResult {
   /** Number of explanations requested. Asking about the same thing at another time counts again. */
   readonly asked: number
   readonly claims: number
@@ -42,7 +42,7 @@ export interface VerificationResult {
 export interface FalseClaim {
   readonly at: SimMicros
   /** The refuted claim, rule or action error. An action error claims why an action is impossible. */
-  readonly claim: Claim | CitedRule | ActionError
+  readonly claim: Claim | WhyCardRuleId | InputRejection
 }
 
 /** Number of entries of each log that the user sees without scrolling. */
@@ -60,22 +60,22 @@ export function verifyExplanations(
   end: SimMicros,
   later: readonly SimMicros[],
   listener: ExplanationListener = () => undefined,
-): VerificationResult {
+): ExplanationCheckResult {
   return new ExplanationVerifier(recording, end, listener).verifyAll(later)
 }
 
 /** Receives each why-card, each claim and each step's events, with the observation that they are verified against. */
 export type ExplanationListener = (
   item: WhyCardData | Claim | readonly TraceEvent[],
-  seen: RunObservation,
+  seen: ClaimCheckEvidence,
 ) => void
 
 class ExplanationVerifier {
   private readonly run: SeekableRun
-  private readonly observer: RunObserver
+  private readonly observer: ClaimEvidenceRecorder
   private readonly cards = new Map<number, string>()
   private readonly verdicts = new ContradictionFinder()
-  private readonly rules = new RuleMonitor()
+  private readonly rules = new WhyCardRuleMonitor()
   private readonly rng: Rng
   private asked = 0
   private claims = 0
@@ -88,15 +88,15 @@ class ExplanationVerifier {
   ) {
     this.rng = Rng.fromSeed(recording.seed).fork('notices')
     this.run = new SeekableRun(recording, [], false)
-    const ending = new RunObserver(this.run.sim)
-    const settled = Math.max(end, recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
-    this.run.advance(endOfInstant(settled), (sim) => ending.observe(sim))
-    this.observer = new RunObserver(Player.start(recording).sim, ending)
+    const ending = new ClaimEvidenceRecorder(this.run.sim)
+    const settled = Math.max(end, recording.inputs.at(-1)?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
+    this.run.advance(posAtEndOfInstant(settled), (sim) => ending.observe(sim))
+    this.observer = new ClaimEvidenceRecorder(RecordingPlayer.start(recording).sim, ending)
   }
 
-  verifyAll(later: readonly SimMicros[]): VerificationResult {
+  verifyAll(later: readonly SimMicros[]): ExplanationCheckResult {
     let next = 0
-    Player.start(this.recording).runTo(endOfInstant(this.end), (sim) => {
+    RecordingPlayer.start(this.recording).runTo(posAtEndOfInstant(this.end), (sim) => {
       this.observer.observe(sim, (events) => {
         for (const claim of this.rules.observe(events, this.observer))
           this.falseClaims.push({ at: sim.pos.at, claim })
@@ -110,7 +110,7 @@ class ExplanationVerifier {
     for (const at of later) {
       // At the end, reuse the run that has already been played in full.
       const run = at === this.end ? this.run : new SeekableRun(this.recording, [], false)
-      run.moveTo(endOfInstant(at))
+      run.moveTo(posAtEndOfInstant(at))
       this.verifyCardsUnchanged(run)
     }
     const { asked, claims, falseClaims, verdicts } = this
@@ -136,9 +136,9 @@ class ExplanationVerifier {
    * requests.
    */
   private verifyMoment(sim: Simulation): void {
-    const context = buildWhyContext(this.run, sim)
+    const context = buildWhyCardInputs(this.run, sim)
     const { world } = context
-    this.verify(getIdleStatus(world), sim.pos)
+    this.verify(getIdleClusterStatus(world), sim.pos)
     const seen = new Set<string>()
     for (const { last, firstIndex, runs } of world.members)
       for (let index = Math.max(firstIndex, last.index - VISIBLE_ROWS); index <= last.index; index++) {
@@ -146,7 +146,7 @@ class ExplanationVerifier {
         if (seen.has(`${index} ${term}`)) continue
         seen.add(`${index} ${term}`)
         this.asked++
-        const status = getEntryStatus(world, index, term)
+        const status = getEntryReplicationStatus(world, index, term)
         if (status !== null) this.verify(status, sim.pos)
         const card = buildWhyCard({ about: 'why', index, term }, null, context)
         if (card !== null) this.verifyCard(card, sim.pos)
@@ -167,13 +167,13 @@ class ExplanationVerifier {
   /** Tries a random input of every kind, and verifies the error of each one that is rejected. */
   private verifyActionErrors(sim: Simulation): void {
     const names = sim.members.map(({ name }) => name)
-    for (const kind of INPUT_KINDS) {
-      const input = randomInput(kind, this.rng, names)
+    for (const kind of SIM_INPUT_KINDS) {
+      const input = randomFuzzInput(kind, this.rng, names)
       const error = input === null ? null : sim.validate(input)
       if (error === null) continue
       this.asked++
       this.claims++
-      if (!verifyActionError(error, sim)) this.falseClaims.push({ at: sim.pos.at, claim: error })
+      if (!verifyInputRejection(error, sim)) this.falseClaims.push({ at: sim.pos.at, claim: error })
     }
   }
 
@@ -194,8 +194,8 @@ class ExplanationVerifier {
     }
   }
 
-  private cardFor(run: SeekableRun, sim: Simulation, question: WhyQuery): WhyCardData | null {
-    return buildWhyView({ run, at: sim.pos }, sim, question).card
+  private cardFor(run: SeekableRun, sim: Simulation, question: WhyCardQuery): WhyCardData | null {
+    return buildWhyCardResponse({ run, at: sim.pos }, sim, question).card
   }
 
   private verifyCard(card: WhyCardData, pos: Pos): void {
@@ -212,9 +212,10 @@ class ExplanationVerifier {
     // Skip the contradiction check if a disk was tampered with or a required rule is disabled, because committed
     // entries can then be lost.
     const { tampered, config } = this.observer.end.sim
-    if (!tampered && findDisabledPrerequisites('commit', config).length === 0) this.verdicts.record(claim, at)
+    if (!tampered && findDisabledPrerequisiteRules('commit', config).length === 0)
+      this.verdicts.record(claim, at)
     this.listener(claim, this.observer)
-    if (!('id' in claim)) formatFact(claim, this.nextLang())
+    if (!('id' in claim)) formatClusterStateClaim(claim, this.nextLang())
   }
 
   /** Alternates between the languages, so that a claim that cannot be rendered in one of them throws. */
@@ -223,6 +224,6 @@ class ExplanationVerifier {
   }
 }
 
-function isClaimed(event: TraceEvent): event is ClaimedEvent {
+function isClaimed(event: TraceEvent): event is EventClaim {
   return event.kind !== 'violation' && formatEventCaption(event, 'en') !== null
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { devtool } from '../devtool.ts'
-import { seeds } from '../seeds.ts'
+import { runDevtoolCli } from '../devtool.ts'
+import { fuzzSeeds } from '../seeds.ts'
 
 /** Regression seeds, each of which once produced a false claim. */
 test.each([
@@ -37,11 +37,11 @@ test.each([
   ['30428', 'the voters change between two commits of one step'],
 ])('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)
 
-test.each(seeds(4))('random run %i makes no false claim', (seed) => expectNoFalseClaim(String(seed)))
+test.each(fuzzSeeds(4))('random run %i makes no false claim', (seed) => expectNoFalseClaim(String(seed)))
 
 async function expectNoFalseClaim(args: string): Promise<void> {
   let output = ''
-  await devtool(['why-fuzz', '--seeds', ...args.split(' ')], {
+  await runDevtoolCli(['why-fuzz', '--seeds', ...args.split(' ')], {
     out: (text) => (output += text),
     err: (text) => (output += text),
   })

@@ -2,7 +2,7 @@ import { ok, type Result } from '../../../src/base/result.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import type { SafetyRule } from '../../../src/model/recording/config.ts'
 import { formatSimTime } from '../../../src/model/position-text.ts'
-import type { Release } from '../../../src/model/releases/releases.ts'
+import type { EtcdRelease } from '../../../src/model/releases/releases.ts'
 import {
   getFlag,
   type ParsedArgs,
@@ -13,7 +13,7 @@ import {
 import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
 import {
   parseSeedRange,
-  type ReportReducer,
+  type JobReportMerger,
   runSeedsInParallel,
   type SeedRange,
 } from '../../../src/node/cli/jobs.ts'
@@ -29,7 +29,7 @@ const END_MICROS = 8_000_000
 const REQUERY_TIMES = [4_000_000, END_MICROS]
 
 /** The report that `why-fuzz --json` prints. */
-export interface WhyFuzzReport {
+export interface WhyCardFuzzReport {
   readonly runs: number
   readonly asked: number
   readonly claims: number
@@ -49,12 +49,12 @@ interface FuzzOptions {
   readonly seeds: SeedRange
   readonly rulesOff: readonly SafetyRule[]
   /** The release that every seed runs, or null for a random one per seed. */
-  readonly release: Release | null
+  readonly release: EtcdRelease | null
   readonly jobs: number
   readonly json: boolean
 }
 
-const REPORTS: ReportReducer<WhyFuzzReport> = {
+const REPORTS: JobReportMerger<WhyCardFuzzReport> = {
   empty: { runs: 0, asked: 0, claims: 0, false: [], contradictions: [] },
   merge: (a, b) => ({
     runs: a.runs + b.runs,
@@ -69,7 +69,7 @@ const REPORTS: ReportReducer<WhyFuzzReport> = {
 /**
  * `devtool why-fuzz`: requests explanations throughout random runs, and verifies every claim in them against the run.
  */
-export async function whyFuzzCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+export async function whyCardFuzzCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const options = parseOptions(args)
   if (!options.ok) return usageError(io, options.error)
   const { seeds, rulesOff, release, jobs, json } = options.value
@@ -87,7 +87,7 @@ export async function whyFuzzCommand(args: ParsedArgs, io: CommandIo): Promise<n
   return report.false.length + report.contradictions.length > 0 ? 1 : 0
 }
 
-function fuzzSeeds(options: FuzzOptions): WhyFuzzReport {
+function fuzzSeeds(options: FuzzOptions): WhyCardFuzzReport {
   const { first, last } = options.seeds
   let report = REPORTS.empty
   for (let seed = first; seed <= last; seed++) {
@@ -100,7 +100,7 @@ function fuzzSeeds(options: FuzzOptions): WhyFuzzReport {
   return report
 }
 
-function fuzzSeed(seed: number, { rulesOff, release }: FuzzOptions): WhyFuzzReport {
+function fuzzSeed(seed: number, { rulesOff, release }: FuzzOptions): WhyCardFuzzReport {
   const outcome = verifyExplanations(
     randomRecording(seed, FAULT_MICROS, rulesOff, release),
     END_MICROS,
@@ -134,7 +134,7 @@ function parseOptions(args: ParsedArgs): Result<FuzzOptions> {
   })
 }
 
-function formatReport({ runs, asked, claims, false: wrong, contradictions }: WhyFuzzReport): string {
+function formatReport({ runs, asked, claims, false: wrong, contradictions }: WhyCardFuzzReport): string {
   const falseLines = wrong.map(
     ({ seed, at, claim }) => `FALSE seed ${seed} at ${at}: ${JSON.stringify(claim)}\n`,
   )

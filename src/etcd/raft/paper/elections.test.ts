@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
 import { type MessageType } from '../../../model/pb/raftpb.ts'
-import { createRaftNetwork, nodeNumberOf } from '../../../../tests/support/raft-network.ts'
+import { createRaftTestNetwork, raftIdToNodeNumber } from '../../../../tests/support/raft-network.ts'
 
 /** Election tests that follow the Raft paper, with one test per statement, grouped by section. */
 
-const three = () => createRaftNetwork({ voters: 3 })
+const three = () => createRaftTestNetwork({ voters: 3 })
 const isType = (type: MessageType) => (m: { type: MessageType }) => m.type === type
 
 describe('§5.1 terms', () => {
@@ -44,7 +44,7 @@ describe('§5.1 terms', () => {
   })
 
   it('a request with a stale term is ignored and changes no state', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 1: { log: [1, 2], term: 5 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 1: { log: [1, 2], term: 5 } } })
     const entries = [{ type: 'EntryNormal', term: 3, index: 3, data: null } as const]
     expect(net.deliver(1, 'MsgApp', { by: 2, term: 3, logTerm: 2, index: 2, entries, commit: 3 })).toEqual([])
     expect(net.deliver(1, 'MsgVote', { by: 2, term: 3, logTerm: 3, index: 9 })).toEqual([])
@@ -65,7 +65,7 @@ describe('§5.2 leader election', () => {
   })
 
   it("granting a vote resets the follower's election timer", () => {
-    const net = createRaftNetwork({ voters: 3, start: { 2: { term: 2 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 2: { term: 2 } } })
     net.tick(2, 9)
     net.deliver(2, 'MsgVote', { by: 1, term: 2, logTerm: 1, index: 1 })
     expect(net.status(2).electionElapsed).toBe(0)
@@ -81,7 +81,7 @@ describe('§5.2 leader election', () => {
     net.tick(1)
     net.handleReady(1)
     const beats = net.sent.slice(before)
-    expect(beats.map(({ type, to, entries }) => [type, nodeNumberOf(to), entries.length])).toEqual([
+    expect(beats.map(({ type, to, entries }) => [type, raftIdToNodeNumber(to), entries.length])).toEqual([
       ['MsgHeartbeat', 2, 0],
       ['MsgHeartbeat', 3, 0],
     ])
@@ -96,11 +96,11 @@ describe('§5.2 leader election', () => {
   })
 
   it('a candidate increments its term, votes for itself and requests votes from all other voters', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.node(2).campaign()
     const sent = net.handleReady(2)
     expect([net.status(2).term, net.status(2).vote]).toEqual([2, id64(2)])
-    expect(sent.filter(isType('MsgVote')).map(({ to, term }) => [nodeNumberOf(to), term])).toEqual([
+    expect(sent.filter(isType('MsgVote')).map(({ to, term }) => [raftIdToNodeNumber(to), term])).toEqual([
       [1, 2],
       [3, 2],
       [4, 2],
@@ -109,7 +109,7 @@ describe('§5.2 leader election', () => {
   })
 
   it('a candidate wins only with a majority of votes for the same term', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.node(1).campaign()
     net.handleReady(1)
     net.deliver(1, 'MsgVoteResp', { by: 2, term: 2 })
@@ -152,7 +152,7 @@ describe('§5.2 leader election', () => {
   })
 
   it('there is at most one leader per term', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     for (const n of [1, 2, 3]) net.node(n).campaign()
     net.settle()
     const terms = net.leaders().map((n) => net.status(n).term)
@@ -183,7 +183,7 @@ describe('§5.2 leader election', () => {
   })
 
   it('a split vote elects no leader, and a candidate that times out retries in the next term', () => {
-    const net = createRaftNetwork({ voters: 4 })
+    const net = createRaftTestNetwork({ voters: 4 })
     net.dropWhere(({ from, to }) => [id64(1), id64(3)].includes(from) !== [id64(1), id64(3)].includes(to))
     net.node(1).campaign()
     net.node(2).campaign()
@@ -196,7 +196,7 @@ describe('§5.2 leader election', () => {
   })
 
   it('election timeouts are randomized between T and 2T and differ between nodes', () => {
-    const net = createRaftNetwork({ voters: 9 })
+    const net = createRaftTestNetwork({ voters: 9 })
     const timeouts = net.numbers.map((n) => net.status(n).randomizedElectionTimeout)
     for (const timeout of timeouts) expect(timeout >= 10 && timeout < 20).toBe(true)
     expect(new Set(timeouts).size).toBeGreaterThan(3)
@@ -234,7 +234,7 @@ describe('§5.5 follower and candidate crashes', () => {
     const net = three()
     net.elect(1)
     net.propose(1, 'a')
-    const appends = net.handleReady(1).filter(({ to }) => nodeNumberOf(to) === 2)
+    const appends = net.handleReady(1).filter(({ to }) => raftIdToNodeNumber(to) === 2)
     net.settle()
     const state = [net.terms(2), net.applied(2), net.status(2).committed]
     for (const m of [...appends, ...appends]) net.node(2).step(m)
@@ -245,7 +245,7 @@ describe('§5.5 follower and candidate crashes', () => {
 
 describe('§5.6 timing', () => {
   it('leadership is stable while nothing fails and messages are much faster than timeouts', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.runTicks(25)
     expect(net.leaders()).toHaveLength(1)
     const { term } = net.status(net.leaders()[0] ?? 0)
@@ -254,7 +254,7 @@ describe('§5.6 timing', () => {
   })
 
   it('a new leader is elected within two election timeouts after the leader fails', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.elect(1)
     net.isolate(1)
     net.runTicks(20)

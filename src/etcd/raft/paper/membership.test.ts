@@ -3,20 +3,23 @@ import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
 import {
   confChangeFromWords,
-  JOINT_EXPLICIT,
-  createRaftNetwork,
-  nodeNumberOf,
-  type RaftNetwork,
+  JOINT_EXPLICIT_TRANSITION,
+  createRaftTestNetwork,
+  raftIdToNodeNumber,
+  type RaftTestNetwork,
 } from '../../../../tests/support/raft-network.ts'
 
 /** Membership tests that follow §6 of the Raft paper and chapter 4 of the dissertation, with one test per statement. */
 
-const numbers = (ids: readonly Parameters<typeof nodeNumberOf>[0][]): number[] => ids.map(nodeNumberOf)
-const voters = (net: RaftNetwork, n: number): number[] => numbers(net.status(n).voters)
+const numbers = (ids: readonly Parameters<typeof raftIdToNodeNumber>[0][]): number[] =>
+  ids.map(raftIdToNodeNumber)
+const voters = (net: RaftTestNetwork, n: number): number[] => numbers(net.status(n).voters)
 
 /** Creates three voters with node 1 as leader, plus two nodes that are not yet members. */
-function threeVotersTwoSpares(options: Parameters<typeof createRaftNetwork>[0]['options'] = {}): RaftNetwork {
-  const net = createRaftNetwork({ voters: 3, options })
+function threeVotersTwoSpares(
+  options: Parameters<typeof createRaftTestNetwork>[0]['options'] = {},
+): RaftTestNetwork {
+  const net = createRaftTestNetwork({ voters: 3, options })
   net.join(4)
   net.join(5)
   net.elect(1)
@@ -24,9 +27,9 @@ function threeVotersTwoSpares(options: Parameters<typeof createRaftNetwork>[0]['
 }
 
 /** Creates a cluster in the joint configuration (1 4 5)&&(1 2 3). */
-function joint(): RaftNetwork {
+function joint(): RaftTestNetwork {
   const net = threeVotersTwoSpares()
-  net.node(1).proposeConfChange(confChangeFromWords(['v4', 'v5', 'r2', 'r3'], JOINT_EXPLICIT))
+  net.node(1).proposeConfChange(confChangeFromWords(['v4', 'v5', 'r2', 'r3'], JOINT_EXPLICIT_TRANSITION))
   net.runTicks(3)
   expect([voters(net, 1), numbers(net.status(1).votersOutgoing)]).toEqual([
     [1, 4, 5],
@@ -81,7 +84,7 @@ describe('§6 joint consensus', () => {
 
   it('the leader can propose leaving the joint configuration only after it is committed', () => {
     const net = threeVotersTwoSpares()
-    net.node(1).proposeConfChange(confChangeFromWords(['v4', 'v5', 'r2', 'r3'], JOINT_EXPLICIT))
+    net.node(1).proposeConfChange(confChangeFromWords(['v4', 'v5', 'r2', 'r3'], JOINT_EXPLICIT_TRANSITION))
     net.node(1).proposeConfChange(confChangeFromWords([]))
     net.runTicks(3)
     expect(net.status(1).votersOutgoing).not.toEqual([])
@@ -145,7 +148,7 @@ describe('§6 joint consensus', () => {
   })
 
   it('a node ignores vote requests within the minimum election timeout of hearing from a leader', () => {
-    const net = createRaftNetwork({ voters: 3, options: { checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { checkQuorum: true } })
     net.elect(1)
     const ask = () => net.deliver(2, 'MsgVote', { by: 3, term: 9, logTerm: 9, index: 9 })
     expect(ask()).toEqual([])
@@ -157,7 +160,7 @@ describe('§6 joint consensus', () => {
   })
 
   it('the leader lease does not delay elections, since no node campaigns before that timeout', () => {
-    const net = createRaftNetwork({ voters: 5, options: { checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 5, options: { checkQuorum: true } })
     net.elect(1)
     net.isolate(1)
     net.runTicks(40)
@@ -180,7 +183,7 @@ describe('dissertation §4.1 single-server changes', () => {
     net.node(1).proposeConfChange(confChangeFromWords(['v4']))
     net.settle()
     expect(net.status(1).votersOutgoing).toEqual([])
-    net.node(1).proposeConfChange(confChangeFromWords(['r4', 'v5'], JOINT_EXPLICIT))
+    net.node(1).proposeConfChange(confChangeFromWords(['r4', 'v5'], JOINT_EXPLICIT_TRANSITION))
     net.settle()
     expect(net.status(1).votersOutgoing).toHaveLength(4)
   })
@@ -199,7 +202,7 @@ describe('dissertation §4.1 single-server changes', () => {
   it('a new leader accepts no change until it has applied all entries from previous terms', () => {
     const net = threeVotersTwoSpares()
     net.node(1).proposeConfChange(confChangeFromWords(['v4']))
-    net.dropWhere(({ type, to }) => type === 'MsgAppResp' && nodeNumberOf(to) === 1)
+    net.dropWhere(({ type, to }) => type === 'MsgAppResp' && raftIdToNodeNumber(to) === 1)
     net.settle()
     net.heal()
     net.node(2).campaign()
@@ -269,7 +272,7 @@ describe('dissertation §4.2 availability', () => {
   })
 
   it('§4.3 joint consensus allows arbitrary configuration changes', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     for (const n of [4, 5, 6, 7]) net.join(n)
     net.elect(1)
     net.node(1).proposeConfChange(confChangeFromWords(['r1', 'r2', 'r3', 'v4', 'v5', 'v6', 'l7']))

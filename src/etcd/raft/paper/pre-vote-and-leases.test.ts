@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { createRaftNetwork, nodeNumberOf } from '../../../../tests/support/raft-network.ts'
+import { createRaftTestNetwork, raftIdToNodeNumber } from '../../../../tests/support/raft-network.ts'
 
 /** Tests that follow §3.10, §6.2, §6.4 and §9.6 of the Raft dissertation, with one test per statement. */
 
@@ -8,7 +8,7 @@ describe('§9.6 pre-vote', () => {
   const options = { preVote: true }
 
   it('a pre-candidate increments its term only after a majority grants its pre-vote', () => {
-    const net = createRaftNetwork({ voters: 3, options })
+    const net = createRaftTestNetwork({ voters: 3, options })
     net.node(1).campaign()
     net.handleReady(1)
     expect([net.role(1), net.status(1).term]).toEqual(['pre-candidate', 1])
@@ -17,7 +17,7 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('pre-vote requests and responses change neither term nor vote', () => {
-    const net = createRaftNetwork({ voters: 3, options })
+    const net = createRaftTestNetwork({ voters: 3, options })
     net.node(1).campaign()
     net.handleReady(1)
     net.deliver(2, 'MsgPreVote', { by: 1, term: 2, logTerm: 1, index: 1 })
@@ -28,7 +28,7 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('a node may grant pre-votes to several candidates', () => {
-    const net = createRaftNetwork({ voters: 3, options })
+    const net = createRaftTestNetwork({ voters: 3, options })
     const yes = [1, 3].map((by) => net.deliver(2, 'MsgPreVote', { by, term: 2, logTerm: 1, index: 1 }))
     expect(yes.flat().map(({ reject, term }) => [reject, term])).toEqual([
       [false, 2],
@@ -37,13 +37,13 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('a node rejects a pre-vote from a candidate with a stale log', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 2: { log: [1, 2] } }, options })
+    const net = createRaftTestNetwork({ voters: 3, start: { 2: { log: [1, 2] } }, options })
     const [no] = net.deliver(2, 'MsgPreVote', { by: 1, term: 3, logTerm: 1, index: 1 })
     expect([no?.reject, no?.term]).toEqual([true, 2])
   })
 
   it('a node ignores pre-votes within an election timeout of hearing from a leader', () => {
-    const net = createRaftNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
     net.elect(1)
     const ask = () => net.deliver(2, 'MsgPreVote', { by: 3, term: 3, logTerm: 2, index: 2 })
     expect(ask()).toEqual([])
@@ -52,7 +52,7 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('a partitioned node keeps its term and does not disrupt the cluster when it rejoins', () => {
-    const net = createRaftNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
     net.elect(1)
     net.isolate(3)
     net.runTicks(100)
@@ -63,7 +63,7 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('without pre-vote, a rejoining node deposes the leader', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(3)
     net.runTicks(100)
@@ -73,7 +73,7 @@ describe('§9.6 pre-vote', () => {
   })
 
   it('the remaining nodes still elect a leader when the old one is down', () => {
-    const net = createRaftNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
     net.elect(1)
     net.isolate(1)
     net.runTicks(40)
@@ -83,7 +83,7 @@ describe('§9.6 pre-vote', () => {
 
 describe('§6.2 a leader without a quorum', () => {
   it('steps down after an election timeout without responses from a majority', () => {
-    const net = createRaftNetwork({ voters: 5, options: { checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 5, options: { checkQuorum: true } })
     net.elect(1)
     net.isolate(1)
     net.runTicks(20)
@@ -91,7 +91,7 @@ describe('§6.2 a leader without a quorum', () => {
   })
 
   it('stays leader as long as any majority responds', () => {
-    const net = createRaftNetwork({ voters: 5, options: { checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 5, options: { checkQuorum: true } })
     net.elect(1)
     for (const silent of [[2, 3], [4, 5], [3, 4], []]) {
       net.isolate(...silent)
@@ -103,7 +103,7 @@ describe('§6.2 a leader without a quorum', () => {
 
 describe('§3.10 leadership transfer', () => {
   it('the leader drops proposals during a transfer', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(3)
     net.node(1).transferLeader(id64(3))
@@ -111,7 +111,7 @@ describe('§3.10 leadership transfer', () => {
   })
 
   it("the leader catches up the transferee's log before it sends MsgTimeoutNow", () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(3)
     net.propose(1, 'a')
@@ -120,25 +120,25 @@ describe('§3.10 leadership transfer', () => {
     const before = net.sent.length
     net.node(1).transferLeader(id64(3))
     net.runTicks(2)
-    const types = net.sent.slice(before).filter(({ to }) => nodeNumberOf(to) === 3)
+    const types = net.sent.slice(before).filter(({ to }) => raftIdToNodeNumber(to) === 3)
     const order = types.map(({ type }) => type)
     expect(order.indexOf('MsgApp')).toBeLessThan(order.indexOf('MsgTimeoutNow'))
     expect([net.leaders(), net.applied(3)]).toEqual([[3], ['a']])
   })
 
   it('the transferee campaigns immediately and skips pre-vote', () => {
-    const net = createRaftNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { preVote: true, checkQuorum: true } })
     net.elect(1)
     net.node(1).transferLeader(id64(2))
     net.settle()
     expect([
       net.leaders(),
-      net.sent.some(({ type, from }) => type === 'MsgPreVote' && nodeNumberOf(from) === 2),
+      net.sent.some(({ type, from }) => type === 'MsgPreVote' && raftIdToNodeNumber(from) === 2),
     ]).toEqual([[2], false])
   })
 
   it('the leader aborts a transfer that does not finish within an election timeout', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(3)
     net.node(1).transferLeader(id64(3))
@@ -150,12 +150,12 @@ describe('§3.10 leadership transfer', () => {
 })
 
 describe('§6.4 ReadIndex', () => {
-  const read = (n: number, net: ReturnType<typeof createRaftNetwork>, text: string): void => {
+  const read = (n: number, net: ReturnType<typeof createRaftTestNetwork>, text: string): void => {
     net.node(n).readIndex(new TextEncoder().encode(text))
   }
 
   it('a leader postpones reads until it has committed an entry in its term', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.node(1).campaign()
     net.handleReady(1)
     net.deliver(1, 'MsgVoteResp', { by: 2, term: 2 })
@@ -167,7 +167,7 @@ describe('§6.4 ReadIndex', () => {
   })
 
   it('a read returns the commit index at the time of the request, after a round of heartbeats', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     read(1, net, 'r')
     net.propose(1, 'later')
@@ -178,7 +178,7 @@ describe('§6.4 ReadIndex', () => {
   })
 
   it('one round of heartbeats confirms all earlier reads', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.dropWhere(({ type, context }) => type === 'MsgHeartbeat' && context?.[0] !== 3)
     for (const text of ['x', 'y', 'z']) read(1, net, text)
@@ -187,7 +187,7 @@ describe('§6.4 ReadIndex', () => {
   })
 
   it('a follower gets the read index from the leader and serves the read itself', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     read(2, net, 'f')
     net.settle()
@@ -195,7 +195,7 @@ describe('§6.4 ReadIndex', () => {
   })
 
   it('a lease-based read is served immediately, without any messages', () => {
-    const net = createRaftNetwork({ voters: 3, options: { readOnlyLeaseBased: true, checkQuorum: true } })
+    const net = createRaftTestNetwork({ voters: 3, options: { readOnlyLeaseBased: true, checkQuorum: true } })
     net.elect(1)
     const before = net.sent.length
     read(1, net, 'lease')

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import type { Entry } from '../../../model/pb/raftpb.ts'
-import { createRaftNetwork, nodeNumberOf, type RaftNetwork } from '../../../../tests/support/raft-network.ts'
+import {
+  createRaftTestNetwork,
+  raftIdToNodeNumber,
+  type RaftTestNetwork,
+} from '../../../../tests/support/raft-network.ts'
 
 /** Replication tests that follow the Raft paper, with one test per statement, grouped by section. */
 
-const three = () => createRaftNetwork({ voters: 3 })
+const three = () => createRaftTestNetwork({ voters: 3 })
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
 /** Maps each (index, term) pair to the distinct log prefixes that precede it on any node. */
-function prefixesByEntry(net: RaftNetwork): Map<string, Set<string>> {
+function prefixesByEntry(net: RaftTestNetwork): Map<string, Set<string>> {
   const before = new Map<string, Set<string>>()
   for (const n of net.numbers) {
     const terms = net.terms(n)
@@ -28,7 +32,7 @@ describe('§5.3 log replication', () => {
     net.propose(1, 'a')
     const sent = net.handleReady(1)
     expect(net.terms(1)).toEqual([2, 2])
-    expect(sent.map(({ type, to, entries }) => [type, nodeNumberOf(to), entries.length])).toEqual([
+    expect(sent.map(({ type, to, entries }) => [type, raftIdToNodeNumber(to), entries.length])).toEqual([
       ['MsgApp', 2, 1],
       ['MsgApp', 3, 1],
     ])
@@ -58,20 +62,20 @@ describe('§5.3 log replication', () => {
   })
 
   it('an entry is committed once its leader has replicated it to a majority', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.elect(1)
     const before = net.status(1).committed
-    net.dropWhere(({ to }) => [3, 4, 5].includes(nodeNumberOf(to)))
+    net.dropWhere(({ to }) => [3, 4, 5].includes(raftIdToNodeNumber(to)))
     net.propose(1, 'a')
     net.settle()
     expect(net.status(1).committed).toBe(before)
-    net.dropWhere(({ to }) => [4, 5].includes(nodeNumberOf(to)))
+    net.dropWhere(({ to }) => [4, 5].includes(raftIdToNodeNumber(to)))
     net.runTicks(2)
     expect(net.status(1).committed).toBe(before + 1)
   })
 
   it('committing an entry commits all preceding entries, including those of earlier leaders', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 1: { log: [1, 2, 3] } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 1: { log: [1, 2, 3] } } })
     net.elect(1)
     expect(net.terms(1)).toEqual([2, 3, 4])
     expect(net.status(1).committed).toBe(4)
@@ -86,7 +90,7 @@ describe('§5.3 log replication', () => {
     net.round()
     expect([net.status(1).committed, net.status(2).committed]).toEqual([3, 2])
     const sent = net.handleReady(1)
-    expect(sent.map(({ to, commit }) => [nodeNumberOf(to), commit])).toEqual([
+    expect(sent.map(({ to, commit }) => [raftIdToNodeNumber(to), commit])).toEqual([
       [2, 3],
       [3, 3],
     ])
@@ -107,7 +111,7 @@ describe('§5.3 log replication', () => {
   })
 
   it('a follower rejects a MsgApp if it lacks the preceding entry', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 2: { log: [1, 2, 2], term: 4 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 2: { log: [1, 2, 2], term: 4 } } })
     const ask = (index: number, logTerm: number): boolean[] =>
       net
         .deliver(2, 'MsgApp', { by: 1, term: 4, index, logTerm, entries: [entry(index + 1, 4)] })
@@ -120,7 +124,7 @@ describe('§5.3 log replication', () => {
   })
 
   it('log matching: entries with the same index and term have identical preceding entries', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     for (const [n, group] of [
       [1, [1, 2]],
       [3, [3, 4, 5]],
@@ -145,7 +149,7 @@ describe('§5.3 log replication', () => {
     ['lacks some and has others of earlier terms', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
   ])("figure 7: a follower that %s converges to the leader's log", (_, log) => {
     const leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
-    const net = createRaftNetwork({
+    const net = createRaftTestNetwork({
       voters: 3,
       start: { 1: { log: leader, term: 7 }, 2: { log }, 3: { log: leader } },
     })
@@ -171,7 +175,7 @@ describe('§5.3 log replication', () => {
   })
 
   it("a new leader initializes each follower's next index to just after its own last entry", () => {
-    const net = createRaftNetwork({ voters: 3, start: { 1: { log: [1, 2, 2, 2] } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 1: { log: [1, 2, 2, 2] } } })
     net.node(1).campaign()
     net.handleReady(1)
     net.deliver(1, 'MsgVoteResp', { by: 2, term: 3 })
@@ -180,12 +184,12 @@ describe('§5.3 log replication', () => {
   })
 
   it('after a rejection the leader backs up and retries until the logs match', () => {
-    const net = createRaftNetwork({
+    const net = createRaftTestNetwork({
       voters: 3,
       start: { 1: { log: [1, 2, 3, 4, 5] }, 2: { log: [1, 2, 2, 2, 2] } },
     })
     net.elect(1)
-    const tried = net.sent.filter(({ type, to }) => type === 'MsgApp' && nodeNumberOf(to) === 2)
+    const tried = net.sent.filter(({ type, to }) => type === 'MsgApp' && raftIdToNodeNumber(to) === 2)
     expect(tried[0]?.index).toBe(5)
     expect(tried.at(-1)?.index).toBeGreaterThanOrEqual(5)
     expect(Math.min(...tried.map(({ index }) => index))).toBe(2)
@@ -194,7 +198,7 @@ describe('§5.3 log replication', () => {
 
   it('a rejection hint skips a whole term, so one probe per term is enough', () => {
     const own = [1, ...Array.from({ length: 30 }, () => 2), ...Array.from({ length: 30 }, () => 3)]
-    const net = createRaftNetwork({ voters: 2, start: { 1: { log: [1, 5] }, 2: { log: own } } })
+    const net = createRaftTestNetwork({ voters: 2, start: { 1: { log: [1, 5] }, 2: { log: own } } })
     net.elect(1)
     const rejections = net.sent.filter(({ type, reject }) => type === 'MsgAppResp' && reject)
     expect(rejections.length).toBeLessThanOrEqual(2)
@@ -202,7 +206,7 @@ describe('§5.3 log replication', () => {
   })
 
   it('a rejection hint never points past the rejected index', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 2: { log: [1, 2, 2, 2, 2, 2] } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 2: { log: [1, 2, 2, 2, 2, 2] } } })
     const [rejection] = net.deliver(2, 'MsgApp', {
       by: 1,
       term: 9,
@@ -214,8 +218,8 @@ describe('§5.3 log replication', () => {
   })
 
   it('a leader never overwrites or deletes entries in its own log', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 2: { log: [1, 2, 2, 2, 2], term: 3 } } })
-    net.dropWhere(({ to, type }) => nodeNumberOf(to) === 2 || type === 'MsgVote')
+    const net = createRaftTestNetwork({ voters: 3, start: { 2: { log: [1, 2, 2, 2, 2], term: 3 } } })
+    net.dropWhere(({ to, type }) => raftIdToNodeNumber(to) === 2 || type === 'MsgVote')
     net.node(1).campaign()
     net.handleReady(1)
     net.deliver(1, 'MsgVoteResp', { by: 3, term: 2 })
@@ -229,7 +233,7 @@ describe('§5.3 log replication', () => {
   })
 
   it('one round trip to a majority commits an entry, however slow the other followers are', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.elect(1)
     net.isolate(4, 5)
     net.propose(1, 'a')

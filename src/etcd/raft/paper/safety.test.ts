@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { createRaftNetwork } from '../../../../tests/support/raft-network.ts'
+import { createRaftTestNetwork } from '../../../../tests/support/raft-network.ts'
 
 /** Safety tests that follow the Raft paper, with one test per statement, grouped by section. */
 
 describe('§5.4.1 election restriction', () => {
   /** Returns whether a voter with `log` grants its vote to a candidate with the given last term and index. */
   const grants = (log: readonly number[], logTerm: number, index: number): boolean => {
-    const net = createRaftNetwork({ voters: 3, start: { 1: { log, term: 9 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 1: { log, term: 9 } } })
     return net.deliver(1, 'MsgVote', { by: 2, term: 10, logTerm, index }).every(({ reject }) => !reject)
   }
 
@@ -28,7 +28,7 @@ describe('§5.4.1 election restriction', () => {
   })
 
   it('a candidate that lacks a committed entry cannot win', () => {
-    const net = createRaftNetwork({ voters: 5 })
+    const net = createRaftTestNetwork({ voters: 5 })
     net.elect(1)
     net.isolate(4, 5)
     net.propose(1, 'committed')
@@ -52,7 +52,7 @@ describe('§5.4.2 committing entries from previous terms', () => {
       4: { log: [1], term: 4 },
       5: { log: [1, 3], term: 4 },
     }
-    const net = createRaftNetwork({ voters: 5, start })
+    const net = createRaftTestNetwork({ voters: 5, start })
     // Drop the leader's own term 5 entry, so that only the term 2 entry reaches a majority.
     net.dropWhere(({ type, entries }) => type === 'MsgApp' && entries.some(({ term }) => term === 5))
     net.node(1).campaign()
@@ -67,7 +67,7 @@ describe('§5.4.2 committing entries from previous terms', () => {
   })
 
   it('entries keep their original term when a later leader replicates them', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 1: { log: [1, 2, 3] } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 1: { log: [1, 2, 3] } } })
     net.elect(1)
     expect(net.terms(3)).toEqual([2, 3, 4])
   })
@@ -75,7 +75,7 @@ describe('§5.4.2 committing entries from previous terms', () => {
 
 describe('§5.4.3 safety argument', () => {
   it('leader completeness: a committed entry is in the log of every later leader', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(3)
     net.propose(1, 'kept')
@@ -89,7 +89,7 @@ describe('§5.4.3 safety argument', () => {
   })
 
   it('state machine safety: no two nodes apply different entries at the same index', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(1)
     net.propose(1, 'never')
@@ -106,16 +106,16 @@ describe('§5.4.3 safety argument', () => {
 
 describe('§8 client interaction', () => {
   it('a follower forwards a proposal to the leader, or drops it if it knows of none', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.propose(2, 'by 2')
     net.settle()
     expect(net.applied(3)).toEqual(['by 2'])
-    expect(createRaftNetwork({ voters: 3 }).propose(2, 'to nobody')).toBe('ErrProposalDropped')
+    expect(createRaftTestNetwork({ voters: 3 }).propose(2, 'to nobody')).toBe('ErrProposalDropped')
   })
 
   it('a new leader commits an empty entry to learn which entries are committed', () => {
-    const net = createRaftNetwork({
+    const net = createRaftTestNetwork({
       voters: 3,
       start: { 1: { log: [1, 2] }, 2: { log: [1, 2] }, 3: { log: [1, 2] } },
     })
@@ -128,7 +128,7 @@ describe('§8 client interaction', () => {
   })
 
   it('a leader confirms its leadership with a majority before it serves a read', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.isolate(1)
     net.elect(2)

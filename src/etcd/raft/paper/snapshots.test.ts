@@ -3,9 +3,9 @@ import { id64 } from '../../../base/id64.ts'
 import { EMPTY_CONF_STATE } from '../storage.ts'
 import {
   confChangeFromWords,
-  createRaftNetwork,
-  nodeNumberOf,
-  type RaftNetwork,
+  createRaftTestNetwork,
+  raftIdToNodeNumber,
+  type RaftTestNetwork,
 } from '../../../../tests/support/raft-network.ts'
 
 /** Snapshot tests that follow §7 of the Raft paper, with one test per statement. */
@@ -13,8 +13,8 @@ import {
 const CONF = { ...EMPTY_CONF_STATE, voters: [1, 2, 3].map(id64) }
 
 /** Creates a cluster in which node 3 has missed `texts`, and node 1 has compacted all but the last of them. */
-function withLaggingFollower(texts: readonly string[] = ['a', 'b', 'c', 'd']): RaftNetwork {
-  const net = createRaftNetwork({ voters: 3 })
+function withLaggingFollower(texts: readonly string[] = ['a', 'b', 'c', 'd']): RaftTestNetwork {
+  const net = createRaftTestNetwork({ voters: 3 })
   net.elect(1)
   net.isolate(3)
   for (const text of texts) {
@@ -25,11 +25,11 @@ function withLaggingFollower(texts: readonly string[] = ['a', 'b', 'c', 'd']): R
   return net
 }
 
-const snapshots = (net: RaftNetwork) => net.sent.filter(({ type }) => type === 'MsgSnap')
+const snapshots = (net: RaftTestNetwork) => net.sent.filter(({ type }) => type === 'MsgSnap')
 
 describe('§7 log compaction', () => {
   it('each node can compact its committed entries independently and keep working', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     for (const text of ['a', 'b']) net.propose(1, text)
     net.settle()
@@ -42,7 +42,7 @@ describe('§7 log compaction', () => {
   })
 
   it('the term of the last compacted entry is kept for the next consistency check', () => {
-    const net = createRaftNetwork({ voters: 3 })
+    const net = createRaftTestNetwork({ voters: 3 })
     net.elect(1)
     net.node(2).storage.compact(2)
     expect(net.node(2).term(2)).toBe(2)
@@ -58,7 +58,7 @@ describe('§7 log compaction', () => {
     net.node(1).storage.compact(net.status(1).applied)
     net.heal()
     net.runTicks(2)
-    const metadata = snapshots(net).map(({ to, snapshot }) => [nodeNumberOf(to), snapshot?.metadata])[0]
+    const metadata = snapshots(net).map(({ to, snapshot }) => [raftIdToNodeNumber(to), snapshot?.metadata])[0]
     expect(metadata).toEqual([3, { confState: { ...CONF, learners: [id64(4)] }, index: 7, term: 2 }])
     expect(net.status(3).learners).toEqual([id64(4)])
   })
@@ -85,7 +85,7 @@ describe('§7 log compaction', () => {
   })
 
   it("a snapshot beyond the follower's log replaces the entire log", () => {
-    const net = createRaftNetwork({ voters: 3, start: { 3: { log: [1, 2, 2, 2], term: 2 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 3: { log: [1, 2, 2, 2], term: 2 } } })
     const snapshot = { data: null, metadata: { confState: CONF, index: 9, term: 4 } }
     const answer = net.deliver(3, 'MsgSnap', { by: 1, term: 4, snapshot })
     expect(answer.map(({ index }) => index)).toEqual([9])
@@ -93,7 +93,7 @@ describe('§7 log compaction', () => {
   })
 
   it('a follower keeps its later entries when a snapshot covers only a prefix of its log', () => {
-    const net = createRaftNetwork({ voters: 3, start: { 3: { log: [1, 2, 2, 2], term: 2 } } })
+    const net = createRaftTestNetwork({ voters: 3, start: { 3: { log: [1, 2, 2, 2], term: 2 } } })
     const snapshot = { data: null, metadata: { confState: CONF, index: 3, term: 2 } }
     net.deliver(3, 'MsgSnap', { by: 1, term: 4, snapshot })
     expect([net.terms(3), net.status(3).committed]).toEqual([[2, 2, 2], 3])
@@ -107,7 +107,7 @@ describe('§7 log compaction', () => {
     const before = net.sent.length
     net.propose(1, 'e')
     net.settle()
-    const toThree = net.sent.slice(before).filter(({ to }) => nodeNumberOf(to) === 3)
+    const toThree = net.sent.slice(before).filter(({ to }) => raftIdToNodeNumber(to) === 3)
     expect([snapshots(net).length, toThree]).toEqual([1, []])
     net.node(1).reportSnapshot(id64(3), false)
     const [failed] = net.status(1).progress.filter(({ id }) => id === id64(3))

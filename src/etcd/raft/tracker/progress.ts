@@ -4,7 +4,7 @@ import type { RaftEvent } from '../raft-event.ts'
 import type { Inflights } from './inflights.ts'
 
 /** A plain, read-only copy of a follower's Progress. */
-export interface ProgressInfo {
+export interface RaftProgressInfo {
   readonly state: ProgressState
   readonly match: number
   readonly next: number
@@ -17,7 +17,7 @@ export interface ProgressInfo {
 }
 
 /** Formats a Progress as etcd does: `StateReplicate match=11 next=15 paused inflight=3[full]`. */
-export function formatProgress(pr: ProgressInfo): string {
+export function formatRaftProgress(pr: RaftProgressInfo): string {
   let text = `${pr.state} match=${pr.match} next=${pr.next}`
   if (pr.isLearner) text += ' learner'
   if (pr.paused) text += ' paused'
@@ -143,7 +143,7 @@ export class Progress {
     return true
   }
 
-  toInfo(): ProgressInfo {
+  toInfo(): RaftProgressInfo {
     return {
       state: this.state,
       match: this.match,
@@ -158,7 +158,7 @@ export class Progress {
   }
 
   describe(): string {
-    return formatProgress(this.toInfo())
+    return formatRaftProgress(this.toInfo())
   }
 
   private resetState(state: ProgressState): void {

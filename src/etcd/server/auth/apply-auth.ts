@@ -5,7 +5,7 @@ import type { Permission, AuthRole, AuthUser } from '../../../model/pb/authpb.ts
 import type { ApiResponse, ResponseHeader } from '../../../model/pb/rpcpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { RPC_ERRORS } from '../rpc/errors.ts'
-import { type AuthStore, withMapEntry, sortByBytes, ROOT_NAME } from './auth-store.ts'
+import { type AuthStore, withMapEntry, sortByUtf8Bytes, ROOT_USER_AND_ROLE } from './auth-store.ts'
 import { hashPassword } from './password.ts'
 
 /** The result of applying an auth request: the new auth store, and the response or etcd's error message. */
@@ -33,9 +33,9 @@ export function applyAuth(
     case 'authenticate':
       return unchanged(authenticate(auth, request, header))
     case 'auth_user_list':
-      return unchanged({ kind: 'user-list', header, users: sortByBytes(auth.users.keys()) })
+      return unchanged({ kind: 'user-list', header, users: sortByUtf8Bytes(auth.users.keys()) })
     case 'auth_role_list':
-      return unchanged({ kind: 'role-list', header, roles: sortByBytes(auth.roles.keys()) })
+      return unchanged({ kind: 'role-list', header, roles: sortByUtf8Bytes(auth.roles.keys()) })
     case 'auth_user_get': {
       const roles = auth.users.get(name)?.roles
       return unchanged(roles === undefined ? RPC_ERRORS.userNotFound : { kind: 'user-get', header, roles })
@@ -83,10 +83,10 @@ function computeAuthChange(
   const withUser = (one: AuthUser | null): Change => ({ revision, users: withMapEntry(users, name, one) })
   switch (call) {
     case 'auth_enable': {
-      const root = users.get(ROOT_NAME)
+      const root = users.get(ROOT_USER_AND_ROLE)
       if (enabled) return {}
       if (root === undefined) return RPC_ERRORS.noRootUser
-      return root.roles.includes(ROOT_NAME) ? { enabled: true } : RPC_ERRORS.noRootRole
+      return root.roles.includes(ROOT_USER_AND_ROLE) ? { enabled: true } : RPC_ERRORS.noRootRole
     }
     case 'auth_disable':
       return enabled ? { enabled: false, revision } : {}
@@ -102,18 +102,19 @@ function computeAuthChange(
       })
     }
     case 'auth_user_delete':
-      if (enabled && name === ROOT_NAME) return RPC_ERRORS.badManagement
+      if (enabled && name === ROOT_USER_AND_ROLE) return RPC_ERRORS.badManagement
       return user === undefined ? RPC_ERRORS.userNotFound : withUser(null)
     case 'auth_user_change_password':
       if (user === undefined) return RPC_ERRORS.userNotFound
       return withUser({ ...user, password: user.noPassword ? '' : passwordHashOf(request, salt) })
     case 'auth_user_grant_role':
       if (user === undefined) return RPC_ERRORS.userNotFound
-      if (role !== ROOT_NAME && !roles.has(role)) return RPC_ERRORS.roleNotFound
+      if (role !== ROOT_USER_AND_ROLE && !roles.has(role)) return RPC_ERRORS.roleNotFound
       if (user.roles.includes(role)) return {}
-      return withUser({ ...user, roles: sortByBytes([...user.roles, role]) })
+      return withUser({ ...user, roles: sortByUtf8Bytes([...user.roles, role]) })
     case 'auth_user_revoke_role':
-      if (enabled && name === ROOT_NAME && role === ROOT_NAME) return RPC_ERRORS.badManagement
+      if (enabled && name === ROOT_USER_AND_ROLE && role === ROOT_USER_AND_ROLE)
+        return RPC_ERRORS.badManagement
       if (user === undefined) return RPC_ERRORS.userNotFound
       return user.roles.includes(role) ? withUser(withoutRole(user, role)) : RPC_ERRORS.roleNotGranted
     default:
@@ -133,7 +134,7 @@ function computeRoleChange(
     if (name === '') return RPC_ERRORS.roleEmpty
     return role === undefined ? withRole({ name, permissions: [] }) : RPC_ERRORS.roleExists
   }
-  if (call === 'auth_role_delete' && enabled && name === ROOT_NAME) return RPC_ERRORS.badManagement
+  if (call === 'auth_role_delete' && enabled && name === ROOT_USER_AND_ROLE) return RPC_ERRORS.badManagement
   if (call === 'auth_role_grant_permission' && !etcd.has('grants-empty-ranges') && isEmptyRange(perm))
     return RPC_ERRORS.badManagement
   if (role === undefined) return RPC_ERRORS.roleNotFound

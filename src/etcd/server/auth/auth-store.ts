@@ -17,10 +17,10 @@ export interface AuthStore {
 export const EMPTY_AUTH_STORE: AuthStore = { enabled: false, revision: 1, users: new Map(), roles: new Map() }
 
 /** The name of the user that must exist before auth can be enabled, and of the role that has all permissions. */
-export const ROOT_NAME = 'root'
+export const ROOT_USER_AND_ROLE = 'root'
 
 /** Sorts names by their UTF-8 bytes, as the backend and Go do. */
-export function sortByBytes(names: Iterable<string>): readonly string[] {
+export function sortByUtf8Bytes(names: Iterable<string>): readonly string[] {
   return [...names].sort((a, b) => compareBytes(encodeUtf8(a), encodeUtf8(b)))
 }
 

@@ -14,13 +14,13 @@ import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { Lessor } from '../../lease/lessor.ts'
 import { bytesOfKey, toKeyRange } from '../../mvcc/key-range.ts'
 import { RPC_ERRORS } from '../rpc/errors.ts'
-import { type AuthStore, ROOT_NAME } from './auth-store.ts'
+import { type AuthStore, ROOT_USER_AND_ROLE } from './auth-store.ts'
 
 /**
  * The state needed to authorize a request. It includes the leases, since using a lease requires write access to all its
  * keys.
  */
-export interface AuthContext {
+export interface PermissionCheckState {
   readonly auth: AuthStore
   readonly lessor: Lessor
   readonly etcd: ReleaseBehavior
@@ -30,7 +30,10 @@ export interface AuthContext {
  * Checks a request against its sender's permissions (etcd's `authApplierV3`). Returns etcd's error message, or null if
  * it is allowed.
  */
-export function checkRequestPermission(context: AuthContext, request: InternalRaftRequest): string | null {
+export function checkRequestPermission(
+  context: PermissionCheckState,
+  request: InternalRaftRequest,
+): string | null {
   const { put, deleteRange, txn, range, leaseRevoke, auth, header } = request
   if (!context.auth.enabled) return null
   if (put !== undefined) return checkPutPermission(context, header, put)
@@ -45,7 +48,7 @@ export function checkRequestPermission(context: AuthContext, request: InternalRa
  * Authorizes an auth request. Any user may query their own account and roles; most other requests need the root role.
  */
 function checkAuthPermission(
-  { auth, etcd }: AuthContext,
+  { auth, etcd }: PermissionCheckState,
   caller: AuthInfo,
   { call, name }: AuthRequest,
 ): string | null {
@@ -64,11 +67,11 @@ export function checkAdminPermission(auth: AuthStore, { username }: AuthInfo): s
   if (username === '') return RPC_ERRORS.userEmpty
   const user = auth.users.get(username)
   if (user === undefined) return RPC_ERRORS.userNotFound
-  return user.roles.includes(ROOT_NAME) ? null : RPC_ERRORS.permissionDenied
+  return user.roles.includes(ROOT_USER_AND_ROLE) ? null : RPC_ERRORS.permissionDenied
 }
 
 function checkRangePermission(
-  { auth }: AuthContext,
+  { auth }: PermissionCheckState,
   caller: AuthInfo,
   { key, rangeEnd }: Pick<RangeRequest, 'key' | 'rangeEnd'>,
 ): string | null {
@@ -76,7 +79,7 @@ function checkRangePermission(
 }
 
 export function checkTxnPermission(
-  context: AuthContext,
+  context: PermissionCheckState,
   caller: AuthInfo,
   { compare, success, failure }: TxnRequest,
 ): string | null {
@@ -91,7 +94,7 @@ export function checkTxnPermission(
   return null
 }
 
-function checkOpPermission(context: AuthContext, caller: AuthInfo, op: RequestOp): string | null {
+function checkOpPermission(context: PermissionCheckState, caller: AuthInfo, op: RequestOp): string | null {
   switch (op.kind) {
     case 'range':
       return checkRangePermission(context, caller, op.request)
@@ -109,7 +112,7 @@ function checkOpPermission(context: AuthContext, caller: AuthInfo, op: RequestOp
 }
 
 function checkPutPermission(
-  context: AuthContext,
+  context: PermissionCheckState,
   caller: AuthInfo,
   { key, lease, prevKv }: PutRequest,
 ): string | null {
@@ -121,7 +124,7 @@ function checkPutPermission(
 }
 
 function checkDeletePermission(
-  { auth }: AuthContext,
+  { auth }: PermissionCheckState,
   caller: AuthInfo,
   request: DeleteRangeRequest,
 ): string | null {
@@ -132,7 +135,11 @@ function checkDeletePermission(
   )
 }
 
-function checkLeasePermission({ auth, lessor }: AuthContext, caller: AuthInfo, id: Id64): string | null {
+function checkLeasePermission(
+  { auth, lessor }: PermissionCheckState,
+  caller: AuthInfo,
+  id: Id64,
+): string | null {
   for (const key of lessor.lookup(id)?.keys ?? []) {
     const error = checkKeyPermission(auth, caller, 'WRITE', bytesOfKey(key), EMPTY_BYTES)
     if (error !== null) return error
@@ -156,7 +163,7 @@ export function checkKeyPermission(
   if (authRevision < auth.revision) return RPC_ERRORS.oldAuthRevision
   const user = auth.users.get(username)
   if (user === undefined) return RPC_ERRORS.permissionDenied
-  if (user.roles.includes(ROOT_NAME)) return null
+  if (user.roles.includes(ROOT_USER_AND_ROLE)) return null
   const grantedRanges = user.roles
     .flatMap((role) => auth.roles.get(role)?.permissions ?? [])
     .filter(({ permType }) => permType === access || permType === 'READWRITE')

@@ -2,7 +2,12 @@ import { assert } from '../../../base/assert.ts'
 import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import { addedMemberId, decodeMember, encodeMember, type Member } from '../../../model/pb/membership.ts'
+import {
+  computeAddedMemberId,
+  decodeMember,
+  encodeMember,
+  type Member,
+} from '../../../model/pb/membership.ts'
 import { decodeConfChangeV2 } from '../../../model/pb/raftpb-codec.ts'
 import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../../model/pb/raftpb.ts'
 import type { Name } from '../../../model/input/input.ts'
@@ -18,7 +23,7 @@ import type { ServerState } from '../server-state.ts'
  */
 
 /** A voter in the target configuration: the ID of an existing member, or the name and peer URLs of a new one. */
-export type TargetVoter = Id64 | { readonly name: Name; readonly peerURLs: readonly string[] }
+export type JointConfigVoter = Id64 | { readonly name: Name; readonly peerURLs: readonly string[] }
 
 /**
  * Builds the change from the leader's current voters to `voters`. It always uses a joint configuration, even for a
@@ -26,7 +31,7 @@ export type TargetVoter = Id64 | { readonly name: Name; readonly peerURLs: reado
  */
 export function buildJointChange(
   server: ServerState,
-  voters: readonly TargetVoter[],
+  voters: readonly JointConfigVoter[],
   explicit: boolean,
   host: ServerHost,
 ): Result<ConfChangeV2> {
@@ -37,7 +42,7 @@ export function buildJointChange(
     if (typeof voter === 'string') return voter
     const { name, peerURLs } = voter
     const member = {
-      id: addedMemberId(peerURLs, seconds),
+      id: computeAddedMemberId(peerURLs, seconds),
       name: '',
       peerURLs,
       clientURLs: [],

@@ -1,13 +1,18 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
-import { addedMemberId, encodeMember, encodePromotion, type Member } from '../../../model/pb/membership.ts'
+import {
+  computeAddedMemberId,
+  encodeMember,
+  encodeLearnerPromotion,
+  type Member,
+} from '../../../model/pb/membership.ts'
 import type { ConfChange, ConfChangeType } from '../../../model/pb/raftpb.ts'
-import type { MemberRequest } from '../../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import {
   MEMBER_CHANGE_ERROR_MESSAGES,
   type MemberChangeError,
 } from '../../../model/events/member-change-error.ts'
-import { connectionsNeededToAdd } from '../../../model/releases/releases.ts'
+import { connectionsNeededToAddMember } from '../../../model/releases/releases.ts'
 import { submitProposal } from '../propose.ts'
 import {
   countConnectedVoters,
@@ -15,33 +20,33 @@ import {
   validateMemberAdd,
   validateMemberPromotion,
   validateMemberRemoval,
-  countStartedAfterChange,
+  countStartedVotersAfterChange,
   type PeerConnections,
 } from './reconfig-check.ts'
-import { buildMemberResponse } from './member-response.ts'
+import { buildMembershipRpcResponse } from './member-response.ts'
 import { queueLinearizableRead } from '../rpc/read-index.ts'
 import { forwardToLeader } from '../rpc/forward-to-leader.ts'
 import { errorResponse, type ServerResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import {
   type ReconfigRejection,
-  rejectedAddLine,
-  rejectedPromotionLine,
-  rejectedRemovalLine,
+  memberAddRejectedLogLine,
+  promotionRejectedLogLine,
+  removalRejectedLogLine,
 } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 
 /** Handles an RPC of the Cluster service (etcdserver's AddMember, RemoveMember and so on). */
-export function handleMemberRequest(
+export function handleMembershipRpc(
   server: ServerState,
   incoming: ServerRequest,
-  memberReq: MemberRequest,
+  memberReq: MembershipRequest,
   host: ServerHost,
 ): void {
   const { request, via } = incoming
   if (memberReq.verb === 'member-list') {
     const isLinearizable = memberReq.linearizable === true && server.options.etcd.hasLinearizableMemberList
     if (isLinearizable) return queueLinearizableRead(server, incoming, host)
-    return host.respond(request, buildMemberResponse(server, memberReq.verb))
+    return host.respond(request, buildMembershipRpcResponse(server, memberReq.verb))
   }
   if (memberReq.verb === 'member-promote' && server.node.status().role !== 'leader') {
     // Only the Raft leader knows whether a learner has caught up, so check raft's role and not the server's view of it.
@@ -69,7 +74,7 @@ export function handleMemberRequest(
 export function rejectMemberChange(
   server: ServerState,
   request: number,
-  memberReq: MemberRequest,
+  memberReq: MembershipRequest,
   reason: MemberChangeError,
   index: number,
   host: ServerHost,
@@ -88,10 +93,10 @@ export function rejectMemberChange(
     reason,
     index,
     ...counts,
-    needs: connectionsNeededToAdd(server.options.etcd, counts.voters),
+    needs: connectionsNeededToAddMember(server.options.etcd, counts.voters),
     after,
     quorum: quorumSize(after),
-    started: countStartedAfterChange(server.membership, {
+    started: countStartedVotersAfterChange(server.membership, {
       promoted: memberReq.verb === 'member-promote' ? parseMemberId(memberReq.id) : null,
       removed,
     }),
@@ -105,35 +110,42 @@ export function rejectMemberChange(
 
 function logRejection(
   server: ServerState,
-  memberReq: MemberRequest,
+  memberReq: MembershipRequest,
   reason: ReconfigRejection,
   host: ServerHost,
 ): void {
   const error = MEMBER_CHANGE_ERROR_MESSAGES[reason]
   if (memberReq.verb === 'member-add')
-    host.log(rejectedAddLine(reason, buildNewMember(server, memberReq, host), error))
+    host.log(memberAddRejectedLogLine(reason, buildNewMember(server, memberReq, host), error))
   if (memberReq.verb === 'member-remove')
-    host.log(rejectedRemovalLine(reason, parseMemberId(memberReq.id), error))
-  if (memberReq.verb === 'member-promote') host.log(rejectedPromotionLine(parseMemberId(memberReq.id), error))
+    host.log(removalRejectedLogLine(reason, parseMemberId(memberReq.id), error))
+  if (memberReq.verb === 'member-promote')
+    host.log(promotionRejectedLogLine(parseMemberId(memberReq.id), error))
 }
 
 function buildNewMember(
   { options }: ServerState,
-  { peerURLs, learner }: Extract<MemberRequest, { readonly verb: 'member-add' }>,
+  { peerURLs, learner }: Extract<MembershipRequest, { readonly verb: 'member-add' }>,
   host: ServerHost,
 ): Member {
   const seconds = Math.floor((options.config.epochMs + host.now / 1000) / 1000)
-  return { id: addedMemberId(peerURLs, seconds), name: '', peerURLs, clientURLs: [], isLearner: learner }
+  return {
+    id: computeAddedMemberId(peerURLs, seconds),
+    name: '',
+    peerURLs,
+    clientURLs: [],
+    isLearner: learner,
+  }
 }
 
 /** Builds the response to a membership change that has been applied. */
 export function buildMemberChangeResponse(
   server: ServerState,
-  memberReq: MemberRequest,
+  memberReq: MembershipRequest,
   id: Id64,
   via: Id64 | null,
 ): ServerResponse {
-  return buildMemberResponse(server, memberReq.verb, memberReq.verb === 'member-add' ? id : null, via)
+  return buildMembershipRpcResponse(server, memberReq.verb, memberReq.verb === 'member-add' ? id : null, via)
 }
 
 function connectionsOf({ options }: ServerState, host: ServerHost): PeerConnections {
@@ -146,7 +158,7 @@ function progressOf(server: ServerState, id: Id64): { readonly match: number } |
 
 function validateMemberRequest(
   server: ServerState,
-  memberReq: MemberRequest,
+  memberReq: MembershipRequest,
   host: ServerHost,
 ): MemberChangeError | null {
   const { membership, options } = server
@@ -176,7 +188,7 @@ function validateMemberRequest(
 
 function buildConfChange(
   server: ServerState,
-  memberReq: Exclude<MemberRequest, { verb: 'member-list' }>,
+  memberReq: Exclude<MembershipRequest, { verb: 'member-list' }>,
   host: ServerHost,
 ): ConfChange {
   const change = (type: ConfChangeType, nodeId: Id64, context: Uint8Array | null): ConfChange => ({
@@ -200,7 +212,7 @@ function buildConfChange(
     }
     case 'member-promote': {
       const id = parseMemberId(memberReq.id)
-      return change('ConfChangeAddNode', id, encodePromotion(id))
+      return change('ConfChangeAddNode', id, encodeLearnerPromotion(id))
     }
   }
 }

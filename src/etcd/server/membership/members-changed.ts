@@ -1,7 +1,7 @@
 import { flushRaftEvents } from '../leadership.ts'
 import type { MemberChange } from './membership.ts'
 import type { ServerHost } from '../server-host.ts'
-import { memberChangedLine, logLines, peerChangeLines } from '../server-log.ts'
+import { memberChangedLogLine, writeServerLogLines, peerChangeLogLines } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 
 const STOP_AFTER_MICROS = 1_000_000
@@ -20,8 +20,8 @@ export function onMembershipChanged(
   flushRaftEvents(server, host)
   server.backend.markDirty(host)
   for (const change of changes) {
-    host.log(memberChangedLine(change, server.membership.member(change.id), clusterId))
-    if (change.id !== self) logLines(host, peerChangeLines(change.kind, change.id))
+    host.log(memberChangedLogLine(change, server.membership.member(change.id), clusterId))
+    if (change.id !== self) writeServerLogLines(host, peerChangeLogLines(change.kind, change.id))
   }
   host.onConfigApplied(index, changes, server.confState)
   if (!changes.some(({ kind, id }) => kind === 'removed' && id === self)) return

@@ -1,6 +1,6 @@
 import { assert, defined } from '../../../base/assert.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import { decodeMember, isPromotion, type Member } from '../../../model/pb/membership.ts'
+import { decodeMember, isLearnerPromotion, type Member } from '../../../model/pb/membership.ts'
 import type { ConfChange, ConfState } from '../../../model/pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
 import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
@@ -190,7 +190,7 @@ export function classifyMemberChange(change: ConfChange): MemberChangeKind {
 }
 
 function isPromotionChange({ context }: ConfChange): boolean {
-  return context !== null && isPromotion(context)
+  return context !== null && isLearnerPromotion(context)
 }
 
 function decodeChangedMember({ context }: ConfChange): Member {

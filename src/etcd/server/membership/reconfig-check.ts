@@ -2,7 +2,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import type { Member } from '../../../model/pb/membership.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { connectionsNeededToAdd, type ReleaseBehavior } from '../../../model/releases/releases.ts'
+import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
 import type { Membership } from './membership.ts'
 
@@ -40,7 +40,7 @@ export function countConnectedVoters(
  * Counts the started voters (those with a published name) after a change, including a promoted member and excluding a
  * removed one.
  */
-export function countStartedAfterChange(
+export function countStartedVotersAfterChange(
   membership: Membership,
   change: { readonly promoted: Id64 | null; readonly removed: Id64 | null },
 ): number {
@@ -61,7 +61,7 @@ export function validateMemberAdd(
 ): MemberChangeError | null {
   const { voters } = membership
   const refusal = learner ? null : validateNewVoter(voters, 0)
-  const needed = connectionsNeededToAdd(etcd, voters.length)
+  const needed = connectionsNeededToAddMember(etcd, voters.length)
   return refusal ?? (connected(voters, connections) < needed ? 'unhealthy' : null)
 }
 

@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { decodeEntryPayload } from '../../../model/pb/etcdserverpb-codec.ts'
-import { decodeAttributes, decodeMember, isPromotion } from '../../../model/pb/membership.ts'
+import { decodeMemberAttributes, decodeMember, isLearnerPromotion } from '../../../model/pb/membership.ts'
 import { decodeConfChange } from '../../../model/pb/raftpb-codec.ts'
 import type { ConfChange, Entry } from '../../../model/pb/raftpb.ts'
 import { memberIdFromV2Path } from '../payload.ts'
@@ -25,11 +25,11 @@ export function applyEntryToMembership(members: Membership, entry: Entry): Membe
   }
   const { path, val } = payload.value.request
   if (!path.endsWith('/attributes')) return members
-  const { name, clientURLs } = decodeAttributes(val)
+  const { name, clientURLs } = decodeMemberAttributes(val)
   return members.withAttributes(memberIdFromV2Path(path), name, clientURLs)
 }
 
 function carriesMember({ type, context }: ConfChange): boolean {
   if (type === 'ConfChangeRemoveNode') return true
-  return context !== null && (isPromotion(context) || decodeMember(context).ok)
+  return context !== null && (isLearnerPromotion(context) || decodeMember(context).ok)
 }

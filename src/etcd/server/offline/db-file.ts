@@ -2,7 +2,7 @@ import { concatBytes, encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, type Result } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
-import { applyStartupCommits } from '../storage/backend-changes.ts'
+import { applyStartupBoltCommits } from '../storage/backend-changes.ts'
 
 /** etcdutl's offline operations on a stopped member's `db` file or on a backup. */
 
@@ -20,7 +20,7 @@ export function splitBackupHash(bytes: Uint8Array): { readonly db: Uint8Array; r
  * Returns a db's bytes after it is opened for writing and closed. The data is the same, but a backup's hash no longer
  * matches.
  */
-export function reopenDbFile(bytes: Uint8Array): Result<Uint8Array> {
+export function dbBytesAfterReopen(bytes: Uint8Array): Result<Uint8Array> {
   return modifyDbFile(bytes, (db) => db)
 }
 
@@ -43,5 +43,5 @@ function modifyDbFile(bytes: Uint8Array, change: (db: BoltDb) => BoltDb): Result
   const { db, hash } = splitBackupHash(bytes)
   const file = openBolt(db)
   if (!file.ok) return file
-  return ok(concatBytes([change(applyStartupCommits(BoltDb.open(db, file.value))).bytes(), hash]))
+  return ok(concatBytes([change(applyStartupBoltCommits(BoltDb.open(db, file.value))).bytes(), hash]))
 }

@@ -4,7 +4,7 @@ import {
   getReleaseBehavior,
   minorNumberOf,
   MINOR_VERSIONS,
-  type Release,
+  type EtcdRelease,
 } from '../../../model/releases/releases.ts'
 import { readBackend } from '../storage/backend-image.ts'
 import { splitBackupHash } from './db-file.ts'
@@ -17,7 +17,7 @@ import { splitBackupHash } from './db-file.ts'
 export function planStorageMigration(
   bytes: Uint8Array,
   target: string,
-  toolRelease: Release,
+  toolRelease: EtcdRelease,
 ): Result<string | null> {
   const read = readBackend(splitBackupHash(bytes).db)
   if (!read.ok) return read

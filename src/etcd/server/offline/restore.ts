@@ -3,22 +3,22 @@ import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { defined } from '../../../base/assert.ts'
 import { idToHex } from '../../../base/id64.ts'
 import { ok, type Result } from '../../../base/result.ts'
-import { clusterId, encodeMember, type Member } from '../../../model/pb/membership.ts'
+import { computeClusterId, encodeMember, type Member } from '../../../model/pb/membership.ts'
 import type { Snapshot } from '../../../model/pb/raftpb.ts'
 import { encodeWalMetadata } from '../../../model/pb/walpb.ts'
-import type { DataDirFile } from '../../../model/data-dirs/data-dirs.ts'
+import type { DataDirFileBytes } from '../../../model/data-dirs/data-dirs.ts'
 import type { InitialMember } from '../../../model/recording/initial-cluster.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
-import { readRevision } from '../../backend/key-rows.ts'
+import { decodeRevisionBytes } from '../../backend/key-rows.ts'
 import { Disk } from '../../disk/disk.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
 import { revisionToBytes } from '../../mvcc/revision.ts'
 import { Wal } from '../../wal/wal.ts'
 import { bootstrapEntries, membersFromInitialCluster } from '../initial-members.ts'
 import { Membership } from '../membership/membership.ts'
-import { applyStartupCommits } from '../storage/backend-changes.ts'
+import { applyStartupBoltCommits } from '../storage/backend-changes.ts'
 import { DB_PATH } from '../storage/backend.ts'
 import { encodeUint64BE } from '../../../base/uint64-be.ts'
 import { snapPath, writeSnapFile } from '../storage/snap-dir.ts'
@@ -38,7 +38,10 @@ export interface RestoreOptions {
 }
 
 /** Builds the data directory for a member of a new cluster from a backup, like `snapshot restore`. */
-export function restoreDataDir(backup: Uint8Array, options: RestoreOptions): Result<readonly DataDirFile[]> {
+export function restoreDataDir(
+  backup: Uint8Array,
+  options: RestoreOptions,
+): Result<readonly DataDirFileBytes[]> {
   const { db: bytes } = splitBackupHash(backup)
   const file = openBolt(bytes)
   if (!file.ok) return file
@@ -46,7 +49,7 @@ export function restoreDataDir(backup: Uint8Array, options: RestoreOptions): Res
   const disk = new Disk()
   const commit = members.length
   writeWalAndSnapshot(disk, members, options)
-  const db = rewriteDb(applyStartupCommits(BoltDb.open(bytes, file.value)), members, commit, options)
+  const db = rewriteDb(applyStartupBoltCommits(BoltDb.open(bytes, file.value)), members, commit, options)
   disk.create(DB_PATH)
   disk.append(DB_PATH, db.bytes())
   const paths = disk.paths().filter((path) => !path.endsWith('.tmp'))
@@ -64,7 +67,11 @@ function writeWalAndSnapshot(
     members.find((member) => member.name === name),
     'the member is in the initial cluster',
   )
-  const wal = Wal.create(disk, encodeWalMetadata({ nodeId: own.id, clusterId: clusterId(ids) }), segmentBytes)
+  const wal = Wal.create(
+    disk,
+    encodeWalMetadata({ nodeId: own.id, clusterId: computeClusterId(ids) }),
+    segmentBytes,
+  )
   const entries = bootstrapEntries(members)
   const commit = entries.length
   wal.save({ term: 1, vote: defined(ids[0], 'a cluster has members'), commit }, entries)
@@ -99,7 +106,7 @@ function rewriteDb(
   if (etcd.backendKeepsRaft) txn.put('meta', 'term', encodeUint64BE(1))
   if (bump > 0) {
     const newest = db.keys('key').at(-1)
-    const last = newest === undefined ? 1 : (readRevision(fromBinaryString(newest))?.main ?? 1)
+    const last = newest === undefined ? 1 : (decodeRevisionBytes(fromBinaryString(newest))?.main ?? 1)
     const revision = revisionToBytes({ main: last + bump, sub: 0 }, false)
     txn.put('key', toBinaryString(revision), EMPTY_BYTES)
     txn.put('meta', 'scheduledCompactRev', revision)

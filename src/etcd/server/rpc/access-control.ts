@@ -2,8 +2,8 @@ import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
 import type { AuthInfo } from '../../../model/pb/etcdserverpb.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { spanRangeEnd } from '../../../model/input/key-span.ts'
-import type { AuthBehavior, ReleaseBehavior } from '../../../model/releases/releases.ts'
+import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
+import type { ReleaseAuthBehavior, ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { checkAdminPermission, checkKeyPermission } from '../auth/permissions.ts'
 import { bytesOfKey } from '../../mvcc/key-range.ts'
 import type { ServerRequest } from '../server-host.ts'
@@ -75,7 +75,7 @@ function requiredAccessLevel(what: ClientRequest, etcd: ReleaseBehavior): Access
  * Adapts an auth error to what the client sees. Older servers leak the auth store's own wording, and etcdctl prints
  * stream errors with their gRPC code.
  */
-function toClientError(error: string, verb: Verb, { translatesAuthErrors }: AuthBehavior): string {
+function toClientError(error: string, verb: Verb, { translatesAuthErrors }: ReleaseAuthBehavior): string {
   if (translatesAuthErrors) return verb === 'snapshot' ? withGrpcCode(error) : error
   if (!['defragment', 'snapshot', 'hash-kv'].includes(verb)) return error
   return error.replace('etcdserver:', 'rpc error: code = Unknown desc = auth:')
@@ -118,7 +118,7 @@ export function checkWatchAccess(
   if (!api.auth.enabled) return null
   const caller = identifyCaller(api, incoming)
   const start = key === '' ? Uint8Array.of(0) : encodeUtf8(key)
-  const end = spanRangeEnd(key, span)
+  const end = rangeEndForKeyOption(key, span)
   const checkedEnd = end.length === 1 && end[0] === 0 && etcd.has('watches-beyond-key') ? EMPTY_BYTES : end
   const error =
     typeof caller === 'string' ? caller : checkKeyPermission(api.auth, caller, 'READ', start, checkedEnd)

@@ -4,7 +4,7 @@ import { Lessor } from '../../lease/lessor.ts'
 import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
-import type { ApiRows } from '../storage/api-rows.ts'
+import type { LeaseAlarmAuthRows } from '../storage/api-rows.ts'
 import type { ActiveAlarms } from './alarms.ts'
 import { WatchHub } from './watch.ts'
 import type { ServerRequest } from '../server-host.ts'
@@ -22,7 +22,7 @@ export interface DefragInProgress {
 }
 
 /** A request that must be forwarded to the leader, queued while no leader is known or reachable. */
-export interface PendingForward {
+export interface PendingLeaderForward {
   readonly incoming: ServerRequest
   /** The deadline at which etcd's request timeout stops the retries. */
   readonly deadline: SimMicros
@@ -31,7 +31,7 @@ export interface PendingForward {
 /**
  * The state behind a member's client API other than the key space: leases, alarms, auth, watches and queued requests.
  */
-export class ApiState {
+export class ClientApiState {
   lessor: Lessor
   alarms: ActiveAlarms = []
   auth: AuthStore = EMPTY_AUTH_STORE
@@ -52,7 +52,7 @@ export class ApiState {
   unblockedRequests: readonly ServerRequest[] = []
   /** `compaction --physical` requests that are waiting for the rows to be deleted. */
   physicalCompactions: readonly { readonly request: number; readonly revision: number }[] = []
-  pendingForwards: readonly PendingForward[] = []
+  pendingForwards: readonly PendingLeaderForward[] = []
 
   /** The minimum lease TTL is 1.5 times `electionMs`. */
   constructor(private readonly electionMs: number) {
@@ -60,7 +60,7 @@ export class ApiState {
   }
 
   /** Restores leases with their keys, alarms and auth data from a backend, and makes all watchers resync. */
-  restore({ kv, leases, alarms, auth }: ApiRows & { readonly kv: KvStore }): void {
+  restore({ kv, leases, alarms, auth }: LeaseAlarmAuthRows & { readonly kv: KvStore }): void {
     const { kvs } = kv.range(Uint8Array.of(0), Uint8Array.of(0))
     const leased = kvs.filter(({ lease }) => lease !== ID_NONE)
     this.lessor.restore(
@@ -84,8 +84,8 @@ export class ApiState {
     if (defrag !== null) this.defrag = { ...defrag, waiting: defrag.waiting.filter(isOther) }
   }
 
-  clone(): ApiState {
-    const copy = Object.assign(new ApiState(this.electionMs), this)
+  clone(): ClientApiState {
+    const copy = Object.assign(new ClientApiState(this.electionMs), this)
     copy.lessor = this.lessor.clone()
     copy.watches = this.watches.clone()
     return copy

@@ -4,19 +4,19 @@ import { toBase64 } from '../../../base/base64.ts'
 import { bcryptMatches } from '../../../base/bcrypt.ts'
 import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import { authRequest, type AuthCall, type AuthRequest } from '../../../model/pb/auth-request.ts'
+import { createAuthRequest, type AuthRpcName, type AuthRequest } from '../../../model/pb/auth-request.ts'
 import type { Permission } from '../../../model/pb/authpb.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import type { ClientAuthRequest as AuthText } from '../../../model/input/client-request.ts'
-import { spanRangeEnd } from '../../../model/input/key-span.ts'
-import { ROOT_NAME } from '../auth/auth-store.ts'
+import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
+import { ROOT_USER_AND_ROLE } from '../auth/auth-store.ts'
 import { hashPassword } from '../auth/password.ts'
 import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { proposeRequest } from './propose-request.ts'
 
-const CALLS: Readonly<Record<AuthText['verb'], AuthCall>> = {
+const CALLS: Readonly<Record<AuthText['verb'], AuthRpcName>> = {
   'auth-enable': 'auth_enable',
   'auth-disable': 'auth_disable',
   'auth-status': 'auth_status',
@@ -70,7 +70,13 @@ export function serveAuthenticate(
   if (user?.noPassword === true) return reject(RPC_ERRORS.noPasswordUser)
   if (user === undefined || !bcryptMatches(password, user.password)) return reject(RPC_ERRORS.authFailed)
   const simpleToken = deriveToken(server.ids.state)
-  proposeRequest(server, incoming, null, { auth: authRequest('authenticate', { name, simpleToken }) }, host)
+  proposeRequest(
+    server,
+    incoming,
+    null,
+    { auth: createAuthRequest('authenticate', { name, simpleToken }) },
+    host,
+  )
 }
 
 /**
@@ -89,7 +95,11 @@ export function afterAuthApplied(
     api.tokens = new Map(api.tokens).set(token, name)
     return { ...response, token }
   }
-  if (response.kind === 'role-get' && name === ROOT_NAME && options.etcd.auth.reportsRootPermissions) {
+  if (
+    response.kind === 'role-get' &&
+    name === ROOT_USER_AND_ROLE &&
+    options.etcd.auth.reportsRootPermissions
+  ) {
     return { ...response, permissions: [ALL_KEYS_PERMISSION] }
   }
   if (call === 'auth_user_delete' || call === 'auth_user_change_password')
@@ -107,12 +117,12 @@ const ALL_KEYS_PERMISSION: Permission = {
 
 function toAuthRequest(authReq: AuthText): AuthRequest {
   const { verb, ...fields } = authReq
-  if (!('key' in fields)) return authRequest(CALLS[verb], fields)
+  if (!('key' in fields)) return createAuthRequest(CALLS[verb], fields)
   const { name, key, span } = fields
   const permType = 'permission' in fields ? fields.permission : 'READ'
-  return authRequest(CALLS[verb], {
+  return createAuthRequest(CALLS[verb], {
     name,
-    perm: { permType, key: encodeUtf8(key), rangeEnd: spanRangeEnd(key, span) },
+    perm: { permType, key: encodeUtf8(key), rangeEnd: rangeEndForKeyOption(key, span) },
   })
 }
 

@@ -1,5 +1,5 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, type DowngradeInfoSetRequest } from '../../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest, type DowngradeInfoSetRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-info.ts'
@@ -7,7 +7,7 @@ import { submitProposal } from '../propose.ts'
 import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { RPC_ERRORS } from './errors.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 
 type DowngradeRequest = Extract<ClientRequest, { readonly verb: 'downgrade' }>
 
@@ -35,7 +35,7 @@ export function serveDowngrade(
 
 export function buildDowngradeResponse(server: ServerState): ApiResponse {
   const version = (server.clusterVersion ?? MIN_CLUSTER_VERSION).split('.').slice(0, 2).join('.')
-  return { kind: 'downgrade', header: headerFactory(server)(server.kv.rev), version }
+  return { kind: 'downgrade', header: responseHeaderFactory(server)(server.kv.rev), version }
 }
 
 export function buildDowngradeProposal(
@@ -43,7 +43,7 @@ export function buildDowngradeProposal(
   downgradeInfoSet: DowngradeInfoSetRequest,
 ): readonly [id: ReturnType<ServerState['nextId']>, data: Uint8Array] {
   const id = server.nextId()
-  return [id, encodeInternalRaftRequest(internalRaftRequest(id, { downgradeInfoSet }))]
+  return [id, encodeInternalRaftRequest(createInternalRaftRequest(id, { downgradeInfoSet }))]
 }
 
 /**

@@ -6,7 +6,7 @@ import { serveRequest } from './serve.ts'
  * Queues a client request if the member has not published its attributes yet, and returns whether it did. Requests
  * forwarded by peers are never queued.
  */
-export function queueIfStarting(server: ServerState, incoming: ServerRequest): boolean {
+export function queueRequestIfStarting(server: ServerState, incoming: ServerRequest): boolean {
   const { api } = server
   if (api.earlyRequests === null || incoming.via !== null) return false
   api.earlyRequests = [...api.earlyRequests, incoming]
@@ -20,7 +20,7 @@ export function startServingClients({ api }: ServerState, host: ServerHost): voi
 }
 
 /** Serves the next request that was queued during startup. Like any request, each gets its own simulation step. */
-export function serveNextEarlyRequest(server: ServerState, host: ServerHost): void {
+export function serveNextStartupRequest(server: ServerState, host: ServerHost): void {
   const [next, ...others] = server.api.earlyRequests ?? []
   server.api.earlyRequests = others
   if (next !== undefined) serveRequest(server, next, host)

@@ -6,7 +6,7 @@ import type { ServerState } from '../server-state.ts'
  * Returns a function that builds a response header for a revision. The header names this member, or `via` if that
  * member forwarded the request.
  */
-export function headerFactory(
+export function responseHeaderFactory(
   server: ServerState,
   via: Id64 | null = null,
 ): (revision: number) => ResponseHeader {

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compareBytes, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { id64, ID_NONE } from '../../../base/id64.ts'
-import { rangeRequest, type RangeRequest } from '../../../model/pb/etcdserverpb.ts'
+import { createRangeRequest, type RangeRequest } from '../../../model/pb/etcdserverpb.ts'
 import type { KeyValue } from '../../../model/pb/mvccpb.ts'
-import { revisionHeader, type TxnResponse } from '../../../model/pb/rpcpb.ts'
-import type { TxnCompare, TxnOp, TxnRequest } from '../../../model/input/client-request.ts'
+import { revisionOnlyResponseHeader, type TxnResponse } from '../../../model/pb/rpcpb.ts'
+import type { TxnCompare, TxnOp, ClientTxnRequest } from '../../../model/input/client-request.ts'
 import { getReleaseBehavior, type ReleaseName } from '../../../model/releases/releases.ts'
 import { Lessor } from '../../lease/lessor.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
@@ -51,7 +51,7 @@ const branch = (depth: number): fc.Arbitrary<readonly TxnOp[]> =>
       maxLength: 3,
     },
   )
-const txns = (depth: number): fc.Arbitrary<TxnRequest> =>
+const txns = (depth: number): fc.Arbitrary<ClientTxnRequest> =>
   fc.record({
     verb: fc.constant('txn' as const),
     compare: fc.array(compares, { maxLength: 2 }),
@@ -74,7 +74,7 @@ class ReferenceModel {
   state: KeyMap = new Map()
   revision = 1
 
-  run(txn: TxnRequest): unknown {
+  run(txn: ClientTxnRequest): unknown {
     const chosen = this.choose(txn)
     const next = new Map(this.state)
     const main = this.revision + 1
@@ -103,7 +103,7 @@ class ReferenceModel {
     return answer
   }
 
-  private choose({ compare, success, failure }: TxnRequest): Chosen {
+  private choose({ compare, success, failure }: ClientTxnRequest): Chosen {
     const held = compare.every((one) => this.holds(one))
     const ops = (held ? success : failure).map((op) => (op.verb === 'txn' ? this.choose(op) : op))
     return { held, ops }
@@ -127,7 +127,7 @@ class ReferenceModel {
 
 interface Chosen {
   readonly held: boolean
-  readonly ops: readonly (Chosen | Exclude<TxnOp, TxnRequest>)[]
+  readonly ops: readonly (Chosen | Exclude<TxnOp, ClientTxnRequest>)[]
 }
 
 function covers({ key, span }: Pick<TxnCompare, 'key' | 'span'>, other: string): boolean {
@@ -192,7 +192,7 @@ describe('a transaction', () => {
         const model = new ReferenceModel()
         for (const txn of plan) {
           if (checkTxnRequest(toTxnRequest(txn), 128) !== null) continue
-          const response = applyTxn(applied, toTxnRequest(txn), revisionHeader)
+          const response = applyTxn(applied, toTxnRequest(txn), revisionOnlyResponseHeader)
           if (typeof response === 'string') throw new Error(response)
           expect(summarize(response)).toEqual(model.run(txn))
           expect([applied.kv.rev, response.header.revision]).toEqual([model.revision, model.revision])
@@ -216,7 +216,7 @@ describe('a transaction', () => {
   })
 
   test('may have 128 operations in a branch, but not 129', () => {
-    const puts = (count: number): TxnRequest => ({
+    const puts = (count: number): ClientTxnRequest => ({
       verb: 'txn',
       compare: [],
       success: Array.from({ length: count }, (_, i) => ({ verb: 'put', key: `k${i}`, value: '' }) as const),
@@ -230,7 +230,7 @@ describe('a transaction', () => {
 
   test('changes nothing if any operation fails', () => {
     const applied = { kv: new KvStore(), lessor: new Lessor(2), etcd: ETCD }
-    const txn: TxnRequest = {
+    const txn: ClientTxnRequest = {
       verb: 'txn',
       compare: [],
       success: [
@@ -239,7 +239,9 @@ describe('a transaction', () => {
       ],
       failure: [],
     }
-    expect(applyTxn(applied, toTxnRequest(txn), revisionHeader)).toBe('etcdserver: requested lease not found')
+    expect(applyTxn(applied, toTxnRequest(txn), revisionOnlyResponseHeader)).toBe(
+      'etcdserver: requested lease not found',
+    )
     expect(applied.kv.rev).toBe(1)
   })
 
@@ -249,7 +251,11 @@ describe('a transaction', () => {
     const put: TxnOp = { verb: 'put', key: 'b', value: '1', lease: '7' }
     const inner: TxnOp = { verb: 'txn', compare: [], success: [put], failure: [] }
     const errorFor = (success: readonly TxnOp[]) =>
-      applyTxn(applied, toTxnRequest({ verb: 'txn', compare: [], success, failure: [] }), revisionHeader)
+      applyTxn(
+        applied,
+        toTxnRequest({ verb: 'txn', compare: [], success, failure: [] }),
+        revisionOnlyResponseHeader,
+      )
     expect(errorFor([read])).toBe('etcdserver: mvcc: required revision is a future revision')
     expect(errorFor([read, inner])).toBe('etcdserver: requested lease not found')
   })
@@ -266,7 +272,7 @@ test('a put with a lease attaches the key, and a later put without one detaches 
     { verb: 'put', key: 'k', value: '', ignoreValue: true },
   ] as const
   const owners = puts.map((put) => {
-    expect(typeof applyPut(applied, toPutRequest(put), revisionHeader)).not.toBe('string')
+    expect(typeof applyPut(applied, toPutRequest(put), revisionOnlyResponseHeader)).not.toBe('string')
     return lessor.leaseOfKey('k')
   })
   expect(owners).toEqual([lease, lease, ID_NONE])
@@ -280,7 +286,12 @@ describe('a range request', () => {
   }
   const everything = Uint8Array.of(0)
   const runRange = (fields: Partial<RangeRequest>, etcd = ETCD, of = store) =>
-    executeRange(of, rangeRequest(everything, { rangeEnd: everything, ...fields }), revisionHeader, etcd)
+    executeRange(
+      of,
+      createRangeRequest(everything, { rangeEnd: everything, ...fields }),
+      revisionOnlyResponseHeader,
+      etcd,
+    )
   const names = (kvs: readonly KeyValue[]): string => kvs.map(({ key }) => decodeUtf8(key)).join('')
 
   test.each<[Partial<RangeRequest>, string, boolean]>([

@@ -10,7 +10,7 @@ import type {
 } from '../../../model/pb/etcdserverpb.ts'
 import type { KeyValue } from '../../../model/pb/mvccpb.ts'
 import {
-  revisionHeader,
+  revisionOnlyResponseHeader,
   type DeleteRangeResponse,
   type OpResponse,
   type PutResponse,
@@ -21,13 +21,13 @@ import type { Lessor } from '../../lease/lessor.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import type { KeySpace, MvccError, WriteTxn } from '../../mvcc/key-space.ts'
 import { RPC_ERRORS, mvccErrorMessage } from './errors.ts'
-import { type RangeBehavior, executeRange, type RangeView } from './range.ts'
+import { type ReleaseRangeBehavior, executeRange, type KeyRangeReader } from './range.ts'
 
 /** The state that KV requests are applied to: the key space, the leases and the release's read behavior. */
 export interface KvApplyState {
   readonly kv: KeySpace
   readonly lessor: Lessor
-  readonly etcd: RangeBehavior
+  readonly etcd: ReleaseRangeBehavior
 }
 
 type HeaderFactory = (revision: number) => ResponseHeader
@@ -84,7 +84,7 @@ export function isTxnSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((op) => op.kind === 'range' && op.request.serializable)
 }
 
-export function checkRangeRevision(view: RangeView, { key, revision }: RangeRequest): string | null {
+export function checkRangeRevision(view: KeyRangeReader, { key, revision }: RangeRequest): string | null {
   const error: MvccError | null = view.range(key, null, revision, 1).error
   return error === null ? null : mvccErrorMessage(error)
 }
@@ -101,7 +101,7 @@ type TxnStep =
   | { readonly kind: 'op'; readonly op: Exclude<RequestOp, { readonly kind: 'txn' }> }
   | { readonly kind: 'txn'; readonly path: TxnPath }
 
-function choosePath(kv: RangeView, { compare, success, failure }: TxnRequest): TxnPath {
+function choosePath(kv: KeyRangeReader, { compare, success, failure }: TxnRequest): TxnPath {
   const succeeded = compare.every((one) => evaluateCompare(kv, one))
   const ops = (succeeded ? success : failure).map((op): TxnStep =>
     op.kind === 'txn' ? { kind: 'txn', path: choosePath(kv, op.request) } : { kind: 'op', op },
@@ -113,7 +113,7 @@ function choosePath(kv: RangeView, { compare, success, failure }: TxnRequest): T
  * Evaluates a compare, which must hold for every key in its range. A missing key has zero revisions, and fails any
  * value compare.
  */
-function evaluateCompare(kv: RangeView, compare: Compare): boolean {
+function evaluateCompare(kv: KeyRangeReader, compare: Compare): boolean {
   const { kvs } = kv.range(compare.key, compare.rangeEnd, 0, 0)
   if (kvs.length > 0) return kvs.every((one) => matches(compare, one))
   return compare.target.kind !== 'VALUE' && matches(compare, null)
@@ -173,7 +173,7 @@ function flattenOps({ ops }: TxnPath): readonly Exclude<RequestOp, { readonly ki
  * transaction reports a missing key first.
  */
 function validatePut(
-  view: RangeView,
+  view: KeyRangeReader,
   request: PutRequest,
   lessor: Lessor,
   first: 'lease' | 'key',
@@ -190,15 +190,15 @@ function runOps(txn: WriteTxn, { ops }: TxnPath, state: KvApplyState): readonly 
   return ops.map((step): OpResponse => {
     if (step.kind === 'txn') {
       const responses = runOps(txn, step.path, state)
-      return { kind: 'txn', header: revisionHeader(0), succeeded: step.path.succeeded, responses }
+      return { kind: 'txn', header: revisionOnlyResponseHeader(0), succeeded: step.path.succeeded, responses }
     }
     switch (step.op.kind) {
       case 'range':
-        return executeRange(txn, step.op.request, revisionHeader, etcd)
+        return executeRange(txn, step.op.request, revisionOnlyResponseHeader, etcd)
       case 'put':
-        return putInTxn(txn, step.op.request, lessor, revisionHeader)
+        return putInTxn(txn, step.op.request, lessor, revisionOnlyResponseHeader)
       case 'deleteRange':
-        return deleteInTxn(txn, step.op.request, lessor, revisionHeader)
+        return deleteInTxn(txn, step.op.request, lessor, revisionOnlyResponseHeader)
     }
   })
 }

@@ -1,8 +1,8 @@
 import { idToHex } from '../../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../../model/pb/etcdserverpb.ts'
 import { serverRequestTimeout } from '../../../model/recording/request-timeout.ts'
-import { ROOT_NAME } from '../auth/auth-store.ts'
+import { ROOT_USER_AND_ROLE } from '../auth/auth-store.ts'
 import { scheduleLeaseExpiryCheck } from './lease-clock.ts'
 import { submitProposal } from '../propose.ts'
 import { runReadyLoop } from '../ready-loop.ts'
@@ -18,7 +18,9 @@ export function revokeExpiredLeases(server: ServerState, host: ServerHost): void
   if (!isActiveLeasePrimary(server, host.now)) return scheduleLeaseExpiryCheck(server, host)
   const { auth } = server.api
   // No client made this request, so run it as root to pass the permission checks.
-  const caller = auth.enabled ? { username: ROOT_NAME, authRevision: auth.revision } : ANONYMOUS_AUTH_INFO
+  const caller = auth.enabled
+    ? { username: ROOT_USER_AND_ROLE, authRevision: auth.revision }
+    : ANONYMOUS_AUTH_INFO
   const inFlight = [...server.pending.values()].filter(({ kind }) => kind === 'expiry').length
   const expired = server.api.lessor.takeExpired(
     host.now,
@@ -27,7 +29,9 @@ export function revokeExpiredLeases(server: ServerState, host: ServerHost): void
   )
   for (const { lease, isRetry } of expired) {
     const id = server.nextId()
-    const data = encodeInternalRaftRequest(internalRaftRequest(id, { leaseRevoke: { id: lease.id } }, caller))
+    const data = encodeInternalRaftRequest(
+      createInternalRaftRequest(id, { leaseRevoke: { id: lease.id } }, caller),
+    )
     // Report the expiry only once, even if a leader without a quorum keeps retrying the revocation.
     if (!isRetry) {
       host.event({ kind: 'lease-expired', lease: idToHex(lease.id), ttl: lease.ttl, keys: lease.keys.size })

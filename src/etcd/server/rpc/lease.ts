@@ -1,11 +1,11 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { ApiResponse, ResponseHeader } from '../../../model/pb/rpcpb.ts'
-import { remainingSeconds, type Lease } from '../../lease/lessor.ts'
+import { leaseRemainingSeconds, type Lease } from '../../lease/lessor.ts'
 import { bytesOfKey } from '../../mvcc/key-range.ts'
 import type { ServerState } from '../server-state.ts'
 import { forwardToLeader } from './forward-to-leader.ts'
 import { okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 import { isActiveLeasePrimary } from './active-primary.ts'
 
 /**
@@ -46,7 +46,7 @@ export function serveLeaseTimeToLive(
     kind: 'lease-timetolive',
     header: headerFor(server, incoming, host),
     id,
-    ttl: lease === undefined ? -1 : remainingSeconds(lease, host.now),
+    ttl: lease === undefined ? -1 : leaseRemainingSeconds(lease, host.now),
     grantedTtl: lease?.ttl ?? 0,
     keys: wantsKeys && lease !== undefined ? [...lease.keys].sort().map(bytesOfKey) : [],
   }
@@ -55,7 +55,7 @@ export function serveLeaseTimeToLive(
 
 /** Builds the response header with the term and revision of the member that the client contacted. */
 function headerFor(server: ServerState, { via }: ServerRequest, host: ServerHost): ResponseHeader {
-  return (via === null ? null : host.peerHeader(via)) ?? headerFactory(server, via)(server.kv.rev)
+  return (via === null ? null : host.peerHeader(via)) ?? responseHeaderFactory(server, via)(server.kv.rev)
 }
 
 /**
@@ -71,5 +71,5 @@ function mayHaveUnappliedGrant({ api, applied, committed }: ServerState, id: Id6
 export function buildLeaseListResponse(server: ServerState): ApiResponse {
   const byExpiry = (a: Lease, b: Lease): number => (a.expiry ?? 0) - (b.expiry ?? 0)
   const leases = server.api.lessor.all.toSorted(byExpiry).map(({ id }) => id)
-  return { kind: 'lease-list', header: headerFactory(server)(server.kv.rev), leases }
+  return { kind: 'lease-list', header: responseHeaderFactory(server)(server.kv.rev), leases }
 }

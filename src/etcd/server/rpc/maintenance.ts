@@ -9,7 +9,7 @@ import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { reportedStorageVersion } from '../storage/storage-version.ts'
 import { RPC_ERRORS, mvccErrorMessage } from './errors.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 
 export function buildStatusResponse(server: ServerState): ApiResponse {
   const { lead, term, committed, downgrade: downgradeInfo } = server
@@ -17,7 +17,7 @@ export function buildStatusResponse(server: ServerState): ApiResponse {
   const { etcd, quotaBytes } = server.options
   return {
     kind: 'status',
-    header: headerFactory(server)(server.kv.rev),
+    header: responseHeaderFactory(server)(server.kv.rev),
     version: etcd.version,
     dbSize: server.backend.size.total,
     dbSizeInUse: server.backend.size.inUse,
@@ -53,7 +53,7 @@ export function buildHashKvResponse(server: ServerState, revision: number): ApiR
   const result = kv.hashByRev(revision)
   return {
     kind: 'hash-kv',
-    header: headerFactory(server)(kv.rev),
+    header: responseHeaderFactory(server)(kv.rev),
     hash: result.hash,
     compactRevision: result.compactRevision,
     hashRevision: hasExtendedStatus ? result.revision : 0,

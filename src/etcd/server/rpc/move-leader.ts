@@ -1,9 +1,9 @@
 import type { Id64 } from '../../../base/id64.ts'
 import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
-import { leaderTransferLine } from '../server-log.ts'
+import { leaderTransferLogLine } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 import { RPC_ERRORS } from './errors.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 
 /** Serves a MoveLeader RPC. The response is sent once this member sees the transferee as leader. */
 export function serveMoveLeader(server: ServerState, request: number, to: Id64, host: ServerHost): void {
@@ -27,11 +27,11 @@ export function completeLeaderMoves(server: ServerState, host: ServerHost): void
 }
 
 function buildMoveLeaderResponse(server: ServerState): ReturnType<typeof okResponse> {
-  return okResponse(server, { kind: 'move-leader', header: headerFactory(server)(server.kv.rev) })
+  return okResponse(server, { kind: 'move-leader', header: responseHeaderFactory(server)(server.kv.rev) })
 }
 
 /** Logs and starts a leadership transfer to member `to`. */
 export function startLeaderTransfer(server: ServerState, to: Id64, host: ServerHost): void {
-  host.log(leaderTransferLine(server.options.id, to))
+  host.log(leaderTransferLogLine(server.options.id, to))
   server.node.transferLeader(to)
 }

@@ -1,5 +1,5 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest, type InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest, type InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
 import { submitProposal } from '../propose.ts'
 import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -30,7 +30,7 @@ export function proposeRequest(
   const caller = identifyCaller(server.api, incoming)
   if (typeof caller === 'string') return reject(caller)
   const id = server.nextId()
-  const data = encodeInternalRaftRequest(internalRaftRequest(id, body, caller))
+  const data = encodeInternalRaftRequest(createInternalRaftRequest(id, body, caller))
   if (data.length > server.options.config.maxRequestBytes) return reject(RPC_ERRORS.requestTooLarge)
   submitProposal(server, { id, data }, { kind: 'client', request, member: null, via: null }, host)
 }

@@ -1,5 +1,5 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
 import { submitProposal } from '../propose.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -11,6 +11,6 @@ import type { ServerState } from '../server-state.ts'
 export function raiseNoSpaceAlarm(server: ServerState, request: number, host: ServerHost): void {
   const id = server.nextId()
   const alarm = { action: 'ACTIVATE', memberId: server.options.id, alarm: 'NOSPACE' } as const
-  const data = encodeInternalRaftRequest(internalRaftRequest(id, { alarm }))
+  const data = encodeInternalRaftRequest(createInternalRaftRequest(id, { alarm }))
   submitProposal(server, { id, data }, { kind: 'no-space', request }, host)
 }

@@ -7,22 +7,22 @@ import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { RangeResult } from '../../mvcc/key-space.ts'
 
 /** Anything that a key range can be read from: a store or an open write transaction. */
-export interface RangeView {
+export interface KeyRangeReader {
   range(key: Uint8Array, rangeEnd: Uint8Array | null, atRevision?: number, limit?: number): RangeResult
 }
 
 /** Range request behavior that differs between etcd releases. */
-export type RangeBehavior = Pick<ReleaseBehavior, 'keysOnlyHasLeases'>
+export type ReleaseRangeBehavior = Pick<ReleaseBehavior, 'keysOnlyHasLeases'>
 
 /**
  * Executes a range request like etcd's applier: fetch, filter by revision bounds, sort and apply the limit. The caller
  * must check for errors first.
  */
 export function executeRange(
-  view: RangeView,
+  view: KeyRangeReader,
   request: RangeRequest,
   header: (revision: number) => ResponseHeader,
-  etcd: RangeBehavior,
+  etcd: ReleaseRangeBehavior,
 ): RangeResponse {
   const { key, rangeEnd, revision, limit, countOnly, keysOnly } = request
   // Without a sort order, the limit applies before sorting, even if the sort target is not the key.

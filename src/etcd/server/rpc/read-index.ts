@@ -2,7 +2,7 @@ import type { Id64 } from '../../../base/id64.ts'
 import type { ServerState } from '../server-state.ts'
 import { finishCorruptionCheck } from '../corruption.ts'
 import { encodeRequestId } from '../payload.ts'
-import { isRuleDisabled } from '../rules-off.ts'
+import { isSafetyRuleDisabled } from '../rules-off.ts'
 import { serveAuthenticate } from './auth.ts'
 import { serveDowngrade } from './downgrade.ts'
 import { CORRUPTION_CHECK_READ } from './read-queue.ts'
@@ -46,7 +46,9 @@ export function handleReadState(server: ServerState, ctx: Id64, index: number, h
   if (reads.length === 0) return
   host.clearTimer('read-retry')
   const { config } = server.options
-  const unasked = isRuleDisabled(config, 'read-index-confirmation') ? { unconfirmed: true as const } : {}
+  const unasked = isSafetyRuleDisabled(config, 'read-index-confirmation')
+    ? { unconfirmed: true as const }
+    : {}
   const byHalf = config.rulesOff.includes('majority-quorum') ? { byHalf: true as const } : {}
   for (const { request } of reads.filter((read) => read !== CORRUPTION_CHECK_READ))
     host.event({ kind: 'read-index', request, stage: 'confirmed', index, ...unasked, ...byHalf })

@@ -9,7 +9,7 @@ export const CORRUPTION_CHECK_READ: ServerRequest = {
   token: null,
 }
 
-export interface ReadBatch {
+export interface ReadIndexBatch {
   /**
    * The contexts of all ReadIndex attempts for this batch, newest last. Raft returns one of them with the confirmed
    * index.
@@ -28,8 +28,8 @@ export interface ConfirmedRead {
  * The queue of linearizable reads, as in etcd's `linearizableReadLoop`: one ReadIndex is in flight at a time, and reads
  * that arrive meanwhile share the next one.
  */
-export class ReadQueue {
-  current: ReadBatch | null = null
+export class LinearizableReadQueue {
+  current: ReadIndexBatch | null = null
   next: readonly ServerRequest[] = []
   confirmed: readonly ConfirmedRead[] = []
 
@@ -63,8 +63,8 @@ export class ReadQueue {
     this.current = reads.length === 0 ? null : { ...this.current, reads }
   }
 
-  clone(): ReadQueue {
-    const copy = new ReadQueue()
+  clone(): LinearizableReadQueue {
+    const copy = new LinearizableReadQueue()
     copy.current = this.current
     copy.next = this.next
     copy.confirmed = this.confirmed

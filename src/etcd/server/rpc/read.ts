@@ -2,10 +2,10 @@ import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import { checkKeyPermission, checkTxnPermission } from '../auth/permissions.ts'
 import { errorResponse, okResponse, type ServerResponse, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { buildMemberResponse } from '../membership/member-response.ts'
+import { buildMembershipRpcResponse } from '../membership/member-response.ts'
 import { identifyCaller } from './identify-caller.ts'
 import { RPC_ERRORS } from './errors.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 import { applyTxn, checkRangeRevision } from './kv-apply.ts'
 import { executeRange } from './range.ts'
 import { toRangeRequest, toTxnRequest } from './to-pb.ts'
@@ -15,7 +15,7 @@ export function executeRead(server: ServerState, incoming: ServerRequest): Serve
   const { what } = incoming
   const { api, kv } = server
   const { etcd } = server.options
-  const header = headerFactory(server)
+  const header = responseHeaderFactory(server)
   const caller = identifyCaller(api, incoming)
   if (typeof caller === 'string') return errorResponse(caller)
   if (what.verb === 'txn') {
@@ -27,7 +27,7 @@ export function executeRead(server: ServerState, incoming: ServerRequest): Serve
       checkTxnPermission(authContext, caller, txn) ?? applyTxn({ kv, lessor, etcd }, txn, header),
     )
   }
-  if (what.verb === 'member-list') return buildMemberResponse(server, what.verb)
+  if (what.verb === 'member-list') return buildMembershipRpcResponse(server, what.verb)
   if (what.verb !== 'get') return errorResponse(RPC_ERRORS.keyNotFound)
   const range = toRangeRequest(what)
   const error =

@@ -1,6 +1,6 @@
 import { ID_NONE } from '../../../base/id64.ts'
 import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
-import type { PendingForward } from './api-state.ts'
+import type { PendingLeaderForward } from './api-state.ts'
 import { runReadyLoop } from '../ready-loop.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { scheduleForwardRetry } from './forward-to-leader.ts'
@@ -16,7 +16,7 @@ import type { ServerState } from '../server-state.ts'
 export function retryPendingForwards(server: ServerState, host: ServerHost): void {
   const { pendingForwards } = server.api
   server.api.pendingForwards = []
-  const remaining: PendingForward[] = []
+  const remaining: PendingLeaderForward[] = []
   for (const pending of pendingForwards) {
     const { request, what } = pending.incoming
     if (isActiveLeasePrimary(server, host.now)) {

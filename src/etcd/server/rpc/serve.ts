@@ -1,12 +1,12 @@
 import { idToBigint, id64, ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import {
-  isMemberRequest,
+  isMembershipRequest,
   isStreamingRequest,
   type ClientRequest,
 } from '../../../model/input/client-request.ts'
 import { beginDefrag, queueIfDefragmenting } from '../storage/defrag.ts'
-import { handleMemberRequest } from '../membership/member-requests.ts'
+import { handleMembershipRpc } from '../membership/member-requests.ts'
 import { fitsQuota } from './quota.ts'
 import { queueLinearizableRead } from './read-index.ts'
 import { errorResponse, okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
@@ -21,7 +21,7 @@ import {
 } from './check.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { checkRpcAccess, checkWatchAccess } from './access-control.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 import { isTxnReadOnly, isTxnSerializable } from './kv-apply.ts'
 import { serveLeaseKeepAlive, buildLeaseListResponse, serveLeaseTimeToLive } from './lease.ts'
 import { buildHashKvResponse, buildSnapshotResponse, buildStatusResponse } from './maintenance.ts'
@@ -42,7 +42,7 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
   if (queueIfDefragmenting(server, incoming)) return
   const accessError = server.api.auth.enabled ? checkRpcAccess(server, incoming) : null
   if (accessError !== null) return host.respond(request, errorResponse(accessError))
-  if (isMemberRequest(what)) return handleMemberRequest(server, incoming, what, host)
+  if (isMembershipRequest(what)) return handleMembershipRpc(server, incoming, what, host)
   const respond = (response: ApiResponse | string): void =>
     host.respond(request, toServerResponse(server, response))
   switch (what.verb) {
@@ -122,7 +122,7 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
         request,
         what,
         server.kv,
-        headerFactory(server, via),
+        responseHeaderFactory(server, via),
         host.now,
       )
       host.respond(request, okResponse(server, notification.response, notification.last))
@@ -132,7 +132,7 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
     case 'watch-progress': {
       // Revision 0 means no progress notification. DIFF(etcd): etcd considers only the requesting client's watches.
       const isEarly = server.api.watches.hasUnsynced && !server.options.etcd.has('progress-overtakes')
-      return respond(emptyWatchResponse(headerFactory(server)(isEarly ? 0 : server.kv.rev)))
+      return respond(emptyWatchResponse(responseHeaderFactory(server)(isEarly ? 0 : server.kv.rev)))
     }
     default:
       return serveAuth(server, incoming, what, host)
@@ -155,7 +155,7 @@ function rejectOnLearner(server: ServerState, { request, what }: ServerRequest, 
   // Send no response: the real client silently retries the snapshot forever.
   if (what.verb === 'snapshot') return
   if (!isStreamingRequest(what)) return host.respond(request, errorResponse(RPC_ERRORS.learner))
-  const header = headerFactory(server)(server.kv.rev)
+  const header = responseHeaderFactory(server)(server.kv.rev)
   // DIFF(etcd): real etcdctl retries for three seconds before it reports the lease as expired.
   if (what.verb === 'lease-keep-alive')
     return host.respond(
@@ -169,7 +169,7 @@ function rejectOnLearner(server: ServerState, { request, what }: ServerRequest, 
 }
 
 function rejectWatch(server: ServerState, request: number, cancelReason: string, host: ServerHost): void {
-  const created = { ...emptyWatchResponse(headerFactory(server)(server.kv.rev)), created: true }
+  const created = { ...emptyWatchResponse(responseHeaderFactory(server)(server.kv.rev)), created: true }
   host.respond(request, okResponse(server, { ...created, canceled: true, cancelReason }, true))
 }
 

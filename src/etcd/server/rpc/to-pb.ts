@@ -2,9 +2,9 @@ import { assertNever } from '../../../base/assert.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ID_NONE, parseId64 } from '../../../base/id64.ts'
 import {
-  deleteRangeRequest,
-  putRequest,
-  rangeRequest,
+  createDeleteRangeRequest,
+  createPutRequest,
+  createRangeRequest,
   type Compare,
   type DeleteRangeRequest,
   type PutRequest,
@@ -18,16 +18,16 @@ import type {
   ClientPutRequest as PutText,
   TxnCompare,
   TxnOp,
-  TxnRequest as TxnText,
+  ClientTxnRequest as TxnText,
 } from '../../../model/input/client-request.ts'
-import { spanRangeEnd } from '../../../model/input/key-span.ts'
+import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
 
 /** Converts a client's get to the protobuf RangeRequest that clientv3 would send. */
 
 export function toRangeRequest(request: GetRequest): RangeRequest {
   const { sortOrder, sortTarget } = request
-  return rangeRequest(encodeUtf8(request.key), {
-    rangeEnd: spanRangeEnd(request.key, request.span),
+  return createRangeRequest(encodeUtf8(request.key), {
+    rangeEnd: rangeEndForKeyOption(request.key, request.span),
     limit: request.limit ?? 0,
     revision: request.revision ?? 0,
     // Keys are stored in ascending order, so that needs no sorting.
@@ -44,7 +44,7 @@ export function toRangeRequest(request: GetRequest): RangeRequest {
 }
 
 export function toPutRequest(request: PutText): PutRequest {
-  return putRequest(encodeUtf8(request.key), encodeUtf8(request.value), {
+  return createPutRequest(encodeUtf8(request.key), encodeUtf8(request.value), {
     lease: parseId64(request.lease ?? '0') ?? ID_NONE,
     prevKv: request.prevKv ?? false,
     ignoreValue: request.ignoreValue ?? false,
@@ -53,9 +53,9 @@ export function toPutRequest(request: PutText): PutRequest {
 }
 
 export function toDeleteRangeRequest(request: DelRequest): DeleteRangeRequest {
-  return deleteRangeRequest(
+  return createDeleteRangeRequest(
     encodeUtf8(request.key),
-    spanRangeEnd(request.key, request.span),
+    rangeEndForKeyOption(request.key, request.span),
     request.prevKv ?? false,
   )
 }
@@ -69,7 +69,7 @@ export function toTxnRequest({ compare, success, failure }: TxnText): TxnRequest
 }
 
 function toCompare({ target, key, span, result, value }: TxnCompare): Compare {
-  const where = { result, key: encodeUtf8(key), rangeEnd: spanRangeEnd(key, span) }
+  const where = { result, key: encodeUtf8(key), rangeEnd: rangeEndForKeyOption(key, span) }
   switch (target) {
     case 'VALUE':
       return { ...where, target: { kind: target, value: encodeUtf8(value) } }

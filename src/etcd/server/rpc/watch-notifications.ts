@@ -2,7 +2,7 @@ import { ID_NONE } from '../../../base/id64.ts'
 import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { RPC_ERRORS } from './errors.ts'
-import { headerFactory } from './header.ts'
+import { responseHeaderFactory } from './header.ts'
 
 /** Interval at which unsynced watchers are sent the events they missed. */
 
@@ -18,7 +18,7 @@ export function notifyWatchers(server: ServerState, host: ServerHost): void {
   const advancesMinRevision = !server.options.etcd.has('watches-from-the-start')
   for (const { request, response, last } of server.api.watches.notify(
     server.kv,
-    headerFactory(server),
+    responseHeaderFactory(server),
     advancesMinRevision,
   )) {
     host.respond(request, okResponse(server, response, last))
@@ -36,7 +36,7 @@ export function syncWatchers(server: ServerState, host: ServerHost): void {
   const keepsFutureRevision = !server.options.etcd.has('watches-too-early')
   for (const { request, response, last } of server.api.watches.catchUp(
     server.kv,
-    headerFactory(server),
+    responseHeaderFactory(server),
     keepsFutureRevision,
   )) {
     host.respond(request, okResponse(server, response, last))
@@ -59,7 +59,7 @@ export function sendProgressNotifications(server: ServerState, host: ServerHost)
   for (const { request, response, last } of server.api.watches.progress(
     host.now,
     server.kv,
-    headerFactory(server),
+    responseHeaderFactory(server),
   )) {
     host.respond(request, okResponse(server, response, last))
   }
@@ -70,7 +70,7 @@ export function sendProgressNotifications(server: ServerState, host: ServerHost)
  * Starts or clears the no-leader timer for watches after a leader change. DIFF(etcd): etcd checks once per election
  * timeout, so it may close a watch up to one timeout sooner.
  */
-export function updateNoLeaderTimer(server: ServerState, host: ServerHost): void {
+export function updateWatchNoLeaderTimer(server: ServerState, host: ServerHost): void {
   host.clearTimer('watch-leaderless')
   if (server.lead !== ID_NONE || !server.api.watches.watchers.some(({ requireLeader }) => requireLeader))
     return

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
-import { revisionHeader, type WatchEvent } from '../../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader, type WatchEvent } from '../../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import { WatchHub, type WatchNotification } from './watch.ts'
@@ -57,7 +57,13 @@ test('a watch receives every change from its start revision exactly once and in 
       for (const [n, txn] of history.entries()) {
         if (n === joinsAt) {
           first = start === 0 ? kv.rev + 1 : start
-          hub.add(1, request({ span: { kind: 'prefix' }, revision: start }), kv, revisionHeader, 0)
+          hub.add(
+            1,
+            request({ span: { kind: 'prefix' }, revision: start }),
+            kv,
+            revisionOnlyResponseHeader,
+            0,
+          )
         }
         const before = kv.rev
         kv.write((write) => {
@@ -66,10 +72,10 @@ test('a watch receives every change from its start revision exactly once and in 
             else write.deleteRange(encodeUtf8(key), null)
           }
         })
-        if (kv.rev > before) notifications.push(...hub.notify(kv, revisionHeader))
-        if (n % (turns + 1) === turns) notifications.push(...hub.catchUp(kv, revisionHeader))
+        if (kv.rev > before) notifications.push(...hub.notify(kv, revisionOnlyResponseHeader))
+        if (n % (turns + 1) === turns) notifications.push(...hub.catchUp(kv, revisionOnlyResponseHeader))
       }
-      notifications.push(...hub.catchUp(kv, revisionHeader))
+      notifications.push(...hub.catchUp(kv, revisionOnlyResponseHeader))
       const received = notifications.flatMap(({ response }) => response.events.map(formatEvent))
       expect(received).toEqual(first === Infinity ? [] : expected(history, first))
       const revisions = notifications.map(({ response }) =>
@@ -88,9 +94,9 @@ test('a watch below the compaction revision is canceled with that revision, but 
   for (let n = 0; n < 5; n++) kv.put(encodeUtf8('a'), encodeUtf8(String(n)))
   kv.compact(4)
   const hub = new WatchHub()
-  hub.add(1, request({ revision: 3 }), kv, revisionHeader, 0)
-  hub.add(2, request({ revision: 4 }), kv, revisionHeader, 0)
-  const [compacted, fine] = hub.catchUp(kv, revisionHeader)
+  hub.add(1, request({ revision: 3 }), kv, revisionOnlyResponseHeader, 0)
+  hub.add(2, request({ revision: 4 }), kv, revisionOnlyResponseHeader, 0)
+  const [compacted, fine] = hub.catchUp(kv, revisionOnlyResponseHeader)
   expect(compacted).toMatchObject({
     request: 1,
     last: true,
@@ -103,10 +109,10 @@ test('a watch below the compaction revision is canceled with that revision, but 
 test('filters drop puts or deletes, a future start revision waits, and a canceled watch receives nothing', () => {
   const kv = new KvStore()
   const hub = new WatchHub()
-  hub.add(1, request({ filters: ['NOPUT'] }), kv, revisionHeader, 0)
-  hub.add(2, request({ filters: ['NODELETE'] }), kv, revisionHeader, 0)
-  hub.add(3, request({ revision: 3 }), kv, revisionHeader, 0)
-  hub.add(4, request({}), kv, revisionHeader, 0)
+  hub.add(1, request({ filters: ['NOPUT'] }), kv, revisionOnlyResponseHeader, 0)
+  hub.add(2, request({ filters: ['NODELETE'] }), kv, revisionOnlyResponseHeader, 0)
+  hub.add(3, request({ revision: 3 }), kv, revisionOnlyResponseHeader, 0)
+  hub.add(4, request({}), kv, revisionOnlyResponseHeader, 0)
   hub.cancel(4)
   const received: string[] = []
   const collect = (notifications: readonly WatchNotification[]): void => {
@@ -114,9 +120,9 @@ test('filters drop puts or deletes, a future start revision waits, and a cancele
       received.push(...response.events.map((event) => `${one}: ${formatEvent(event)}`))
   }
   kv.put(encodeUtf8('a'), encodeUtf8('x'))
-  collect(hub.notify(kv, revisionHeader))
+  collect(hub.notify(kv, revisionOnlyResponseHeader))
   kv.deleteRange(encodeUtf8('a'))
-  collect(hub.notify(kv, revisionHeader))
+  collect(hub.notify(kv, revisionOnlyResponseHeader))
   expect(received).toEqual(['2: 2 PUT a was -', '1: 3 DELETE a was x', '3: 3 DELETE a was x'])
 })
 
@@ -129,10 +135,16 @@ test('an unsynced watch catches up 1000 revisions at a time, never splitting a r
     })
   }
   const hub = new WatchHub()
-  hub.add(1, request({ span: { kind: 'from-key' }, revision: 2, prevKv: false }), kv, revisionHeader, 0)
+  hub.add(
+    1,
+    request({ span: { kind: 'from-key' }, revision: 2, prevKv: false }),
+    kv,
+    revisionOnlyResponseHeader,
+    0,
+  )
   const turns: number[][] = []
   while (hub.hasUnsynced) {
-    const events = hub.catchUp(kv, revisionHeader).flatMap(({ response }) => response.events)
+    const events = hub.catchUp(kv, revisionOnlyResponseHeader).flatMap(({ response }) => response.events)
     turns.push([events.length, events[0]?.kv.modRevision ?? 0, events.at(-1)?.kv.modRevision ?? 0])
   }
   expect(turns).toEqual([
@@ -145,15 +157,15 @@ test('an unsynced watch catches up 1000 revisions at a time, never splitting a r
 test('a watch with progressNotify is notified every ten minutes unless it received an event', () => {
   const kv = new KvStore()
   const hub = new WatchHub()
-  hub.add(1, request({ progressNotify: true }), kv, revisionHeader, 0)
-  hub.add(2, request({}), kv, revisionHeader, 0)
+  hub.add(1, request({ progressNotify: true }), kv, revisionOnlyResponseHeader, 0)
+  hub.add(2, request({}), kv, revisionOnlyResponseHeader, 0)
   const minute = 60_000_000
   const notifiedAt = (at: number): readonly number[] =>
-    hub.progress(at * minute, kv, revisionHeader).map(({ request: one }) => one)
+    hub.progress(at * minute, kv, revisionOnlyResponseHeader).map(({ request: one }) => one)
   expect(hub.nextProgress).toBe(10 * minute)
   expect([notifiedAt(9), notifiedAt(10)]).toEqual([[], [1]])
   kv.put(encodeUtf8('a'), encodeUtf8('x'))
-  hub.notify(kv, revisionHeader)
+  hub.notify(kv, revisionOnlyResponseHeader)
   expect([notifiedAt(20), notifiedAt(30)]).toEqual([[], [1]])
   hub.cancel(1)
   expect(hub.nextProgress).toBe(null)
@@ -163,12 +175,12 @@ test('a watch on an empty range is rejected, and one with a negative revision re
   const kv = new KvStore()
   kv.put(encodeUtf8('a'), encodeUtf8('1'))
   const hub = new WatchHub()
-  const empty = hub.add(1, request({ span: { kind: 'to', end: 'a' } }), kv, revisionHeader, 0)
+  const empty = hub.add(1, request({ span: { kind: 'to', end: 'a' } }), kv, revisionOnlyResponseHeader, 0)
   expect(empty).toMatchObject({ last: true, response: { cancelReason: 'mvcc: watcher range is empty' } })
-  hub.add(2, request({ revision: -1 }), kv, revisionHeader, 0)
-  expect(hub.catchUp(kv, revisionHeader)).toEqual([])
+  hub.add(2, request({ revision: -1 }), kv, revisionOnlyResponseHeader, 0)
+  expect(hub.catchUp(kv, revisionOnlyResponseHeader)).toEqual([])
   kv.put(encodeUtf8('a'), encodeUtf8('2'))
-  const [notifications] = hub.notify(kv, revisionHeader)
+  const [notifications] = hub.notify(kv, revisionOnlyResponseHeader)
   expect(notifications).toMatchObject({ request: 2, response: { events: [{ kv: { modRevision: 3 } }] } })
 })
 
@@ -177,11 +189,11 @@ test('a response over 2 MB is split, even within a revision, only if the watch a
     const kv = new KvStore()
     const hub = new WatchHub()
     const wanted = request({ span: { kind: 'prefix' }, ...(fragment && { fragment: true }) })
-    hub.add(1, wanted, kv, revisionHeader, 0)
+    hub.add(1, wanted, kv, revisionOnlyResponseHeader, 0)
     kv.write((txn) => {
       for (const n of [1, 2, 3]) txn.put(encodeUtf8(`a${n}`), new Uint8Array(900_000))
     })
-    return hub.notify(kv, revisionHeader)
+    return hub.notify(kv, revisionOnlyResponseHeader)
   }
   const shape = (notifications: readonly WatchNotification[]): unknown =>
     notifications.map(({ response }) =>

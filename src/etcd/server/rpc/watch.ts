@@ -3,11 +3,11 @@ import { compareBytes, EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import { keyValueSize, type KeyValue } from '../../../model/pb/mvccpb.ts'
 import type { ResponseHeader, WatchEvent, WatchResponse } from '../../../model/pb/rpcpb.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
-import { spanRangeEnd } from '../../../model/input/key-span.ts'
+import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { keyText, toKeyRange } from '../../mvcc/key-range.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
-import type { RevisionRow } from '../../mvcc/row.ts'
+import type { MvccRevisionRow } from '../../mvcc/row.ts'
 import type { KeyRange } from '../../mvcc/tree-index.ts'
 
 /** The server-side state of one watch. `minRevision` is the next revision to deliver to it. */
@@ -76,7 +76,7 @@ export class WatchHub {
   ): WatchNotification {
     const { revision } = watchReq
     const synced = revision === 0 || revision > kv.rev
-    const end = spanRangeEnd(watchReq.key, watchReq.span)
+    const end = rangeEndForKeyOption(watchReq.key, watchReq.span)
     const created = { ...emptyWatchResponse(header(kv.rev)), created: true }
     if (watchReq.span?.kind === 'to' && end.length > 0 && compareBytes(encodeUtf8(watchReq.key), end) >= 0) {
       return { request, response: { ...created, canceled: true, cancelReason: EMPTY_RANGE }, last: true }
@@ -246,7 +246,7 @@ function collectEvents(watcher: Watcher, kv: KvStore, header: HeaderFactory, rev
 }
 
 /** Returns a key's value at the previous revision, or null if the key is new or that revision is compacted. */
-function previousKeyValue(kv: KvStore, row: RevisionRow, main: number): KeyValue | null {
+function previousKeyValue(kv: KvStore, row: MvccRevisionRow, main: number): KeyValue | null {
   if (row.kind === 'put' && row.kv.createRevision === row.kv.modRevision) return null
   if (main - 1 < kv.compactRev) return null
   return kv.range(row.kind === 'put' ? row.kv.key : row.key, null, main - 1).kvs[0] ?? null

@@ -1,4 +1,4 @@
-import { clusterFields, infoLine } from '../server-log-line.ts'
+import { clusterIdLogFields, infoLogLine } from '../server-log-line.ts'
 import { idToHex, type Id64, ID_NONE } from '../../../base/id64.ts'
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
@@ -42,13 +42,13 @@ export function restartAsStandalone(
   if (dropped > 0) {
     const plain = `etcdserver: discarding ${dropped} uncommitted WAL entries`
     lines.push(
-      infoLine(plain, 'discarding uncommitted WAL entries', [['number-of-discarded-entries', dropped]]),
+      infoLogLine(plain, 'discarding uncommitted WAL entries', [['number-of-discarded-entries', dropped]]),
     )
   }
   const plain = `etcdserver: forcing restart of member ${idToHex(id)} in cluster ${idToHex(clusterId)} at commit index ${commit}`
   lines.push(
-    infoLine(plain, 'forcing restart member', [
-      ...clusterFields(idToHex(clusterId)),
+    infoLogLine(plain, 'forcing restart member', [
+      ...clusterIdLogFields(idToHex(clusterId)),
       ['commit-index', commit],
     ]),
   )

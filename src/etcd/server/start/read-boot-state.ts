@@ -11,10 +11,15 @@ import {
   MINOR_VERSIONS,
   type ReleaseBehavior,
 } from '../../../model/releases/releases.ts'
-import { readWalContents, type WalContents, type WalError, type WalStart } from '../../wal/read-all.ts'
+import {
+  readWalContents,
+  type WalContents,
+  type WalError,
+  type WalStartSnapshot,
+} from '../../wal/read-all.ts'
 import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
-import type { WalLog } from '../../wal/wal-log.ts'
-import type { ClusterRows } from '../storage/cluster-rows.ts'
+import type { WalRecordIndex } from '../../wal/wal-log.ts'
+import type { BackendClusterMetadata } from '../storage/cluster-rows.ts'
 import { DB_PATH } from '../storage/backend.ts'
 import { type BrokenSnapFile, loadNewestSnapshot, snapDbPath } from '../storage/snap-dir.ts'
 import { V2_ENTRY_PANIC } from '../membership/incompatible-entry.ts'
@@ -28,7 +33,7 @@ import { MAX_LEARNERS } from '../membership/membership.ts'
 import { decodeV2Store } from '../storage/v2-store.ts'
 
 /** The state that a starting process finds on its disk. `Db` is the caller's representation of the backend. */
-export interface BootState<Db> {
+export interface DiskStateAtBoot<Db> {
   readonly contents: WalContents
   /** The snapshot to start from, or null if the WAL is read from its beginning. */
   readonly snapshot: Snapshot | null
@@ -44,7 +49,7 @@ export interface BootStateResult<Db> {
   /** Corrupt snapshot files that were skipped. They are reported even if the boot then fails. */
   readonly broken: readonly BrokenSnapFile[]
   /** The recovered state, or etcd's fatal log line. */
-  readonly state: Result<BootState<Db>>
+  readonly state: Result<DiskStateAtBoot<Db>>
 }
 
 /**
@@ -52,10 +57,12 @@ export interface BootStateResult<Db> {
  * and reads the WAL from there. It never modifies the files, so both the server and the inspector use it. `openDb` must
  * fail with etcd's fatal log line.
  */
-export function readBootState<Db extends ClusterRows & { readonly consistentIndex: number | null }>(
+export function readBootState<
+  Db extends BackendClusterMetadata & { readonly consistentIndex: number | null },
+>(
   etcd: ReleaseBehavior,
   files: FileSet,
-  log: WalLog,
+  log: WalRecordIndex,
   openDb: (path: string) => Result<Db>,
 ): BootStateResult<Db> {
   const fail = (error: string, broken: readonly BrokenSnapFile[] = []): BootStateResult<Db> => {
@@ -72,7 +79,7 @@ export function readBootState<Db extends ClusterRows & { readonly consistentInde
     : { snapshot: snapshotFromRecord(walSnapshots.value.at(-1)), broken: [] }
   const store = snapshot?.data == null ? ok(EMPTY_CLUSTER_INFO) : decodeV2Store(snapshot.data)
   if (!store.ok) return fail('failed to recover from snapshot', broken)
-  const start: WalStart = snapshot?.metadata ?? { index: 0, term: 0 }
+  const start: WalStartSnapshot = snapshot?.metadata ?? { index: 0, term: 0 }
   // If the backend is older than the snapshot, the db received from the leader has not been renamed into place yet.
   const receivedDbPath = (db.value?.consistentIndex ?? 0) < start.index ? snapDbPath(start.index) : null
   if (receivedDbPath !== null) {
@@ -139,7 +146,10 @@ function walError({ at, error }: WalError): string {
 }
 
 /** Returns the panic that raft would raise on starting from this state, or null if it starts. */
-export function findRaftStartPanic({ contents, snapshot }: BootState<unknown>, log: WalLog): string | null {
+export function findRaftStartPanic(
+  { contents, snapshot }: DiskStateAtBoot<unknown>,
+  log: WalRecordIndex,
+): string | null {
   const { metadata, hardState, rows } = contents
   const ids = decodeWalMetadata(metadata ?? EMPTY_BYTES)
   const id = ids.ok ? ids.value.nodeId : ID_NONE

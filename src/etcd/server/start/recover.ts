@@ -4,16 +4,16 @@ import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { StartupRepair } from '../../../model/events/trace.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import { readEntriesAt, readWalContents, type WalStart } from '../../wal/read-all.ts'
-import { listSegments } from '../../wal/segments.ts'
+import { readWalEntriesAtRows, readWalContents, type WalStartSnapshot } from '../../wal/read-all.ts'
+import { listWalSegments } from '../../wal/segments.ts'
 import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
 import { Wal } from '../../wal/wal.ts'
-import { WalLog } from '../../wal/wal-log.ts'
-import { type ServerLogLine, warnLine } from '../server-log-line.ts'
-import { EMPTY_API_ROWS } from '../storage/api-rows.ts'
-import { EMPTY_CLUSTER_ROWS } from '../storage/cluster-rows.ts'
+import { WalRecordIndex } from '../../wal/wal-log.ts'
+import { type ServerLogLine, warnLogLine } from '../server-log-line.ts'
+import { EMPTY_LEASE_ALARM_AUTH_ROWS } from '../storage/api-rows.ts'
+import { EMPTY_BACKEND_CLUSTER_METADATA } from '../storage/cluster-rows.ts'
 import { DB_PATH } from '../storage/backend.ts'
-import { initialDb } from '../storage/backend-changes.ts'
+import { createInitialBoltDb } from '../storage/backend-changes.ts'
 import { type LoadedBackend, readBackend } from '../storage/backend-image.ts'
 import { isSnapFile, loadNewestSnapshot } from '../storage/snap-dir.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
@@ -36,7 +36,7 @@ export interface RecoveredState {
 }
 
 export function hasWal(disk: Disk): boolean {
-  return listSegments(disk).length > 0
+  return listWalSegments(disk).length > 0
 }
 
 /**
@@ -49,13 +49,13 @@ export function recoverFromDisk(
   segmentBytes: number,
 ): Result<RecoveredState> {
   const lines: ServerLogLine[] = []
-  const log = new WalLog(disk)
+  const log = new WalRecordIndex(disk)
   const { broken, state } = readBootState(etcd, disk, log, (path) =>
     readBackend(disk.read(path), etcd.has('forgets-compacted-revision')),
   )
   for (const { path, error } of broken) {
     lines.push(
-      warnLine(`failed to read a snap file ${path}: ${error}`, 'failed to read a snap file', [
+      warnLogLine(`failed to read a snap file ${path}: ${error}`, 'failed to read a snap file', [
         ['path', path],
         ['error', error],
       ]),
@@ -73,7 +73,7 @@ export function recoverFromDisk(
   const panic = findRaftStartPanic(state.value, log)
   if (panic !== null) return err(panic)
   if (repaired !== null)
-    lines.push(warnLine('repaired WAL: unexpected EOF', 'repaired WAL', [['error', 'unexpected EOF']]))
+    lines.push(warnLogLine('repaired WAL: unexpected EOF', 'repaired WAL', [['error', 'unexpected EOF']]))
   const repairs: readonly StartupRepair[] = [
     ...(repaired === null ? [] : (['log'] as const)),
     ...(broken.length === 0 ? [] : (['snapshot'] as const)),
@@ -82,15 +82,21 @@ export function recoverFromDisk(
 }
 
 function emptyBackend(): LoadedBackend {
-  return { ...EMPTY_API_ROWS, ...EMPTY_CLUSTER_ROWS, db: initialDb(), kv: new KvStore(), consistentIndex: 0 }
+  return {
+    ...EMPTY_LEASE_ALARM_AUTH_ROWS,
+    ...EMPTY_BACKEND_CLUSTER_METADATA,
+    db: createInitialBoltDb(),
+    kv: new KvStore(),
+    consistentIndex: 0,
+  }
 }
 
 /**
  * Returns the position of the snapshot that etcd would start from, or null if there is none or the WAL is unreadable.
  */
-export function findStartSnapshot(disk: Disk, log?: WalLog): WalStart | null {
+export function findStartSnapshot(disk: Disk, log?: WalRecordIndex): WalStartSnapshot | null {
   if (!disk.paths().some(isSnapFile)) return null
-  const walSnapshots = validSnapshotEntries(log ?? new WalLog(disk))
+  const walSnapshots = validSnapshotEntries(log ?? new WalRecordIndex(disk))
   const { snapshot } = loadNewestSnapshot(disk, walSnapshots.ok ? walSnapshots.value : [])
   return snapshot === null ? null : { index: snapshot.metadata.index, term: snapshot.metadata.term }
 }
@@ -105,12 +111,12 @@ export interface PersistedRaftState {
 
 /** Reads the Raft state that a member's next start would find. An unreadable WAL yields an empty state. */
 export function readPersistedRaftState(disk: Disk): PersistedRaftState {
-  const log = new WalLog(disk)
+  const log = new WalRecordIndex(disk)
   const snapshot = findStartSnapshot(disk, log) ?? LOG_START
   const contents = readWalContents(log, snapshot)
   if (!contents.ok) return { hardState: EMPTY_HARD_STATE, snapshot: LOG_START, entries: [] }
   const { hardState, rows } = contents.value
-  return { hardState, snapshot, entries: readEntriesAt(log, rows) }
+  return { hardState, snapshot, entries: readWalEntriesAtRows(log, rows) }
 }
 
-const LOG_START: WalStart = { index: 0, term: 0 }
+const LOG_START: WalStartSnapshot = { index: 0, term: 0 }

@@ -2,7 +2,7 @@ import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { idToBigint, ID_NONE, type Id64 } from '../../../base/id64.ts'
 import { ALARM_TYPES } from '../../../model/pb/etcdserverpb.ts'
 import type { AlarmMember } from '../../../model/pb/rpcpb.ts'
-import { decodeProto, encodeProto, type WireReader } from '../../../model/pb/wire.ts'
+import { decodeProto, encodeProto, type ProtoWireReader } from '../../../model/pb/wire.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
 import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
 import type { ActiveAlarms } from '../rpc/alarms.ts'
@@ -15,13 +15,17 @@ export interface LeaseRow {
 }
 
 /** The backend's contents other than keys and members: leases, alarms and auth data. */
-export interface ApiRows {
+export interface LeaseAlarmAuthRows {
   readonly leases: readonly LeaseRow[]
   readonly alarms: ActiveAlarms
   readonly auth: AuthStore
 }
 
-export const EMPTY_API_ROWS: ApiRows = { leases: [], alarms: [], auth: EMPTY_AUTH_STORE }
+export const EMPTY_LEASE_ALARM_AUTH_ROWS: LeaseAlarmAuthRows = {
+  leases: [],
+  alarms: [],
+  auth: EMPTY_AUTH_STORE,
+}
 
 /** Encodes a lease as a bbolt row. The key is its big-endian ID, so rows sort by ID. */
 export function encodeLeaseRow({ id, ttl }: LeaseRow): BoltRow {
@@ -49,7 +53,7 @@ export function decodeAlarmRow({ key }: BoltRow): ActiveAlarms {
   return alarm.ok ? [alarm.value] : []
 }
 
-function readLease(fields: WireReader): LeaseRow {
+function readLease(fields: ProtoWireReader): LeaseRow {
   let id = ID_NONE
   let ttl = 0
   while (fields.next()) {
@@ -60,7 +64,7 @@ function readLease(fields: WireReader): LeaseRow {
   return { id, ttl }
 }
 
-function readAlarm(fields: WireReader): AlarmMember {
+function readAlarm(fields: ProtoWireReader): AlarmMember {
   let memberId = ID_NONE
   let alarm: AlarmMember['alarm'] = 'NONE'
   while (fields.next()) {

@@ -1,14 +1,14 @@
 import { toBinaryString } from '../../../base/binary-string.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import {
-  readRole,
-  readUser,
+  readRoleProto,
+  readUserProto,
   type AuthRole,
   type AuthUser,
-  writeRole,
-  writeUser,
+  writeRoleProto,
+  writeUserProto,
 } from '../../../model/pb/authpb.ts'
-import { decodeProto, encodeProto, type ReadRecord, type WriteRecord } from '../../../model/pb/wire.ts'
+import { decodeProto, encodeProto, type ProtoReadFn, type ProtoWriteFn } from '../../../model/pb/wire.ts'
 import type { BoltTxn } from '../../backend/bolt-db.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
 import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
@@ -26,8 +26,8 @@ export function readAuthStore(getRows: (bucket: string) => readonly BoltRow[]): 
   return {
     enabled: valueOf(ENABLED_KEY)?.[0] === 1,
     revision: revision?.length === 8 ? decodeUint64BE(revision) : EMPTY_AUTH_STORE.revision,
-    users: decodeByName(getRows('authUsers'), readUser),
-    roles: decodeByName(getRows('authRoles'), readRole),
+    users: decodeByName(getRows('authUsers'), readUserProto),
+    roles: decodeByName(getRows('authRoles'), readRoleProto),
   }
 }
 
@@ -37,13 +37,13 @@ export function writeAuthChanges(txn: BoltTxn, before: AuthStore, auth: AuthStor
   const { enabled, revision, users, roles } = auth
   if (enabled !== before.enabled) txn.put('auth', ENABLED_KEY, Uint8Array.of(enabled ? 1 : 0))
   if (revision !== before.revision) txn.put('auth', REVISION_KEY, encodeUint64BE(revision))
-  writeChangedRecords<AuthUser>(txn, 'authUsers', before.users, users, writeUser)
-  writeChangedRecords<AuthRole>(txn, 'authRoles', before.roles, roles, writeRole)
+  writeChangedRecords<AuthUser>(txn, 'authUsers', before.users, users, writeUserProto)
+  writeChangedRecords<AuthRole>(txn, 'authRoles', before.roles, roles, writeRoleProto)
 }
 
 function decodeByName<T extends { readonly name: string }>(
   rows: readonly BoltRow[],
-  read: ReadRecord<T>,
+  read: ProtoReadFn<T>,
 ): ReadonlyMap<string, T> {
   const found = rows.flatMap(({ value }) => {
     const one = decodeProto(read, value)
@@ -57,7 +57,7 @@ function writeChangedRecords<T>(
   bucket: string,
   before: ReadonlyMap<string, T>,
   now: ReadonlyMap<string, T>,
-  write: WriteRecord<T>,
+  write: ProtoWriteFn<T>,
 ): void {
   for (const name of before.keys()) if (!now.has(name)) txn.delete(bucket, toBinaryString(encodeUtf8(name)))
   for (const [name, one] of now) {

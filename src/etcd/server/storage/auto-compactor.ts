@@ -1,12 +1,12 @@
 import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { internalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { createInternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
 import { formatGoDuration } from '../../../base/go-duration.ts'
 import { parseAutoCompaction, type AutoCompaction } from '../../../model/recording/auto-compaction.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { INITIAL_COMPACTOR_STATE } from './compactor-state.ts'
 import { submitProposal } from '../propose.ts'
 import { RPC_ERRORS } from '../rpc/errors.ts'
-import { compactorLines, logLines } from '../server-log.ts'
+import { autoCompactorLogLines, writeServerLogLines } from '../server-log.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 
@@ -39,7 +39,7 @@ export function runAutoCompactor(server: ServerState, host: ServerHost): void {
   server.compactor = { ...server.compactor, inFlight: { id, revision } }
   host.setTimer(host.now + TIMEOUT_MICROS + 2000 * server.options.config.electionMs, 'auto-compact')
   const data = encodeInternalRaftRequest(
-    internalRaftRequest(id, { compaction: { revision, physical: false } }),
+    createInternalRaftRequest(id, { compaction: { revision, physical: false } }),
   )
   submitProposal(server, { id, data }, { kind: 'auto-compaction' }, host)
 }
@@ -59,7 +59,7 @@ export function finishAutoCompaction(server: ServerState, error: string | null, 
       lastCompactedRevision: revision,
     }
   } else {
-    logLines(host, linesOf(plan, revision).failed(error, formatGoDuration(checkIntervalOf(plan))))
+    writeServerLogLines(host, linesOf(plan, revision).failed(error, formatGoDuration(checkIntervalOf(plan))))
     server.compactor = { ...server.compactor, inFlight: null }
   }
   scheduleNextCheck(server, plan, host)
@@ -92,9 +92,12 @@ function scheduleNextCheck(server: ServerState, plan: Exclude<AutoCompaction, nu
   server.compactor = { ...server.compactor, revisions }
 }
 
-function linesOf(plan: Exclude<AutoCompaction, null>, revision: number): ReturnType<typeof compactorLines> {
+function linesOf(
+  plan: Exclude<AutoCompaction, null>,
+  revision: number,
+): ReturnType<typeof autoCompactorLogLines> {
   const kept = plan.mode === 'periodic' ? formatGoDuration(plan.period) : `${plan.keep} revisions`
-  return compactorLines(plan.mode, revision, kept)
+  return autoCompactorLogLines(plan.mode, revision, kept)
 }
 
 function checkIntervalOf(plan: Exclude<AutoCompaction, null>): SimMicros {

@@ -12,16 +12,16 @@ import type { AuthStore } from '../auth/auth-store.ts'
 import { encodeAlarmRow, encodeLeaseRow } from './api-rows.ts'
 import { writeAuthChanges } from './auth-rows.ts'
 import { encodeUint64BE } from '../../../base/uint64-be.ts'
-import { type ClusterRows, encodeConfStateJson, encodeDowngradeJson } from './cluster-rows.ts'
+import { type BackendClusterMetadata, encodeConfStateJson, encodeDowngradeJson } from './cluster-rows.ts'
 import type { ActiveAlarms } from '../rpc/alarms.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 
 /** The in-memory server state that a backend commit writes to the db. */
-export interface BackendState extends RecoveredClusterInfo {
+export interface BackendStateToCommit extends RecoveredClusterInfo {
   /** Raft's ConfState and the term of the last applied entry, or null if the release does not store them. */
   readonly raft: { readonly term: number; readonly confState: ConfState } | null
   readonly storageVersion: string | null
-  readonly downgrade: ClusterRows['downgrade']
+  readonly downgrade: BackendClusterMetadata['downgrade']
   readonly kv: KvStore
   readonly leases: ReadonlyMap<Id64, Lease>
   readonly alarms: ActiveAlarms
@@ -47,7 +47,7 @@ const BUCKETS = [
 ]
 
 /** Returns a new db with etcd's buckets, as it is after the four commits of a first start. */
-export function initialDb(): BoltDb {
+export function createInitialBoltDb(): BoltDb {
   created ??= createDb()
   return created
 }
@@ -69,7 +69,7 @@ function createDb(): BoltDb {
 }
 
 /** Returns a db after the four no-op commits that etcd makes when it opens an existing file. */
-export function applyStartupCommits(opened: BoltDb): BoltDb {
+export function applyStartupBoltCommits(opened: BoltDb): BoltDb {
   let db = opened
   for (let i = 0; i < 4; i++) {
     const txn = db.begin()
@@ -86,7 +86,7 @@ export function applyStartupCommits(opened: BoltDb): BoltDb {
 export function commitBackendChanges(
   db: BoltDb,
   committed: CommittedBackendState,
-  state: BackendState,
+  state: BackendStateToCommit,
 ): BoltDb {
   const txn = db.begin()
   putRows(txn, committed.revision, state.kv)

@@ -2,19 +2,19 @@ import { ok, err, type Result } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { CORRUPT_TREE_MESSAGE } from '../../backend/bolt-page.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
-import { decodeKeyRow, readRevision, INDEX_RESTORE_ERRORS } from '../../backend/key-rows.ts'
-import type { FileContent } from '../../disk/disk.ts'
+import { decodeKeyBucketRow, decodeRevisionBytes, KEY_INDEX_RESTORE_ERRORS } from '../../backend/key-rows.ts'
+import type { LazyDbFileContent } from '../../disk/disk.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import type { RevisionRow } from '../../mvcc/row.ts'
+import type { MvccRevisionRow } from '../../mvcc/row.ts'
 import { compareRevisions, type Revision } from '../../mvcc/revision.ts'
-import { decodeAlarmRow, type ApiRows, decodeLeaseRow } from './api-rows.ts'
+import { decodeAlarmRow, type LeaseAlarmAuthRows, decodeLeaseRow } from './api-rows.ts'
 import { readAuthStore } from './auth-rows.ts'
 import { decodeUint64BE } from '../../../base/uint64-be.ts'
-import { type ClusterRows, readClusterRows } from './cluster-rows.ts'
+import { type BackendClusterMetadata, readBackendClusterMetadata } from './cluster-rows.ts'
 
 /** The contents of the `db` file after one commit. `consistentIndex` is the last log entry that it includes. */
-export class BackendImage implements FileContent {
+export class BackendImage implements LazyDbFileContent {
   constructor(
     readonly db: BoltDb,
     readonly consistentIndex: number,
@@ -38,7 +38,7 @@ export class BackendImage implements FileContent {
 }
 
 /** The state that a server loads from its `db` file at startup. */
-export interface LoadedBackend extends ApiRows, ClusterRows {
+export interface LoadedBackend extends LeaseAlarmAuthRows, BackendClusterMetadata {
   readonly db: BoltDb
   readonly kv: KvStore
   readonly consistentIndex: number
@@ -57,18 +57,18 @@ export function readBackend(bytes: Uint8Array, ignoresScheduledRev = false): Res
   const file = openBolt(bytes)
   if (!file.ok) return err(formatDbOpenError(file.error))
   const { buckets } = file.value
-  const rows: (readonly [Revision, RevisionRow])[] = []
+  const rows: (readonly [Revision, MvccRevisionRow])[] = []
   const newest = new Map<string, Revision>()
   for (const bytesOfRow of buckets.get('key') ?? []) {
-    const read = decodeKeyRow(bytesOfRow)
-    if (read === null) return err(INDEX_RESTORE_ERRORS.unreadable)
+    const read = decodeKeyBucketRow(bytesOfRow)
+    if (read === null) return err(KEY_INDEX_RESTORE_ERRORS.unreadable)
     const { main, sub, tombstone, kv } = read
     const key = keyText(kv.key)
     const before = newest.get(key)
     if (before !== undefined && compareRevisions(before, { main, sub }) >= 0)
-      return err(INDEX_RESTORE_ERRORS.revisionOutOfOrder)
+      return err(KEY_INDEX_RESTORE_ERRORS.revisionOutOfOrder)
     newest.set(key, { main, sub })
-    const change: RevisionRow = tombstone
+    const change: MvccRevisionRow = tombstone
       ? { kind: 'delete', key: kv.key.slice(), modRevision: main }
       : { kind: 'put', kv: { ...kv, key: kv.key.slice(), value: kv.value.slice() } }
     rows.push([{ main, sub }, change])
@@ -76,10 +76,11 @@ export function readBackend(bytes: Uint8Array, ignoresScheduledRev = false): Res
   const meta = new Map(
     (buckets.get('meta') ?? []).map(({ key, value }) => [String.fromCharCode(...key), value]),
   )
-  const compaction = (name: string): number => readRevision(meta.get(name) ?? new Uint8Array(0))?.main ?? -1
+  const compaction = (name: string): number =>
+    decodeRevisionBytes(meta.get(name) ?? new Uint8Array(0))?.main ?? -1
   const index = meta.get('consistent_index')
   return ok({
-    ...readClusterRows((bucket) => buckets.get(bucket) ?? []),
+    ...readBackendClusterMetadata((bucket) => buckets.get(bucket) ?? []),
     db: BoltDb.open(bytes, file.value),
     kv: KvStore.restored(
       rows,

@@ -9,10 +9,10 @@ import type { Member } from '../../../model/pb/membership.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
 import { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import type { ApiRows } from './api-rows.ts'
-import { commitBackendChanges, initialDb } from './backend-changes.ts'
+import type { LeaseAlarmAuthRows } from './api-rows.ts'
+import { commitBackendChanges, createInitialBoltDb } from './backend-changes.ts'
 import { BackendImage, type LoadedBackend, readBackend } from './backend-image.ts'
-import { DB_PATH, EMPTY_COMMITTED_STATE } from './backend.ts'
+import { DB_PATH, EMPTY_COMMITTED_BACKEND_STATE } from './backend.ts'
 import { Membership } from '../membership/membership.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
@@ -35,7 +35,7 @@ const STORE: RecoveredClusterInfo = {
   clusterVersion: '3.4.0',
 }
 
-const API: ApiRows = {
+const API: LeaseAlarmAuthRows = {
   leases: [
     { id: id64(5), ttl: 60 },
     { id: id64(0x7fff_ffff_ffff_ffffn), ttl: 2 },
@@ -66,7 +66,10 @@ function imageOf(kv: KvStore, consistentIndex = 7): BackendImage {
   const leases = new Map(API.leases.map((one) => [one.id, { ...one, expiry: null, keys: new Set<string>() }]))
   const rest = { alarms: API.alarms, auth: API.auth, consistentIndex, ...OLD }
   const stored = { kv: kv.clone(), ...STORE, leases, ...rest }
-  return new BackendImage(commitBackendChanges(initialDb(), EMPTY_COMMITTED_STATE, stored), consistentIndex)
+  return new BackendImage(
+    commitBackendChanges(createInitialBoltDb(), EMPTY_COMMITTED_BACKEND_STATE, stored),
+    consistentIndex,
+  )
 }
 
 function loadOrThrow(bytes: Uint8Array): LoadedBackend {

@@ -7,8 +7,8 @@ import { EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
 import {
   commitBackendChanges,
   type CommittedBackendState,
-  applyStartupCommits,
-  type BackendState,
+  applyStartupBoltCommits,
+  type BackendStateToCommit,
 } from './backend-changes.ts'
 import { BackendImage } from './backend-image.ts'
 import type { ServerHost } from '../server-host.ts'
@@ -16,7 +16,7 @@ import type { ServerHost } from '../server-host.ts'
 export const SNAP_DIR = 'member/snap'
 export const DB_PATH = `${SNAP_DIR}/db`
 /** The interval between backend commits (etcd's `--backend-batch-interval`). */
-export const BATCH_INTERVAL_MICROS: SimMicros = 100_000
+export const BACKEND_BATCH_INTERVAL_MICROS: SimMicros = 100_000
 
 /**
  * A member's bbolt backend. Changes are batched and committed every 100 ms, or immediately for a snapshot or a clean
@@ -69,9 +69,9 @@ export class Backend {
   }
 
   /** Creates the db file at startup, or makes sure that an existing one has all buckets. */
-  open(isNew: boolean, state: BackendState): void {
+  open(isNew: boolean, state: BackendStateToCommit): void {
     this.committed = toCommittedState(state)
-    if (!isNew) this.db = applyStartupCommits(this.db)
+    if (!isNew) this.db = applyStartupBoltCommits(this.db)
     this.writeFile()
     this.disk.fsync(DB_PATH)
   }
@@ -92,7 +92,7 @@ export class Backend {
    * Starts a batch commit: writes the new pages and then the meta page, which are durable after two fsyncs. Returns
    * false if the disk is full.
    */
-  beginCommit(state: BackendState, host: ServerHost): boolean {
+  beginCommit(state: BackendStateToCommit, host: ServerHost): boolean {
     const before = this.db.length
     this.write(state)
     if (this.disk.full && this.db.length > before) return false
@@ -110,7 +110,7 @@ export class Backend {
   }
 
   /** Commits everything that is applied, and makes it durable before returning. */
-  forceCommit(state: BackendState, host: ServerHost | null): void {
+  forceCommit(state: BackendStateToCommit, host: ServerHost | null): void {
     // After a restart the backend may be ahead of raft's commit index. Its consistent index never decreases.
     this.consistentIndex = state.consistentIndex
     // Finish any commit in progress first, because the next one reuses the pages of the tree before it.
@@ -123,13 +123,13 @@ export class Backend {
   }
 
   /** Commits and returns a copy of the db, for a follower's snapshot or a client's backup. */
-  copy(state: BackendState, host: ServerHost): BackendImage {
+  copy(state: BackendStateToCommit, host: ServerHost): BackendImage {
     this.forceCommit(state, host)
     return new BackendImage(this.db.backupCopy(), this.consistentIndex)
   }
 
   /** Commits and rewrites the db into a new, defragmented file. */
-  defragment(state: BackendState, host: ServerHost): void {
+  defragment(state: BackendStateToCommit, host: ServerHost): void {
     this.forceCommit(state, host)
     this.db = this.db.defragment()
     this.writeFile()
@@ -137,7 +137,7 @@ export class Backend {
   }
 
   /** Deletes the rows of members that the server does not know. */
-  dropUnknownMembers(state: BackendState, host: ServerHost): void {
+  dropUnknownMembers(state: BackendStateToCommit, host: ServerHost): void {
     const known = state.membership.members.map(({ id }) => idToHex(id))
     const removed = state.membership.removed.map(idToHex)
     const unknown = this.db.keys('members').filter((id) => !known.includes(id) && !removed.includes(id))
@@ -151,8 +151,8 @@ export class Backend {
   }
 
   /** Switches to another db file, such as one received with a snapshot. */
-  replaceDb(db: BoltDb, state: BackendState, host: ServerHost): void {
-    this.db = applyStartupCommits(db)
+  replaceDb(db: BoltDb, state: BackendStateToCommit, host: ServerHost): void {
+    this.db = applyStartupBoltCommits(db)
     this.committed = toCommittedState(state)
     this.writeFile()
     this.disk.fsync(DB_PATH)
@@ -162,7 +162,7 @@ export class Backend {
     host.clearTimer('backend-synced')
   }
 
-  private write(state: BackendState): void {
+  private write(state: BackendStateToCommit): void {
     this.dirty = false
     // The stored membership reflects the last applied entry, whether or not that changed the key space.
     if (state.raft !== null) this.consistentIndex = state.consistentIndex
@@ -184,18 +184,18 @@ export class Backend {
   }
 
   private scheduleCommit(host: ServerHost): void {
-    const intervals = Math.floor((host.now - this.startedAt) / BATCH_INTERVAL_MICROS) + 1
-    host.setTimer(this.startedAt + intervals * BATCH_INTERVAL_MICROS, 'backend-commit')
+    const intervals = Math.floor((host.now - this.startedAt) / BACKEND_BATCH_INTERVAL_MICROS) + 1
+    host.setTimer(this.startedAt + intervals * BACKEND_BATCH_INTERVAL_MICROS, 'backend-commit')
   }
 }
 
-export const EMPTY_COMMITTED_STATE: CommittedBackendState = {
+export const EMPTY_COMMITTED_BACKEND_STATE: CommittedBackendState = {
   revision: 1,
   leases: new Map(),
   alarms: [],
   auth: EMPTY_AUTH_STORE,
 }
 
-function toCommittedState({ kv, leases, alarms, auth }: BackendState): CommittedBackendState {
+function toCommittedState({ kv, leases, alarms, auth }: BackendStateToCommit): CommittedBackendState {
   return { revision: kv.rev, leases, alarms, auth }
 }

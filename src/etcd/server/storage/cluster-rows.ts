@@ -14,7 +14,7 @@ import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { Membership } from '../membership/membership.ts'
 
 /** The cluster metadata in the backend. Every release writes the members there, but only newer ones read them back. */
-export interface ClusterRows {
+export interface BackendClusterMetadata {
   readonly known: RecoveredClusterInfo
   /** The db's storage version, such as `3.6.0`, or null if it has none. */
   readonly storageVersion: string | null
@@ -24,7 +24,7 @@ export interface ClusterRows {
   readonly downgrade: { readonly enabled: boolean; readonly target: string } | null
 }
 
-export const EMPTY_CLUSTER_ROWS: ClusterRows = {
+export const EMPTY_BACKEND_CLUSTER_METADATA: BackendClusterMetadata = {
   known: { membership: Membership.EMPTY, clusterVersion: null },
   storageVersion: null,
   confState: null,
@@ -32,7 +32,9 @@ export const EMPTY_CLUSTER_ROWS: ClusterRows = {
 }
 
 /** Decodes the cluster metadata from the backend, skipping malformed rows. `getRows` returns a bucket's rows. */
-export function readClusterRows(getRows: (bucket: string) => readonly BoltRow[]): ClusterRows {
+export function readBackendClusterMetadata(
+  getRows: (bucket: string) => readonly BoltRow[],
+): BackendClusterMetadata {
   const members = getRows('members').flatMap(({ value }) => {
     const member = decodeMember(value)
     return member.ok ? [member.value] : []
@@ -51,13 +53,16 @@ export function readClusterRows(getRows: (bucket: string) => readonly BoltRow[])
 }
 
 /** Parses downgrade info of the form `{"target-version":"3.5.0","enabled":true}`. */
-function parseDowngradeJson(json: string | null): ClusterRows['downgrade'] {
+function parseDowngradeJson(json: string | null): BackendClusterMetadata['downgrade'] {
   if (json === null) return null
   const target = /"target-version":"([^"]*)"/.exec(json)?.[1] ?? ''
   return { enabled: /"enabled":true/.test(json), target }
 }
 
-export function encodeDowngradeJson({ enabled, target }: NonNullable<ClusterRows['downgrade']>): Uint8Array {
+export function encodeDowngradeJson({
+  enabled,
+  target,
+}: NonNullable<BackendClusterMetadata['downgrade']>): Uint8Array {
   return encodeUtf8(`{"target-version":"${target}","enabled":${enabled}}`)
 }
 

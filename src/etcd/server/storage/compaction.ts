@@ -1,8 +1,8 @@
 import type { SimMicros } from '../../../model/position.ts'
-import { BATCH_INTERVAL_MICROS } from './backend.ts'
-import { headerFactory } from '../rpc/header.ts'
+import { BACKEND_BATCH_INTERVAL_MICROS } from './backend.ts'
+import { responseHeaderFactory } from '../rpc/header.ts'
 import { okResponse, type ServerHost } from '../server-host.ts'
-import { compactionFinishedLine, logLines, resumedCompactionLine } from '../server-log.ts'
+import { compactionFinishedLogLine, writeServerLogLines, compactionResumedLogLine } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 
 /** Rows processed per compaction batch. The next constant is the pause between batches. */
@@ -12,7 +12,7 @@ const COMPACT_PAUSE_MICROS = 10_000
 /** Resumes a compaction that the db had scheduled but not finished. */
 export function resumeCompaction(server: ServerState, host: ServerHost): void {
   if (!server.kv.isCompacting) return
-  logLines(host, [resumedCompactionLine(server.kv.compactRev)])
+  writeServerLogLines(host, [compactionResumedLogLine(server.kv.compactRev)])
   scheduleCompactionBatch(server, 0, host)
 }
 
@@ -37,8 +37,12 @@ export function runCompactionBatch(server: ServerState, host: ServerHost): void 
   })
   if (hasLostRevisionBug && finished === null) server.backend.forceCommit(server.backendState, host)
   server.backend.markDirty(host)
-  if (finished !== null) host.log(compactionFinishedLine(finished))
-  scheduleCompactionBatch(server, hasLostRevisionBug ? BATCH_INTERVAL_MICROS : COMPACT_PAUSE_MICROS, host)
+  if (finished !== null) host.log(compactionFinishedLogLine(finished))
+  scheduleCompactionBatch(
+    server,
+    hasLostRevisionBug ? BACKEND_BATCH_INTERVAL_MICROS : COMPACT_PAUSE_MICROS,
+    host,
+  )
   const done = server.api.physicalCompactions.filter(
     ({ revision }) => revision <= server.kv.finishedCompactRev,
   )
@@ -49,7 +53,7 @@ export function runCompactionBatch(server: ServerState, host: ServerHost): void 
   for (const { request } of done) {
     host.respond(
       request,
-      okResponse(server, { kind: 'compaction', header: headerFactory(server)(server.kv.rev) }),
+      okResponse(server, { kind: 'compaction', header: responseHeaderFactory(server)(server.kv.rev) }),
     )
   }
 }

@@ -1,10 +1,10 @@
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ServerState } from '../server-state.ts'
-import { headerFactory } from '../rpc/header.ts'
-import { DEFRAG_LINES } from '../server-log.ts'
+import { responseHeaderFactory } from '../rpc/header.ts'
+import { DEFRAG_LOG_LINES } from '../server-log.ts'
 import { errorResponse, okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
-import type { BackendState } from './backend-changes.ts'
+import type { BackendStateToCommit } from './backend-changes.ts'
 import { DB_PATH } from './backend.ts'
 import { FAILED_DEFRAG_PANIC } from './no-space.ts'
 
@@ -13,7 +13,7 @@ const BYTES_PER_MICRO = 100
 const FSYNCS = 3
 
 export function beginDefrag(server: ServerState, request: number, host: ServerHost): void {
-  host.log(DEFRAG_LINES.begun)
+  host.log(DEFRAG_LOG_LINES.begun)
   if (server.disk.full) {
     // etcd uses a random suffix for the temporary file.
     const error = `write ${DB_PATH}.tmp.${request}: no space left on device`
@@ -43,8 +43,8 @@ export function endDefrag(server: ServerState, host: ServerHost): void {
   if (server.backend.consistentIndex < server.consistentIndex) server.backend.markDirty(host)
   host.event({ kind: 'defragmented', stage: 'done', before, after: server.backend.size.total })
   server.api.defrag = null
-  host.log(DEFRAG_LINES.done)
-  const header = headerFactory(server)(server.kv.rev)
+  host.log(DEFRAG_LOG_LINES.done)
+  const header = responseHeaderFactory(server)(server.kv.rev)
   host.respond(defrag.request, okResponse(server, { kind: 'defragment', header }))
   server.api.unblockedRequests = defrag.waiting
 }
@@ -53,7 +53,7 @@ export function endDefrag(server: ServerState, host: ServerHost): void {
  * Returns the state that a defragmentation commits. Some releases leave the db's consistent index stale until the next
  * batch commit.
  */
-function defragCommitState({ backendState, backend, options }: ServerState): BackendState {
+function defragCommitState({ backendState, backend, options }: ServerState): BackendStateToCommit {
   if (!options.etcd.has('defrags-without-index')) return backendState
   return { ...backendState, consistentIndex: backend.consistentIndexOnDisk() }
 }

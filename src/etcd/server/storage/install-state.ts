@@ -1,7 +1,7 @@
 import type { SnapshotMetadata } from '../../../model/pb/raftpb.ts'
 import type { LoadedBackend } from './backend-image.ts'
 import type { ServerHost } from '../server-host.ts'
-import { recoveredMemberLines, logLines, peerChangeLines } from '../server-log.ts'
+import { recoveredMemberLogLines, writeServerLogLines, peerChangeLogLines } from '../server-log.ts'
 import type { ServerState } from '../server-state.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 
@@ -28,6 +28,7 @@ export function installRecoveredState(
 /** Logs the members recovered from the store, and the start of a peer for each of the others. */
 export function logRecoveredMembers({ membership, options }: ServerState, host: ServerHost): void {
   const { members } = membership
-  logLines(host, recoveredMemberLines(members, options.clusterId))
-  for (const { id } of members) if (id !== options.id) logLines(host, peerChangeLines('added', id))
+  writeServerLogLines(host, recoveredMemberLogLines(members, options.clusterId))
+  for (const { id } of members)
+    if (id !== options.id) writeServerLogLines(host, peerChangeLogLines('added', id))
 }

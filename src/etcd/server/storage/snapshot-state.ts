@@ -13,7 +13,7 @@ export interface OutgoingSnapshot {
 }
 
 /** A server's snapshot bookkeeping: the last snapshot, and those being written or sent. */
-export interface SnapshotState {
+export interface SnapshotBookkeeping {
   /** Index of the last snapshot that was taken or restored. */
   readonly last: number
   /** The applied index at the last compaction of the in-memory log. */
@@ -30,6 +30,6 @@ export interface SnapshotState {
   readonly toMerge: readonly Message[]
 }
 
-export function initialSnapshotState(last: number): SnapshotState {
+export function initialSnapshotBookkeeping(last: number): SnapshotBookkeeping {
   return { last, compactedAt: last, forced: false, writing: [], sending: [], toMerge: [] }
 }

@@ -4,19 +4,19 @@ import type { Id64 } from '../../../base/id64.ts'
 import type { ConfState, Message, Snapshot } from '../../../model/pb/raftpb.ts'
 import { messageSize } from '../../../model/pb/raftpb-codec.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { FileContent } from '../../disk/disk.ts'
+import type { LazyDbFileContent } from '../../disk/disk.ts'
 import { purgeOldFiles } from '../../disk/purge.ts'
-import { parseSegmentPath } from '../../wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../wal/segment-name.ts'
 import { DB_PATH, SNAP_DIR } from './backend.ts'
 import { readBackend } from './backend-image.ts'
 import { resumeCompaction } from './compaction.ts'
 import { diskFullError } from './no-space.ts'
 import { scheduleWatcherSync } from '../rpc/watch-notifications.ts'
 import type { ServerHost } from '../server-host.ts'
-import { filePurgedLine, SNAPSHOT_LINES } from '../snapshot-log.ts'
+import { filePurgedLogLine, SNAPSHOT_LOG_LINES } from '../snapshot-log.ts'
 import type { ServerState } from '../server-state.ts'
 import { isSnapDb, isSnapFile, releaseSnapDbs, snapDbPath, snapPath, writeSnapFile } from './snap-dir.ts'
-import type { SnapshotState } from './snapshot-state.ts'
+import type { SnapshotBookkeeping } from './snapshot-state.ts'
 import { INVALID_DOWNGRADE_ERROR, isClusterVersionNewer } from '../membership/cluster-info.ts'
 import { installRecoveredState, logRecoveredMembers } from './install-state.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
@@ -50,7 +50,7 @@ export function maybeTakeSnapshot(server: ServerState, host: ServerHost): void {
   if (typeof snapshot === 'string') return
   const { index, term } = snapshot.metadata
   host.event({ kind: 'snapshot-taken', index, term, since, applied: index - since })
-  host.log(SNAPSHOT_LINES.taken(applied, since, server.options.config.snapshotCount))
+  host.log(SNAPSHOT_LOG_LINES.taken(applied, since, server.options.config.snapshotCount))
   writeSnapFile(disk, snapshot)
   updateSnapshotState(server, { writing: [...writing, snapshot] })
   if (writing.length === 0) scheduleWritten(host)
@@ -79,8 +79,8 @@ export function finishSnapshotWrite(server: ServerState, host: ServerHost): void
   releaseOldFiles(server, index)
   const compacted = compactLog(server, index, host.now)
   host.event({ kind: 'snapshot-saved', index, term, compacted })
-  host.log(SNAPSHOT_LINES.saved(index))
-  if (compacted > 0) host.log(SNAPSHOT_LINES.compacted(compacted))
+  host.log(SNAPSHOT_LOG_LINES.saved(index))
+  if (compacted > 0) host.log(SNAPSHOT_LOG_LINES.compacted(compacted))
   if (rest.length > 0) scheduleWritten(host)
 }
 
@@ -99,7 +99,7 @@ export function sendSnapshots(server: ServerState, host: ServerHost): void {
     const first = server.node.storage.firstIndex()
     host.event({ kind: 'snapshot-sent', to: m.to, index, term, first, ...(isAhead && { ahead: true }) })
     const snapshot = { metadata, data: encodeV2Store(server) }
-    host.log(SNAPSHOT_LINES.sending(index, m.to, snapshot.data.length + server.backend.size.total))
+    host.log(SNAPSHOT_LOG_LINES.sending(index, m.to, snapshot.data.length + server.backend.size.total))
     host.sendSnapshot({ ...m, snapshot }, db)
   }
 }
@@ -110,7 +110,7 @@ export function finishSnapshotSend(server: ServerState, to: Id64, ok: boolean, h
   const position = sending.findIndex((one) => one.to === to && one.until === null)
   const sent = sending[position]
   if (sent !== undefined) {
-    host.log(ok ? SNAPSHOT_LINES.sent(sent.index, to) : SNAPSHOT_LINES.notSent(sent.index, to))
+    host.log(ok ? SNAPSHOT_LOG_LINES.sent(sent.index, to) : SNAPSHOT_LOG_LINES.notSent(sent.index, to))
     const until = ok ? host.now + RELEASE_DELAY_MICROS : 0
     const after = sending.map((one, i) => (i === position ? { ...one, until } : one))
     updateSnapshotState(server, { sending: stillSending(after, host.now) })
@@ -123,7 +123,12 @@ export function finishSnapshotSend(server: ServerState, to: Id64, ok: boolean, h
  * Saves the db that came with a MsgSnap as a `.snap.db` file, before raft sees the message. Returns false if the disk
  * is full.
  */
-export function saveReceivedDb(server: ServerState, m: Message, db: FileContent, host: ServerHost): boolean {
+export function saveReceivedDb(
+  server: ServerState,
+  m: Message,
+  db: LazyDbFileContent,
+  host: ServerHost,
+): boolean {
   const { disk } = server
   if (disk.full) return false
   // Finish this member's own, older snapshots first, because 3.7 starts from the last one recorded in the WAL.
@@ -137,9 +142,9 @@ export function saveReceivedDb(server: ServerState, m: Message, db: FileContent,
   disk.fsync(path)
   host.event({ kind: 'snapshot-received', from: m.from, index, term })
   const [size, bytes] = [messageSize(m), disk.fileLength(path)]
-  host.log(SNAPSHOT_LINES.receiving(index, m.from, size))
-  host.log(SNAPSHOT_LINES.dbSaved(bytes))
-  host.log(SNAPSHOT_LINES.received(index, m.from, size, bytes))
+  host.log(SNAPSHOT_LOG_LINES.receiving(index, m.from, size))
+  host.log(SNAPSHOT_LOG_LINES.dbSaved(bytes))
+  host.log(SNAPSHOT_LOG_LINES.received(index, m.from, size, bytes))
   return true
 }
 
@@ -168,8 +173,8 @@ function confStateFor({ options }: ServerState, { metadata }: Snapshot): ConfSta
 export function applyReceivedSnapshot(server: ServerState, snapshot: Snapshot, host: ServerHost): void {
   const { disk } = server
   const { index, term } = snapshot.metadata
-  host.log(SNAPSHOT_LINES.applying(server.snapshots.last, server.applied, index, term))
-  host.log(SNAPSHOT_LINES.restored(index))
+  host.log(SNAPSHOT_LOG_LINES.applying(server.snapshots.last, server.applied, index, term))
+  host.log(SNAPSHOT_LOG_LINES.restored(index))
   server.node.storage.applySnapshot(snapshot)
   disk.rename(snapDbPath(index), DB_PATH)
   disk.fsync(DB_PATH)
@@ -190,20 +195,20 @@ export function applyReceivedSnapshot(server: ServerState, snapshot: Snapshot, h
   const db = server.backend.size
   host.event({ kind: 'snapshot-restored', index, term, consistentIndex, revision: kv.rev, db })
   logRecoveredMembers(server, host)
-  host.log(SNAPSHOT_LINES.finished(index, term))
+  host.log(SNAPSHOT_LOG_LINES.finished(index, term))
 }
 
 /**
  * Deletes the oldest snapshot and WAL files beyond the configured limits. A WAL segment goes only if no snapshot needs
  * it. DIFF(etcd): a `.snap` file still being written is not counted, so a durable one always remains.
  */
-export function purgeFiles(server: ServerState, host: ServerHost): void {
+export function purgeSnapAndWalFiles(server: ServerState, host: ServerHost): void {
   const { disk, wal, snapshots, options } = server
   const { maxSnapshots, maxWals } = options.config
   const none = (): boolean => false
   const unfinished = new Set(snapshots.writing.map(snapPath))
   const isFinished = (path: string): boolean => isSnapFile(path) && !unfinished.has(path)
-  const isSegment = (path: string): boolean => parseSegmentPath(path) !== null
+  const isSegment = (path: string): boolean => parseWalSegmentPath(path) !== null
   const isLocked = (path: string): boolean => wal.isLocked(path)
   const purged = [
     ...(maxSnapshots > 0 ? purgeOldFiles(disk, isSnapDb, maxSnapshots, none) : []),
@@ -212,12 +217,12 @@ export function purgeFiles(server: ServerState, host: ServerHost): void {
   ]
   for (const path of purged) {
     host.event({ kind: 'purged', path })
-    host.log(filePurgedLine(options.name, path))
+    host.log(filePurgedLogLine(options.name, path))
   }
   host.setTimer(host.now + PURGE_INTERVAL_MICROS, 'purge')
 }
 
-function updateSnapshotState(server: ServerState, changed: Partial<SnapshotState>): void {
+function updateSnapshotState(server: ServerState, changed: Partial<SnapshotBookkeeping>): void {
   server.snapshots = { ...server.snapshots, ...changed }
 }
 
@@ -239,7 +244,10 @@ function compactLog(server: ServerState, index: number, now: SimMicros): number 
   return server.node.storage.compact(to) === null ? to : 0
 }
 
-function stillSending(sending: SnapshotState['sending'], now: SimMicros): SnapshotState['sending'] {
+function stillSending(
+  sending: SnapshotBookkeeping['sending'],
+  now: SimMicros,
+): SnapshotBookkeeping['sending'] {
   return sending.filter(({ until }) => until === null || until > now)
 }
 

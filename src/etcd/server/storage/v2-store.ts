@@ -1,7 +1,12 @@
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { idToHex, parseId64, type Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import { decodeAttributes, encodeAttributes, toGoJson, type Member } from '../../../model/pb/membership.ts'
+import {
+  decodeMemberAttributes,
+  encodeMemberAttributes,
+  toGoJson,
+  type Member,
+} from '../../../model/pb/membership.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { Membership } from '../membership/membership.ts'
 
@@ -24,7 +29,7 @@ export function encodeV2Store({ membership, clusterVersion }: RecoveredClusterIn
     const { name, clientURLs, peerURLs, isLearner } = member
     const raft = toGoJson(isLearner ? { peerURLs, isLearner } : { peerURLs })
     const files = [file(`${path}/raftAttributes`, raft)]
-    if (name !== '') files.unshift(file(`${path}/attributes`, encodeAttributes(name, clientURLs)))
+    if (name !== '') files.unshift(file(`${path}/attributes`, encodeMemberAttributes(name, clientURLs)))
     return directory(path, files)
   })
   const removed = membership.removed.map((id) => file(`/0/removed_members/${idToHex(id)}`, 'removed'))
@@ -59,7 +64,7 @@ function readClusterInfo(root: Node): RecoveredClusterInfo {
 
 function readMemberNode(id: Id64, node: Node): Member {
   const raft = asObject(JSON.parse(nodeValue(childOf(node, 'raftAttributes')) ?? '{}'))
-  const { name, clientURLs } = decodeAttributes(nodeValue(childOf(node, 'attributes')) ?? '{}')
+  const { name, clientURLs } = decodeMemberAttributes(nodeValue(childOf(node, 'attributes')) ?? '{}')
   const peerURLs = Array.isArray(raft.peerURLs) ? raft.peerURLs.filter((url) => typeof url === 'string') : []
   return { id, name, clientURLs, peerURLs, isLearner: raft.isLearner === true }
 }

@@ -1,9 +1,9 @@
 import type { Result } from '../../../base/result.ts'
 import type { Pos } from '../../position.ts'
 import type { Recording } from '../../recording/recording.ts'
-import type { AssignmentDraft, AssignmentOptions, SolutionSummary } from '../../story/assignment.ts'
+import type { AssignmentDraft, AssignmentOptions, AssignmentSolutionSummary } from '../../story/assignment.ts'
 import type { StoryErrorInfo } from '../../story/page.ts'
-import type { Grade, PlayedStory } from '../../story/story.ts'
+import type { ExerciseGrade, PlayedStory } from '../../story/story.ts'
 import type { UserCaption } from '../../story/write-page.ts'
 
 /**
@@ -44,8 +44,11 @@ export type AuthoringResponse =
   | { readonly about: 'captioned'; readonly result: Result<string> }
   | {
       readonly about: 'solution'
-      readonly result: Result<{ readonly recording: Recording; readonly way: SolutionSummary } | null>
+      readonly result: Result<{
+        readonly recording: Recording
+        readonly way: AssignmentSolutionSummary
+      } | null>
     }
-  | { readonly about: 'way'; readonly result: Result<SolutionSummary> }
-  | { readonly about: 'attempt'; readonly result: Result<Grade> }
+  | { readonly about: 'way'; readonly result: Result<AssignmentSolutionSummary> }
+  | { readonly about: 'attempt'; readonly result: Result<ExerciseGrade> }
   | { readonly about: 'draft'; readonly result: Result<PlayedStory, StoryErrorInfo> }

@@ -1,4 +1,4 @@
-import type { LogPoint } from '../../pb/raft-state.ts'
+import type { TermAndIndex } from '../../pb/raft-state.ts'
 import type { Name } from '../../input/input.ts'
 import type { EntryKind } from '../../events/trace.ts'
 
@@ -15,7 +15,7 @@ export type WalRecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' 
  */
 export type WalRecordStatus = 'buffered' | 'durable' | 'committed' | 'applied' | 'overwritten'
 
-export interface WalRecordItem {
+export interface WalStripRecord {
   /** The file offset of the record's length field. */
   readonly offset: number
   /** The record's size in bytes, including its length field and padding. */
@@ -26,11 +26,11 @@ export interface WalRecordItem {
   readonly crc: string
   readonly entry: LogEntryView | null
   readonly state: { readonly term: number; readonly vote: Name | null; readonly commit: number } | null
-  readonly snapshot: LogPoint | null
+  readonly snapshot: TermAndIndex | null
 }
 
 /** A log entry in a WAL record, with its key and value truncated to 60 characters. */
-export interface LogEntryView extends LogPoint {
+export interface LogEntryView extends TermAndIndex {
   readonly kind: EntryKind
   readonly key: string
   readonly value: string
@@ -50,7 +50,7 @@ export interface WalRecordGroup {
   readonly status: WalRecordStatus
 }
 
-export type WalStripItem = WalRecordItem | WalRecordGroup
+export type WalStripItem = WalStripRecord | WalRecordGroup
 
 /** A byte range of one WAL segment, prepared for drawing as a strip. */
 export interface WalStripView {
@@ -86,14 +86,14 @@ export interface WalDamage {
 /** The byte-level details of one WAL record. */
 export interface WalRecordDetails {
   readonly path: string
-  readonly item: WalRecordItem
+  readonly item: WalStripRecord
   /** The record size according to its length field. */
   readonly recordBytes: number
   readonly padBytes: number
   /** The raw bytes starting at the length field, at most `MAX_RECORD_DETAIL_BYTES`. */
   readonly bytes: Uint8Array
   /** The decoded fields, which cover the whole frame. Offsets are relative to the frame. */
-  readonly fields: readonly FieldView[]
+  readonly fields: readonly ProtoFieldView[]
   /** The rolling CRC before this record. */
   readonly crcBefore: string
   /** Whether the record's stored CRC matches the rolling CRC. */
@@ -102,7 +102,7 @@ export interface WalRecordDetails {
 
 export const MAX_RECORD_DETAIL_BYTES = 512
 
-export interface FieldView {
+export interface ProtoFieldView {
   readonly from: number
   readonly to: number
   readonly depth: number

@@ -74,7 +74,7 @@ export interface RequestLifecycleStep {
 }
 
 /** Tab completion candidates for the word at the caret. */
-export interface CompletionView {
+export interface TabCompletions {
   /** The offset at which the word being completed starts. */
   readonly from: number
   readonly words: readonly string[]

@@ -1,10 +1,10 @@
-import type { LogPoint } from '../../pb/raft-state.ts'
+import type { TermAndIndex } from '../../pb/raft-state.ts'
 import type { Name } from '../../input/input.ts'
 import type { Pos, SimMicros } from '../../position.ts'
-import type { WalRecordDetails, WalRecordItem, WalStripView } from './bytes.ts'
+import type { WalRecordDetails, WalStripRecord, WalStripView } from './bytes.ts'
 
 /** The Disk panel's query: a member's data dir, its newest WAL segments, and one selected record. */
-export interface DiskQuery {
+export interface DiskPanelQuery {
   readonly about: 'disk'
   readonly member: Name
   /** How many of the newest segments to return. */
@@ -16,10 +16,10 @@ export interface DiskQuery {
   /** The start offset for each segment that the user has scrolled. */
   readonly scrolled: readonly { readonly path: string; readonly from: number }[]
   /** The selected record or file, or null. */
-  readonly selected: DiskSelection | null
+  readonly selected: DiskPanelSelection | null
 }
 
-export type DiskSelection =
+export type DiskPanelSelection =
   | { readonly path: string; readonly offset: number | null }
   /** Selects the last WAL record for the given entry. */
   | { readonly index: number; readonly term: number }
@@ -29,12 +29,12 @@ export interface DiskFilesView {
   readonly dir: string
   readonly running: boolean
   /** The files, sorted by path. Only the newest WAL segments are included. */
-  readonly files: readonly FileView[]
+  readonly files: readonly DiskFileInfo[]
   /** The number of older segments that are not included. */
   readonly olderSegments: number
   /** One strip per included segment, oldest first. */
   readonly strips: readonly WalStripView[]
-  readonly card: FileDetails | null
+  readonly card: DiskFileDetails | null
   /** Whether a WAL rotation is waiting for its fsync. */
   readonly cutting: boolean
   readonly fsyncMicros: SimMicros
@@ -51,7 +51,7 @@ export interface DiskFilesView {
   readonly fatalError: { readonly text: string; readonly event: number } | null
 }
 
-export interface FileView {
+export interface DiskFileInfo {
   readonly path: string
   /** The number of bytes written. */
   readonly bytes: number
@@ -59,11 +59,11 @@ export interface FileView {
   readonly size: number
   /** The number of bytes that would survive a power failure. */
   readonly durableBytes: number
-  readonly why: FileRole
+  readonly why: DataDirFileRole
 }
 
 /** The role of a file in a data dir, which explains why it is kept. */
-export type FileRole =
+export type DataDirFileRole =
   /** The active WAL segment, which receives new writes. */
   | { readonly kind: 'tail' }
   /** A segment that holds entries after the last snapshot, at index `since` (0 if there is none). */
@@ -83,17 +83,17 @@ export type FileRole =
   | { readonly kind: 'unread' }
   /** A preallocated file that will become segment `seq`. */
   | { readonly kind: 'ready'; readonly seq: number }
-  | { readonly kind: 'snapshot'; readonly at: LogPoint }
+  | { readonly kind: 'snapshot'; readonly at: TermAndIndex }
   /** An older snapshot. It is either removed at the next purge or retained as one of `maxFiles` (0 keeps all). */
   | {
       readonly kind: 'old-snapshot'
-      readonly at: LogPoint
+      readonly at: TermAndIndex
       readonly willBePurged: boolean
       readonly purgeAt: SimMicros | null
       readonly maxFiles: number
     }
   /** A snapshot that is being written and is not yet recorded in the WAL. */
-  | { readonly kind: 'saving'; readonly at: LogPoint }
+  | { readonly kind: 'saving'; readonly at: TermAndIndex }
   | { readonly kind: 'db' }
   /** A db snapshot received from the leader and not yet applied. */
   | { readonly kind: 'received'; readonly index: number }
@@ -101,7 +101,7 @@ export type FileRole =
   | { readonly kind: 'broken' }
   | { readonly kind: 'other' }
 
-export type FileDetails =
+export type DiskFileDetails =
   | { readonly kind: 'record'; readonly record: WalRecordDetails }
   | { readonly kind: 'snap'; readonly path: string; readonly snap: SnapFileDetails }
   | { readonly kind: 'db'; readonly path: string; readonly db: DbFileDetails }
@@ -111,7 +111,7 @@ export interface SnapFileDetails {
   readonly crc: string
   /** The snapshotter's error for this file, or null if it is valid. */
   readonly error: string | null
-  readonly at: LogPoint
+  readonly at: TermAndIndex
   readonly voters: readonly Name[]
   readonly learners: readonly Name[]
   /** The size in bytes of the v2 store's JSON. */
@@ -141,7 +141,7 @@ export interface PowerLossQuery {
   readonly member: Name
 }
 
-export interface PowerLossView {
+export interface PowerLossPrediction {
   /** Whether the member is running and would first lose power. If not, it is only started. */
   readonly running: boolean
   /** The number of WAL records (and, in `lostBytes`, bytes) that are not yet fsynced. */
@@ -166,7 +166,7 @@ export type StartupOutcome =
   | {
       readonly kind: 'runs'
       readonly term: number
-      readonly last: LogPoint
+      readonly last: TermAndIndex
       readonly commit: number
       /** The index of the snapshot that startup begins from, or 0 if it replays the whole WAL. */
       readonly snapshot: number
@@ -197,13 +197,13 @@ export interface WalReplayView {
 
 export interface WalReplayStep {
   readonly path: string
-  readonly item: WalRecordItem
+  readonly item: WalStripRecord
   readonly effect: WalReplayEffect
   /** With `vote`, `commit` and `last`, the state recovered after this record. */
   readonly term: number
   readonly vote: Name | null
   readonly commit: number
-  readonly last: LogPoint
+  readonly last: TermAndIndex
 }
 
 export type WalReplayEffect =

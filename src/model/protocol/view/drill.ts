@@ -6,7 +6,7 @@ export interface DrillQuery {
   readonly about: 'drill'
 }
 
-export interface DrillView {
+export interface DrillSymptoms {
   /** The start time of each of the app's pending writes, oldest first. */
   readonly waiting: readonly SimMicros[]
   /**

@@ -1,6 +1,6 @@
 import type { CaptionValues } from '../../story/caption-value.ts'
-import type { DueLine, Grade, PlayedStory } from '../../story/story.ts'
-import type { OutageSettings, Outage } from '../../claims/outage.ts'
+import type { DueScriptLine, ExerciseGrade, PlayedStory } from '../../story/story.ts'
+import type { FailoverSettings, FailoverSample } from '../../claims/outage.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { Recording } from '../../recording/recording.ts'
 import type { RunComparisonResult } from '../../claims/run-comparison.ts'
@@ -11,10 +11,10 @@ import type { EntryView, Flight, World } from './world.ts'
  * A query that plays guide content in the worker. A story comes back as a recording with the positions of its steps.
  * The displayed run is unchanged until the page sends `load`.
  */
-export type GuideQuery =
+export type GuideWorkerQuery =
   | AuthoringQuery
-  | StoryQuery
-  | GoalQuery
+  | PlayStoryQuery
+  | GoalCheckQuery
   /** Grades a user's run of an exercise. `text` is the exercise's page. */
   | {
       readonly about: 'grade'
@@ -26,7 +26,7 @@ export type GuideQuery =
   /** Measures how long the cluster has no leader after a crash, with one run per seed from `first` to `last`. */
   | {
       readonly about: 'outages'
-      readonly settings: OutageSettings
+      readonly settings: FailoverSettings
       readonly first: number
       readonly last: number
     }
@@ -34,7 +34,7 @@ export type GuideQuery =
   | { readonly about: 'stills'; readonly story: PlayedStory }
 
 /** A query that plays a story page. On failure, the error names the offending line. */
-export interface StoryQuery {
+export interface PlayStoryQuery {
   readonly about: 'story'
   readonly text: string
   /** The first seed to try. If the story does not play out as written, the following seeds are tried. */
@@ -49,7 +49,7 @@ export interface StoryQuery {
  * A query for whether the user has solved an exercise in their run up to `until`. Repeating it is cheap, because only
  * the new part is simulated.
  */
-export interface GoalQuery {
+export interface GoalCheckQuery {
   readonly about: 'goal'
   /** The source text of the exercise's page. */
   readonly text: string
@@ -67,7 +67,7 @@ export interface GoalCheckResult {
   /** Values for the placeholders in the success message. */
   readonly captionValues: CaptionValues
   /** A scripted line that must run before checking can continue, or null. */
-  readonly due: DueLine | null
+  readonly due: DueScriptLine | null
 }
 
 /** A query that compares two runs up to `until`. Repeating it is cheap, because only the new part is simulated. */
@@ -88,15 +88,18 @@ export interface StillFrame {
   readonly electionMs: number
 }
 
-export type GuideView =
+export type AnyGuideResponse =
   | AuthoringResponse
-  | { readonly about: 'outages'; readonly outages: readonly Outage[] }
+  | { readonly about: 'outages'; readonly outages: readonly FailoverSample[] }
   | { readonly about: 'two-runs'; readonly runs: RunComparisonResult }
   | { readonly about: 'story'; readonly story: PlayedStory }
   | ({ readonly about: 'goal' } & GoalCheckResult)
-  | { readonly about: 'grade'; readonly grade: Grade }
+  | { readonly about: 'grade'; readonly grade: ExerciseGrade }
   /** One still frame per story step. */
   | { readonly about: 'stills'; readonly stills: readonly StillFrame[] }
 
 /** The response type for a given guide query. */
-export type GuideResponse<Q extends GuideQuery> = Extract<GuideView, { readonly about: Q['about'] }>
+export type GuideResponseOf<Q extends GuideWorkerQuery> = Extract<
+  AnyGuideResponse,
+  { readonly about: Q['about'] }
+>

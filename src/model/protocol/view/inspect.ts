@@ -3,7 +3,7 @@ import type { WalRecordDetails } from './bytes.ts'
 import type { DataDirWarning } from '../../data-dirs/dir-warning.ts'
 import type { RecordedInput } from '../../recording/recording.ts'
 import type { RecoveryPlan } from '../../data-dirs/recovery-plan.ts'
-import type { MinorVersion, Release, ReleaseName } from '../../releases/releases.ts'
+import type { MinorVersion, EtcdRelease, ReleaseName } from '../../releases/releases.ts'
 
 /**
  * A query from the Inspect page to its dedicated worker, about files that the user opened. The files are private: their
@@ -11,11 +11,11 @@ import type { MinorVersion, Release, ReleaseName } from '../../releases/releases
  * text if printable and `0x…` otherwise; IDs are hex, as etcd prints them.
  */
 export type InspectQuery =
-  | { readonly about: 'open'; readonly files: readonly PrivateFile[] }
+  | { readonly about: 'open'; readonly files: readonly UserOpenedFile[] }
   | {
       readonly about: 'records'
       readonly member: number
-      readonly filter: RecordFilter
+      readonly filter: WalRecordFilter
       readonly from: number
       readonly count: number
     }
@@ -35,9 +35,9 @@ export type InspectQuery =
   /** Computes a plan for recovering the cluster from the open files. */
   | { readonly about: 'recovery' }
 
-export type InspectView =
-  | { readonly about: 'open'; readonly opened: OpenedFilesView }
-  | { readonly about: 'records'; readonly records: RecordsView }
+export type InspectResponse =
+  | { readonly about: 'open'; readonly opened: InspectedFilesReport }
+  | { readonly about: 'records'; readonly records: WalRecordPage }
   | { readonly about: 'record'; readonly card: WalRecordDetails }
   | { readonly about: 'key'; readonly history: KeyHistoryView }
   | { readonly about: 'value'; readonly text: string }
@@ -48,15 +48,15 @@ export type InspectView =
       readonly inputs: readonly RecordedInput[]
     }
   /** The recovery plan, or null if there is nothing to recover from. */
-  | { readonly about: 'recovery'; readonly recovery: RecoveryView | null }
+  | { readonly about: 'recovery'; readonly recovery: SimulatedRecoveryPlan | null }
 
 /** A recovery plan and the result of simulating it, which happens before the plan is shown. */
-export interface RecoveryView {
+export interface SimulatedRecoveryPlan {
   readonly plan: RecoveryPlan
-  readonly trial: RecoveryTrial | { readonly problem: string }
+  readonly trial: RecoverySimulationResult | { readonly problem: string }
 }
 
-export interface RecoveryTrial {
+export interface RecoverySimulationResult {
   /** With `inputs`, the simulated run that starts from these files and carries out the plan. */
   readonly config: ClusterConfig
   readonly inputs: readonly RecordedInput[]
@@ -79,30 +79,33 @@ export interface DataDirRunOptions {
 }
 
 /** The response type for a given inspect query. */
-export type InspectViewOf<Q extends InspectQuery> = Extract<InspectView, { readonly about: Q['about'] }>
+export type InspectResponseOf<Q extends InspectQuery> = Extract<
+  InspectResponse,
+  { readonly about: Q['about'] }
+>
 
 /**
  * A file that the user opened. `blob` is a `File` or `Blob` passed by reference, so its bytes are read only on demand.
  */
-export interface PrivateFile {
+export interface UserOpenedFile {
   readonly path: string
   readonly blob: object
 }
 
-export interface OpenedFilesView {
+export interface InspectedFilesReport {
   readonly members: readonly InspectedMember[]
-  readonly verdict: BootVerdictView | null
+  readonly verdict: BootVerdictSummary | null
   /** etcd's error if a single opened file is not what its name suggests, otherwise null. */
   readonly problem: string | null
-  readonly compared: DataDirComparisonView | null
+  readonly compared: DataDirComparisonResult | null
   /** Backup details if a single db file was opened, otherwise null. */
-  readonly backup: BackupView | null
+  readonly backup: BackupSummary | null
 }
 
-export interface BootVerdictView {
+export interface BootVerdictSummary {
   /** The release that this verdict applies to: the one that wrote the data. */
   readonly release: MinorVersion
-  readonly byRelease: Readonly<Record<MinorVersion, ReleaseBootView>>
+  readonly byRelease: Readonly<Record<MinorVersion, ReleaseBootSummary>>
   readonly boots: boolean
   /** Whether enough voters start to elect a leader. */
   readonly serves: boolean
@@ -122,7 +125,7 @@ export interface BootVerdictView {
   } | null
 }
 
-export interface ReleaseBootView {
+export interface ReleaseBootSummary {
   readonly boots: boolean
   /** The fatal log line that this release exits with, or null. */
   readonly fatal: string | null
@@ -131,11 +134,11 @@ export interface ReleaseBootView {
   /** Which requests succeed after startup. With `reads`, writes time out or are rejected. */
   readonly answers: 'all' | 'reads' | 'nothing'
   /** The last patch release that crashes if later ones start, or null if all patches behave alike. */
-  readonly lastFailingPatch: Release | null
+  readonly lastFailingPatch: EtcdRelease | null
 }
 
 /** The integrity and contents of a saved snapshot, or of a db copied from a data dir. */
-export interface BackupView {
+export interface BackupSummary {
   /**
    * The backup's integrity. `opened` means that its data is unchanged but its hash no longer matches, as after
    * `etcdutl hashkv`.
@@ -157,16 +160,16 @@ export interface InspectedMember {
   readonly name: string | null
   readonly memberId: string
   readonly clusterId: string
-  readonly wal: WalView | null
-  readonly snaps: readonly SnapView[]
+  readonly wal: InspectedWalSummary | null
+  readonly snaps: readonly SnapFileSummary[]
   readonly otherSnapFiles: readonly string[]
-  readonly db: DbView | { readonly problem: string } | null
-  readonly members: readonly ClusterMemberView[]
+  readonly db: DbFileSummary | { readonly problem: string } | null
+  readonly members: readonly InspectedMemberListItem[]
   readonly removed: readonly string[]
-  readonly checks: readonly ConsistencyCheckView[]
+  readonly checks: readonly ConsistencyCheckResult[]
 }
 
-export interface WalView {
+export interface InspectedWalSummary {
   readonly term: number
   readonly vote: string
   readonly commit: number
@@ -179,17 +182,17 @@ export interface WalView {
   readonly kinds: readonly { readonly kind: string; readonly count: number }[]
   /** The last 100 terms in the log, ascending, each with the index of its first entry. */
   readonly terms: readonly { readonly term: number; readonly from: number }[]
-  readonly files: readonly WalFileView[]
+  readonly files: readonly WalFileSummary[]
 }
 
-export interface WalFileView {
+export interface WalFileSummary {
   readonly name: string
   readonly size: number
   readonly used: number
   readonly records: number
 }
 
-export interface SnapView {
+export interface SnapFileSummary {
   readonly name: string
   readonly size: number
   readonly index: number
@@ -200,7 +203,7 @@ export interface SnapView {
   readonly inWal: boolean
 }
 
-export interface DbView {
+export interface DbFileSummary {
   readonly fileSize: number
   readonly inUse: number
   readonly pageSize: number
@@ -217,7 +220,7 @@ export interface DbView {
   readonly authEnabled: boolean
 }
 
-export interface ClusterMemberView {
+export interface InspectedMemberListItem {
   readonly id: string
   readonly name: string
   readonly peerUrls: readonly string[]
@@ -226,7 +229,7 @@ export interface ClusterMemberView {
 }
 
 /** The result of one consistency check on a data dir. */
-export type ConsistencyCheckView = { readonly ok: boolean } & (
+export type ConsistencyCheckResult = { readonly ok: boolean } & (
   | { readonly kind: 'crc-chain'; readonly records: number; readonly files: number }
   | { readonly kind: 'broken'; readonly file: string; readonly offset: number; readonly message: string }
   | { readonly kind: 'torn'; readonly file: string; readonly offset: number }
@@ -243,7 +246,7 @@ export type ConsistencyCheckView = { readonly ok: boolean } & (
 )
 
 /** A comparison of several members' data dirs. */
-export interface DataDirComparisonView {
+export interface DataDirComparisonResult {
   /** Whether all files belong to the same cluster. */
   readonly oneCluster: boolean
   /** The directories with the most up-to-date log: the longest one in the latest term. */
@@ -263,7 +266,7 @@ export interface DataDirComparisonView {
   readonly hashesDiffer: boolean
 }
 
-export interface RecordFilter {
+export interface WalRecordFilter {
   /** A record type, an entry kind such as `v3:put`, or '' to match all. */
   readonly kind: string
   /** A substring of a key, value or path, or '' to match all. */
@@ -271,13 +274,13 @@ export interface RecordFilter {
   readonly term: number | null
 }
 
-export interface RecordsView {
+export interface WalRecordPage {
   readonly total: number
   readonly from: number
-  readonly rows: readonly RecordRow[]
+  readonly rows: readonly WalRecordRow[]
 }
 
-export interface RecordRow {
+export interface WalRecordRow {
   readonly row: number
   readonly file: number
   readonly offset: number
@@ -297,7 +300,7 @@ export interface KeyHistoryView {
   /** The key's last 500 revisions, oldest first. */
   readonly revisions: readonly KeyRevision[]
   /** The last 500 WAL entries that mention the key. A txn among them may not have taken that branch. */
-  readonly entries: readonly KeyEntry[]
+  readonly entries: readonly KeyHistoryLogEntry[]
   /** Up to 20 keys that start with the queried text. */
   readonly similarKeys: readonly string[]
   readonly compactRevision: number
@@ -314,7 +317,7 @@ export interface KeyRevision {
   readonly lease: string
 }
 
-export interface KeyEntry {
+export interface KeyHistoryLogEntry {
   readonly row: number
   readonly index: number
   readonly term: number

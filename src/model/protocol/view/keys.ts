@@ -7,7 +7,7 @@ import type { ReplyStatus } from '../../events/trace.ts'
  * A query for a window of one member's key space: a range of keys as rows, and a range of revisions as columns. Keys
  * are binary strings (one UTF-16 code unit per byte), so they can hold any bytes and sort correctly.
  */
-export interface KeysQuery {
+export interface KeysPanelQuery {
   readonly about: 'keys'
   readonly member: Name
   /** Only keys with this prefix are included. */
@@ -27,7 +27,7 @@ export interface KeysQuery {
   readonly key: string | null
 }
 
-export interface RevisionsView {
+export interface KeysPanelResponse {
   /** The key space, or null if the member is down and so has no in-memory index. */
   readonly space: KeySpaceView | null
 }
@@ -40,11 +40,11 @@ export interface KeySpaceView {
   readonly keys: number
   /** The index of the first of `rows` among all matching keys. */
   readonly first: number
-  readonly rows: readonly KeyLane[]
-  readonly columns: RevisionColumns
+  readonly rows: readonly KeyHistoryLane[]
+  readonly columns: RevisionColumnScale
   /** The revision at which keys were read, and etcd's error if that read fails. */
   readonly read: { readonly revision: number; readonly error: string | null }
-  readonly selected: { readonly rank: number; readonly lane: KeyLane } | null
+  readonly selected: { readonly rank: number; readonly lane: KeyHistoryLane } | null
   readonly leases: readonly LeaseView[]
   /** The number of leases that are not listed. */
   readonly moreLeases: number
@@ -55,7 +55,7 @@ export interface KeySpaceView {
 }
 
 /** Equal-width columns of revisions: column c covers `per` revisions starting at `from + c * per`. */
-export interface RevisionColumns {
+export interface RevisionColumnScale {
   readonly from: number
   readonly per: number
   readonly count: number
@@ -63,12 +63,12 @@ export interface RevisionColumns {
   readonly terms: readonly number[]
 }
 
-export interface KeyLane {
+export interface KeyHistoryLane {
   readonly key: string
   /** The key's generations that overlap the window, oldest first. */
-  readonly generations: readonly GenerationView[]
+  readonly generations: readonly KeyGenerationView[]
   /** The key's changes in column order, with at most one mark per column. */
-  readonly marks: readonly KeyMark[]
+  readonly marks: readonly KeyChangeMark[]
   /** The key's value at the read revision. Null if it did not exist then or the read failed. */
   readonly read: KeyValueView | null
 }
@@ -77,16 +77,16 @@ export interface KeyLane {
  * One lifetime of a key, from its creation to its tombstone (`ended` is null while it exists). Not clipped to the
  * window.
  */
-export interface GenerationView {
+export interface KeyGenerationView {
   readonly created: number
   readonly ended: number | null
   /** The number of early versions removed by compaction. */
   readonly compacted: number
 }
 
-export type KeyMark =
-  | ({ readonly kind: 'put'; readonly column: number } & ChangeView & KeyValueView)
-  | ({ readonly kind: 'delete'; readonly column: number } & ChangeView)
+export type KeyChangeMark =
+  | ({ readonly kind: 'put'; readonly column: number } & KeyChangeView & KeyValueView)
+  | ({ readonly kind: 'delete'; readonly column: number } & KeyChangeView)
   /** Several changes that share a column, merged into one mark. */
   | {
       readonly kind: 'fold'
@@ -98,7 +98,7 @@ export type KeyMark =
       readonly term: number
     }
 
-export interface ChangeView {
+export interface KeyChangeView {
   readonly revision: number
   readonly sub: number
   /** The index of the log entry that made the change, or 0 if unknown. */

@@ -13,7 +13,7 @@
  * - `term`: term colors and numbers
  * - `instrument`: everything else (links, disks, ticks, member labels, all messages)
  */
-export const LAYERS = [
+export const STAGE_LAYERS = [
   'list',
   'value',
   'client',
@@ -32,22 +32,22 @@ export const LAYERS = [
   'term',
   'instrument',
 ] as const
-export type Layer = (typeof LAYERS)[number]
+export type StageLayer = (typeof STAGE_LAYERS)[number]
 
 /**
  * Parts of the full member glyph that appear only at times and that no caption requests. A story explains each when it
  * first appears. `snapshot` is the gray band that replaces compacted entries, `check` the arc of a leader that hears no
  * majority, and `founding` the entries of term 1.
  */
-export const GLYPH_DETAILS = ['snapshot', 'check', 'founding'] as const
+export const MEMBER_GLYPH_DETAILS = ['snapshot', 'check', 'founding'] as const
 
 /** A part of the stage that a callout can point to and explain. */
-export type CalloutTarget = Layer | (typeof GLYPH_DETAILS)[number]
+export type CalloutTarget = StageLayer | (typeof MEMBER_GLYPH_DETAILS)[number]
 
 /** The layers that the stage shows. `named` is the most recently added layer, which gets a label, or null. */
-export interface DetailLevel {
-  readonly layers: readonly Layer[]
-  readonly named: Layer | null
+export interface StageDetailLevel {
+  readonly layers: readonly StageLayer[]
+  readonly named: StageLayer | null
   /** In a story, the part of the stage that a callout explains. */
   readonly explains?: CalloutTarget
   /** How a lesson arranges the members. By default they are drawn as large as possible. */
@@ -61,12 +61,12 @@ export interface DetailLevel {
 export type MemberArrangement = 'abreast' | 'apart'
 
 /** The detail level with every layer, for experienced users. */
-export const FULL_DETAIL: DetailLevel = { layers: LAYERS, named: null }
+export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }
 
 /** The detail level for first-time users: only each member's key list and the clients. */
-export const KEY_LIST_DETAIL: DetailLevel = { layers: ['list', 'client'], named: null }
+export const BEGINNER_DETAIL_LEVEL: StageDetailLevel = { layers: ['list', 'client'], named: null }
 
 /** Returns whether a detail level shows every layer. */
-export function isFullDetail({ layers }: Pick<DetailLevel, 'layers'>): boolean {
+export function isFullDetail({ layers }: Pick<StageDetailLevel, 'layers'>): boolean {
   return layers.includes('instrument')
 }

@@ -1,12 +1,12 @@
 import type { Name } from '../../input/input.ts'
 
 /** A query for the status of all members. */
-export interface MembersQuery {
+export interface MemberStatusQuery {
   readonly about: 'members'
 }
 
 /** The status of every member, in member order. */
-export interface MembersView {
+export interface MemberStatusList {
   readonly members: readonly MemberStatusView[]
 }
 

@@ -1,4 +1,4 @@
-import type { Alert } from '../../metrics/alerts.ts'
+import type { PrometheusAlert } from '../../metrics/alerts.ts'
 import type { ChartData } from '../../metrics/charts.ts'
 import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
@@ -12,11 +12,11 @@ export interface MetricsQuery {
 export interface MetricsView {
   readonly charts: ChartData
   /** The alerts whose condition holds. Each is pending until `firesAt` and firing afterward. */
-  readonly alerts: readonly Alert[]
+  readonly alerts: readonly PrometheusAlert[]
 }
 
 /** A query for a member's current `/metrics` text, which is null if it does not respond. */
-export interface ScrapeQuery {
+export interface MetricsScrapeQuery {
   readonly about: 'scrape'
   readonly member: Name
 }

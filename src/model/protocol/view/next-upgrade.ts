@@ -1,5 +1,10 @@
 import type { Name } from '../../name.ts'
-import { type MinorVersion, minorVersionOf, MINOR_VERSIONS, type Release } from '../../releases/releases.ts'
+import {
+  type MinorVersion,
+  minorVersionOf,
+  MINOR_VERSIONS,
+  type EtcdRelease,
+} from '../../releases/releases.ts'
 import type { MembershipView, World } from './world.ts'
 
 /** The plan and progress of a rolling upgrade to the next minor release, following etcd's documented procedure. */
@@ -22,7 +27,7 @@ export interface RollingUpgrade {
 export function planRollingUpgrade({ cluster, members }: World): RollingUpgrade | null {
   const { memberships, leader, version } = cluster
   const present = memberships.filter(({ membership }) => membership !== 'removed')
-  const minorIndex = (release: Release): number => MINOR_VERSIONS.indexOf(minorVersionOf(release))
+  const minorIndex = (release: EtcdRelease): number => MINOR_VERSIONS.indexOf(minorVersionOf(release))
   const oldest = Math.min(...present.map(({ release }) => minorIndex(release)))
   const to = MINOR_VERSIONS[oldest + 1]
   if (to === undefined || present.length === 0) return null

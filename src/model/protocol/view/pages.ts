@@ -30,15 +30,15 @@ export interface BoltFileView {
   readonly used: number
   readonly free: number
   /** All pages up to the high-water mark, in order, grouped into runs of the same kind. */
-  readonly runs: readonly PageRun[]
+  readonly runs: readonly BoltPageRange[]
   /** The B+tree of the `key` bucket, or null if the bucket is empty. */
   readonly tree: BoltTreeView | null
 }
 
-export type PageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
+export type DbPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
-export interface PageRun {
-  readonly kind: PageKind
+export interface BoltPageRange {
+  readonly kind: DbPageKind
   /** Whether the pages belong to the `key` bucket, rather than the root or another bucket. */
   readonly inKeyBucket: boolean
   readonly from: number
@@ -72,13 +72,13 @@ export interface LeafPageView {
   readonly count: number
   /** The number of rows before the first of `rows`. */
   readonly before: number
-  readonly rows: readonly PageRow[]
+  readonly rows: readonly LeafPageRowView[]
 }
 
 /**
  * A row of the `key` bucket: its revision (`main_sub`, plus `t` for a tombstone) and the key and value that changed.
  */
-export interface PageRow {
+export interface LeafPageRowView {
   readonly main: number
   readonly sub: number
   readonly tombstone: boolean
@@ -94,12 +94,12 @@ export interface TreeIndexView {
   readonly first: number
   readonly rows: readonly {
     readonly key: string
-    readonly generations: readonly IndexGeneration[]
+    readonly generations: readonly KeyIndexGeneration[]
     readonly more: number
   }[]
 }
 
-export interface IndexGeneration {
+export interface KeyIndexGeneration {
   /** The generation's most recent revisions. */
   readonly revisions: readonly { readonly main: number; readonly sub: number }[]
   /** The number of earlier revisions that are not listed. */

@@ -1,26 +1,26 @@
 import type { SimMicros } from '../../position.ts'
-import type { CompletionView, ConsoleView, RequestLifecycleStep } from './console.ts'
-import type { DrillView, DrillQuery } from './drill.ts'
-import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskQuery } from './disk.ts'
-import type { PowerLossView, PowerLossQuery, WalReplayView, WalReplayQuery } from './disk.ts'
-import type { RevisionsView, KeysQuery } from './keys.ts'
+import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
+import type { DrillSymptoms, DrillQuery } from './drill.ts'
+import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
+import type { PowerLossPrediction, PowerLossQuery, WalReplayView, WalReplayQuery } from './disk.ts'
+import type { KeysPanelResponse, KeysPanelQuery } from './keys.ts'
 import type { DbPagesView, DbPagesQuery } from './pages.ts'
 import type { WhyCardData } from '../../claims/why-card.ts'
-import type { CodeDecision } from '../../claims/code-decision.ts'
-import type { MembersView, MembersQuery } from './members.ts'
-import type { MetricsView, MetricsQuery, ScrapeQuery } from './metrics.ts'
-import type { WhyQuery } from './why.ts'
+import type { SourceLineDecision } from '../../claims/code-decision.ts'
+import type { MemberStatusList, MemberStatusQuery } from './members.ts'
+import type { MetricsView, MetricsQuery, MetricsScrapeQuery } from './metrics.ts'
+import type { WhyCardQuery } from './why.ts'
 
 /**
  * A panel's query to the worker at one position of the run, for data that is too large or too rarely needed to send
  * with every frame. `about` pairs each query with its response.
  */
 export type PanelQuery =
-  | DiskQuery
+  | DiskPanelQuery
   | PowerLossQuery
   | WalReplayQuery
   | DataDirExportQuery
-  | KeysQuery
+  | KeysPanelQuery
   | DbPagesQuery
   | { readonly about: 'console' }
   /**
@@ -28,29 +28,29 @@ export type PanelQuery =
    */
   | { readonly about: 'life'; readonly line: number; readonly until: SimMicros }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
-  | MembersQuery
+  | MemberStatusQuery
   | MetricsQuery
-  | ScrapeQuery
+  | MetricsScrapeQuery
   | DrillQuery
-  | WhyQuery
+  | WhyCardQuery
 
 export type PanelResponse =
   | { readonly about: 'disk'; readonly disk: DiskFilesView }
-  | { readonly about: 'power'; readonly power: PowerLossView | null }
+  | { readonly about: 'power'; readonly power: PowerLossPrediction | null }
   | { readonly about: 'replay'; readonly replay: WalReplayView | null }
   | { readonly about: 'data-dir'; readonly dataDir: DataDirExportView }
-  | { readonly about: 'keys'; readonly keys: RevisionsView }
+  | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
   | { readonly about: 'pages'; readonly pages: DbPagesView }
   | { readonly about: 'console'; readonly console: ConsoleView }
   | { readonly about: 'life'; readonly steps: readonly RequestLifecycleStep[] }
-  | { readonly about: 'completion'; readonly completion: CompletionView }
-  | { readonly about: 'members'; readonly members: MembersView }
+  | { readonly about: 'completion'; readonly completion: TabCompletions }
+  | { readonly about: 'members'; readonly members: MemberStatusList }
   | { readonly about: 'metrics'; readonly metrics: MetricsView }
   /** The member's `/metrics` text, or null if it does not respond. */
   | { readonly about: 'scrape'; readonly text: string | null }
-  | { readonly about: 'drill'; readonly drill: DrillView }
+  | { readonly about: 'drill'; readonly drill: DrillSymptoms }
   /** The why-card and its source line. Each is null if there is nothing to explain. */
-  | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: CodeDecision | null }
+  | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: SourceLineDecision | null }
 
 /** The response type for a given panel query. */
 export type PanelResponseOf<Q extends PanelQuery> = Extract<PanelResponse, { readonly about: Q['about'] }>

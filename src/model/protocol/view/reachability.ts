@@ -1,9 +1,9 @@
 import type { Name } from '../../input/input.ts'
 import { clusterVoterSets, type VoterSet } from './voter-sets.ts'
-import type { LinksView, World } from './world.ts'
+import type { NetworkLinksView, World } from './world.ts'
 
 /** Returns whether messages from `from` can reach `to`. A member that is in no partition group reaches everyone. */
-export function isLinkOpen(links: LinksView, from: Name, to: Name): boolean {
+export function isNetworkLinkUp(links: NetworkLinksView, from: Name, to: Name): boolean {
   if (links.cuts.some((cut) => cut.from === from && cut.to === to)) return false
   const group = (name: Name): number => links.groups?.findIndex((names) => names.includes(name)) ?? -1
   const [here, there] = [group(from), group(to)]
@@ -28,7 +28,8 @@ export function reachableVoters(
       other.status === 'running' &&
       // Members of different clusters reject each other's messages.
       other.clusterId === clusterId &&
-      (other.name === name || (isLinkOpen(links, name, other.name) && isLinkOpen(links, other.name, name))),
+      (other.name === name ||
+        (isNetworkLinkUp(links, name, other.name) && isNetworkLinkUp(links, other.name, name))),
   )
   return reached.map((one) => one.name)
 }
@@ -47,7 +48,7 @@ export function largestConnectedGroup(names: readonly Name[], world: World): rea
  * Returns how many more voters can fail, in the worst case, while the cluster can still commit. -1 if it already
  * cannot.
  */
-export function failureTolerance(world: World): number {
+export function remainingFailureTolerance(world: World): number {
   const [{ names, quorum }] = clusterVoterSets(world)
   if (names.length === 0) return 0
   // Which voters fail matters only when individual links are cut.

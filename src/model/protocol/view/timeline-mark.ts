@@ -1,7 +1,7 @@
-import type { Role } from '../../pb/raft-state.ts'
+import type { RaftRole } from '../../pb/raft-state.ts'
 import type { SafetyRule } from '../../recording/config.ts'
 import type { Input, Name } from '../../input/input.ts'
-import type { NotableEventKind } from '../../events/event-specs.ts'
+import type { TimelineMarkerEventKind } from '../../events/event-specs.ts'
 import type { TraceEventOf } from '../../events/trace.ts'
 import type { SimMicros } from '../../position.ts'
 
@@ -13,7 +13,7 @@ export type TimelineMark = { readonly id: number; readonly at: SimMicros; readon
   | {
       readonly kind: 'lane'
       readonly member: Name
-      readonly role: Role
+      readonly role: RaftRole
       readonly term: number
       readonly status: 'running' | 'paused' | 'down'
     }
@@ -21,7 +21,7 @@ export type TimelineMark = { readonly id: number; readonly at: SimMicros; readon
   | { readonly kind: 'action'; readonly input: Input }
   | { readonly kind: 'commit'; readonly member: Name; readonly index: number; readonly byUser: boolean }
   /** A notable event that the user did not cause. */
-  | { readonly kind: 'news'; readonly event: TraceEventOf<NotableEventKind> }
+  | { readonly kind: 'news'; readonly event: TraceEventOf<TimelineMarkerEventKind> }
   | { readonly kind: 'violation'; readonly claim: string }
   /** The safety rules that are disabled for the whole run. */
   | { readonly kind: 'rules-off'; readonly rules: readonly SafetyRule[] }

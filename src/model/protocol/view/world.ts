@@ -1,9 +1,9 @@
-import type { LogPoint, ProgressState, Role } from '../../pb/raft-state.ts'
+import type { TermAndIndex, ProgressState, RaftRole } from '../../pb/raft-state.ts'
 import type { WriteOutcome } from '../../claims/claim.ts'
 import type { ClientRequest } from '../../input/client-request.ts'
 import type { Name } from '../../input/input.ts'
-import type { DropReason, FlightType } from '../../events/sent-event.ts'
-import type { Release, ReleaseName } from '../../releases/releases.ts'
+import type { MessageDropReason, FlightMessageType } from '../../events/sent-event.ts'
+import type { EtcdRelease, ReleaseName } from '../../releases/releases.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { EntrySummary, ReplyStatus } from '../../events/trace.ts'
 
@@ -13,10 +13,10 @@ import type { EntrySummary, ReplyStatus } from '../../events/trace.ts'
  */
 export interface World {
   readonly members: readonly MemberView[]
-  readonly links: LinksView
+  readonly links: NetworkLinksView
   readonly clients: readonly ClientView[]
   readonly cluster: ClusterView
-  readonly violations: readonly ViolationView[]
+  readonly violations: readonly InvariantViolationView[]
 }
 
 export interface MemberView {
@@ -31,7 +31,7 @@ export interface MemberView {
   readonly isVoter: boolean
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
-  readonly role: Role
+  readonly role: RaftRole
   readonly term: number
   readonly vote: Name | null
   readonly lead: Name | null
@@ -49,9 +49,9 @@ export interface MemberView {
   /**
    * The whole log as ascending ranges of equal term. By the Log Matching Property, index and term identify an entry.
    */
-  readonly runs: readonly TermRange[]
+  readonly runs: readonly SameTermEntryRange[]
   readonly firstIndex: number
-  readonly last: LogPoint
+  readonly last: TermAndIndex
   /** The highest log index that would survive a crash now. */
   readonly durable: number
   readonly commit: number
@@ -59,14 +59,14 @@ export interface MemberView {
   readonly revision: number
   readonly list: KeyListView
   /** The election timer of a follower or candidate, in simulated time. Null for a leader or a member that is down. */
-  readonly timer: TimerView | null
+  readonly timer: ElectionTimerView | null
   /** For a leader, the current CheckQuorum window. */
   readonly quorumCheck: QuorumCheckView | null
-  readonly ballots: BallotsView | null
+  readonly ballots: ElectionVotesView | null
   /** For a leader, the target of a leadership transfer in progress, during which it drops proposals. Otherwise null. */
   readonly transferee: Name | null
   /** For a leader, its replication progress for every other member, in member order. */
-  readonly progress: readonly ProgressView[] | null
+  readonly progress: readonly PeerProgressView[] | null
   readonly disk: DiskView
   /** The tick interval of the member's clock. A leader sends a heartbeat on every tick. */
   readonly tickMicros: SimMicros
@@ -91,12 +91,12 @@ export interface KeyListItem {
 }
 
 /** A range of log entries with the same term, from `index` up to the next range or the end of the log. */
-export interface TermRange {
+export interface SameTermEntryRange {
   readonly index: number
   readonly term: number
 }
 
-export interface TimerView {
+export interface ElectionTimerView {
   /** When the timer was last reset. */
   readonly startedAt: SimMicros
   /** When the timer fires, unless it is reset first. */
@@ -111,7 +111,7 @@ export interface QuorumCheckView {
   readonly quorum: number
 }
 
-export interface BallotsView {
+export interface ElectionVotesView {
   readonly pre: boolean
   readonly term: number
   readonly quorum: number
@@ -122,7 +122,7 @@ export interface BallotsView {
   readonly votes: readonly { readonly voter: Name; readonly granted: boolean }[]
 }
 
-export interface ProgressView {
+export interface PeerProgressView {
   readonly peer: Name
   readonly state: ProgressState
   readonly match: number
@@ -140,7 +140,7 @@ export interface DiskView {
   readonly durableBytes: number
 }
 
-export interface LinksView {
+export interface NetworkLinksView {
   /** The partition's groups in their original order, or null if the network is not partitioned. */
   readonly groups: readonly (readonly Name[])[] | null
   /** Individual one-way link cuts, in addition to the partition. */
@@ -151,12 +151,12 @@ export interface LinksView {
 export interface ClientView {
   readonly name: Name
   /** Open and recently finished requests, oldest first. At most 6, not counting the user's own. */
-  readonly requests: readonly RequestView[]
+  readonly requests: readonly ClientRequestView[]
   /** Set while the client process is suspended. */
   readonly stalled?: true
 }
 
-export interface RequestView {
+export interface ClientRequestView {
   readonly request: number
   readonly what: ClientRequest
   readonly to: Name
@@ -193,9 +193,9 @@ export interface ClusterView {
   readonly running: number
   readonly checkers: number | null
   /** Everything that any leader has committed so far, regardless of which members know it. */
-  readonly committed: CommittedView
+  readonly committed: CommittedLogView
   /** The joint configuration, if one is active. `voters`, `quorum` and `running` then describe its incoming half. */
-  readonly joint: JointView | null
+  readonly joint: JointConfigView | null
   /** The member to send membership changes to: the leader, or else any running member. Null if none is running. */
   readonly contactMember: Name | null
   /** The membership status of all current and former members, in member order. */
@@ -211,15 +211,15 @@ export interface MixedReleasesView {
   readonly newest: ReleaseName
 }
 
-export interface CommittedView {
+export interface CommittedLogView {
   readonly last: number
-  readonly runs: readonly CommittedRange[]
+  readonly runs: readonly CommittedEntryRange[]
   /** Committed entries that a later leader overwrote, because of an invariant violation or a damaged disk. */
-  readonly lost: readonly LostRange[]
+  readonly lost: readonly LostEntryRange[]
 }
 
 /** A range of committed entries of one term that were lost. `by` is the leader and term that overwrote them. */
-export interface LostRange {
+export interface LostEntryRange {
   readonly from: number
   readonly to: number
   readonly term: number
@@ -230,11 +230,11 @@ export interface LostRange {
  * A range of committed entries of one term, starting at `index`. `leader` appended them, or is null if they predate the
  * run.
  */
-export interface CommittedRange extends TermRange {
+export interface CommittedEntryRange extends SameTermEntryRange {
   readonly leader: Name | null
 }
 
-export interface JointView {
+export interface JointConfigView {
   readonly incoming: readonly Name[]
   readonly outgoing: readonly Name[]
   readonly outgoingQuorum: number
@@ -248,7 +248,7 @@ export interface MembershipView {
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
   /** The etcd release that the member runs, or will run when it next starts. */
-  readonly release: Release
+  readonly release: EtcdRelease
   /** The member's peer URLs according to the leader, or else any running member. Empty once it is removed. */
   readonly peerURLs: readonly string[]
   /** Since when the member has been connected to the cluster's `contactMember`, or null if it is not. */
@@ -260,7 +260,7 @@ export interface MembershipView {
   readonly countsAfter: SimMicros | null
 }
 
-export interface ViolationView {
+export interface InvariantViolationView {
   readonly claim: string
   readonly at: SimMicros
   readonly members: readonly Name[]
@@ -271,7 +271,7 @@ export interface ViolationView {
 export interface Flight {
   /** The message's number in the run, starting at 1. */
   readonly id: number
-  readonly type: FlightType
+  readonly type: FlightMessageType
   readonly from: Name
   readonly to: Name
   readonly term: number
@@ -287,7 +287,7 @@ export interface Flight {
   readonly sent: Pos
   readonly arrivesAt: SimMicros
   /** When and why the message is dropped, or null if it is not. */
-  readonly dropped: { readonly at: SimMicros; readonly why: DropReason } | null
+  readonly dropped: { readonly at: SimMicros; readonly why: MessageDropReason } | null
   /** Whether the user delayed the message. */
   readonly delayed: boolean
 }

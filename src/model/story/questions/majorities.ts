@@ -1,5 +1,5 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import { clusterWithLeaderLines, repeatLine, type QuestionGenerator } from './question-page.ts'
+import { clusterWithLeaderScript, repeatLine, type QuestionGenerator } from './question-page.ts'
 
 /** Generates a quiz question: given the last entry of both logs, does the voter grant the candidate its vote? */
 export const voteGrantQuestion: QuestionGenerator = (rng, texts) => {
@@ -21,7 +21,7 @@ export const voteGrantQuestion: QuestionGenerator = (rng, texts) => {
   const isYes = cutOff ? candidate === 'n3' : candidate === 'n2' || writes === 0
   return {
     before: [
-      ...clusterWithLeaderLines(3, 'set preVote=false', 'set checkQuorum=false', 'set electionMs=5000'),
+      ...clusterWithLeaderScript(3, 'set preVote=false', 'set checkQuorum=false', 'set electionMs=5000'),
       'wait 300ms',
       ...(cutOff ? older : behind),
       `crash ${cutOff ? 'n2' : 'n1'}`,
@@ -45,14 +45,14 @@ export const voteGrantQuestion: QuestionGenerator = (rng, texts) => {
 /**
  * Generates a quiz question: is an entry committed, given how many disks have it and how many the leader knows about?
  */
-export const isCommittedQuestion: QuestionGenerator = (rng, texts) => {
+export const entryCommittedQuestion: QuestionGenerator = (rng, texts) => {
   const stored = rng.between(2, 5)
   const acked = rng.chance(1, 2) ? rng.between(1, 2) : rng.between(Math.min(3, stored), stored)
   const followers = ['n2', 'n3', 'n4', 'n5']
   const isYes = acked >= 3
   return {
     before: [
-      ...clusterWithLeaderLines(5),
+      ...clusterWithLeaderScript(5),
       'wait 300ms',
       ...followers.slice(stored - 1).map((name) => `cut n1 -> ${name}`),
       ...followers.slice(acked - 1, stored - 1).map((name) => `cut ${name} -> n1`),
@@ -77,7 +77,7 @@ export const faultToleranceQuestion: QuestionGenerator = (rng, texts) => {
     Array.from({ length: count }, (_, i) => `crash n${members - from - i}`)
   const choices = [lowestChoice, lowestChoice + 1, lowestChoice + 2]
   return {
-    before: [...clusterWithLeaderLines(members), ...crashes(0, down), 'wait 20ms'],
+    before: [...clusterWithLeaderScript(members), ...crashes(0, down), 'wait 20ms'],
     after: [
       ...crashes(down, left),
       'etcdctl put color red',

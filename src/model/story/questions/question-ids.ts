@@ -1,7 +1,7 @@
 /**
  * The IDs of the randomly generated quiz questions. A story that lists one under `next` asks it repeatedly at its end.
  */
-export const QUESTION_IDS = [
+export const QUIZ_QUESTION_IDS = [
   'question-who-votes',
   'question-is-it-committed',
   'question-how-many-more',
@@ -9,7 +9,7 @@ export const QUESTION_IDS = [
   'question-first-entry',
 ] as const
 
-export type QuestionId = (typeof QUESTION_IDS)[number]
+export type QuizQuestionId = (typeof QUIZ_QUESTION_IDS)[number]
 
 /** The number of consecutive correct answers that completes a quiz. */
-export const REQUIRED_STREAK = 3
+export const REQUIRED_QUIZ_STREAK = 3

@@ -1,6 +1,6 @@
 import type { Rng } from '../../../base/rng.ts'
 
-export type QuestionGenerator = (rng: Rng, texts: QuestionTexts) => GeneratedQuestion
+export type QuestionGenerator = (rng: Rng, texts: QuizQuestionTexts) => GeneratedQuestion
 
 export interface GeneratedQuestion {
   /** The lab script lines that lead up to the question; `after` holds those that reveal the answer. */
@@ -12,7 +12,7 @@ export interface GeneratedQuestion {
 }
 
 /** The wording of each quiz question in one language. */
-export interface QuestionTexts {
+export interface QuizQuestionTexts {
   readonly keyVersion: (p: { history: string; choices: readonly number[] }) => QuestionText
   readonly walFirstEntry: (p: { choices: readonly number[]; hex: string }) => QuestionText
   readonly voteGrant: (p: { candidate: string; voter: string; isYes: boolean }) => QuestionText
@@ -29,7 +29,7 @@ interface QuestionText {
 }
 
 /** Renders a quiz question as a story page with two steps: the question, and the answer as shown by the run. */
-export function questionToPage({ before, after, correctIndex, text }: GeneratedQuestion): string {
+export function questionToStoryMarkdown({ before, after, correctIndex, text }: GeneratedQuestion): string {
   const { given, question, choices, explanation } = text
   const block = (lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')
   const list = choices
@@ -41,7 +41,7 @@ export function questionToPage({ before, after, correctIndex, text }: GeneratedQ
 }
 
 /** Returns lab script lines that set up a cluster of the given size with n1 as leader. */
-export function clusterWithLeaderLines(members: number, ...sets: readonly string[]): readonly string[] {
+export function clusterWithLeaderScript(members: number, ...sets: readonly string[]): readonly string[] {
   return [`set members=${members}`, ...sets, 'campaign n1', 'wait until n1 leads and everybody is up']
 }
 

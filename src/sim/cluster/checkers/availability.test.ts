@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterConfig, SafetyRule } from '../../../model/recording/config.ts'
-import type { MemberRequest } from '../../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
-import { endOfInstant } from '../../../model/position.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 import {
-  createCluster,
+  createTestCluster,
   followerNames,
   leaderOf,
-  runFor,
+  runSimFor,
   runUntilLeader,
   runWithCheckers,
 } from '../../../../tests/support/runs.ts'
@@ -26,12 +26,12 @@ function violatedInvariants(
   inputs: (sim: Simulation) => readonly (readonly [number, Input])[],
   members = 3,
 ): readonly string[] {
-  const sim = createCluster(members, 1, changes)
+  const sim = createTestCluster(members, 1, changes)
   runUntilLeader(sim)
-  runFor(sim, 6)
+  runSimFor(sim, 6)
   const start = sim.pos.at
   const recorded = inputs(sim).map(([seconds, input]): RecordedInput => ({
-    pos: endOfInstant(start + seconds * SECOND),
+    pos: posAtEndOfInstant(start + seconds * SECOND),
     input,
   }))
   return runWithCheckers(sim, start + 14 * SECOND, recorded).map(({ claim }) => claim)
@@ -42,7 +42,7 @@ const isolate = (sim: Simulation, ...names: readonly Name[]): Input => ({
   kind: 'partition',
   groups: [names, sim.members.map(({ name }) => name).filter((name) => !names.includes(name))],
 })
-const clientInput = (to: Name, request: MemberRequest): Input => ({
+const clientInput = (to: Name, request: MembershipRequest): Input => ({
   kind: 'client',
   client: 'c1',
   request,

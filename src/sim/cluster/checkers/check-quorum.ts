@@ -4,7 +4,12 @@ import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'check-quorum'
 const EVENT_KINDS = [
@@ -30,7 +35,7 @@ const TOLERANCE_TICKS = 5
  * CheckQuorum invariant: a leader that gets no responses from a majority steps down within two election timeouts.
  * Checked only while it runs on a fast disk, counting from its election, last transfer or last membership change.
  */
-export const checkQuorumChecker: CheckerDefinition = {
+export const checkQuorumChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a leader without responses from a majority steps down within two election timeouts',
   eventKinds: EVENT_KINDS,
@@ -47,13 +52,13 @@ interface Leadership {
   readonly responses: Map<Name, SimMicros>
 }
 
-function checker(start: ReadonlyMap<Name, Leadership>): Checker<ObservedKind> {
+function checker(start: ReadonlyMap<Name, Leadership>): InvariantChecker<ObservedKind> {
   const leaderships = new Map(
     [...start].map(([name, one]) => [name, { ...one, responses: new Map(one.responses) }]),
   )
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       if (!sim.config.checkQuorum) return found
       // Process all events first, because a step can change the voters after it has sent a message.
       for (const event of events) trackEvent(leaderships, event, sim)

@@ -1,22 +1,22 @@
-import type { TraceEvent, TraceKind } from '../../../model/events/trace.ts'
+import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
-import type { Checker, CheckerDefinition, Violation } from './checker.ts'
+import type { InvariantChecker, InvariantDefinition, InvariantViolation } from './checker.ts'
 
-const NONE: readonly Violation[] = []
+const NONE: readonly InvariantViolation[] = []
 
 /** A set of invariant checkers for one run. Each checker receives only the event kinds it subscribes to. */
-export class CheckerSet {
+export class InvariantCheckerSet {
   private constructor(
-    private readonly checkers: readonly Checker[],
+    private readonly checkers: readonly InvariantChecker[],
     /** For each event kind, the indexes of the checkers that subscribe to it. */
-    private readonly subscribers: ReadonlyMap<TraceKind, readonly number[]>,
+    private readonly subscribers: ReadonlyMap<TraceEventKind, readonly number[]>,
   ) {}
 
-  static of(kinds: readonly CheckerDefinition[]): CheckerSet {
-    const subscribers = new Map<TraceKind, readonly number[]>()
+  static of(kinds: readonly InvariantDefinition[]): InvariantCheckerSet {
+    const subscribers = new Map<TraceEventKind, readonly number[]>()
     for (const [index, { eventKinds }] of kinds.entries())
       for (const kind of eventKinds) subscribers.set(kind, [...(subscribers.get(kind) ?? []), index])
-    return new CheckerSet(
+    return new InvariantCheckerSet(
       kinds.map((kind) => kind.create()),
       subscribers,
     )
@@ -27,7 +27,7 @@ export class CheckerSet {
   }
 
   /** Checks `events`, which must be all events since the last call. Returns the violations in checker order. */
-  observe(events: readonly TraceEvent[], sim: Simulation): readonly Violation[] {
+  observe(events: readonly TraceEvent[], sim: Simulation): readonly InvariantViolation[] {
     const batches = new Array<TraceEvent[] | undefined>(this.checkers.length)
     for (const event of events) {
       const indexes = this.subscribers.get(event.kind)
@@ -47,8 +47,8 @@ export class CheckerSet {
     return found
   }
 
-  clone(): CheckerSet {
-    return new CheckerSet(
+  clone(): InvariantCheckerSet {
+    return new InvariantCheckerSet(
       this.checkers.map((checker) => checker.clone()),
       this.subscribers,
     )

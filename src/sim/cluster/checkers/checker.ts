@@ -1,10 +1,10 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { TraceEvent, TraceKind } from '../../../model/events/trace.ts'
+import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 
 /** An invariant violation: the members involved, the log position and a one-sentence description. */
-export interface Violation {
+export interface InvariantViolation {
   readonly claim: string
   readonly at: SimMicros
   /** Trace ID of the event that violated the invariant. */
@@ -19,29 +19,29 @@ export interface Violation {
  * Checks one invariant without modifying the simulation. Called after one or more steps with the new events of the
  * subscribed kinds, if there are any.
  */
-export interface Checker<ObservedKind extends TraceKind = TraceKind> {
+export interface InvariantChecker<ObservedKind extends TraceEventKind = TraceEventKind> {
   observe(
     events: readonly (TraceEvent & { readonly kind: ObservedKind })[],
     sim: Simulation,
-  ): readonly Violation[]
-  clone(): Checker<ObservedKind>
+  ): readonly InvariantViolation[]
+  clone(): InvariantChecker<ObservedKind>
 }
 
 /** An invariant and the factory for its checker. */
-export interface CheckerDefinition {
+export interface InvariantDefinition {
   readonly name: string
   /** The invariant, stated in one sentence. */
   readonly claim: string
   /** Trace event kinds that the checker subscribes to. It is not called for steps without any of them. */
-  readonly eventKinds: readonly TraceKind[]
-  create(): Checker
+  readonly eventKinds: readonly TraceEventKind[]
+  create(): InvariantChecker
 }
 
 export function createViolation(
   claim: string,
   event: TraceEvent,
   facts: { members: readonly Name[]; index?: number; term?: number; detail: string },
-): Violation {
+): InvariantViolation {
   const { members, index = 0, term = 0, detail } = facts
   return { claim, at: event.at, event: event.id, members, index, term, detail }
 }

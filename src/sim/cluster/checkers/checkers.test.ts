@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent, TraceEventData } from '../../../model/events/trace.ts'
 import {
-  createCluster,
-  eventsOf,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  checkEvents,
+  feedEventsToChecker,
   leaderOf,
-  put,
-  randomInputs,
-  runFor,
-  runUntil,
+  putAndWait,
+  randomFaultsAndRequests,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
   runWithCheckers,
 } from '../../../../tests/support/runs.ts'
 import type { Simulation } from '../simulation.ts'
 import { durabilityChecker } from './durability.ts'
 import { electionSafetyChecker } from './election-safety.ts'
-import { CHECKERS } from './index.ts'
+import { INVARIANT_CHECKERS } from './index.ts'
 import { leaderAppendOnlyChecker } from './leader-append-only.ts'
 import { leaderCompletenessChecker } from './leader-completeness.ts'
 import { logMatchingChecker } from './log-matching.ts'
 import { stateMachineSafetyChecker } from './state-machine-safety.ts'
-import { seeds } from '../../../../tests/support/seeds.ts'
+import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
 /** Builds synthetic trace events, one per step. */
 const events = (...facts: readonly TraceEventData[]): TraceEvent[] =>
@@ -37,25 +37,25 @@ const wins = (member: string, term: number): TraceEventData => ({
 })
 
 function clusterWithLeader(members = 3): Simulation {
-  const sim = createCluster(members)
+  const sim = createTestCluster(members)
   runUntilLeader(sim)
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   return sim
 }
 
 it('no checker reports a violation on random runs with all rules enabled', () => {
-  for (const seed of seeds(12)) {
-    const sim = createCluster(seed % 2 === 0 ? 3 : 5, seed, { workload: 4 })
-    const found = runWithCheckers(sim, 14_000_000, randomInputs(seed, sim.members.length, 10))
+  for (const seed of fuzzSeeds(12)) {
+    const sim = createTestCluster(seed % 2 === 0 ? 3 : 5, seed, { workload: 4 })
+    const found = runWithCheckers(sim, 14_000_000, randomFaultsAndRequests(seed, sim.members.length, 10))
     expect(found).toEqual([])
   }
 })
 
 it('members converge after all faults are healed, on random runs', () => {
   for (let seed = 21; seed <= 28; seed++) {
-    const sim = createCluster(5, seed, { workload: 4 })
-    runWithCheckers(sim, 9_000_000, randomInputs(seed, 5, 8))
-    runFor(sim, 8)
+    const sim = createTestCluster(5, seed, { workload: 4 })
+    runWithCheckers(sim, 9_000_000, randomFaultsAndRequests(seed, 5, 8))
+    runSimFor(sim, 8)
     const { applied, kv } = leaderOf(sim).server ?? {}
     expect(applied).toBeGreaterThan(12)
     const revisions = sim.members.map(({ server }) => server?.kv.rev)
@@ -64,21 +64,25 @@ it('members converge after all faults are healed, on random runs', () => {
 })
 
 it('every checker has a unique name and claim', () => {
-  expect(new Set(CHECKERS.map(({ name }) => name)).size).toBe(CHECKERS.length)
-  expect(new Set(CHECKERS.map(({ claim }) => claim)).size).toBe(CHECKERS.length)
+  expect(new Set(INVARIANT_CHECKERS.map(({ name }) => name)).size).toBe(INVARIANT_CHECKERS.length)
+  expect(new Set(INVARIANT_CHECKERS.map(({ claim }) => claim)).size).toBe(INVARIANT_CHECKERS.length)
 })
 
 describe('each checker detects a violation of its invariant', () => {
   it('election safety: two leaders in a term', () => {
     expect(
-      checkEvents(
+      feedEventsToChecker(
         electionSafetyChecker.create(),
         clusterWithLeader(),
         events(wins('n1', 3), wins('n1', 3), wins('n2', 4)),
       ),
     ).toEqual([])
     expect(
-      checkEvents(electionSafetyChecker.create(), clusterWithLeader(), events(wins('n1', 3), wins('n2', 3))),
+      feedEventsToChecker(
+        electionSafetyChecker.create(),
+        clusterWithLeader(),
+        events(wins('n1', 3), wins('n2', 3)),
+      ),
     ).toEqual(['n1 and n2 were both elected in term 3'])
   })
 
@@ -93,24 +97,36 @@ describe('each checker detects a violation of its invariant', () => {
       entries: [],
     }
     expect(
-      checkEvents(leaderAppendOnlyChecker.create(), clusterWithLeader(), events(truncation, wins('n1', 3))),
+      feedEventsToChecker(
+        leaderAppendOnlyChecker.create(),
+        clusterWithLeader(),
+        events(truncation, wins('n1', 3)),
+      ),
     ).toEqual([])
     expect(
-      checkEvents(leaderAppendOnlyChecker.create(), clusterWithLeader(), events(wins('n1', 3), truncation)),
+      feedEventsToChecker(
+        leaderAppendOnlyChecker.create(),
+        clusterWithLeader(),
+        events(wins('n1', 3), truncation),
+      ),
     ).toHaveLength(1)
   })
 
   it('log matching: two logs share an entry but differ before it', () => {
     const sim = clusterWithLeader()
     const checker = logMatchingChecker.create()
-    expect(checkEvents(checker, sim, events({ kind: 'synced', member: 'n1', durable: 8 }))).toEqual([])
+    expect(feedEventsToChecker(checker, sim, events({ kind: 'synced', member: 'n1', durable: 8 }))).toEqual(
+      [],
+    )
     const { storage } = sim.member('n2').server?.node ?? { storage: null }
     const entries = storage?.entries(7, 9, Infinity) ?? []
     if (typeof entries === 'string') throw new Error(entries)
     storage?.append(
       entries.map((entry) => (entry.index === 7 ? { ...entry, data: Uint8Array.of(1) } : entry)),
     )
-    expect(checkEvents(checker, sim, events({ kind: 'synced', member: 'n2', durable: 8 }))).toHaveLength(1)
+    expect(
+      feedEventsToChecker(checker, sim, events({ kind: 'synced', member: 'n2', durable: 8 })),
+    ).toHaveLength(1)
   })
 
   it('leader completeness: a leader lacks a committed entry', () => {
@@ -118,10 +134,10 @@ describe('each checker detects a violation of its invariant', () => {
     const { name } = leaderOf(sim)
     const other = name === 'n1' ? 'n2' : 'n1'
     sim.apply({ kind: 'pause', member: other })
-    put(sim, name, 'a', '1')
+    putAndWait(sim, name, 'a', '1')
     const checker = leaderCompletenessChecker.create()
-    expect(checkEvents(checker, sim, eventsOf(sim, 'committed'))).toEqual([])
-    expect(checkEvents(checker, sim, events(wins(other, 3)))).toEqual([
+    expect(feedEventsToChecker(checker, sim, traceEventsOfKind(sim, 'committed'))).toEqual([])
+    expect(feedEventsToChecker(checker, sim, events(wins(other, 3)))).toEqual([
       `${other} leads term 3 without entry 9 of term 2, which was committed`,
     ])
   })
@@ -136,14 +152,14 @@ describe('each checker detects a violation of its invariant', () => {
       revision: 2,
     })
     expect(
-      checkEvents(
+      feedEventsToChecker(
         stateMachineSafetyChecker.create(),
         clusterWithLeader(),
         events(applied('n1', 2), applied('n2', 2)),
       ),
     ).toEqual([])
     expect(
-      checkEvents(
+      feedEventsToChecker(
         stateMachineSafetyChecker.create(),
         clusterWithLeader(),
         events(applied('n1', 2), applied('n2', 3)),
@@ -152,31 +168,31 @@ describe('each checker detects a violation of its invariant', () => {
   })
 
   it('durability: a write is acknowledged before a quorum has fsynced it', () => {
-    const sim = createCluster(3, 1, { rulesOff: ['fsync-before-answer'] })
+    const sim = createTestCluster(3, 1, { rulesOff: ['fsync-before-answer'] })
     runUntilLeader(sim)
-    runFor(sim, 4)
+    runSimFor(sim, 4)
     for (const member of followerNames(sim)) sim.apply({ kind: 'slow-disk', member, micros: 300_000 })
     const { name } = leaderOf(sim)
     const checker = durabilityChecker.create()
-    expect(put(sim, name, 'a', '1').status).toBe('ok')
-    expect(checkEvents(checker, sim, sim.trace.since(0))).toHaveLength(1)
+    expect(putAndWait(sim, name, 'a', '1').status).toBe('ok')
+    expect(feedEventsToChecker(checker, sim, sim.trace.since(0))).toHaveLength(1)
   })
 
   it('election safety: a member that does not persist its vote votes twice', () => {
     const violations = (rulesOff: readonly 'persist-vote'[]): readonly string[] => {
-      const sim = createCluster(3, 1, { rulesOff })
-      runFor(sim, 0.1)
+      const sim = createTestCluster(3, 1, { rulesOff })
+      runSimFor(sim, 0.1)
       sim.apply({ kind: 'cut', from: 'n1', to: 'n2' })
       sim.apply({ kind: 'campaign', member: 'n1' })
-      runUntil(sim, () =>
-        eventsOf(sim, 'sent').some(({ type, from }) => type === 'MsgVoteResp' && from === 'n3'),
+      runSimUntil(sim, () =>
+        traceEventsOfKind(sim, 'sent').some(({ type, from }) => type === 'MsgVoteResp' && from === 'n3'),
       )
       sim.apply({ kind: 'crash', member: 'n3' })
       sim.apply({ kind: 'restart', member: 'n3' })
       sim.apply({ kind: 'cut', from: 'n1', to: 'n3' })
       sim.apply({ kind: 'campaign', member: 'n2' })
-      runFor(sim, 0.5)
-      return checkEvents(electionSafetyChecker.create(), sim, sim.trace.since(0))
+      runSimFor(sim, 0.5)
+      return feedEventsToChecker(electionSafetyChecker.create(), sim, sim.trace.since(0))
     }
     expect(violations([])).toEqual([])
     expect(violations(['persist-vote'])).toEqual(['n1 and n2 were both elected in term 2'])

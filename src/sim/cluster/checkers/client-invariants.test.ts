@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { runFuzzSeed } from '../../fuzz/fuzz-run.ts'
-import { defaultConfig } from '../../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { TraceEvent, TraceEventData } from '../../../model/events/trace.ts'
 import { Simulation } from '../simulation.ts'
 import { linearizabilityChecker } from './linearizability.ts'
@@ -35,7 +35,7 @@ const done = (request: number, what: typeof get | typeof put, revision: number):
   value: null,
 })
 
-const three = Simulation.create(1, defaultConfig(3))
+const three = Simulation.create(1, defaultClusterConfig(3))
 
 test('a read must not be older than a response received before it began', () => {
   const stale = events(sent(1, put), done(1, put, 5), sent(2, get), done(2, get, 4))

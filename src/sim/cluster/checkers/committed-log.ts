@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
-import { isCoveredBySnapshot, storedTerm } from './stored-log.ts'
+import { isCoveredBySnapshot, storedEntryTerm } from './stored-log.ts'
 
 /** The term of each entry that a leader was observed to commit, by index, up to `lastIndex`. */
 export class CommittedLog {
@@ -37,7 +37,7 @@ export class CommittedLog {
     const member = sim.member(event.member)
     for (let index = this.terms.length; index <= event.to; index++) {
       // A leader can commit an entry that its followers have stored before it is on its own disk.
-      const term = member.server?.node.term(index) ?? storedTerm(member, index)
+      const term = member.server?.node.term(index) ?? storedEntryTerm(member, index)
       if (term === 0 && !isCoveredBySnapshot(member, index)) return
       this.terms.push(term || (compacted?.(event.member, index) ?? 0))
       this.commitTerms.push(event.term)

@@ -1,7 +1,12 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 import { hasStoredEntry } from './stored-log.ts'
 
 const NAME = 'durability-of-acknowledged-writes'
@@ -12,7 +17,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Durability invariant: an acknowledged write is on the disks of a quorum and stays there. Checked on every client
  * response, crash and log truncation.
  */
-export const durabilityChecker: CheckerDefinition = {
+export const durabilityChecker: InvariantDefinition = {
   name: NAME,
   claim: 'an acknowledged write is never lost',
   eventKinds: EVENT_KINDS,
@@ -31,11 +36,11 @@ const NO_ENTRY: EntryId = { index: 0, term: 0 }
  * Creates the checker. `applied` maps each revision to the entry that created it; `acknowledged` is the last entry
  * acknowledged to a client.
  */
-function checker(applied: Map<number, EntryId>, acknowledged: EntryId): Checker<ObservedKind> {
+function checker(applied: Map<number, EntryId>, acknowledged: EntryId): InvariantChecker<ObservedKind> {
   let highest = acknowledged
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'applied') {
           const { revision, index, term } = event

@@ -1,23 +1,28 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'election-safety'
 const EVENT_KINDS = ['role'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /** Election Safety (Raft paper, figure 3): at most one leader is elected per term. */
-export const electionSafetyChecker: CheckerDefinition = {
+export const electionSafetyChecker: InvariantDefinition = {
   name: NAME,
   claim: 'at most one member is elected leader in a term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
 
-function checker(winners: Map<number, Name>): Checker<ObservedKind> {
+function checker(winners: Map<number, Name>): InvariantChecker<ObservedKind> {
   return {
     observe(events) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind !== 'role' || event.to !== 'leader') continue
         const other = winners.get(event.term)
@@ -30,7 +35,7 @@ function checker(winners: Map<number, Name>): Checker<ObservedKind> {
   }
 }
 
-function twoLeaders(event: TraceEvent, member: Name, other: Name, term: number): Violation {
+function twoLeaders(event: TraceEvent, member: Name, other: Name, term: number): InvariantViolation {
   const detail = `${other} and ${member} were both elected in term ${term}`
   return createViolation(NAME, event, { members: [other, member], term, detail })
 }

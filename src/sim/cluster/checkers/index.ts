@@ -1,5 +1,5 @@
 import { checkQuorumChecker } from './check-quorum.ts'
-import type { CheckerDefinition } from './checker.ts'
+import type { InvariantDefinition } from './checker.ts'
 import { durabilityChecker } from './durability.ts'
 import { electionSafetyChecker } from './election-safety.ts'
 import { leaderAppendOnlyChecker } from './leader-append-only.ts'
@@ -10,16 +10,16 @@ import { logMatchingChecker } from './log-matching.ts'
 import { membersAgreeChecker } from './members-agree.ts'
 import { noFatalExitChecker } from './no-fatal-exit.ts'
 import { preVoteChecker } from './pre-vote.ts'
-import { promptCommitChecker } from './prompt-commit.ts'
+import { commitLivenessChecker } from './prompt-commit.ts'
 import { revisionMonotonicityChecker } from './revision-monotonicity.ts'
 import { stateMachineSafetyChecker } from './state-machine-safety.ts'
 import { strictReconfigChecker } from './strict-reconfig.ts'
-import { unlessDisksTampered } from './trusted-disks.ts'
+import { skipCheckerIfDisksTampered } from './trusted-disks.ts'
 import { watchDeliveryChecker } from './watch-delivery.ts'
 
-export type { Checker, CheckerDefinition, Violation } from './checker.ts'
+export type { InvariantChecker, InvariantDefinition, InvariantViolation } from './checker.ts'
 
-const INVARIANTS: readonly CheckerDefinition[] = [
+const INVARIANTS: readonly InvariantDefinition[] = [
   electionSafetyChecker,
   leaderAppendOnlyChecker,
   logMatchingChecker,
@@ -31,7 +31,7 @@ const INVARIANTS: readonly CheckerDefinition[] = [
   membersAgreeChecker,
   watchDeliveryChecker,
   leaseTtlChecker,
-  promptCommitChecker,
+  commitLivenessChecker,
   checkQuorumChecker,
   preVoteChecker,
   strictReconfigChecker,
@@ -39,6 +39,6 @@ const INVARIANTS: readonly CheckerDefinition[] = [
 ]
 
 /** All invariant checkers. Each is defined in its own file. */
-export const CHECKERS: readonly CheckerDefinition[] = INVARIANTS.map((kind) =>
-  kind === membersAgreeChecker ? kind : unlessDisksTampered(kind),
+export const INVARIANT_CHECKERS: readonly InvariantDefinition[] = INVARIANTS.map((kind) =>
+  kind === membersAgreeChecker ? kind : skipCheckerIfDisksTampered(kind),
 )

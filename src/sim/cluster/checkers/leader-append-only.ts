@@ -1,22 +1,27 @@
 import type { Name } from '../../../model/input/input.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'leader-append-only'
 const EVENT_KINDS = ['role', 'crashed', 'stopped', 'truncated'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /** Leader Append-Only (Raft paper, figure 3): a leader never overwrites or deletes entries in its log. */
-export const leaderAppendOnlyChecker: CheckerDefinition = {
+export const leaderAppendOnlyChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a leader never overwrites or deletes entries in its log, it only appends',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Set()),
 }
 
-function checker(leaders: Set<Name>): Checker<ObservedKind> {
+function checker(leaders: Set<Name>): InvariantChecker<ObservedKind> {
   return {
     observe(events) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'role') {
           if (event.to === 'leader') leaders.add(event.member)

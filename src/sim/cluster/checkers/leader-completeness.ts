@@ -1,4 +1,9 @@
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 import { CommittedLog } from './committed-log.ts'
 import { hasStoredEntry } from './stored-log.ts'
 
@@ -10,17 +15,17 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Leader Completeness (Raft paper, figure 3), checked at each election. It compares the term in which an entry was
  * committed, not the entry's own term, because a paused process may learn late that it won an older term.
  */
-export const leaderCompletenessChecker: CheckerDefinition = {
+export const leaderCompletenessChecker: InvariantDefinition = {
   name: NAME,
   claim: 'an entry that is committed in a term is in the log of every leader of a later term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new CommittedLog()),
 }
 
-function checker(log: CommittedLog): Checker<ObservedKind> {
+function checker(log: CommittedLog): InvariantChecker<ObservedKind> {
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         log.record(event, sim)
         if (event.kind !== 'role' || event.to !== 'leader') continue

@@ -2,9 +2,14 @@ import { idToHex, parseId64 } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { findRequest } from '../requests.ts'
+import { findClientRequest } from '../requests.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 import { findStreamResponse } from './stream-response.ts'
 
 const NAME = 'lease-ttl'
@@ -24,7 +29,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * isolated leader keeps renewing leases for up to two election timeouts before it steps down (etcd issue 18439), so
  * that much is tolerated, and more if a clock is slow. Earlier expiry is allowed only on a member whose clock is fast.
  */
-export const leaseTtlChecker: CheckerDefinition = {
+export const leaseTtlChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a lease that is renewed in time is not revoked',
   eventKinds: EVENT_KINDS,
@@ -47,10 +52,10 @@ function checker(
   pending: Map<number, { readonly at: SimMicros; readonly received: number }>,
   early: Set<string>,
   skews: readonly ClockSkew[],
-): Checker<ObservedKind> {
+): InvariantChecker<ObservedKind> {
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'input' && event.input.kind === 'clock') {
           const { member, percent } = event.input
@@ -131,5 +136,5 @@ function normalizeLeaseId(typed: string): string {
 }
 
 function finalResponse(sim: Simulation, request: number): ApiResponse | null {
-  return findRequest(sim.cluster, request)?.opened.response ?? null
+  return findClientRequest(sim.cluster, request)?.opened.response ?? null
 }

@@ -1,5 +1,10 @@
 import { isKeyRequest } from '../../../model/input/client-request.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'linearizability'
 const EVENT_KINDS = ['client-sent', 'client-done'] as const
@@ -11,7 +16,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Reads are also ignored if the cluster has ever had a single voter. The Raft library serves those immediately from the
  * commit index (raft stepLeader, MsgReadIndex), which after a restart can be behind acknowledged writes.
  */
-export const linearizabilityChecker: CheckerDefinition = {
+export const linearizabilityChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a response is never older than any response that was received before its request',
   eventKinds: EVENT_KINDS,
@@ -22,12 +27,12 @@ export const linearizabilityChecker: CheckerDefinition = {
  * Creates the checker. `before` is the highest revision returned so far; `began` holds that value as of each pending
  * request's start.
  */
-function checker(before: number, began: Map<number, number>): Checker<ObservedKind> {
+function checker(before: number, began: Map<number, number>): InvariantChecker<ObservedKind> {
   let highestRevision = before
   return {
     observe(events, sim) {
       const singleVoter = sim.minVoters === 1
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'client-sent') began.set(event.request, highestRevision)
         if (event.kind !== 'client-done' || !isKeyRequest(event.what)) continue

@@ -1,6 +1,11 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 import { storedEntries, lastStoredIndex } from './stored-log.ts'
 
 const NAME = 'log-matching'
@@ -11,7 +16,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Log Matching (Raft paper, figure 3). Records the payload and preceding term of every stored (index, term), and
  * requires every other copy to match. By induction, all earlier entries then match too.
  */
-export const logMatchingChecker: CheckerDefinition = {
+export const logMatchingChecker: InvariantDefinition = {
   name: NAME,
   claim: 'if two logs hold an entry with the same index and term, they are identical up to it',
   eventKinds: EVENT_KINDS,
@@ -24,10 +29,13 @@ interface SeenEntry {
   readonly by: Name
 }
 
-function checker(seen: Map<string, SeenEntry>, checkedUpTo: Map<Name, number>): Checker<ObservedKind> {
+function checker(
+  seen: Map<string, SeenEntry>,
+  checkedUpTo: Map<Name, number>,
+): InvariantChecker<ObservedKind> {
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'truncated') {
           checkedUpTo.set(event.member, Math.min(checkedUpTo.get(event.member) ?? 0, event.from - 1))

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 
-import { playScript } from '../../../../tests/support/play.ts'
+import { playLabScript } from '../../../../tests/support/play.ts'
 
 const SETUP = 'set release=3.7\ncampaign n1\nwait 1s'
 
 it('detects a member that starts with different keys after a stale data dir lost a write', () => {
-  const { violations, rules } = playScript(`${SETUP}
+  const { violations, rules } = playLabScript(`${SETUP}
 copy-dir n3 as A
 partition n1 n3 | n2
 etcdctl put color red
@@ -25,7 +25,7 @@ restart n1`)
 
 it('allows a cluster restored from a backup to reuse revisions', () => {
   const each = (line: string): string => ['n1', 'n2', 'n3'].map((name) => line.replace('*', name)).join('\n')
-  const { rules, out } = playScript(`${SETUP}
+  const { rules, out } = playLabScript(`${SETUP}
 etcdctl snapshot save a.db
 etcdctl put color red
 ${each('stop *')}

@@ -4,8 +4,13 @@ import type { Name } from '../../../model/input/input.ts'
 import type { ServerState } from '../../../etcd/server/server-state.ts'
 import type { KvStore } from '../../../etcd/mvcc/kv-store.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
-import { type RevisionChanges, appliedChanges, rowKey } from './key-changes.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
+import { type RevisionChanges, appliedKeyChanges, revisionRowKey } from './key-changes.ts'
 
 const NAME = 'members-agree'
 const EVENT_KINDS = ['started', 'snapshot-restored', 'applied'] as const
@@ -17,7 +22,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * This is the only invariant still checked after disks were tampered with. Revisions may be reused then, so only
  * members that are running at the same time are compared.
  */
-export const membersAgreeChecker: CheckerDefinition = {
+export const membersAgreeChecker: InvariantDefinition = {
   name: NAME,
   claim: 'members at the same revision hold the same keys and values',
   eventKinds: EVENT_KINDS,
@@ -35,17 +40,20 @@ interface FirstApplied {
   readonly change: RevisionChanges
 }
 
-function checker(firsts: Map<number, FirstApplied>, reached: Map<Name, number>): Checker<ObservedKind> {
+function checker(
+  firsts: Map<number, FirstApplied>,
+  reached: Map<Name, number>,
+): InvariantChecker<ObservedKind> {
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'started') reached.delete(event.member)
         if (event.kind === 'started' || event.kind === 'snapshot-restored')
           found.push(...compareWithPeers(event, sim, keysDiffer))
         if (event.kind !== 'applied') continue
         const { member, revision, index, term } = event
-        const change = appliedChanges(event, sim, reached.get(member) ?? 0)
+        const change = appliedKeyChanges(event, sim, reached.get(member) ?? 0)
         reached.set(member, revision)
         if (change === null) continue
         if (sim.tampered) {
@@ -75,7 +83,7 @@ function compareWithPeers(
   event: TraceEvent & { readonly member: Name },
   sim: Simulation,
   differ: (own: KvStore, other: KvStore) => number | null,
-): readonly Violation[] {
+): readonly InvariantViolation[] {
   const own = sim.member(event.member).server
   if (own === null) return []
   for (const { name, server } of sim.members) {
@@ -121,7 +129,8 @@ function isSame(one: RevisionChanges, other: RevisionChanges): boolean {
     one.every((row, i) => {
       const otherRow = other[i]
       if (row === otherRow) return true
-      if (otherRow?.kind !== row.kind || compareBytes(rowKey(row), rowKey(otherRow)) !== 0) return false
+      if (otherRow?.kind !== row.kind || compareBytes(revisionRowKey(row), revisionRowKey(otherRow)) !== 0)
+        return false
       return (
         row.kind === 'delete' ||
         otherRow.kind === 'delete' ||

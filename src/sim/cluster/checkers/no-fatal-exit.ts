@@ -3,7 +3,12 @@ import { isDiskFullError } from '../../../etcd/server/storage/no-space.ts'
 import { isVersionMismatchError } from '../../../etcd/server/start/read-boot-state.ts'
 import { MEMBER_REMOVED_ERROR } from '../../../etcd/server/server-log.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'no-fatal-exit'
 const EVENT_KINDS = ['stopped'] as const
@@ -14,17 +19,17 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * violated earlier. Expected causes are ignored, such as a full disk or a removed member's data dir under a reused
  * name.
  */
-export const noFatalExitChecker: CheckerDefinition = {
+export const noFatalExitChecker: InvariantDefinition = {
   name: NAME,
   claim: 'no process exits with a fatal error while its disk is reliable',
   eventKinds: EVENT_KINDS,
   create: checker,
 }
 
-function checker(): Checker<ObservedKind> {
+function checker(): InvariantChecker<ObservedKind> {
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind !== 'stopped' || event.why !== 'fatal') continue
         const { member, text } = event

@@ -4,7 +4,12 @@ import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'pre-vote'
 const EVENT_KINDS = ['input', 'started', 'resumed', 'vote', 'received', 'campaign'] as const
@@ -21,7 +26,7 @@ const STEADY_TIMEOUTS = 3
  * PreVote invariant (with CheckQuorum's leader lease): while a majority is in steady contact with a leader, no other
  * member increases its term, so a rejoining member cannot disrupt the leader. Leadership transfers are exempt.
  */
-export const preVoteChecker: CheckerDefinition = {
+export const preVoteChecker: InvariantDefinition = {
   name: NAME,
   claim: 'no member raises its term while a majority of the others hears from a leader',
   eventKinds: EVENT_KINDS,
@@ -46,13 +51,13 @@ function checker(
   start: ReadonlyMap<Name, LeaderContact>,
   paused: ReadonlyMap<Name, SimMicros>,
   granted: ReadonlyMap<Name, FirstGrant>,
-): Checker<ObservedKind> {
+): InvariantChecker<ObservedKind> {
   const contacts = new Map(start)
   const grants = new Map(granted)
   const resumedAt = new Map(paused)
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       if (!sim.config.preVote || !sim.config.checkQuorum) return found
       // Election timeouts and heartbeats follow each member's own clock, so nothing is checked while a clock is skewed.
       if (sim.members.some(({ tickMicros }) => tickMicros !== sim.config.heartbeatMs * 1000)) contacts.clear()

@@ -3,8 +3,13 @@ import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
-import { hasStoredEntry, lastStoredIndex, storedTerm } from './stored-log.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
+import { hasStoredEntry, lastStoredIndex, storedEntryTerm } from './stored-log.ts'
 
 const NAME = 'prompt-commit'
 const EVENT_KINDS = ['input', 'role', 'received'] as const
@@ -18,7 +23,7 @@ const MAX_DELAY_FRACTION = 1 / 20
  * Liveness invariant provided by a new leader's no-op entry: entries stored on a majority are committed within two
  * election timeouts of an election, without a new write. Checked only while the cluster is healthy and fast.
  */
-export const promptCommitChecker: CheckerDefinition = {
+export const commitLivenessChecker: InvariantDefinition = {
   name: NAME,
   claim:
     'what a majority stores is committed within two election timeouts of an election, without a new write',
@@ -36,12 +41,12 @@ interface Election {
   readonly reached: number
 }
 
-function checker(start: Election | null, disturbed: SimMicros): Checker<ObservedKind> {
+function checker(start: Election | null, disturbed: SimMicros): InvariantChecker<ObservedKind> {
   let election = start
   let disturbedAt = disturbed
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'input' && event.input.kind !== 'client') disturbedAt = event.at
         else if (event.kind === 'role') election = electionAfter(election, event, sim)
@@ -132,7 +137,7 @@ function highestUncommittedIndex(
   const status = server.node.status()
   if (status.term !== term || status.role !== 'leader') return 0
   for (let index = last; index > status.committed; index--) {
-    const own = storedTerm(sim.member(leader), index)
+    const own = storedEntryTerm(sim.member(leader), index)
     const holders = voters.filter((member) => isHolder(member, index, own)).length
     if (holders >= quorumSize(voters.length)) return index
   }

@@ -1,4 +1,9 @@
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'revision-monotonicity'
 const EVENT_KINDS = ['started', 'applied', 'snapshot-restored'] as const
@@ -8,7 +13,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Invariant: within a process lifetime, a member's MVCC revision increases by at most one per entry and never
  * decreases. A snapshot can only move it forward.
  */
-export const revisionMonotonicityChecker: CheckerDefinition = {
+export const revisionMonotonicityChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a member applies entries in order, and its revision never decreases',
   eventKinds: EVENT_KINDS,
@@ -20,10 +25,10 @@ interface Applied {
   readonly revision: number
 }
 
-function checker(last: Map<string, Applied>): Checker<ObservedKind> {
+function checker(last: Map<string, Applied>): InvariantChecker<ObservedKind> {
   return {
     observe(events) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'started') last.delete(event.member)
         if (event.kind !== 'applied' && event.kind !== 'snapshot-restored') continue

@@ -1,5 +1,10 @@
 import type { Name } from '../../../model/input/input.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'state-machine-safety'
 const EVENT_KINDS = ['applied', 'snapshot-restored'] as const
@@ -9,7 +14,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * State Machine Safety (Raft paper, figure 3). By Log Matching, entries with the same index and term are identical.
  * Restoring a snapshot counts as applying every entry up to its index.
  */
-export const stateMachineSafetyChecker: CheckerDefinition = {
+export const stateMachineSafetyChecker: InvariantDefinition = {
   name: NAME,
   claim: 'no two members apply different entries at the same index',
   eventKinds: EVENT_KINDS,
@@ -22,10 +27,10 @@ interface Applied {
   readonly by: Name
 }
 
-function checker(applied: (Applied | undefined)[]): Checker<ObservedKind> {
+function checker(applied: (Applied | undefined)[]): InvariantChecker<ObservedKind> {
   return {
     observe(events) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'applied') {
           const { index, term, revision, member } = event

@@ -12,7 +12,7 @@ export function storedEntries(member: SimMember, from: number): readonly Entry[]
 }
 
 /** Returns the term of a member's stored entry, or 0 if it has none at that index. */
-export function storedTerm(member: SimMember, index: number): number {
+export function storedEntryTerm(member: SimMember, index: number): number {
   if (member.server === null) {
     const { entries, snapshot } = member.diskState ?? EMPTY_LOG
     return index === snapshot.index ? snapshot.term : (entries[index - snapshot.index - 1]?.term ?? 0)
@@ -23,7 +23,7 @@ export function storedTerm(member: SimMember, index: number): number {
 
 /** Returns true if the member stores an entry with this index and term, or a snapshot that covers the index. */
 export function hasStoredEntry(member: SimMember, index: number, term: number): boolean {
-  return isCoveredBySnapshot(member, index) || storedTerm(member, index) === term
+  return isCoveredBySnapshot(member, index) || storedEntryTerm(member, index) === term
 }
 
 /** Returns true if the index was compacted into a snapshot, which implies that it is committed and applied. */

@@ -1,12 +1,12 @@
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
-import { findRequest } from '../requests.ts'
+import { findClientRequest } from '../requests.ts'
 import type { Simulation } from '../simulation.ts'
 
 /**
  * Returns the `nth` response (1-based) that a client received on a stream, or undefined if it is no longer retained.
  */
 export function findStreamResponse(sim: Simulation, request: number, nth: number): ApiResponse | undefined {
-  const received = findRequest(sim.cluster, request)?.opened.received
+  const received = findClientRequest(sim.cluster, request)?.opened.received
   return received === undefined || nth > received.count
     ? undefined
     : received.last[received.last.length - 1 - (received.count - nth)]

@@ -1,11 +1,16 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { parseId64 } from '../../../base/id64.ts'
-import type { MemberRequest } from '../../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 
 const NAME = 'strict-reconfig-check'
 const EVENT_KINDS = ['client-sent', 'proposed', 'configured'] as const
@@ -15,7 +20,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Invariant behind --strict-reconfig-check: adding or removing a member never costs a cluster its quorum. As in etcd, a
  * single voter adding a second one is exempt, and so are promotions, which do not check connectivity.
  */
-export const strictReconfigChecker: CheckerDefinition = {
+export const strictReconfigChecker: InvariantDefinition = {
   name: NAME,
   claim: 'an accepted membership change never makes a cluster lose its quorum',
   eventKinds: EVENT_KINDS,
@@ -25,20 +30,20 @@ export const strictReconfigChecker: CheckerDefinition = {
 /** A membership change that a member accepted, with the voters it could reach at that time. */
 interface AcceptedChange {
   readonly by: Name
-  readonly what: MemberRequest
+  readonly what: MembershipRequest
   readonly voters: readonly Id64[]
   readonly reached: readonly Id64[]
 }
 
 function checker(
-  initialRequests: ReadonlyMap<number, MemberRequest>,
+  initialRequests: ReadonlyMap<number, MembershipRequest>,
   before: ReadonlyMap<number, AcceptedChange>,
-): Checker<ObservedKind> {
+): InvariantChecker<ObservedKind> {
   const requests = new Map(initialRequests)
   const accepted = new Map(before)
   return {
     observe(events, sim) {
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'client-sent') {
           const { what } = event
@@ -66,7 +71,7 @@ function checker(
   }
 }
 
-function acceptedChange(by: Name, what: MemberRequest, sim: Simulation): AcceptedChange {
+function acceptedChange(by: Name, what: MembershipRequest, sim: Simulation): AcceptedChange {
   const voters = sim.member(by).server?.membership.voters.map(({ id }) => id) ?? []
   return { by, what, voters, reached: reachableFrom(by, voters, sim) }
 }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { playScript, eventsOfKind } from '../../../../tests/support/play.ts'
-import { findRequest } from '../requests.ts'
+import { playLabScript, eventsOfKind } from '../../../../tests/support/play.ts'
+import { findClientRequest } from '../requests.ts'
 import { watchDeliveryChecker } from './watch-delivery.ts'
 
 /** A real request, into which the tests inject responses that no server would send. */
-const { sim } = playScript('wait until leader\netcdctl get a', 1, 1)
+const { sim } = playLabScript('wait until leader\netcdctl get a', 1, 1)
 const { request } = eventsOfKind(sim, 'client-sent')[0]!
 
 /** Counts the violations when `watch --rev=5` receives these responses. `a5` is a change to key a at revision 5. */
@@ -18,7 +18,7 @@ function countViolations(responses: readonly string[]): number {
     }))
     return { kind: 'watch', events }
   })
-  Object.assign(findRequest(sim.cluster, request)!.opened, { received: { count: last.length, last } })
+  Object.assign(findClientRequest(sim.cluster, request)!.opened, { received: { count: last.length, last } })
   const what = { verb: 'watch', key: '', span: { kind: 'from-key' }, revision: 5, filters: [] }
   const facts = [{ kind: 'client-sent', what }, ...responses.map(() => ({ kind: 'client-heard' }))]
   const events = facts.map((fact, id) => ({ id, at: id, seq: 1, client: 'c1', request, ...fact }))

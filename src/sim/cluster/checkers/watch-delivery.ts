@@ -1,13 +1,18 @@
 import type { WatchResponse } from '../../../model/pb/rpcpb.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
-import { spanRangeEnd } from '../../../model/input/key-span.ts'
+import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
 import { keyText, toKeyRange } from '../../../etcd/mvcc/key-range.ts'
-import type { RevisionRow } from '../../../etcd/mvcc/row.ts'
+import type { MvccRevisionRow } from '../../../etcd/mvcc/row.ts'
 import type { KeyRange } from '../../../etcd/mvcc/tree-index.ts'
-import { createViolation, type Checker, type CheckerDefinition, type Violation } from './checker.ts'
+import {
+  createViolation,
+  type InvariantChecker,
+  type InvariantDefinition,
+  type InvariantViolation,
+} from './checker.ts'
 import { findStreamResponse } from './stream-response.ts'
-import { appliedChanges } from './key-changes.ts'
+import { appliedKeyChanges } from './key-changes.ts'
 
 const NAME = 'watch-delivery'
 const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'client-heard'] as const
@@ -17,7 +22,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  * Watch invariant, checked on each watch response: no event is delivered twice and none is skipped. It does not check
  * events that are still to come, or changes that no member could provide when they were recorded.
  */
-export const watchDeliveryChecker: CheckerDefinition = {
+export const watchDeliveryChecker: InvariantDefinition = {
   name: NAME,
   claim: 'a watch delivers every change once, in order, and none from before its start revision',
   eventKinds: EVENT_KINDS,
@@ -46,18 +51,22 @@ type Changes = Map<number, readonly ChangedKey[]>
 
 const KEPT_REVISIONS = 20_000
 
-function checker(watches: Map<number, WatchState>, changes: Changes, newest: number): Checker<ObservedKind> {
+function checker(
+  watches: Map<number, WatchState>,
+  changes: Changes,
+  newest: number,
+): InvariantChecker<ObservedKind> {
   let last = newest
   return {
     observe(events, sim) {
       for (const event of events) {
-        const change = appliedChanges(event, sim, last)
+        const change = appliedKeyChanges(event, sim, last)
         if (event.kind === 'applied') last = Math.max(last, event.revision)
         if (change === null) continue
         changes.set(last, change.map(toChangedKey))
         changes.delete(last - KEPT_REVISIONS)
       }
-      const found: Violation[] = []
+      const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'client-sent' && event.what.verb === 'watch')
           watches.set(event.request, initialWatchState(event.what))
@@ -87,11 +96,11 @@ function checker(watches: Map<number, WatchState>, changes: Changes, newest: num
 
 function initialWatchState({ key, span, revision, filters }: WatchRequest): WatchState {
   const next = Math.max(0, revision)
-  const range = toKeyRange(key === '' ? Uint8Array.of(0) : encodeUtf8(key), spanRangeEnd(key, span))
+  const range = toKeyRange(key === '' ? Uint8Array.of(0) : encodeUtf8(key), rangeEndForKeyOption(key, span))
   return { next, resumes: next, received: 0, range, filters }
 }
 
-function toChangedKey(row: RevisionRow): ChangedKey {
+function toChangedKey(row: MvccRevisionRow): ChangedKey {
   return row.kind === 'put'
     ? { key: keyText(row.kv.key), type: 'PUT' }
     : { key: keyText(row.key), type: 'DELETE' }

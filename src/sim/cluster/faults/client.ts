@@ -1,27 +1,32 @@
-import type { MemberRequest } from '../../../model/input/client-request.ts'
+import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
-import type { ActionError } from '../../../model/recording/user-error.ts'
+import type { InputRejection } from '../../../model/recording/user-error.ts'
 import { parseInitialCluster } from '../../../model/recording/initial-cluster.ts'
 import { getReleaseBehavior } from '../../../model/releases/releases.ts'
 import {
   defragmentDbFile,
   setStorageVersion,
   splitBackupHash,
-  reopenDbFile,
+  dbBytesAfterReopen,
 } from '../../../etcd/server/offline/db-file.ts'
 import { restoreDataDir } from '../../../etcd/server/offline/restore.ts'
 import { DB_PATH } from '../../../etcd/server/storage/backend.ts'
-import { beginRequest, interruptRequest as end, saveClientFile } from '../client-requests.ts'
-import type { Cluster } from '../cluster.ts'
+import { beginClientRequest, interruptRequest as end, saveClientFile } from '../client-requests.ts'
+import type { SimClusterState } from '../cluster.ts'
 import { readClientFile, findMemberUsingPath, writeDirFiles } from '../data-files.ts'
 import { isMachineReusable } from '../members.ts'
-import { newestRelease } from '../newest-release.ts'
-import { findRequest } from '../requests.ts'
-import { stallClient } from '../stalled-clients.ts'
-import { validateMember, validateMemberLimit, validateDown, type InputHandlers } from './fault.ts'
+import { newestMemberRelease } from '../newest-release.ts'
+import { findClientRequest } from '../requests.ts'
+import { setClientStalled } from '../stalled-clients.ts'
+import {
+  validateMemberExists,
+  validateMemberLimit,
+  validateMemberDown,
+  type SimInputHandlers,
+} from './fault.ts'
 
 /** Handlers for inputs that act on clients. */
-export const clientFaults = {
+export const clientInputHandlers = {
   /** A client sends one request. */
   client: {
     validate(cluster, { client: name, request, to }) {
@@ -31,10 +36,12 @@ export const clientFaults = {
         if (error !== null) return error
       }
       if (to.length === 0) return { why: 'no-target' }
-      return to.map((member) => validateMember(cluster, member)).find((missing) => missing !== null) ?? null
+      return (
+        to.map((member) => validateMemberExists(cluster, member)).find((missing) => missing !== null) ?? null
+      )
     },
     apply(cluster, { client: name, request, to, timeoutMicros, token }) {
-      beginRequest(cluster, name, request, to, true, timeoutMicros, token)
+      beginClientRequest(cluster, name, request, to, true, timeoutMicros, token)
     },
   },
 
@@ -44,14 +51,14 @@ export const clientFaults = {
       return cluster.clients.has(name) ? null : { why: 'no-client-name', name }
     },
     apply(cluster, { client, stalled }) {
-      stallClient(cluster, client, stalled)
+      setClientStalled(cluster, client, stalled)
     },
   },
 
   /** Cancels a request, like Ctrl-C in the client's terminal. */
   interrupt: {
     validate(cluster, { client, request }) {
-      const open = findRequest(cluster, request)
+      const open = findClientRequest(cluster, request)
       if (open?.client !== client) return { why: 'no-request', client, request }
       return open.opened.state === 'waiting' ? null : { why: 'request-ended', request }
     },
@@ -75,7 +82,7 @@ export const clientFaults = {
         members: parseInitialCluster(initialCluster),
         token,
         bump,
-        etcd: getReleaseBehavior(newestRelease(cluster)),
+        etcd: getReleaseBehavior(newestMemberRelease(cluster)),
         segmentBytes: cluster.config.walSegmentBytes,
       }
       const restored = restoreDataDir(bytes, options)
@@ -92,7 +99,7 @@ export const clientFaults = {
       const bytes = readClientFile(cluster, client, path)
       if (bytes === null) return
       const change = {
-        open: () => reopenDbFile(bytes),
+        open: () => dbBytesAfterReopen(bytes),
         defragment: () => defragmentDbFile(bytes),
         mark: () => setStorageVersion(bytes, version ?? null),
       }
@@ -103,22 +110,22 @@ export const clientFaults = {
       else writeDirFiles(cluster, client, dir, [{ path: below, bytes: written.value }])
     },
   },
-} satisfies Partial<InputHandlers>
+} satisfies Partial<SimInputHandlers>
 
-function validateFileExists(cluster: Cluster, member: Name, file: string): ActionError | null {
+function validateFileExists(cluster: SimClusterState, member: Name, file: string): InputRejection | null {
   return readClientFile(cluster, member, file) === null ? { why: 'no-file', member, file } : null
 }
 
 /** Returns an error if the path is in a data dir that a running process has locked. */
-function validateNotInUse(cluster: Cluster, path: string): ActionError | null {
+function validateNotInUse(cluster: SimClusterState, path: string): InputRejection | null {
   const member = findMemberUsingPath(cluster, path)
-  return member === null ? null : validateDown(cluster, member)
+  return member === null ? null : validateMemberDown(cluster, member)
 }
 
 function validateNewMember(
-  cluster: Cluster,
-  { name, peerURLs }: Extract<MemberRequest, { readonly verb: 'member-add' }>,
-): ActionError | null {
+  cluster: SimClusterState,
+  { name, peerURLs }: Extract<MembershipRequest, { readonly verb: 'member-add' }>,
+): InputRejection | null {
   if (peerURLs.length === 0) return { why: 'etcd', text: 'member peer urls not provided' }
   const before = cluster.find(name)
   // The new member would reuse the machine of a removed member whose process has not exited yet.

@@ -2,31 +2,31 @@ import { describe, expect, it } from 'vitest'
 
 import { Rng } from '../../../base/rng.ts'
 import type { Input } from '../../../model/input/input.ts'
-import { CHECKERS } from '../checkers/index.ts'
+import { INVARIANT_CHECKERS } from '../checkers/index.ts'
 import { noFatalExitChecker } from '../checkers/no-fatal-exit.ts'
 import { inputErrorMessage } from '../../script/input-error-message.ts'
 import type { Simulation } from '../simulation.ts'
 import {
-  createCluster,
-  eventsOf,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
-  get,
-  checkEvents,
+  getAndWait,
+  feedEventsToChecker,
   leaderOf,
-  put,
-  runFor,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
-import { seeds } from '../../../../tests/support/seeds.ts'
+import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000 }
 
 function clusterWithWrites(members = 3, puts = 6, changes = {}): Simulation {
-  const sim = createCluster(members, 1, changes)
+  const sim = createTestCluster(members, 1, changes)
   runUntilLeader(sim)
-  for (let i = 0; i < puts; i++) put(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
-  runFor(sim, 1)
+  for (let i = 0; i < puts; i++) putAndWait(sim, leaderOf(sim).name, `k${i}`, `v${i}`)
+  runSimFor(sim, 1)
   return sim
 }
 
@@ -36,15 +36,15 @@ function follower(sim: Simulation): string {
 }
 
 const lastExitMessage = (sim: Simulation, name: string): string =>
-  eventsOf(sim, 'stopped').findLast(({ member }) => member === name)?.text ?? 'it did not stop'
+  traceEventsOfKind(sim, 'stopped').findLast(({ member }) => member === name)?.text ?? 'it did not stop'
 
 describe('a graceful stop', () => {
   it('of the leader transfers leadership first and leaves everything synced to disk', () => {
     const sim = clusterWithWrites()
     const { name } = leaderOf(sim)
     sim.apply({ kind: 'stop', member: name })
-    runUntil(sim, () => eventsOf(sim, 'stopped').length > 0)
-    expect(eventsOf(sim, 'stopped')).toMatchObject([{ member: name, why: 'clean', text: '' }])
+    runSimUntil(sim, () => traceEventsOfKind(sim, 'stopped').length > 0)
+    expect(traceEventsOfKind(sim, 'stopped')).toMatchObject([{ member: name, why: 'clean', text: '' }])
     expect(leaderOf(sim).name).not.toBe(name)
     expect(
       sim
@@ -56,9 +56,9 @@ describe('a graceful stop', () => {
     const { length } = sim.trace
     sim.apply({ kind: 'restart', member: name })
     // No puts had to be replayed into the key-value store.
-    expect(eventsOf(sim, 'applied', length).filter(({ entry }) => entry === 'put')).toEqual([])
-    runFor(sim, 2)
-    expect(get(sim, name, 'k3').value).toBe('v3')
+    expect(traceEventsOfKind(sim, 'applied', length).filter(({ entry }) => entry === 'put')).toEqual([])
+    runSimFor(sim, 2)
+    expect(getAndWait(sim, name, 'k3').value).toBe('v3')
   })
 })
 
@@ -67,23 +67,23 @@ describe('a torn write', () => {
     const sim = clusterWithWrites()
     const name = follower(sim)
     sim.apply({ kind: 'torn-write', member: name })
-    put(sim, leaderOf(sim).name, 'torn', 'x'.repeat(3000))
-    runFor(sim, 1)
-    expect(eventsOf(sim, 'crashed').map(({ member }) => member)).toEqual([name])
+    putAndWait(sim, leaderOf(sim).name, 'torn', 'x'.repeat(3000))
+    runSimFor(sim, 1)
+    expect(traceEventsOfKind(sim, 'crashed').map(({ member }) => member)).toEqual([name])
     sim.apply({ kind: 'restart', member: name })
-    expect(eventsOf(sim, 'log-line').some(({ text }) => text === 'repaired WAL')).toBe(true)
+    expect(traceEventsOfKind(sim, 'log-line').some(({ text }) => text === 'repaired WAL')).toBe(true)
     const { disk } = sim.member(name)
     const broken = disk.paths().filter((path) => path.endsWith('.wal.broken'))
     expect(broken.map((path) => disk.fileLength(path) % 512)).toEqual([0])
-    runFor(sim, 2)
-    expect(get(sim, name, 'torn').value).toBe('x'.repeat(3000))
+    runSimFor(sim, 2)
+    expect(getAndWait(sim, name, 'torn').value).toBe('x'.repeat(3000))
   })
 
   it('at random times, mixed with graceful stops, violates no invariant', () => {
-    for (const seed of seeds(4)) {
-      const sim = createCluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
+    for (const seed of fuzzSeeds(4)) {
+      const sim = createTestCluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
       const rng = Rng.fromSeed(seed)
-      const checkers = CHECKERS.map((kind) => kind.create())
+      const checkers = INVARIANT_CHECKERS.map((kind) => kind.create())
       const found: unknown[] = []
       let seen = 0
       for (let at = 1; at < 12; at++) {
@@ -100,12 +100,12 @@ describe('a torn write', () => {
         if (sim.validate({ kind, member: name }) === null) sim.apply({ kind, member: name })
       }
       // A member that is stopping may still be transferring leadership.
-      runFor(sim, 8)
+      runSimFor(sim, 8)
       // Twice, because a torn write that is still armed crashes its member once writes resume.
       for (let round = 0; round < 2; round++) {
         for (const { name, status } of sim.members)
           if (status === 'down') sim.apply({ kind: 'restart', member: name })
-        runFor(sim, 8)
+        runSimFor(sim, 8)
       }
       expect(found).toEqual([])
       expect(new Set(sim.members.map(({ server }) => server?.kv.hashKv(20))).size).toBe(1)
@@ -118,14 +118,14 @@ describe('a corrupted disk', () => {
     const sim = clusterWithWrites()
     const name = follower(sim)
     sim.apply({ kind: 'flip-byte', member: name, file: 'wal', offset: 300 })
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
     expect(lastExitMessage(sim, name)).toBe('discovery failed: walpb: crc mismatch')
     expect(sim.member(name).status).toBe('down')
     expect(sim.member(name).server).toBeNull()
-    runFor(sim, 3)
-    expect(put(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
+    runSimFor(sim, 3)
+    expect(putAndWait(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
   })
 
   it('with an unreadable .snap makes 3.4 fall back to the previous one and rename it to .broken', () => {
@@ -139,19 +139,21 @@ describe('a corrupted disk', () => {
     sim.apply({ kind: 'flip-byte', member: 'n1', file: 'snap', offset: 60 })
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
-    expect(eventsOf(sim, 'log-line').some(({ text }) => text.endsWith('snap: crc mismatch'))).toBe(true)
+    expect(traceEventsOfKind(sim, 'log-line').some(({ text }) => text.endsWith('snap: crc mismatch'))).toBe(
+      true,
+    )
     expect(sim.member('n1').disk.has(`${paths.at(-1) ?? ''}.broken`)).toBe(true)
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(leaderOf(sim).server?.kv.rev).toBe(revision)
   })
 
   it('with bit rot in the db may start, exit or return wrong data, but never crashes the simulator', () => {
-    for (const seed of seeds(12)) {
+    for (const seed of fuzzSeeds(12)) {
       const sim = clusterWithWrites(1, 8 + (seed % 64))
       sim.apply({ kind: 'stop', member: 'n1' })
       sim.apply({ kind: 'bit-rot', member: 'n1', file: 'db' })
       sim.apply({ kind: 'restart', member: 'n1' })
-      runFor(sim, 3)
+      runSimFor(sim, 3)
       expect(['running', 'down']).toContain(sim.member('n1').status)
     }
   })
@@ -168,7 +170,7 @@ describe('a corrupted disk', () => {
       const file = rng.pick(disk.paths())
       sim.apply({ kind: 'flip-byte', member: name, file, offset: rng.below(disk.fileLength(file)) })
       sim.apply({ kind: 'restart', member: name })
-      runFor(sim, 2)
+      runSimFor(sim, 2)
       ends.add(sim.member(name).status === 'running' ? 'running' : lastExitMessage(sim, name))
     }
     expect(ends.has('running')).toBe(true)
@@ -195,7 +197,7 @@ describe('a corrupted disk', () => {
     sim.apply({ kind: 'crash', member: 'n1' })
     sim.apply({ kind: 'wipe', member: 'n1' })
     sim.apply({ kind: 'restart', member: 'n1' })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(leaderOf(sim).server?.kv.rev).toBe(1)
   })
 
@@ -204,8 +206,8 @@ describe('a corrupted disk', () => {
     const name = follower(sim)
     const copy: Input = { kind: 'copy-dir', member: name, as: 'A' }
     sim.apply(copy)
-    for (let i = 0; i < 4; i++) put(sim, leaderOf(sim).name, 'more', String(i))
-    runFor(sim, 1)
+    for (let i = 0; i < 4; i++) putAndWait(sim, leaderOf(sim).name, 'more', String(i))
+    runSimFor(sim, 1)
     expect(inputErrorMessage(sim, { kind: 'restore-dir', member: name, copy: 'B' })).toBe(
       `${name} is running: crash or stop it first`,
     )
@@ -215,11 +217,11 @@ describe('a corrupted disk', () => {
     )
     sim.apply({ kind: 'restore-dir', member: name, copy: 'A' })
     sim.apply({ kind: 'restart', member: name })
-    runFor(sim, 3)
+    runSimFor(sim, 3)
     expect(lastExitMessage(sim, name)).toMatch(
       /^panic: tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\]\. Was the raft log corrupted, truncated, or lost\?$/,
     )
-    expect(put(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
+    expect(putAndWait(sim, leaderOf(sim).name, 'a', 'b').status).toBe('ok')
   })
 })
 
@@ -234,13 +236,13 @@ describe('a full disk', () => {
         request: { verb: 'put', key: 'x', value: 'y'.repeat(900) },
         to: ['n1'],
       })
-      runFor(sim, 6)
+      runSimFor(sim, 6)
     }
     expect(lastExitMessage(sim, 'n1')).toMatch(/: no space left on device$/)
     sim.apply({ kind: 'disk-full', member: 'n1', full: false })
     sim.apply({ kind: 'restart', member: 'n1' })
-    runFor(sim, 3)
-    expect(put(sim, 'n1', 'a', 'b').status).toBe('ok')
+    runSimFor(sim, 3)
+    expect(putAndWait(sim, 'n1', 'a', 'b').status).toBe('ok')
   })
 })
 
@@ -248,7 +250,7 @@ describe('the checkers', () => {
   it('report a fatal exit as a violation, unless the disk is full', () => {
     const sim = clusterWithWrites(1)
     const checkExit = (text: string) =>
-      checkEvents(noFatalExitChecker.create(), sim, [
+      feedEventsToChecker(noFatalExitChecker.create(), sim, [
         { id: 0, at: 0, seq: 1, cause: -1, kind: 'stopped', member: 'n1', why: 'fatal', text },
       ])
     expect(checkExit('panic: tocommit(9) is out of range')).toEqual([
@@ -276,6 +278,7 @@ describe('the checkers', () => {
       why: 'fatal',
       text: '',
     } as const
-    for (const kind of CHECKERS) expect(checkEvents(kind.create(), sim, [stopped])).toEqual([])
+    for (const kind of INVARIANT_CHECKERS)
+      expect(feedEventsToChecker(kind.create(), sim, [stopped])).toEqual([])
   })
 })

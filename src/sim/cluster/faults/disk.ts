@@ -1,24 +1,24 @@
 import { Disk } from '../../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../../etcd/server/start/recover.ts'
-import type { Cluster } from '../cluster.ts'
+import type { SimClusterState } from '../cluster.ts'
 import { listFilesUnder, clientDataDirs, writeDirFiles } from '../data-files.ts'
-import { resolveDiskFile } from '../resolve-disk-file.ts'
+import { resolveDiskFilePath } from '../resolve-disk-file.ts'
 import type { SimMember } from '../member.ts'
-import { tearNextWrite } from '../torn-write.ts'
+import { armTornWrite } from '../torn-write.ts'
 import {
-  MAX_DELAY_MICROS,
-  validateMember,
+  MAX_INJECTED_DELAY_MICROS,
+  validateMemberExists,
   validateDuration,
-  validateDown,
-  type InputHandlers,
+  validateMemberDown,
+  type SimInputHandlers,
 } from './fault.ts'
 
 /** Handlers for inputs that inject disk faults. */
-export const diskFaults = {
+export const diskFaultHandlers = {
   /** Sets the member's fsync duration, starting with its next fsync. */
   'slow-disk': {
     validate(cluster, { member, micros }) {
-      return validateMember(cluster, member) ?? validateDuration(micros, MAX_DELAY_MICROS)
+      return validateMemberExists(cluster, member) ?? validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.member(input.member).fsyncMicros = input.micros
@@ -29,19 +29,19 @@ export const diskFaults = {
   'torn-write': {
     validate(cluster, { member }) {
       return (
-        validateMember(cluster, member) ??
+        validateMemberExists(cluster, member) ??
         (cluster.member(member).status === 'down' ? { why: 'nothing-written', member } : null)
       )
     },
     apply(cluster, { member }) {
-      tearNextWrite(cluster, cluster.member(member))
+      armTornWrite(cluster, cluster.member(member))
     },
   },
 
   /** Makes fsync return without persisting anything, or restores normal behavior. */
   'fsync-lies': {
     validate(cluster, { member }) {
-      return validateMember(cluster, member)
+      return validateMemberExists(cluster, member)
     },
     apply(cluster, { member, lies }) {
       cluster.member(member).disk.ignoresFsync = lies
@@ -52,7 +52,7 @@ export const diskFaults = {
   /** While enabled, no file can grow. Preallocated space can still be written. */
   'disk-full': {
     validate(cluster, { member }) {
-      return validateMember(cluster, member)
+      return validateMemberExists(cluster, member)
     },
     apply(cluster, { member, full }) {
       cluster.member(member).disk.full = full
@@ -62,17 +62,17 @@ export const diskFaults = {
   /** Inverts one byte of a file. The corruption goes unnoticed until the file is read. */
   'flip-byte': {
     validate(cluster, { member, file, offset }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { disk } = cluster.member(member)
-      const path = resolveDiskFile(disk, file)
+      const path = resolveDiskFilePath(disk, file)
       if (path === null) return { why: 'no-file', member, file }
       const bytes = disk.fileLength(path)
       return offset < bytes ? null : { why: 'file-ends', file: path, bytes }
     },
     apply(cluster, { member, file, offset }) {
       const { disk } = cluster.member(member)
-      const path = resolveDiskFile(disk, file)
+      const path = resolveDiskFilePath(disk, file)
       if (path !== null) for (let bit = 0; bit < 8; bit++) disk.flipBit(path, offset, bit)
       cluster.tampered = true
     },
@@ -81,15 +81,15 @@ export const diskFaults = {
   /** Flips one random bit in a file. */
   'bit-rot': {
     validate(cluster, { member, file }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { disk } = cluster.member(member)
-      const path = resolveDiskFile(disk, file)
+      const path = resolveDiskFilePath(disk, file)
       return path === null || disk.fileLength(path) === 0 ? { why: 'no-file', member, file } : null
     },
     apply(cluster, { member, file }) {
       const { disk } = cluster.member(member)
-      const path = resolveDiskFile(disk, file)
+      const path = resolveDiskFilePath(disk, file)
       if (path === null) return
       const rng = cluster.rngs.root.fork(`bit-rot/${cluster.steps}`)
       disk.flipBit(path, rng.below(disk.fileLength(path)), rng.below(8))
@@ -100,7 +100,7 @@ export const diskFaults = {
   /** Deletes the data dir of a stopped member. */
   wipe: {
     validate(cluster, { member }) {
-      return validateMember(cluster, member) ?? validateDown(cluster, member)
+      return validateMemberExists(cluster, member) ?? validateMemberDown(cluster, member)
     },
     apply(cluster, { member: name }) {
       const member = cluster.member(name)
@@ -114,7 +114,7 @@ export const diskFaults = {
   /** Saves a named copy of a member's data dir, like `cp -a`. Also works while the member is running. */
   'copy-dir': {
     validate(cluster, { member }) {
-      return validateMember(cluster, member)
+      return validateMemberExists(cluster, member)
     },
     apply(cluster, { member, as }) {
       const disk = cluster.member(member).disk.clone()
@@ -127,7 +127,7 @@ export const diskFaults = {
   /** Replaces a stopped member's data dir with an earlier copy or with the output of `snapshot restore`. */
   'restore-dir': {
     validate(cluster, { member, copy }) {
-      const missing = validateMember(cluster, member) ?? validateDown(cluster, member)
+      const missing = validateMemberExists(cluster, member) ?? validateMemberDown(cluster, member)
       if (missing !== null) return missing
       const kept = cluster.copies.get(copy)
       if (kept === undefined) return clientDataDirs(cluster).has(copy) ? null : { why: 'no-copy', copy }
@@ -143,9 +143,9 @@ export const diskFaults = {
       member.diskTampered = true
     },
   },
-} satisfies Partial<InputHandlers>
+} satisfies Partial<SimInputHandlers>
 
-function installClientDataDir(cluster: Cluster, member: SimMember, dir: string): void {
+function installClientDataDir(cluster: SimClusterState, member: SimMember, dir: string): void {
   const client = clientDataDirs(cluster).get(dir)
   if (client === undefined) return
   const made = [...listFilesUnder(cluster, client, dir)].map(([path, bytes]) => ({ path, bytes }))

@@ -1,57 +1,57 @@
-import type { InputKind, InputOf, Name } from '../../../model/input/input.ts'
+import type { SimInputKind, SimInputOfKind, Name } from '../../../model/input/input.ts'
 import { isMachineName } from '../../../model/input/machine-name.ts'
-import type { ActionError } from '../../../model/recording/user-error.ts'
-import type { Cluster } from '../cluster.ts'
+import type { InputRejection } from '../../../model/recording/user-error.ts'
+import type { SimClusterState } from '../cluster.ts'
 import { isMachineReusable } from '../members.ts'
 
 /** Validates and applies one kind of input. */
-export interface InputHandler<I> {
+export interface SimInputHandler<I> {
   /** Returns the reason the input cannot be applied now, or null if it is valid. */
-  validate(cluster: Cluster, input: I): ActionError | null
-  apply(cluster: Cluster, input: I): void
+  validate(cluster: SimClusterState, input: I): InputRejection | null
+  apply(cluster: SimClusterState, input: I): void
 }
 
-export type InputHandlers = { readonly [K in InputKind]: InputHandler<InputOf<K>> }
+export type SimInputHandlers = { readonly [K in SimInputKind]: SimInputHandler<SimInputOfKind<K>> }
 
 /** Maximum delay that can be configured for the network or a disk. */
-export const MAX_DELAY_MICROS = 60_000_000
+export const MAX_INJECTED_DELAY_MICROS = 60_000_000
 
 /** Returns an error if no member has this name, or else null. */
-export function validateMember(cluster: Cluster, name: Name): ActionError | null {
+export function validateMemberExists(cluster: SimClusterState, name: Name): InputRejection | null {
   return cluster.find(name) === undefined ? { why: 'no-member', member: name } : null
 }
 
 /** Returns an error unless the member is down, as it must be before its disk is replaced. */
-export function validateDown(cluster: Cluster, name: Name): ActionError | null {
+export function validateMemberDown(cluster: SimClusterState, name: Name): InputRejection | null {
   return errorUnlessDown(cluster, name, 'not-down')
 }
 
 /** Returns an error if the member already has a running or paused process, or else null. */
-export function validateNotRunning(cluster: Cluster, name: Name): ActionError | null {
+export function validateMemberNotRunning(cluster: SimClusterState, name: Name): InputRejection | null {
   return errorUnlessDown(cluster, name, 'running-already')
 }
 
 function errorUnlessDown(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: Name,
   why: 'not-down' | 'running-already',
-): ActionError | null {
+): InputRejection | null {
   const { status } = cluster.member(member)
   if (status === 'down') return null
   return { why: status === 'paused' ? 'paused' : why, member }
 }
 
 /** Returns an error unless the names are two different members. */
-export function validateLink(cluster: Cluster, from: Name, to: Name): ActionError | null {
+export function validateNetworkLink(cluster: SimClusterState, from: Name, to: Name): InputRejection | null {
   return (
-    validateMember(cluster, from) ??
-    validateMember(cluster, to) ??
+    validateMemberExists(cluster, from) ??
+    validateMemberExists(cluster, to) ??
     (from === to ? { why: 'no-link', member: from } : null)
   )
 }
 
 /** Returns an error unless `micros` is an integer from 0 to `max`. */
-export function validateDuration(micros: number, max: number): ActionError | null {
+export function validateDuration(micros: number, max: number): InputRejection | null {
   if (Number.isSafeInteger(micros) && micros >= 0 && micros <= max) return null
   return { why: 'no-span', micros, max }
 }
@@ -62,7 +62,7 @@ const MAX_MEMBERS = 16
  * Returns an error if a new member cannot use this name. A removed member's name can be reused once its process has
  * exited.
  */
-export function validateNewName(cluster: Cluster, name: Name): ActionError | null {
+export function validateNewMemberName(cluster: SimClusterState, name: Name): InputRejection | null {
   if (!isMachineName(name)) return { why: 'no-member-name', name }
   const known = cluster.find(name)
   if (cluster.clients.has(name) || (known !== undefined && known.membershipStatus !== 'removed'))
@@ -72,7 +72,7 @@ export function validateNewName(cluster: Cluster, name: Name): ActionError | nul
 }
 
 /** Returns an error if the cluster already has the maximum number of members. */
-export function validateMemberLimit(cluster: Cluster): ActionError | null {
+export function validateMemberLimit(cluster: SimClusterState): InputRejection | null {
   const present = cluster.members.filter(({ membershipStatus }) => membershipStatus !== 'removed').length
   return present < MAX_MEMBERS ? null : { why: 'no-machine' }
 }

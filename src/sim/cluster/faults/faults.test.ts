@@ -4,22 +4,22 @@ import type { Input } from '../../../model/input/input.ts'
 import type { SimFlight } from '../flight.ts'
 import type { Simulation } from '../simulation.ts'
 import {
-  createCluster,
-  eventsOf,
+  createTestCluster,
+  traceEventsOfKind,
   followerNames,
   leaderOf,
-  put,
-  runFor,
-  runTo,
-  runUntil,
+  putAndWait,
+  runSimFor,
+  runSimTo,
+  runSimUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
 import { inputErrorMessage } from '../../script/input-error-message.ts'
 
 function clusterWithLeader(members = 3): Simulation {
-  const sim = createCluster(members)
+  const sim = createTestCluster(members)
   runUntilLeader(sim)
-  runFor(sim, 1)
+  runSimFor(sim, 1)
   return sim
 }
 
@@ -27,7 +27,7 @@ function clusterWithLeader(members = 3): Simulation {
 function flightFrom(sim: Simulation, from: string, to: string): SimFlight {
   const find = (): SimFlight | undefined =>
     [...sim.flights.values()].find((flight) => flight.from === from && flight.to === to)
-  runUntil(sim, () => find() !== undefined)
+  runSimUntil(sim, () => find() !== undefined)
   return defined(find(), 'a message is in flight')
 }
 
@@ -35,19 +35,19 @@ function flightFrom(sim: Simulation, from: string, to: string): SimFlight {
 it.each([false, true])(
   'a follower that campaigns while the leader is alive has its votes rejected (pre-vote: %s)',
   (preVote) => {
-    const sim = createCluster(3, 1, { preVote })
+    const sim = createTestCluster(3, 1, { preVote })
     runUntilLeader(sim)
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     const [name = ''] = followerNames(sim)
     const from = sim.trace.length
     sim.apply({ kind: 'campaign', member: name })
-    runFor(sim, 1)
-    expect(eventsOf(sim, 'vote', from).some(({ granted }) => !granted)).toBe(true)
+    runSimFor(sim, 1)
+    expect(traceEventsOfKind(sim, 'vote', from).some(({ granted }) => !granted)).toBe(true)
   },
 )
 
 const endOfFlight = (sim: Simulation, id: number): string => {
-  runUntil(sim, () => !sim.flights.has(id))
+  runSimUntil(sim, () => !sim.flights.has(id))
   const [end] = sim.trace
     .since(id)
     .filter((event) => (event.kind === 'dropped' || event.kind === 'received') && event.msg === id)
@@ -100,10 +100,10 @@ describe('an invalid input is rejected with an error message', () => {
 
 describe('a message', () => {
   it('is never reordered on its link, regardless of jitter', () => {
-    const sim = createCluster(3, 5, { jitterMs: 80, workload: 20 })
-    runTo(sim, 10)
+    const sim = createTestCluster(3, 5, { jitterMs: 80, workload: 20 })
+    runSimTo(sim, 10)
     const last = new Map<string, number>()
-    for (const { msg, from, to } of eventsOf(sim, 'received')) {
+    for (const { msg, from, to } of traceEventsOfKind(sim, 'received')) {
       if (from.startsWith('c') || to.startsWith('c')) continue
       expect(msg).toBeGreaterThan(last.get(from + to) ?? -1)
       last.set(from + to, msg)
@@ -118,7 +118,7 @@ describe('a message', () => {
       const [other = ''] = followerNames(sim)
       const { id, sentAt, arrivesAt } = flightFrom(sim, name, other)
       const middle = sentAt + Math.floor((arrivesAt - sentAt) / 2)
-      runTo(sim, (late ? middle + 1 : middle - 1) / 1_000_000)
+      runSimTo(sim, (late ? middle + 1 : middle - 1) / 1_000_000)
       sim.apply({ kind: 'cut', from: name, to: other })
       expect(endOfFlight(sim, id)).toBe(late ? `received at ${arrivesAt}` : `cut at ${middle}`)
     }
@@ -142,8 +142,8 @@ describe('a message', () => {
     const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'drop-next', type: 'MsgHeartbeat', from: name, to: other })
     const { length } = sim.trace
-    runFor(sim, 1)
-    const beats = eventsOf(sim, 'sent', length).filter(
+    runSimFor(sim, 1)
+    const beats = traceEventsOfKind(sim, 'sent', length).filter(
       ({ type, from, to }) => type === 'MsgHeartbeat' && from === name && to === other,
     )
     expect(beats.map(({ why }) => why).slice(0, 3)).toEqual(['reader', null, null])
@@ -156,9 +156,9 @@ describe('a message', () => {
     const [other = ''] = followerNames(sim)
     const id = sim.member(other).id
     sim.apply({ kind: 'crash', member: other })
-    runFor(sim, 0.2)
+    runSimFor(sim, 0.2)
     expect(
-      eventsOf(sim, 'dropped').filter(({ to, why }) => to === other && why === 'down').length,
+      traceEventsOfKind(sim, 'dropped').filter(({ to, why }) => to === other && why === 'down').length,
     ).toBeGreaterThan(0)
     const progress = sim
       .member(name)
@@ -168,9 +168,9 @@ describe('a message', () => {
   })
 
   it('lost on a silently cut link is noticed by 3.4 after five seconds', () => {
-    const sim = createCluster(3, 1, { release: '3.4.23' })
+    const sim = createTestCluster(3, 1, { release: '3.4.23' })
     runUntilLeader(sim)
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     const { name } = leaderOf(sim)
     const [other = ''] = followerNames(sim)
     const id = sim.member(other).id
@@ -181,9 +181,9 @@ describe('a message', () => {
         .progress.find((peer) => peer.id === id)?.state
     sim.apply({ kind: 'cut', from: name, to: other })
     sim.apply({ kind: 'pause', member: other })
-    runFor(sim, 4.8)
+    runSimFor(sim, 4.8)
     expect(state()).toBe('StateReplicate')
-    runFor(sim, 0.5)
+    runSimFor(sim, 0.5)
     expect(state()).toBe('StateProbe')
   })
 
@@ -204,7 +204,7 @@ it("latency and jitter determine a message's travel time", () => {
   const [other = '', third = ''] = followerNames(sim)
   sim.apply({ kind: 'jitter', micros: 0 })
   sim.apply({ kind: 'latency', from: name, to: other, micros: 80_000 })
-  runFor(sim, 0.5)
+  runSimFor(sim, 0.5)
   const slow = flightFrom(sim, name, other)
   const plain = flightFrom(sim, name, third)
   expect([slow.arrivesAt - slow.sentAt, plain.arrivesAt - plain.sentAt]).toEqual([80_000, 15_000])
@@ -214,10 +214,10 @@ it('100% loss drops all peer messages, but client requests still arrive', () => 
   const sim = clusterWithLeader()
   sim.apply({ kind: 'loss', permille: 1000 })
   const { length } = sim.trace
-  runFor(sim, 0.5)
+  runSimFor(sim, 0.5)
   const { at } = sim.pos
-  expect(put(sim, leaderOf(sim).name, 'a', '1').status).toBe('timeout')
-  const arrived = eventsOf(sim, 'received', length).filter((event) => event.at > at)
+  expect(putAndWait(sim, leaderOf(sim).name, 'a', '1').status).toBe('timeout')
+  const arrived = traceEventsOfKind(sim, 'received', length).filter((event) => event.at > at)
   expect(new Set(arrived.map(({ type }) => type))).toEqual(new Set(['ClientRequest']))
 })
 
@@ -225,12 +225,12 @@ it("a slow disk delays the member's response, and the member misses ticks meanwh
   const sim = clusterWithLeader()
   const [other = ''] = followerNames(sim)
   sim.apply({ kind: 'slow-disk', member: other, micros: 450_000 })
-  put(sim, leaderOf(sim).name, 'a', '1')
-  const written = eventsOf(sim, 'written')
+  putAndWait(sim, leaderOf(sim).name, 'a', '1')
+  const written = traceEventsOfKind(sim, 'written')
     .filter(({ member, first }) => member === other && first > 0)
     .at(-1)
-  runFor(sim, 0.6)
-  const synced = eventsOf(sim, 'synced')
+  runSimFor(sim, 0.6)
+  const synced = traceEventsOfKind(sim, 'synced')
     .filter(({ member }) => member === other)
     .at(-1)
   expect((synced?.at ?? 0) - (written?.at ?? 0)).toBe(450_000)
@@ -238,17 +238,17 @@ it("a slow disk delays the member's response, and the member misses ticks meanwh
 })
 
 it('the workload starts with the first leader and sends its puts to a responsive member', () => {
-  const sim = createCluster(3, 1, { workload: 5 })
+  const sim = createTestCluster(3, 1, { workload: 5 })
   const first = runUntilLeader(sim)
   const from = sim.pos.at
-  runFor(sim, 4)
-  const sent = eventsOf(sim, 'client-sent')
+  runSimFor(sim, 4)
+  const sent = traceEventsOfKind(sim, 'client-sent')
   expect([sent.length, sent[0]?.at, sent[0]?.byUser]).toEqual([20, from + 200_000, false])
-  expect(eventsOf(sim, 'client-done').every(({ status }) => status === 'ok')).toBe(true)
+  expect(traceEventsOfKind(sim, 'client-done').every(({ status }) => status === 'ok')).toBe(true)
   expect(first.name).toBe(leaderOf(sim).name)
   sim.apply({ kind: 'crash', member: 'n1' })
-  runFor(sim, 8)
-  expect(eventsOf(sim, 'client-sent').at(-1)?.to).not.toBe('n1')
+  runSimFor(sim, 8)
+  expect(traceEventsOfKind(sim, 'client-sent').at(-1)?.to).not.toBe('n1')
 })
 
 describe('other faults', () => {
@@ -258,12 +258,12 @@ describe('other faults', () => {
     const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'duplicate-next', type: 'MsgApp', from: leaderName, to: other })
     const from = sim.trace.length
-    put(sim, leaderOf(sim).name, 'a', '1')
-    runFor(sim, 1)
-    const arrived = eventsOf(sim, 'received', from).filter(
+    putAndWait(sim, leaderOf(sim).name, 'a', '1')
+    runSimFor(sim, 1)
+    const arrived = traceEventsOfKind(sim, 'received', from).filter(
       (event) => event.type === 'MsgApp' && event.from === leaderName && event.to === other,
     )
-    const sent = eventsOf(sim, 'sent', from).filter(
+    const sent = traceEventsOfKind(sim, 'sent', from).filter(
       (event) =>
         event.type === 'MsgApp' && event.from === leaderName && event.to === other && event.entries > 0,
     )
@@ -277,33 +277,33 @@ describe('other faults', () => {
     const sim = clusterWithLeader()
     const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'pause', member: other })
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     const message = [...sim.flights.values()].find(({ to }) => to === other)?.id ?? 0
     sim.trace.dropBefore(sim.trace.length)
     sim.apply({ kind: 'duplicate', message })
-    expect(eventsOf(sim, 'sent', sim.trace.firstRetainedId).at(-1)).toMatchObject({
+    expect(traceEventsOfKind(sim, 'sent', sim.trace.firstRetainedId).at(-1)).toMatchObject({
       to: other,
       at: sim.pos.at,
     })
   })
 
   it('a member whose clock runs ten times as fast campaigns despite receiving heartbeats', () => {
-    const sim = createCluster(3, 1, { preVote: false, checkQuorum: false })
+    const sim = createTestCluster(3, 1, { preVote: false, checkQuorum: false })
     runUntilLeader(sim)
-    runFor(sim, 1)
+    runSimFor(sim, 1)
     const [other = ''] = followerNames(sim)
     const from = sim.trace.length
     sim.apply({ kind: 'clock', member: other, percent: 1000 })
-    runFor(sim, 2)
-    expect(eventsOf(sim, 'campaign', from).some(({ member }) => member === other)).toBe(true)
+    runSimFor(sim, 2)
+    expect(traceEventsOfKind(sim, 'campaign', from).some(({ member }) => member === other)).toBe(true)
   })
 
   it.each([false, true])('synced entries survive a power failure unless fsync lies (lies: %s)', (lies) => {
     const sim = clusterWithLeader()
     const [other = ''] = followerNames(sim)
     sim.apply({ kind: 'fsync-lies', member: other, lies })
-    put(sim, leaderOf(sim).name, 'a', '1')
-    runFor(sim, 1)
+    putAndWait(sim, leaderOf(sim).name, 'a', '1')
+    runSimFor(sim, 1)
     const durable = sim.member(other).server?.durableIndex ?? 0
     sim.apply({ kind: 'crash', member: other })
     const kept = sim.member(other).diskState?.entries.at(-1)?.index ?? 0

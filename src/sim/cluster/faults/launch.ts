@@ -6,26 +6,26 @@ import {
   validateUniquePeerUrls,
   type InitialMember,
 } from '../../../model/recording/initial-cluster.ts'
-import type { InputOf } from '../../../model/input/input.ts'
-import { validateAdvertisedPeerUrls, localNameNotFoundError } from '../../../etcd/etcdctl/peer-urls.ts'
+import type { SimInputOfKind } from '../../../model/input/input.ts'
+import { validateAdvertisedPeerUrls, nameNotInInitialClusterError } from '../../../etcd/etcdctl/peer-urls.ts'
 import { membersFromInitialCluster } from '../../../etcd/server/initial-members.ts'
 import { hasWal } from '../../../etcd/server/start/recover.ts'
 import { DB_PATH } from '../../../etcd/server/storage/backend.ts'
-import { initialDb } from '../../../etcd/server/storage/backend-changes.ts'
-import type { Cluster } from '../cluster.ts'
+import { createInitialBoltDb } from '../../../etcd/server/storage/backend-changes.ts'
+import type { SimClusterState } from '../cluster.ts'
 import { switchDataDir } from '../data-files.ts'
 import type { SimMember } from '../member.ts'
-import { findReachableByUrl } from '../members.ts'
+import { findReachableMemberByUrl } from '../members.ts'
 import { exitWithFatalError } from '../process-exit.ts'
 import { startProcess } from '../process-lifecycle.ts'
-import { validateMember, validateNotRunning, type InputHandler } from './fault.ts'
+import { validateMemberExists, validateMemberNotRunning, type SimInputHandler } from './fault.ts'
 
 /** Starts a member from already parsed command-line flags. Checks here whether they match the cluster. */
-export const launchHandler: InputHandler<InputOf<'launch'>> = {
+export const launchMemberHandler: SimInputHandler<SimInputOfKind<'launch'>> = {
   validate(cluster, { member }) {
-    const missing = validateMember(cluster, member)
+    const missing = validateMemberExists(cluster, member)
     if (missing !== null) return missing
-    return validateNotRunning(cluster, member)
+    return validateMemberNotRunning(cluster, member)
   },
   apply(cluster, input) {
     const member = cluster.member(input.member)
@@ -77,7 +77,7 @@ function validateBootstrapFlags(
   joins: boolean,
 ): string | null {
   const own = initialMembers.find((one) => one.name === name)
-  if (own === undefined) return localNameNotFoundError(name)
+  if (own === undefined) return nameNotInInitialClusterError(name)
   const mismatch = joins ? null : validateAdvertisedPeerUrls(name, own.peerURLs, advertised)
   return mismatch ?? validateUniquePeerUrls(initialMembers)
 }
@@ -86,7 +86,7 @@ function validateBootstrapFlags(
 function createEmptyDb({ disk }: SimMember): void {
   if (disk.has(DB_PATH)) return
   disk.create(DB_PATH)
-  disk.append(DB_PATH, initialDb().bytes())
+  disk.append(DB_PATH, createInitialBoltDb().bytes())
   disk.fsync(DB_PATH)
   disk.fsyncDir()
 }
@@ -96,7 +96,7 @@ function createEmptyDb({ disk }: SimMember): void {
  * error, or null.
  */
 function joinExistingCluster(
-  cluster: Cluster,
+  cluster: SimClusterState,
   member: SimMember,
   initialMembers: readonly InitialMember[],
   token: string,
@@ -104,7 +104,7 @@ function joinExistingCluster(
   const own = member.listenPeerUrls
   const remoteUrls = initialMembers.flatMap(({ peerURLs }) => peerURLs).filter((url) => !own.includes(url))
   const peer = remoteUrls
-    .map((url) => findReachableByUrl(cluster, member, url))
+    .map((url) => findReachableMemberByUrl(cluster, member, url))
     .find((one) => one !== undefined)
   const known = peer?.server?.membership
   if (peer === undefined || known === undefined)

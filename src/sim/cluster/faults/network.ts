@@ -2,10 +2,15 @@ import { defined } from '../../../base/assert.ts'
 import { dialAllPeers } from '../peer-dial.ts'
 import type { SimMember } from '../member.ts'
 import { dropFlight, duplicateFlight, dropFlightsOnLink, unscheduleFlight } from '../network.ts'
-import { MAX_DELAY_MICROS, validateLink, validateDuration, type InputHandlers } from './fault.ts'
+import {
+  MAX_INJECTED_DELAY_MICROS,
+  validateNetworkLink,
+  validateDuration,
+  type SimInputHandlers,
+} from './fault.ts'
 
 /** Handlers for inputs that inject faults into the network between members. */
-export const networkFaults = {
+export const networkFaultHandlers = {
   /** Splits the network into groups that cannot reach each other. Replaces any earlier partition. */
   partition: {
     validate(cluster, { groups }) {
@@ -50,7 +55,7 @@ export const networkFaults = {
   /** Silently cuts one direction of a link. */
   cut: {
     validate(cluster, { from, to }) {
-      const missing = validateLink(cluster, from, to)
+      const missing = validateNetworkLink(cluster, from, to)
       if (missing !== null) return missing
       const known = cluster.links.cuts.some((other) => other.from === from && other.to === to)
       return known ? { why: 'cut-already', from, to } : null
@@ -67,7 +72,7 @@ export const networkFaults = {
   /** Restores one cut link. A partition stays in effect. */
   'restore-link': {
     validate(cluster, { from, to }) {
-      const missing = validateLink(cluster, from, to)
+      const missing = validateNetworkLink(cluster, from, to)
       if (missing !== null) return missing
       const known = cluster.links.cuts.some((other) => other.from === from && other.to === to)
       return known ? null : { why: 'not-cut', from, to }
@@ -99,7 +104,7 @@ export const networkFaults = {
   /** Drops the next message of the given type on a link, at its midpoint. */
   'drop-next': {
     validate(cluster, { from, to }) {
-      return validateLink(cluster, from, to)
+      return validateNetworkLink(cluster, from, to)
     },
     apply(cluster, input) {
       const { type, from, to } = input
@@ -123,7 +128,7 @@ export const networkFaults = {
   /** Delivers the next message of the given type on a link twice. */
   'duplicate-next': {
     validate(cluster, { from, to }) {
-      return validateLink(cluster, from, to)
+      return validateNetworkLink(cluster, from, to)
     },
     apply(cluster, { type, from, to }) {
       cluster.links.duplicateNext = [...cluster.links.duplicateNext, { type, from, to }]
@@ -138,7 +143,7 @@ export const networkFaults = {
       if (flight.message === null) return { why: 'client-message-delayed' }
       if (flight.diesAt >= 0) return { why: 'message-lost', message }
       if (flight.arrivesAt <= at) return { why: 'message-there', message }
-      return validateDuration(micros, MAX_DELAY_MICROS)
+      return validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
     apply(cluster, input) {
       const flight = defined(cluster.flights.get(input.message), 'a delayed message is in flight')
@@ -162,7 +167,7 @@ export const networkFaults = {
   /** Sets the latency of one direction of a link. */
   latency: {
     validate(cluster, { from, to, micros }) {
-      return validateLink(cluster, from, to) ?? validateDuration(micros, MAX_DELAY_MICROS)
+      return validateNetworkLink(cluster, from, to) ?? validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.links.setLatency(input.from, input.to, input.micros)
@@ -172,13 +177,13 @@ export const networkFaults = {
   /** Sets the maximum random delay added to every message. */
   jitter: {
     validate(_, { micros }) {
-      return validateDuration(micros, MAX_DELAY_MICROS)
+      return validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
     apply(cluster, input) {
       cluster.links.jitterMicros = input.micros
     },
   },
-} satisfies Partial<InputHandlers>
+} satisfies Partial<SimInputHandlers>
 
 /** Returns true if a partition must assign this member to a group: it has been started and not removed. */
 function needsPartitionGroup({ status, membershipStatus, unstarted }: SimMember): boolean {

@@ -3,18 +3,18 @@ import { crashProcess } from '../process-exit.ts'
 import { pauseProcess, resumeProcess, startProcess } from '../process-lifecycle.ts'
 import { beginGracefulStop } from '../graceful-stop.ts'
 import { setClockSpeed } from '../set-clock.ts'
-import { validateMember, validateNotRunning, type InputHandlers } from './fault.ts'
-import { launchHandler } from './launch.ts'
+import { validateMemberExists, validateMemberNotRunning, type SimInputHandlers } from './fault.ts'
+import { launchMemberHandler } from './launch.ts'
 
 /** Handlers for inputs that act on a member's process: start, stop, pause, crash, upgrade and clock speed. */
-export const processFaults = {
-  launch: launchHandler,
+export const processFaultHandlers = {
+  launch: launchMemberHandler,
 
   /** Kills the process immediately. Writes that were not fsynced are lost. */
   crash: {
     validate(cluster, { member }) {
       return (
-        validateMember(cluster, member) ??
+        validateMemberExists(cluster, member) ??
         (cluster.member(member).status === 'down' ? { why: 'down-already', member } : null)
       )
     },
@@ -26,11 +26,11 @@ export const processFaults = {
   /** Restarts a stopped member on its existing data dir. */
   restart: {
     validate(cluster, { member: name, forceNewCluster }) {
-      const missing = validateMember(cluster, name)
+      const missing = validateMemberExists(cluster, name)
       if (missing !== null) return missing
       const member = cluster.member(name)
       if (member.unstarted) return { why: 'never-started', member: name }
-      const runs = validateNotRunning(cluster, name)
+      const runs = validateMemberNotRunning(cluster, name)
       if (runs !== null) return runs
       return forceNewCluster && !hasWal(member.disk) ? { why: 'no-wal', member: name } : null
     },
@@ -51,11 +51,11 @@ export const processFaults = {
    */
   start: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { membershipStatus, disk } = cluster.member(member)
       if (membershipStatus === 'removed' && !hasWal(disk)) return { why: 'was-removed', member }
-      return validateNotRunning(cluster, member)
+      return validateMemberNotRunning(cluster, member)
     },
     apply(cluster, { member }) {
       startProcess(cluster, cluster.member(member))
@@ -65,7 +65,7 @@ export const processFaults = {
   /** Changes the speed of a member's clock, which affects its ticks (from the next one on) and all its timers. */
   clock: {
     validate(cluster, { member }) {
-      return validateMember(cluster, member)
+      return validateMemberExists(cluster, member)
     },
     apply(cluster, { member, percent }) {
       setClockSpeed(cluster, cluster.member(member), percent)
@@ -78,7 +78,7 @@ export const processFaults = {
    */
   stop: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'running' ? null : { why: status, member }
@@ -91,7 +91,7 @@ export const processFaults = {
   /** Restarts a member on another release: one step of a rolling upgrade. */
   upgrade: {
     validate(cluster, { member: name }) {
-      const missing = validateMember(cluster, name)
+      const missing = validateMemberExists(cluster, name)
       if (missing !== null) return missing
       const { unstarted, status, membershipStatus } = cluster.member(name)
       if (unstarted) return { why: 'never-started', member: name }
@@ -110,7 +110,7 @@ export const processFaults = {
   /** Pauses the process, like SIGSTOP: timers stop and messages queue up in the kernel. */
   pause: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'running'
@@ -127,7 +127,7 @@ export const processFaults = {
   /** Resumes a paused process, like SIGCONT. Queued work is handled in order. */
   resume: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { status } = cluster.member(member)
       return status === 'paused' ? null : { why: status === 'down' ? 'down' : 'not-paused', member }
@@ -136,4 +136,4 @@ export const processFaults = {
       resumeProcess(cluster, cluster.member(member))
     },
   },
-} satisfies Partial<InputHandlers>
+} satisfies Partial<SimInputHandlers>

@@ -1,24 +1,24 @@
 import type { Name } from '../../../model/input/input.ts'
 import { LEAVE_JOINT, buildJointChange } from '../../../etcd/server/membership/joint.ts'
 import { withRaftNode, transferLeadership } from '../../../etcd/server/server.ts'
-import type { Cluster } from '../cluster.ts'
+import type { SimClusterState } from '../cluster.ts'
 import { countsAsVoter, findLeader } from '../leader.ts'
-import { driveServer } from '../member-host.ts'
-import { validateMember, validateNewName, type InputHandlers } from './fault.ts'
+import { withMemberServer } from '../member-host.ts'
+import { validateMemberExists, validateNewMemberName, type SimInputHandlers } from './fault.ts'
 
 /** Handlers for inputs that call the Raft node directly, bypassing the client API. */
-export const raftFaults = {
+export const raftInputHandlers = {
   /** Starts an election, as if the member's election timer had fired. */
   campaign: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const { status, server } = cluster.member(member)
       if (status !== 'running') return { why: status, member }
       return server?.node.status().role === 'leader' ? { why: 'leads-already', member } : null
     },
     apply(cluster, input) {
-      driveServer(cluster, cluster.member(input.member), (server, host) =>
+      withMemberServer(cluster, cluster.member(input.member), (server, host) =>
         withRaftNode(server, (node) => node.campaign(), host),
       )
     },
@@ -43,7 +43,7 @@ export const raftFaults = {
   /** Asks the leader to transfer leadership to a member, like `etcdctl move-leader`. */
   transfer: {
     validate(cluster, { member }) {
-      const missing = validateMember(cluster, member)
+      const missing = validateMemberExists(cluster, member)
       if (missing !== null) return missing
       const leader = findLeader(cluster.members)
       if (leader === null) return { why: 'no-leader' }
@@ -53,7 +53,7 @@ export const raftFaults = {
     apply(cluster, { member }) {
       const leader = findLeader(cluster.members)
       if (leader === null) return
-      driveServer(cluster, leader, (server, host) =>
+      withMemberServer(cluster, leader, (server, host) =>
         transferLeadership(server, cluster.member(member).id, host),
       )
     },
@@ -70,7 +70,7 @@ export const raftFaults = {
     apply(cluster) {
       const leader = findLeader(cluster.members)
       if (leader === null) return
-      driveServer(cluster, leader, (server, host) =>
+      withMemberServer(cluster, leader, (server, host) =>
         withRaftNode(server, (node) => node.proposeConfChange(LEAVE_JOINT), host),
       )
     },
@@ -86,7 +86,7 @@ export const raftFaults = {
       for (const name of voters) {
         const member = cluster.find(name)
         const isNew = member === undefined || member.membershipStatus === 'removed'
-        const error = isNew ? validateNewName(cluster, name) : null
+        const error = isNew ? validateNewMemberName(cluster, name) : null
         if (error !== null) return error
       }
       const { voters: now, votersOutgoing } = leader.server?.node.status() ?? {
@@ -100,7 +100,7 @@ export const raftFaults = {
     apply(cluster, { voters, explicit }) {
       const leader = findLeader(cluster.members)
       if (leader === null) return
-      driveServer(cluster, leader, (server, host) => {
+      withMemberServer(cluster, leader, (server, host) => {
         const wanted = voters.map((name) => {
           const member = cluster.find(name)
           return member === undefined || member.membershipStatus === 'removed'
@@ -112,12 +112,12 @@ export const raftFaults = {
       })
     },
   },
-} satisfies Partial<InputHandlers>
+} satisfies Partial<SimInputHandlers>
 
 /**
  * Returns a peer URL for a new member: `http://10.0.0.4:2380` for n4, or an address above .100 for an unnumbered name.
  */
-function defaultPeerUrl({ members }: Cluster, name: Name): string {
+function defaultPeerUrl({ members }: SimClusterState, name: Name): string {
   const number = /^n([1-9]\d?)$/.exec(name)?.[1] ?? String(members.length + 101 + name.length)
   return `http://10.0.0.${number}:2380`
 }

@@ -1,20 +1,20 @@
 /** Language-independent helpers for the caption templates in the language folders. */
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { formatRequest } from '../../../model/input/command-text.ts'
-import type { InputOf } from '../../../model/input/input.ts'
+import { formatRequestAsEtcdctl } from '../../../model/input/command-text.ts'
+import type { SimInputOfKind } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
-import type { CaptionData, CaptionString } from '../text-part.ts'
+import type { BrandedCaptionData, BrandedCaptionString } from '../text-part.ts'
 
 /** Error text of a request canceled with Ctrl-C. It gets no caption, because the user action already has one. */
-export const INTERRUPTED = 'Error: interrupted'
+export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
 
 /** Formats a client request in etcdctl syntax, such as `put a 1`. */
 export function formatClientCommand(what: ClientRequest): string {
-  return formatRequest(what)
+  return formatRequestAsEtcdctl(what)
 }
 
-export function baseName(path: string): string {
+export function pathBaseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
@@ -22,25 +22,26 @@ export function baseName(path: string): string {
 export function truncatedEntryTerms({
   entries,
   oldTerm,
-}: CaptionData<TraceEventOf<'truncated'>>): readonly CaptionData<number>[] {
+}: BrandedCaptionData<TraceEventOf<'truncated'>>): readonly BrandedCaptionData<number>[] {
   return entries.length === 0 ? [oldTerm] : entries.map((one) => one.term)
 }
 
-export function followersThatStored({
+export function followersThatStoredEntry({
   member: leader,
   stored,
-}: CaptionData<TraceEventOf<'committed'>>): readonly CaptionString[] {
+}: BrandedCaptionData<TraceEventOf<'committed'>>): readonly BrandedCaptionString[] {
   return stored.filter((name) => name !== leader)
 }
 
 /** Returns whether an fsync latency exceeds the 10 ms that etcd's documentation recommends. */
-export const isSlow = ({ micros }: CaptionData<InputOf<'slow-disk'>>): boolean => micros > 10_000
+export const isSlowFsync = ({ micros }: BrandedCaptionData<SimInputOfKind<'slow-disk'>>): boolean =>
+  micros > 10_000
 
 /** Names of the etcdutl commands that write to a db file. */
 export const ETCDUTL_COMMANDS = { open: 'hashkv', defragment: 'defrag', mark: 'migrate' } as const
 
 /** Formats partition sides compactly: `12 | 345` for n1 to n5. Longer names are kept in full: `n12 n13 | n14`. */
-export function abbreviateSides(groups: readonly (readonly Name[])[]): string {
+export function abbreviatePartitionSides(groups: readonly (readonly Name[])[]): string {
   const isShort = (name: Name): boolean => /^n\d$/.test(name)
   return groups
     .map((group) => (group.every(isShort) ? group.map((name) => name.slice(1)).join('') : group.join(' ')))

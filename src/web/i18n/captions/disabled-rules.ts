@@ -1,5 +1,5 @@
 import type { SafetyRule } from '../../../model/recording/config.ts'
-import { type Translator, getLanguage } from '../translator.ts'
+import { type Translator, getLanguagePack } from '../translator.ts'
 
 /**
  * Returns labels for a run's disabled safety rules, the long form first and then the short one. Empty if no rule is
@@ -7,6 +7,6 @@ import { type Translator, getLanguage } from '../translator.ts'
  */
 export function formatDisabledRules(rules: readonly SafetyRule[], t: Translator): readonly string[] {
   if (rules.length === 0) return []
-  const names = rules.map((rule) => t(`rules.${rule}`)).join(getLanguage(t.lang).locale.semicolon)
+  const names = rules.map((rule) => t(`rules.${rule}`)).join(getLanguagePack(t.lang).locale.semicolon)
   return [t('rules.off', { rules: names }), t('rules.severalOff', { n: rules.length })]
 }

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
 
-import { EVENT_SPECS as KINDS } from '../../../model/events/event-specs.ts'
+import { TRACE_EVENT_SPECS as KINDS } from '../../../model/events/event-specs.ts'
 import type { EntrySummary, TraceEventData } from '../../../model/events/trace.ts'
 import { LANGS } from '../../../base/lang.ts'
 import { partsToPlainText } from '../text-part.ts'
-import type { IdleStatus, EntryFate, EntryStatus } from '../../../model/claims/claim.ts'
-import { formatFact } from '../explain/format-why-card.ts'
-import { formatCompletedInput } from './input.ts'
+import type {
+  IdleClusterStatus,
+  EntryCommitStatus,
+  EntryReplicationStatus,
+} from '../../../model/claims/claim.ts'
+import { formatClusterStateClaim } from '../explain/format-why-card.ts'
+import { formatCompletedUserAction } from './input.ts'
 import { formatEventCaption } from './event-caption.ts'
 
 const LONG_KEY = 'registry/namespaces/kube-system/pods/ab'.padEnd(40, 'z')
@@ -367,7 +371,7 @@ test.each(LANGS)('event captions in %s match the snapshot', (lang) => {
 })
 
 test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
-  const fates: readonly EntryFate[] = [
+  const fates: readonly EntryCommitStatus[] = [
     'committed',
     'struck',
     'counting',
@@ -377,7 +381,7 @@ test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
     'rivalled',
     'leaderless',
   ]
-  const state = (fate: EntryFate, reachable: number): EntryStatus => ({
+  const state = (fate: EntryCommitStatus, reachable: number): EntryReplicationStatus => ({
     kind: 'entry',
     index: 20,
     joint: null,
@@ -397,13 +401,13 @@ test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
   })
   expect(
     [...fates.map((fate) => state(fate, 5)), state('counting', 2)].map((one) =>
-      partsToPlainText(formatFact(one, lang)),
+      partsToPlainText(formatClusterStateClaim(one, lang)),
     ),
   ).toMatchSnapshot()
 })
 
 test.each(LANGS)('idle captions in %s distinguish a stable leader, no leader and no quorum', (lang) => {
-  const idleStatuses: readonly IdleStatus[] = [
+  const idleStatuses: readonly IdleClusterStatus[] = [
     { kind: 'calm', state: 'led', leader: 'n2', term: 3, staleLeaders: [] },
     { kind: 'calm', state: 'led', leader: 'n2', term: 3, staleLeaders: ['n1'] },
     { kind: 'calm', state: 'stuck', leader: 'n2', term: 3 },
@@ -416,13 +420,13 @@ test.each(LANGS)('idle captions in %s distinguish a stable leader, no leader and
     { kind: 'calm', state: 'apart', together: 2, voters: 4, quorum: 3 },
     { kind: 'calm', state: 'apart', together: 1, voters: 3, quorum: 2 },
   ]
-  expect(idleStatuses.map((one) => partsToPlainText(formatFact(one, lang)))).toMatchSnapshot()
+  expect(idleStatuses.map((one) => partsToPlainText(formatClusterStateClaim(one, lang)))).toMatchSnapshot()
 })
 
 test.each(LANGS)('user action summaries in %s match the snapshot', (lang) => {
   const done = [
-    formatCompletedInput({ kind: 'crash', member: 'n2' }, lang),
-    formatCompletedInput(
+    formatCompletedUserAction({ kind: 'crash', member: 'n2' }, lang),
+    formatCompletedUserAction(
       {
         kind: 'partition',
         groups: [
@@ -432,8 +436,8 @@ test.each(LANGS)('user action summaries in %s match the snapshot', (lang) => {
       },
       lang,
     ),
-    formatCompletedInput({ kind: 'loss', permille: 55 }, lang),
-    formatCompletedInput(
+    formatCompletedUserAction({ kind: 'loss', permille: 55 }, lang),
+    formatCompletedUserAction(
       { kind: 'client', client: 'c1', request: { verb: 'put', key: LONG_KEY, value: '1' }, to: ['n1'] },
       lang,
     ),

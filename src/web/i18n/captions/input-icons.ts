@@ -1,4 +1,4 @@
-import type { InputKind } from '../../../model/input/input.ts'
+import type { SimInputKind } from '../../../model/input/input.ts'
 
 const START_ICON = 'M0 5V-4M-3.5-1L0-5L3.5-1'
 const LINK_ICON = 'M-5 0H5'
@@ -8,7 +8,7 @@ const DISK_ICON = 'M-4-3H4V3H-4Z'
 const DAMAGE_ICON = `${DISK_ICON}M-1.5-1.5L1.5 1.5`
 
 /** Timeline icon of each kind of input: an SVG path within six units of the origin. */
-export const INPUT_ICONS: Readonly<Record<InputKind, string>> = {
+export const TIMELINE_ACTION_ICONS: Readonly<Record<SimInputKind, string>> = {
   crash: 'M-4-4L4 4M4-4L-4 4',
   restart: START_ICON,
   start: START_ICON,

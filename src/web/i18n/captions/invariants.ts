@@ -1,6 +1,6 @@
 import type { Lang } from '../../../base/lang.ts'
-import { getLanguage } from '../translator.ts'
+import { getLanguagePack } from '../translator.ts'
 
 export function describeInvariant(name: string, lang: Lang): string {
-  return getLanguage(lang).invariants[name] ?? name
+  return getLanguagePack(lang).invariants[name] ?? name
 }

@@ -1,12 +1,12 @@
 import type { Lang } from '../../../base/lang.ts'
-import { EVENT_SPECS, type NotableEventKind } from '../../../model/events/event-specs.ts'
+import { TRACE_EVENT_SPECS, type TimelineMarkerEventKind } from '../../../model/events/event-specs.ts'
 import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
-import { getLanguage } from '../translator.ts'
+import { getLanguagePack } from '../translator.ts'
 
-export function notableEventLabel(event: TraceEventOf<NotableEventKind>, lang: Lang): string {
-  return (getLanguage(lang).notableEventLabels[event.kind] as (event: TraceEvent) => string)(event)
+export function notableEventLabel(event: TraceEventOf<TimelineMarkerEventKind>, lang: Lang): string {
+  return (getLanguagePack(lang).notableEventLabels[event.kind] as (event: TraceEvent) => string)(event)
 }
 
-export function notableEventIconPath({ kind }: TraceEventOf<NotableEventKind>): string {
-  return EVENT_SPECS[kind].mark.icon
+export function notableEventIconPath({ kind }: TraceEventOf<TimelineMarkerEventKind>): string {
+  return TRACE_EVENT_SPECS[kind].mark.icon
 }

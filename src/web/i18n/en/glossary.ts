@@ -1,4 +1,4 @@
-import type { TermId } from '../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../model/story/terms.ts'
 
 /** A glossary term and its one-sentence definition, which must hold for every run, release and setting. */
 export interface GlossaryEntry {
@@ -8,7 +8,7 @@ export interface GlossaryEntry {
   readonly forms: readonly string[]
 }
 
-export const glossaryEntries: Readonly<Record<TermId, GlossaryEntry>> = {
+export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = {
   member: {
     term: 'member',
     definition: 'One of the servers that store the same data. It remains a member while it is down.',

@@ -1,6 +1,6 @@
-import type { Locale } from '../locale.ts'
+import type { LocaleConventions } from '../locale.ts'
 
-export const locale: Locale = {
+export const locale: LocaleConventions = {
   // Unlike en-US, en-GB writes lists without a comma before "and".
   intl: 'en-GB',
   hreflang: 'en',

@@ -1,5 +1,5 @@
 import type { AlertName } from '../../../model/metrics/alert-rules.ts'
-import type { ChartId } from '../../../model/metrics/charts.ts'
+import type { MetricsChartId } from '../../../model/metrics/charts.ts'
 import { pluralize } from './phrases.ts'
 
 /** Preformatted parameters of an alert description: the affected members and the value that triggered it. */
@@ -12,7 +12,7 @@ export interface AlertTextParams {
   readonly peer: string
 }
 
-const charts: Readonly<Record<ChartId, string>> = {
+const charts: Readonly<Record<MetricsChartId, string>> = {
   leader: 'Has a leader',
   writes: 'Writes per second',
   failed: 'Failures per second',
@@ -46,7 +46,7 @@ const alerts: Readonly<Record<AlertName, (p: AlertTextParams) => string>> = {
 
 export const metrics = {
   ...(Object.fromEntries(Object.entries(charts).map(([id, text]) => [`chart-${id}`, text])) as {
-    readonly [K in ChartId as `chart-${K}`]: string
+    readonly [K in MetricsChartId as `chart-${K}`]: string
   }),
   ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
     readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string

@@ -1,18 +1,18 @@
-import type { Claim, ClaimOf } from '../../../model/claims/claim.ts'
-import type { CaptionData, TextPart } from '../text-part.ts'
+import type { Claim, ClaimOfKind } from '../../../model/claims/claim.ts'
+import type { BrandedCaptionData, RichTextPart } from '../text-part.ts'
 import type { ExplainableEventKind } from '../../../model/events/event-specs.ts'
 
 /**
  * Question and answer templates for one kind of claim. The answer uses this run's values; general
  * statements belong to the cited rule.
  */
-export type ExplanationTemplate<K extends Claim['kind']> = {
-  readonly question: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
-  readonly answer: (claim: CaptionData<ClaimOf<K>>) => readonly TextPart[]
+export type WhyCardTemplate<K extends Claim['kind']> = {
+  readonly question: (claim: BrandedCaptionData<ClaimOfKind<K>>) => readonly RichTextPart[]
+  readonly answer: (claim: BrandedCaptionData<ClaimOfKind<K>>) => readonly RichTextPart[]
 }
 
 /** Why-card templates for one topic, keyed by the kind of claim they explain. */
-export type ExplanationTable = { readonly [K in Claim['kind']]?: ExplanationTemplate<K> }
+export type WhyCardTemplatesByKind = { readonly [K in Claim['kind']]?: WhyCardTemplate<K> }
 
 /**
  * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the
@@ -20,7 +20,7 @@ export type ExplanationTable = { readonly [K in Claim['kind']]?: ExplanationTemp
  */
 export type ExplainedClaimKind = Exclude<ExplainableEventKind, 'progress'> | 'entry' | 'sends'
 
-export interface RuleText {
+export interface WhyCardRuleText {
   /** Statement of the rule. It must hold in every run, which `tests/support/claims/rules.ts` verifies. */
   readonly rule: string
   /** How etcd differs from the Raft paper on this rule. */

@@ -1,7 +1,7 @@
-import type { TermId } from '../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../model/story/terms.ts'
 import type { GlossaryEntry } from '../en/glossary.ts'
 
-export const glossaryEntries: Readonly<Record<TermId, GlossaryEntry>> = {
+export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = {
   member: {
     term: '成员（member）',
     definition: '保存同一份数据的服务器，一台就是一个成员，未运行的也算。',

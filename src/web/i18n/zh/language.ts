@@ -1,4 +1,4 @@
-import type { Language } from '../language.ts'
+import type { LanguagePack } from '../language.ts'
 import { clientCaptions, writeOutcomeLabel } from './captions/client.ts'
 import { diskCaptions } from './captions/disk.ts'
 import { electionCaptions } from './captions/election.ts'
@@ -29,7 +29,7 @@ import { locale } from './locale.ts'
 import { phrases } from './phrases.ts'
 import { storyWording } from './story.ts'
 
-export const language: Language = {
+export const language: LanguagePack = {
   locale,
   phrases,
   catalogs,

@@ -1,6 +1,6 @@
-import type { Locale } from '../locale.ts'
+import type { LocaleConventions } from '../locale.ts'
 
-export const locale: Locale = {
+export const locale: LocaleConventions = {
   intl: 'zh-CN',
   hreflang: 'zh-Hans',
   listSeparator: '、',

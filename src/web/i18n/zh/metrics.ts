@@ -1,9 +1,9 @@
 import type { AlertName } from '../../../model/metrics/alert-rules.ts'
-import type { ChartId } from '../../../model/metrics/charts.ts'
+import type { MetricsChartId } from '../../../model/metrics/charts.ts'
 import type { TranslatedCatalog } from '../catalog.ts'
 import type { AlertTextParams, metrics as en } from '../en/metrics.ts'
 
-const charts: Readonly<Record<ChartId, string>> = {
+const charts: Readonly<Record<MetricsChartId, string>> = {
   leader: '有没有领导者',
   writes: '每秒写入',
   failed: '每秒失败的请求',
@@ -30,7 +30,7 @@ const alerts: Readonly<Record<AlertName, (p: AlertTextParams) => string>> = {
 
 export const metrics: TranslatedCatalog<typeof en> = {
   ...(Object.fromEntries(Object.entries(charts).map(([id, text]) => [`chart-${id}`, text])) as {
-    readonly [K in ChartId as `chart-${K}`]: string
+    readonly [K in MetricsChartId as `chart-${K}`]: string
   }),
   ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
     readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string

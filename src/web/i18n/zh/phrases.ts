@@ -1,8 +1,8 @@
-import { createPhrases } from '../phrases.ts'
+import { createPhraseFormatters } from '../phrases.ts'
 import { p } from '../text-part.ts'
 import { locale } from './locale.ts'
 
-export const phrases = createPhrases(locale, {
+export const phrases = createPhraseFormatters(locale, {
   you: '你',
   your: '你的',
   possessive: (name) => `${name} 的`,

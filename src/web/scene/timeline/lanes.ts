@@ -1,14 +1,14 @@
-import type { Role } from '../../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../../model/pb/raft-state.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
 /** An interval of a member's timeline lane during which its role, term and status are constant. */
-export interface LaneSpan {
+export interface TimelineLaneSpan {
   readonly member: Name
   readonly from: SimMicros
   readonly to: SimMicros
-  readonly role: Role
+  readonly role: RaftRole
   readonly term: number
   readonly status: 'running' | 'paused' | 'down'
 }
@@ -16,9 +16,12 @@ export interface LaneSpan {
 type LaneMark = Extract<TimelineMark, { readonly kind: 'lane' }>
 
 /** Converts lane marks, which must be in trace order, into each member's non-empty spans up to `end`. */
-export function buildLaneSpans(marks: readonly TimelineMark[], end: SimMicros): readonly LaneSpan[] {
+export function buildTimelineLaneSpans(
+  marks: readonly TimelineMark[],
+  end: SimMicros,
+): readonly TimelineLaneSpan[] {
   const open = new Map<Name, LaneMark>()
-  const spans: LaneSpan[] = []
+  const spans: TimelineLaneSpan[] = []
   const close = (mark: LaneMark | undefined, at: SimMicros): void => {
     if (mark === undefined || at <= mark.at) return
     const { member, at: from, role, term, status } = mark

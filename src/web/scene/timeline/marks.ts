@@ -66,7 +66,7 @@ function rank(mark: TimelinePointMark): number {
  * Returns the x positions of commit notches, skipping those within `gap` pixels of the previous one in the lane. The
  * user's own commits are always kept.
  */
-export function commitNotches(
+export function timelineCommitTicks(
   marks: readonly TimelineMark[],
   x: (at: number) => number,
   gap: number,

@@ -2,7 +2,7 @@ import type { Flight } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
 
 /** All messages of one style and term, merged into one SVG path because a 30 s strip has hundreds of heartbeats. */
-export interface FlightBundle {
+export interface MergedFlightPath {
   readonly key: string
   readonly term: number
   readonly style: 'beat' | 'request' | 'reply'
@@ -14,7 +14,7 @@ export interface FlightBundle {
 }
 
 export interface SpaceTimeDiagram {
-  readonly bundles: readonly FlightBundle[]
+  readonly bundles: readonly MergedFlightPath[]
   /** Points where messages were dropped. */
   readonly drops: readonly { readonly x: number; readonly y: number; readonly beat: boolean }[]
   readonly labels: readonly { readonly x: number; readonly y: number; readonly flight: Flight }[]
@@ -34,7 +34,7 @@ export function buildSpaceTimeDiagram(
     string,
     {
       term: number
-      style: FlightBundle['style']
+      style: MergedFlightPath['style']
       lines: string
       count: number
       arrivals: string
@@ -81,7 +81,7 @@ function dot(x: number, y: number, r: number): string {
   return `M${px(x - r)} ${px(y)}a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0Z`
 }
 
-function styleOf(flight: Flight): FlightBundle['style'] {
+function styleOf(flight: Flight): MergedFlightPath['style'] {
   switch (flight.type) {
     case 'MsgHeartbeat':
       return flight.reads ? 'request' : 'beat'

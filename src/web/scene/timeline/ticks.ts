@@ -1,6 +1,6 @@
 import type { SimMicros } from '../../../model/position.ts'
 
-export interface TimeTick {
+export interface TimeAxisTick {
   readonly at: SimMicros
   readonly x: number
   readonly text: string
@@ -15,12 +15,12 @@ const STEPS: readonly number[] = [
  * Returns ticks at round simulated times on a nonlinear axis, finer where there is room and at least `gap` pixels
  * apart.
  */
-export function buildTimeTicks(
+export function buildTimeAxisTicks(
   from: SimMicros,
   to: SimMicros,
   x: (at: SimMicros) => number,
   gap: number,
-): readonly TimeTick[] {
+): readonly TimeAxisTick[] {
   const width = x(to) - x(from)
   const chosen: { at: SimMicros; step: number }[] = []
   const start = STEPS.findIndex((step) => (to - from) / step >= 1 && (to - from) / step <= 400)

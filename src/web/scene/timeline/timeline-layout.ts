@@ -5,13 +5,13 @@ export interface TimelineLayout {
   readonly right: number
   readonly speed: TimelineBand | null
   readonly marks: TimelineBand
-  readonly lanes: LaneLayout
+  readonly lanes: TimelineLaneLayout
   /** Band for the lanes of old branches, or null if there are none. */
   readonly branches: (TimelineBand & { readonly pitch: number }) | null
   readonly ticks: TimelineBand | null
   readonly detail: {
     readonly top: number
-    readonly lanes: LaneLayout
+    readonly lanes: TimelineLaneLayout
     readonly ticks: TimelineBand
     readonly bottom: number
   } | null
@@ -22,7 +22,7 @@ export interface TimelineBand {
   readonly height: number
 }
 
-export interface LaneLayout {
+export interface TimelineLaneLayout {
   readonly top: number
   readonly pitch: number
   /** Number of lanes, which is 1 when all members share one. */
@@ -54,7 +54,7 @@ export function layoutTimeline(
   const old = branches === 0 ? 0 : Math.min(hasTicks ? 26 : 10, branches * (hasTicks ? 5 : 2) + 3)
   const room = unfolded ? Math.max(members * 5, 40) : height - lanesTop - (hasTicks ? 22 : 6) - old
   const pitch = collapsed ? Math.max(6, room) : Math.max(4, Math.min(18, room / members))
-  const lanes: LaneLayout = {
+  const lanes: TimelineLaneLayout = {
     top: lanesTop,
     pitch,
     count: collapsed ? 1 : members,
@@ -98,6 +98,6 @@ function nameSize(pitch: number): number {
   return pitch < 12 ? 0 : Math.min(14, pitch * 0.92)
 }
 
-export function laneCenterY(lanes: LaneLayout, lane: number): number {
+export function laneCenterY(lanes: TimelineLaneLayout, lane: number): number {
   return lanes.top + (lanes.collapsed ? 0.5 : lane + 0.5) * lanes.pitch
 }

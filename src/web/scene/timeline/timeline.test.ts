@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { Flight } from '../../../model/protocol/view/world.ts'
-import { detailStripEdges, detailStripStartMs, overviewLengthMs } from './axis.ts'
-import { buildLaneSpans, partitionSeparates, buildPartitionSpans } from './lanes.ts'
-import { commitNotches, placeTimelineMarks } from './marks.ts'
+import { timelineDetailPlayheadFractions, timelineDetailStartMs, timelineOverviewLengthMs } from './axis.ts'
+import { buildTimelineLaneSpans, partitionSeparates, buildPartitionSpans } from './lanes.ts'
+import { timelineCommitTicks, placeTimelineMarks } from './marks.ts'
 import { speedCurvePaths } from './pacing-line.ts'
 import { buildSpaceTimeDiagram } from './space-time.ts'
 import { laneCenterY, layoutTimeline } from './timeline-layout.ts'
-import { buildTimeTicks } from './ticks.ts'
+import { buildTimeAxisTicks } from './ticks.ts'
 
 const S = 1_000_000
 const lane = (
@@ -37,22 +37,22 @@ const crash = (at: number): TimelineMark => ({
 const elected = (at: number): TimelineMark => ({ id: 0, at, seq: 0, kind: 'elected', member: 'n2', term: 3 })
 
 test('the overview keeps its scale until the played part nears its end', () => {
-  expect(overviewLengthMs(0)).toBe(30_000)
-  expect(overviewLengthMs(28_000)).toBe(30_000)
-  expect(overviewLengthMs(29_000)).toBe(37_500)
-  expect(overviewLengthMs(3_600_000)).toBeGreaterThan(3_600_000)
+  expect(timelineOverviewLengthMs(0)).toBe(30_000)
+  expect(timelineOverviewLengthMs(28_000)).toBe(30_000)
+  expect(timelineOverviewLengthMs(29_000)).toBe(37_500)
+  expect(timelineOverviewLengthMs(3_600_000)).toBeGreaterThan(3_600_000)
 })
 
 test('the detail strip starts at zero and scrolls once the playhead is far enough in', () => {
-  expect(detailStripStartMs(10_000)).toBe(0)
-  expect(detailStripStartMs(60_000)).toBe(36_600)
+  expect(timelineDetailStartMs(10_000)).toBe(0)
+  expect(timelineDetailStartMs(60_000)).toBe(36_600)
 })
 
 test('after seeking back, the detail strip still shows the played part', () => {
-  expect(detailStripEdges(3000, 9000)).toEqual({ head: 0.1, seen: 0.3 })
-  expect(detailStripEdges(9000, 9000)).toEqual({ head: 0.3, seen: 0.3 })
-  expect(detailStripEdges(60_000, 120_000)).toEqual({ head: 0.78, seen: 1 })
-  expect(detailStripEdges(9000, 3000).seen, 'the playhead counts as played').toBe(0.3)
+  expect(timelineDetailPlayheadFractions(3000, 9000)).toEqual({ head: 0.1, seen: 0.3 })
+  expect(timelineDetailPlayheadFractions(9000, 9000)).toEqual({ head: 0.3, seen: 0.3 })
+  expect(timelineDetailPlayheadFractions(60_000, 120_000)).toEqual({ head: 0.78, seen: 1 })
+  expect(timelineDetailPlayheadFractions(9000, 3000).seen, 'the playhead counts as played').toBe(0.3)
 })
 
 test('a lane is split into spans by role, term and status, merging repeats and omitting the future', () => {
@@ -62,7 +62,7 @@ test('a lane is split into spans by role, term and status, merging repeats and o
     lane(2 * S, 'n1', 'leader', 2),
     lane(9 * S, 'n1', 'leader', 2, 'down'),
   ]
-  expect(buildLaneSpans(marks, 5 * S)).toEqual([
+  expect(buildTimelineLaneSpans(marks, 5 * S)).toEqual([
     { member: 'n1', from: 0, to: 2 * S, role: 'follower', term: 1, status: 'running' },
     { member: 'n1', from: 2 * S, to: 5 * S, role: 'leader', term: 2, status: 'running' },
   ])
@@ -123,7 +123,7 @@ test('overlapping commits share one notch, but the user’s own are always shown
     byUser,
   })
   expect(
-    commitNotches(
+    timelineCommitTicks(
       [commit(0, false), commit(3, false), commit(4, true), commit(20, false)],
       (at) => at,
       6,
@@ -133,14 +133,14 @@ test('overlapping commits share one notch, but the user’s own are always shown
 
 test('ticks fall on round times, keep the minimum gap and are finer where playback is slow', () => {
   const x = (at: number): number => (at < S ? (at / S) * 50 : 50 + ((at - S) / (0.2 * S)) * 600)
-  const ticks = buildTimeTicks(0, 1.2 * S, x, 48)
+  const ticks = buildTimeAxisTicks(0, 1.2 * S, x, 48)
   for (let i = 1; i < ticks.length; i++) expect(ticks[i]!.x - ticks[i - 1]!.x).toBeGreaterThanOrEqual(48)
   expect(ticks.map(({ text }) => text)).toContain('0 s')
   expect(ticks.filter(({ at }) => at > S && at < 1.2 * S).length).toBeGreaterThan(3)
 })
 
 test('an hour-long run has few ticks', () => {
-  expect(buildTimeTicks(0, 3600 * S, (at) => at / S / 4, 48).length).toBeLessThan(20)
+  expect(buildTimeAxisTicks(0, 3600 * S, (at) => at / S / 4, 48).length).toBeLessThan(20)
 })
 
 test('the speed curve is low where playback is slow', () => {

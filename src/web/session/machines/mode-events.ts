@@ -6,13 +6,13 @@ import type { Name } from '../../../model/input/input.ts'
  * A stage tool that is waiting for the user to pick its target. For a partition, `side` holds the members picked so
  * far.
  */
-export type ArmedTool =
+export type ArmedStageTool =
   | { readonly kind: 'crash' | 'restart' | 'pause' | 'slow-disk' }
   | { readonly kind: 'cut'; readonly from: Name | null }
   | { readonly kind: 'partition'; readonly side: readonly Name[] }
 
 /** Events of the modes state machine. See the diagram in `docs/modes.md`. */
-export type ModeEvent =
+export type UiModeEvent =
   | { readonly type: 'PLAY' | 'PAUSE' | 'TOGGLE' }
   /** The user starts or stops dragging the playhead. */
   | { readonly type: 'SCRUB_START' | 'SCRUB_END' }
@@ -25,7 +25,7 @@ export type ModeEvent =
   /** On a phone, the stage toolbar is opened or closed. */
   | { readonly type: 'OPEN_TOOLS' | 'CLOSE_TOOLS' }
   /** A tool is armed, or updated with the targets picked so far. `DISARM` cancels it. */
-  | { readonly type: 'ARM'; readonly tool: ArmedTool }
+  | { readonly type: 'ARM'; readonly tool: ArmedStageTool }
   | { readonly type: 'DISARM' }
   /** The client form is opened, or was sent or dismissed. */
   | { readonly type: 'OPEN_FORM' | 'CLOSE_FORM' }
@@ -39,21 +39,21 @@ export type ModeEvent =
   /** A change to the run has started or finished. Each `CHANGE` needs a matching `CHANGED`. */
   | { readonly type: 'CHANGE' | 'CHANGED' }
 
-export interface ModeContext {
+export interface UiModesMachineContext {
   /** The armed tool, or null. */
-  readonly tool: ArmedTool | null
+  readonly tool: ArmedStageTool | null
   readonly holds: number
   readonly changes: number
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: ModeContext; events: ModeEvent; tags: 'held' | 'changing' }
+const TYPES = {} as { context: UiModesMachineContext; events: UiModeEvent; tags: 'held' | 'changing' }
 
 /**
  * Shared XState setup for the regions of the modes machine. The `held` tag suspends playback while the user is busy.
  * The `changing` tag suspends it while the run is being replaced.
  */
-export const modesSetup = setup({
+export const uiModesMachineSetup = setup({
   types: TYPES,
   guards: {
     isLastReader: ({ context }) => context.holds === 1,

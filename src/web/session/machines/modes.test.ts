@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { createActor, SimulatedClock, type AnyStateNode } from 'xstate'
 
-import type { ModeEvent } from './mode-events.ts'
-import { selectArmedTool, modesMachine, isPlayheadAdvancing, selectPlaybackMode } from './modes.ts'
-import { IDLE_AFTER_MS } from './playback.ts'
+import type { UiModeEvent } from './mode-events.ts'
+import { selectArmedTool, uiModesMachine, isPlayheadAdvancing, selectPlaybackMode } from './modes.ts'
+import { PAUSE_WHEN_IDLE_MS } from './playback.ts'
 import { storyMachine } from './story-machine.ts'
 
-function started(...events: readonly ModeEvent['type'][]) {
+function started(...events: readonly UiModeEvent['type'][]) {
   const clock = new SimulatedClock()
-  const actor = createActor(modesMachine, { clock })
+  const actor = createActor(uiModesMachine, { clock })
   actor.start()
-  const send = (type: ModeEvent['type']): void => actor.send({ type } as ModeEvent)
+  const send = (type: UiModeEvent['type']): void => actor.send({ type } as UiModeEvent)
   events.forEach(send)
   return {
     clock,
@@ -25,7 +25,7 @@ function started(...events: readonly ModeEvent['type'][]) {
 
 test('playback goes idle after exactly three minutes without user activity', () => {
   const { clock, mode, state } = started('PLAY')
-  clock.increment(IDLE_AFTER_MS - 1)
+  clock.increment(PAUSE_WHEN_IDLE_MS - 1)
   expect(mode()).toBe('playing')
   clock.increment(1)
   expect(mode()).toBe('paused')
@@ -34,9 +34,9 @@ test('playback goes idle after exactly three minutes without user activity', () 
 
 test('user activity resets the idle timer, and after going idle leaves playback paused', () => {
   const { clock, send, mode, state } = started('PLAY')
-  clock.increment(IDLE_AFTER_MS - 1)
+  clock.increment(PAUSE_WHEN_IDLE_MS - 1)
   send('ACTIVITY')
-  clock.increment(IDLE_AFTER_MS - 1)
+  clock.increment(PAUSE_WHEN_IDLE_MS - 1)
   expect(mode()).toBe('playing')
   clock.increment(1)
   send('ACTIVITY')
@@ -100,7 +100,7 @@ test('an armed tool keeps the targets picked so far and is cleared when disarmed
 })
 
 test.each([
-  ['modes', Object.values(modesMachine.root.states)],
+  ['modes', Object.values(uiModesMachine.root.states)],
   ['story', [storyMachine.root]],
 ] as const)('the diagram in the docs matches the %s machine', (_, regions) => {
   const doc = readFileSync(new URL('../../../../docs/modes.md', import.meta.url), 'utf8')

@@ -1,34 +1,40 @@
 import type { ActorRefFrom, SnapshotFrom } from 'xstate'
 
-import { branchListRegion, formRegion, holdRegion, runChangeRegion, toolRegion } from './side-modes.ts'
-import { modesSetup, type ArmedTool } from './mode-events.ts'
-import { playbackRegion } from './playback.ts'
+import {
+  branchListStateNode,
+  clientFormStateNode,
+  playbackHoldStateNode,
+  pendingRunChangeStateNode,
+  stageToolStateNode,
+} from './side-modes.ts'
+import { uiModesMachineSetup, type ArmedStageTool } from './mode-events.ts'
+import { playbackStateNode } from './playback.ts'
 
 /**
  * Parallel state machine of the UI modes: playback, and what the user is busy with. It knows nothing of the playhead or
  * the worker.
  */
-export const modesMachine = modesSetup.createMachine({
+export const uiModesMachine = uiModesMachineSetup.createMachine({
   id: 'modes',
   type: 'parallel',
   context: { tool: null, holds: 0, changes: 0 },
   states: {
-    playback: playbackRegion,
-    tool: toolRegion,
-    form: formRegion,
-    branch: branchListRegion,
-    reader: holdRegion,
-    run: runChangeRegion,
+    playback: playbackStateNode,
+    tool: stageToolStateNode,
+    form: clientFormStateNode,
+    branch: branchListStateNode,
+    reader: playbackHoldStateNode,
+    run: pendingRunChangeStateNode,
   },
 })
 
-export type ModesActor = ActorRefFrom<typeof modesMachine>
-export type ModesSnapshot = SnapshotFrom<typeof modesMachine>
+export type UiModesActor = ActorRefFrom<typeof uiModesMachine>
+export type UiModesSnapshot = SnapshotFrom<typeof uiModesMachine>
 
 export type PlaybackMode = 'paused' | 'playing' | 'scrubbing' | 'halted'
 
 /** Returns the playback mode as the UI shows it. The `idle` and `hidden` states count as paused. */
-export function selectPlaybackMode(snapshot: ModesSnapshot): PlaybackMode {
+export function selectPlaybackMode(snapshot: UiModesSnapshot): PlaybackMode {
   switch (snapshot.value.playback) {
     case 'playing':
     case 'halted':
@@ -44,16 +50,16 @@ export function selectPlaybackMode(snapshot: ModesSnapshot): PlaybackMode {
 }
 
 /** Returns whether the playhead is advancing: playing, and neither held nor waiting for a run change. */
-export function isPlayheadAdvancing(snapshot: ModesSnapshot): boolean {
+export function isPlayheadAdvancing(snapshot: UiModesSnapshot): boolean {
   return snapshot.value.playback === 'playing' && !snapshot.hasTag('held') && !snapshot.hasTag('changing')
 }
 
 /** Returns the tool that is waiting for a target, or null. */
-export function selectArmedTool(snapshot: ModesSnapshot): ArmedTool | null {
+export function selectArmedTool(snapshot: UiModesSnapshot): ArmedStageTool | null {
   return snapshot.context.tool
 }
 
 /** Returns whether the stage toolbar is open on a phone. */
-export function isToolbarOpen(snapshot: ModesSnapshot): boolean {
+export function isToolbarOpen(snapshot: UiModesSnapshot): boolean {
   return snapshot.value.tool === 'offered'
 }

@@ -1,13 +1,13 @@
-import { modesSetup } from './mode-events.ts'
+import { uiModesMachineSetup } from './mode-events.ts'
 
 /** Playback pauses after this many milliseconds without user activity. */
-export const IDLE_AFTER_MS = 180_000
+export const PAUSE_WHEN_IDLE_MS = 180_000
 
 /**
  * Playback region of the modes machine. A hidden tab resumes when visible again, an idle one stays paused, and
  * scrubbing returns to the state it interrupted. `halted` means the worker crashed and needs a restart.
  */
-export const playbackRegion = modesSetup.createStateConfig({
+export const playbackStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'paused',
   on: { HALT: '.halted' },
   states: {
@@ -15,7 +15,7 @@ export const playbackRegion = modesSetup.createStateConfig({
       on: { PLAY: 'playing', TOGGLE: 'playing', SCRUB_START: 'scrubbing' },
     },
     playing: {
-      after: { [IDLE_AFTER_MS]: 'idle' },
+      after: { [PAUSE_WHEN_IDLE_MS]: 'idle' },
       on: {
         PAUSE: 'paused',
         TOGGLE: 'paused',

@@ -1,7 +1,7 @@
-import { modesSetup } from './mode-events.ts'
+import { uiModesMachineSetup } from './mode-events.ts'
 
 /** State of the stage tools: closed, open on a phone, or one tool armed and waiting for its target. */
-export const toolRegion = modesSetup.createStateConfig({
+export const stageToolStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'away',
   on: { ARM: { target: '.armed', actions: 'takeTool' } },
   states: {
@@ -12,7 +12,7 @@ export const toolRegion = modesSetup.createStateConfig({
 })
 
 /** State of the client form. Playback is held while it is open. */
-export const formRegion = modesSetup.createStateConfig({
+export const clientFormStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'closed',
   states: {
     closed: { on: { OPEN_FORM: 'writing' } },
@@ -21,7 +21,7 @@ export const formRegion = modesSetup.createStateConfig({
 })
 
 /** State of the list of old branches. Playback is held while it is open. */
-export const branchListRegion = modesSetup.createStateConfig({
+export const branchListStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'chosen',
   states: {
     chosen: { on: { OPEN_BRANCHES: 'choosing' } },
@@ -30,7 +30,7 @@ export const branchListRegion = modesSetup.createStateConfig({
 })
 
 /** Counts open why-cards and dialogs, and holds playback while there are any. */
-export const holdRegion = modesSetup.createStateConfig({
+export const playbackHoldStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'watching',
   states: {
     watching: { on: { HOLD: { target: 'reading', actions: 'addReader' } } },
@@ -48,7 +48,7 @@ export const holdRegion = modesSetup.createStateConfig({
 })
 
 /** Counts pending changes to the run, and suspends playback while there are any. */
-export const runChangeRegion = modesSetup.createStateConfig({
+export const pendingRunChangeStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'standing',
   states: {
     standing: { on: { CHANGE: { target: 'changing', actions: 'addChange' } } },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createActor, fromPromise, SimulatedClock, waitFor } from 'xstate'
 
 import { playBuiltInStory } from '../../../../tests/play-story.ts'
-import { storyMachine, type StoryLoadRequest, type AdvanceResult } from './story-machine.ts'
+import { storyMachine, type StoryLoadRequest, type StoryAdvanceResult } from './story-machine.ts'
 import type { LoadedStory, StoryMoment } from './story-state.ts'
 
 const SCENE: LoadedStory = {
@@ -12,13 +12,13 @@ const SCENE: LoadedStory = {
 }
 
 /** Starts a story and advances to its second step, either played to or shown at once. */
-async function startAtSecondStep(how: AdvanceResult) {
+async function startAtSecondStep(how: StoryAdvanceResult) {
   const clock = new SimulatedClock()
   const story = createActor(
     storyMachine.provide({
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
-        playTo: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve(how)),
+        playTo: fromPromise<StoryAdvanceResult, StoryMoment>(() => Promise.resolve(how)),
       },
     }),
     { clock },

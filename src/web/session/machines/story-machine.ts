@@ -11,30 +11,30 @@ import {
 
 import type { Pos } from '../../../model/position.ts'
 import type { SideBySideRun } from '../../../model/story/side-by-side.ts'
-import type { StorySource } from '../../../model/story/source.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
 import {
-  getRandomQuestionId,
+  getOfferedQuizQuestionId,
   applyQuizAnswer,
-  moveToStep,
+  storyPositionAtStep,
   getQuizBranch,
   CLOSED_STORY_CONTEXT,
   getStoryMode,
-  computeNextPosition,
-  getCaptionAt,
-  getCurrentStep,
+  computeNextStoryPosition,
+  getStoryCaptionAt,
+  getCurrentStoryStep,
   getStoryMoment,
   INITIAL_GOAL_STATUS,
-  type GoalStatus,
+  type ExerciseGoalStatus,
   type LoadedStory,
   type StoryMoment,
-  type StoryContext,
+  type StoryMachineContext,
 } from './story-state.ts'
 
 /** Events of the story state machine. See the diagram in `docs/modes.md`. */
-export type StoryEvent =
+export type StoryMachineEvent =
   | {
       readonly type: 'OPEN'
-      readonly source: StorySource
+      readonly source: StoryUrlRef
       /** Zero-based step to open. Values past the end select the last step. */
       readonly step?: number
       /** Whether to keep the current run as the user's attempt at this exercise. */
@@ -62,7 +62,7 @@ export type StoryEvent =
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
-  | { readonly type: 'GOAL_CHECKED'; readonly judged: GoalStatus }
+  | { readonly type: 'GOAL_CHECKED'; readonly judged: ExerciseGoalStatus }
   /** Ends a drill and reveals the cluster, whether or not the user has solved it. */
   | { readonly type: 'REVEAL'; readonly at: Pos }
   | { readonly type: 'LEAVE' }
@@ -70,20 +70,24 @@ export type StoryEvent =
 /**
  * Result of advancing to a story moment: playback reached it, it was shown at once, or the user moved elsewhere first.
  */
-export type AdvanceResult = 'played' | 'shown' | 'left'
+export type StoryAdvanceResult = 'played' | 'shown' | 'left'
 
 /** Request to load and simulate a story, with its options. */
 export interface StoryLoadRequest extends Pick<
-  StoryContext,
+  StoryMachineContext,
   'settings' | 'resumes' | 'randomQuestion' | 'step'
 > {
-  readonly source: StorySource
+  readonly source: StoryUrlRef
   /** Whether the user is already working on the story's assignment. */
   readonly isAssignment: boolean
 }
 
 /** Type-only placeholder for XState. */
-const TYPES = {} as { context: StoryContext; events: StoryEvent; tags: 'narrating' | 'attempting' }
+const TYPES = {} as {
+  context: StoryMachineContext
+  events: StoryMachineEvent
+  tags: 'narrating' | 'attempting'
+}
 
 /**
  * For this many milliseconds after a caption appears, a Next press is taken as a late attempt to skip the playback
@@ -125,21 +129,21 @@ export const storyMachine = setup({
       Promise.reject(new Error('the story player must provide this actor')),
     ),
     seek: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
-    playTo: fromPromise<AdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
-    watchPlayhead: fromCallback<StoryEvent, StoryMoment>(() => undefined),
-    checkGoal: fromCallback<StoryEvent, LoadedStory>(() => undefined),
+    playTo: fromPromise<StoryAdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
+    watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(() => undefined),
+    checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(() => undefined),
   },
   guards: {
-    hasNext: ({ context }) => computeNextPosition(context) !== null,
+    hasNext: ({ context }) => computeNextStoryPosition(context) !== null,
     hasBefore: ({ context }) => context.step > 0,
     isFresh: ({ context }) => context.fresh,
     wasAnswered: ({ context }) => context.answer !== null,
     canReplay: ({ context }) => getStoryMoment(context).from !== null,
     hasAnswer: ({ context, event }) =>
-      event.type === 'ANSWER' && getQuizBranch(getCurrentStep(context), event.answer) !== null,
+      event.type === 'ANSWER' && getQuizBranch(getCurrentStoryStep(context), event.answer) !== null,
     isTask: ({ context }) => context.story?.task != null,
     isDrill: ({ context }) => getStoryMode(context) === 'drill',
-    hasAnother: ({ context }) => getRandomQuestionId(context) !== null,
+    hasAnother: ({ context }) => getOfferedQuizQuestionId(context) !== null,
     hasSuspendedLesson: ({ context }) => context.suspended !== null,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
@@ -168,12 +172,14 @@ export const storyMachine = setup({
     play: () => undefined,
     showCaption: assign({ captionAt: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
     settle: assign({ fresh: false }),
-    advance: assign(({ context }) => computeNextPosition(context) ?? {}),
-    back: assign(({ context }) => moveToStep(context, context.step - 1)),
+    advance: assign(({ context }) => computeNextStoryPosition(context) ?? {}),
+    back: assign(({ context }) => storyPositionAtStep(context, context.step - 1)),
     undoAnswer: assign(({ context: { answer, part } }) =>
       part > 0 ? { answer, part: part - 1 } : { answer: null },
     ),
-    goToStep: assign(({ context, event }) => (event.type === 'GO' ? moveToStep(context, event.step) : {})),
+    goToStep: assign(({ context, event }) =>
+      event.type === 'GO' ? storyPositionAtStep(context, event.step) : {},
+    ),
     translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
@@ -192,25 +198,25 @@ export const storyMachine = setup({
     }),
     choose: assign(({ context, event }) => {
       assertEvent(event, 'ANSWER')
-      const right = getQuizBranch(getCurrentStep(context), event.answer)?.right === true
+      const right = getQuizBranch(getCurrentStoryStep(context), event.answer)?.right === true
       return { ...applyQuizAnswer(context, event.answer, true), streak: right ? context.streak + 1 : 0 }
     }),
     askAnother: assign(({ context, event }) => {
       assertEvent(event, 'ANOTHER')
       const { story, text, step, furthest, suspended } = context
-      const id = getRandomQuestionId(context)
+      const id = getOfferedQuizQuestionId(context)
       const first = { suspended: { story, text, step, furthest }, streak: 0 }
       const randomQuestion = id === null ? null : { id, seed: event.seed }
       return {
         ...(suspended === null ? first : {}),
-        ...moveToStep(context, 0),
+        ...storyPositionAtStep(context, 0),
         randomQuestion,
         story: null,
         captionAt: null,
       }
     }),
     resumeLesson: assign(({ context }) => ({
-      ...moveToStep(context, 0),
+      ...storyPositionAtStep(context, 0),
       ...context.suspended,
       suspended: null,
       randomQuestion: null,
@@ -347,26 +353,26 @@ export const storyMachine = setup({
 })
 
 export type StoryActor = ActorRefFrom<typeof storyMachine>
-export type StoryState = SnapshotFrom<typeof storyMachine>
+export type StoryMachineState = SnapshotFrom<typeof storyMachine>
 
 /** Returns whether a story is being simulated or is seeking to its step, so its caption is not shown yet. */
-export function isStoryLoading(snapshot: StoryState): boolean {
+export function isStoryLoading(snapshot: StoryMachineState): boolean {
   return snapshot.matches('staging') || snapshot.matches('arriving')
 }
 
 /** Resolves once the opened story is displayed or has failed. */
-export function waitForStoryLoaded(story: StoryActor): Promise<StoryState> {
+export function waitForStoryLoaded(story: StoryActor): Promise<StoryMachineState> {
   return waitFor(story, (snapshot) => !isStoryLoading(snapshot))
 }
 
 /** Returns whether a story provides the captions. False during an assignment and while the user explores freely. */
-export function isStoryNarrating(snapshot: StoryState): boolean {
+export function isStoryNarrating(snapshot: StoryMachineState): boolean {
   return getStoryMode(snapshot.context) === 'story' && !snapshot.matches('away')
 }
 
 /** Returns whether a quiz question is waiting for an answer. */
-export function isAwaitingQuizAnswer(snapshot: StoryState): boolean {
-  const stop = getCurrentStep(snapshot.context)
+export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
+  const stop = getCurrentStoryStep(snapshot.context)
   return snapshot.matches('here') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
 }
 
@@ -374,8 +380,8 @@ export function isAwaitingQuizAnswer(snapshot: StoryState): boolean {
  * Returns what an unanswered quiz question hides: the panel, or the stage as well. Null if nothing is hidden or the
  * user has left the story.
  */
-export function selectHiddenByQuiz(snapshot: StoryState): 'panel' | 'picture' | null {
-  const stop = getCurrentStep(snapshot.context)
+export function selectAreaHiddenByQuiz(snapshot: StoryMachineState): 'panel' | 'picture' | null {
+  const stop = getCurrentStoryStep(snapshot.context)
   if (
     stop === null ||
     stop.answers.length === 0 ||
@@ -390,15 +396,15 @@ export function selectHiddenByQuiz(snapshot: StoryState): 'panel' | 'picture' | 
  * Returns the run shown side by side with the story's own, or null. It stays from the caption that introduces it for as
  * long as the story keeps it, even if the user seeks.
  */
-export function selectSideBySideRun(snapshot: StoryState): SideBySideRun | null {
+export function selectSideBySideRun(snapshot: StoryMachineState): SideBySideRun | null {
   const { story, captionAt } = snapshot.context
   if (
     captionAt === null ||
     getStoryMode(snapshot.context) !== 'story' ||
-    getCaptionAt(story, snapshot.context)?.beside == null
+    getStoryCaptionAt(story, snapshot.context)?.beside == null
   )
     return null
-  return getCaptionAt(story, captionAt)?.beside ?? null
+  return getStoryCaptionAt(story, captionAt)?.beside ?? null
 }
 
 function messageOf(error: unknown): string {
@@ -412,12 +418,12 @@ export function toStoryLoadRequest({
   randomQuestion,
   step,
   story,
-}: StoryContext): StoryLoadRequest {
+}: StoryMachineContext): StoryLoadRequest {
   if (source === null) throw new Error('cannot load a story without a source')
   return { source, settings, resumes, randomQuestion, step, isAssignment: story?.task != null }
 }
 
-function toLoadedStory({ source, text, story }: StoryContext): LoadedStory {
+function toLoadedStory({ source, text, story }: StoryMachineContext): LoadedStory {
   if (source === null || story === null)
     throw new Error('an assignment must be loaded before it is attempted')
   return { source, text, story }

@@ -1,11 +1,11 @@
 import type { Pos } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../model/story/caption-value.ts'
-import { QUESTION_IDS, type QuestionId } from '../../../model/story/questions/question-ids.ts'
-import type { StorySource } from '../../../model/story/source.ts'
+import { QUIZ_QUESTION_IDS, type QuizQuestionId } from '../../../model/story/questions/question-ids.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type {
   StoryBranch,
-  PlayedRun,
-  StoryCaption,
+  PlayedStoryRun,
+  PlayedStoryCaption,
   StoryStep,
   PlayedStory,
 } from '../../../model/story/story.ts'
@@ -24,7 +24,7 @@ export interface StoryPosition {
 }
 
 /** Result of checking the user's run against an assignment's goal. */
-export interface GoalStatus {
+export interface ExerciseGoalStatus {
   /** Position at which the goal was reached, or null while unsolved. */
   readonly solved: Pos | null
   /** For each of the assignment's goals, whether it is reached. */
@@ -37,13 +37,13 @@ export interface GoalStatus {
 
 /** A story whose page has been loaded and simulated. */
 export interface LoadedStory {
-  readonly source: StorySource
+  readonly source: StoryUrlRef
   readonly text: string
   readonly story: PlayedStory
 }
 
-export interface StoryContext extends StoryPosition, GoalStatus {
-  readonly source: StorySource | null
+export interface StoryMachineContext extends StoryPosition, ExerciseGoalStatus {
+  readonly source: StoryUrlRef | null
   /** Markdown source of the story. Empty until it has loaded. */
   readonly text: string
   readonly story: PlayedStory | null
@@ -65,21 +65,21 @@ export interface StoryContext extends StoryPosition, GoalStatus {
   /** Position at which a drill's cluster was revealed, or null while it is hidden. */
   readonly revealedAt: Pos | null
   /** Random quiz state: the suspended story, the question drawn, and the number of correct answers in a row. */
-  readonly suspended: Pick<StoryContext, 'story' | 'text' | 'step' | 'furthest'> | null
-  readonly randomQuestion: { readonly id: QuestionId; readonly seed: number } | null
+  readonly suspended: Pick<StoryMachineContext, 'story' | 'text' | 'step' | 'furthest'> | null
+  readonly randomQuestion: { readonly id: QuizQuestionId; readonly seed: number } | null
   readonly streak: number
   /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
 }
 
-export const INITIAL_GOAL_STATUS: GoalStatus = {
+export const INITIAL_GOAL_STATUS: ExerciseGoalStatus = {
   solved: null,
   goalsReached: [],
   captionValues: {},
   setupDiffers: false,
 }
 
-export const CLOSED_STORY_CONTEXT: StoryContext = {
+export const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   ...INITIAL_GOAL_STATUS,
   source: null,
   text: '',
@@ -106,7 +106,7 @@ export const CLOSED_STORY_CONTEXT: StoryContext = {
  * A moment of a story and the run it belongs to. `from` is where playback toward it starts, or null to show it at once.
  */
 export interface StoryMoment {
-  readonly run: PlayedRun
+  readonly run: PlayedStoryRun
   readonly pos: Pos
   readonly from: Pos | null
 }
@@ -115,14 +115,17 @@ export interface StoryMoment {
  * Returns whether the open page is a narrated story, an exercise or a drill, or null if none is open. For a
  * user-written page, this is only known once it has loaded.
  */
-export function getStoryMode({ source, story }: StoryContext): 'story' | 'exercise' | 'drill' | null {
+export function getStoryMode({ source, story }: StoryMachineContext): 'story' | 'exercise' | 'drill' | null {
   if (source === null) return null
   if (story !== null) return story.task === null ? 'story' : story.task.covered ? 'drill' : 'exercise'
   return source.kind === 'exercise' || source.kind === 'drill' ? source.kind : 'story'
 }
 
 /** Returns the current story step, or null if no story is loaded. */
-export function getCurrentStep({ story, step }: Pick<StoryContext, 'story' | 'step'>): StoryStep | null {
+export function getCurrentStoryStep({
+  story,
+  step,
+}: Pick<StoryMachineContext, 'story' | 'step'>): StoryStep | null {
   return story?.steps[step] ?? null
 }
 
@@ -132,49 +135,49 @@ export function getQuizBranch(current: StoryStep | null, index: number | null): 
 }
 
 /** Returns the caption at a position in a story. */
-export function getCaptionAt(
+export function getStoryCaptionAt(
   story: PlayedStory | null,
   { step, answer, part }: StoryPosition,
-): StoryCaption | null {
-  const current = getCurrentStep({ story, step })
+): PlayedStoryCaption | null {
+  const current = getCurrentStoryStep({ story, step })
   return getQuizBranch(current, answer)?.captions[part] ?? current
 }
 
 /**
  * Returns the context update for Next, or null at the end of the story. An open quiz question gets its correct answer.
  */
-export function computeNextPosition(context: StoryContext): Partial<StoryContext> | null {
+export function computeNextStoryPosition(context: StoryMachineContext): Partial<StoryMachineContext> | null {
   const { story, step, answer, part } = context
-  const current = getCurrentStep(context)
+  const current = getCurrentStoryStep(context)
   if (story === null || current === null) return null
   const right = current.answers.findIndex((one) => one.right === true)
   if (answer === null && right >= 0) return applyQuizAnswer(context, right, false)
   if (part + 1 < (getQuizBranch(current, answer)?.captions.length ?? 0)) return { part: part + 1 }
   // After a follow-up question, return to the quiz question, which is still unanswered.
   if (answer !== null && right >= 0 && answer >= current.answers.length) return { answer: null, part: 0 }
-  return step + 1 < story.steps.length ? { ...moveToStep(context, step + 1), replied: null } : null
+  return step + 1 < story.steps.length ? { ...storyPositionAtStep(context, step + 1), replied: null } : null
 }
 
 /**
  * Returns the context update for choosing an answer. An answer with no caption of its own advances to the next step.
  */
 export function applyQuizAnswer(
-  context: StoryContext,
+  context: StoryMachineContext,
   answer: number,
   chosen: boolean,
-): Partial<StoryContext> {
+): Partial<StoryMachineContext> {
   const { story, step } = context
-  const hasNoCaption = getQuizBranch(getCurrentStep(context), answer)?.captions.length === 0
-  const isAside = answer >= (getCurrentStep(context)?.answers.length ?? 0)
+  const hasNoCaption = getQuizBranch(getCurrentStoryStep(context), answer)?.captions.length === 0
+  const isAside = answer >= (getCurrentStoryStep(context)?.answers.length ?? 0)
   return hasNoCaption && !isAside && story?.steps[step + 1] !== undefined
-    ? { ...moveToStep(context, step + 1), chosen, replied: { step, answer } }
+    ? { ...storyPositionAtStep(context, step + 1), chosen, replied: { step, answer } }
     : { answer, part: 0, chosen, replied: null }
 }
 
-export function moveToStep(
-  { furthest }: StoryContext,
+export function storyPositionAtStep(
+  { furthest }: StoryMachineContext,
   step: number,
-): StoryPosition & Pick<StoryContext, 'furthest' | 'replied'> {
+): StoryPosition & Pick<StoryMachineContext, 'furthest' | 'replied'> {
   return { step, answer: null, part: 0, furthest: Math.max(furthest, step), replied: null }
 }
 
@@ -182,15 +185,17 @@ export function moveToStep(
  * Returns the kind of random quiz question on offer, or null. One is offered at the end of a story that names it, and
  * after such a question.
  */
-export function getRandomQuestionId(context: StoryContext): QuestionId | null {
-  if (context.story === null || computeNextPosition(context) !== null) return null
-  return context.randomQuestion?.id ?? QUESTION_IDS.find((id) => context.story?.next.includes(id)) ?? null
+export function getOfferedQuizQuestionId(context: StoryMachineContext): QuizQuestionId | null {
+  if (context.story === null || computeNextStoryPosition(context) !== null) return null
+  return (
+    context.randomQuestion?.id ?? QUIZ_QUESTION_IDS.find((id) => context.story?.next.includes(id)) ?? null
+  )
 }
 
 /** Returns the moment that the story is showing or moving to. Throws if no story is loaded. */
-export function getStoryMoment(context: StoryContext): StoryMoment {
+export function getStoryMoment(context: StoryMachineContext): StoryMoment {
   const { story, step, answer, part } = context
-  const caption = getCaptionAt(story, context)
+  const caption = getStoryCaptionAt(story, context)
   const run = story?.runs[caption?.run ?? -1]
   if (story === null || caption === null || run === undefined)
     throw new Error('an open story must have a current step and its run')
@@ -198,7 +203,7 @@ export function getStoryMoment(context: StoryContext): StoryMoment {
   const before =
     answer === null
       ? story.steps[step - 1]
-      : getCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
+      : getStoryCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
   const earlier = story.runs[before?.run ?? -1]
   return {
     run,
@@ -211,14 +216,14 @@ export function getStoryMoment(context: StoryContext): StoryMoment {
  * Returns the position from which the current caption is dimmed during playback, or null to dim it at once because
  * playback does not start from it.
  */
-export function captionFadePos(context: StoryContext): Pos | null {
+export function captionFadePos(context: StoryMachineContext): Pos | null {
   const { story, captionAt, step, answer, part } = context
-  const to = getCaptionAt(story, context)
-  const last = captionAt === null ? null : getCaptionAt(story, captionAt)
+  const to = getStoryCaptionAt(story, context)
+  const last = captionAt === null ? null : getStoryCaptionAt(story, captionAt)
   const before =
     answer === null
       ? story?.steps[step - 1]
-      : getCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
+      : getStoryCaptionAt(story, { step, answer: part > 0 ? answer : null, part: part - 1 })
   return to !== null && last !== null && last === before && last.run === to.run ? to.previousExpiresAt : null
 }
 
@@ -226,9 +231,9 @@ export function captionFadePos(context: StoryContext): Pos | null {
  * Maps `pos` in one run to the matching position in another if both ran the same script lines up to there. Otherwise
  * returns null.
  */
-function matchingPos(one: PlayedRun, pos: Pos, other: PlayedRun): Pos | null {
+function matchingPos(one: PlayedStoryRun, pos: Pos, other: PlayedStoryRun): Pos | null {
   if (one === other) return pos
-  const done = (run: PlayedRun): readonly PlayedRun['lines'][number][] =>
+  const done = (run: PlayedStoryRun): readonly PlayedStoryRun['lines'][number][] =>
     run.lines.filter(({ text }) => !text.startsWith('set '))
   const before = done(one).filter(({ to }) => to.at < pos.at || (to.at === pos.at && to.seq <= pos.seq))
   const same = done(other).slice(0, before.length)

@@ -1,22 +1,22 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { EngineClient } from '../engine-client.ts'
-import type { FrameBatch, RunWindow } from '../../../model/protocol/messages.ts'
+import type { SimWorkerClient } from '../engine-client.ts'
+import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import {
   comparePos,
-  END_OF_INSTANT,
+  END_OF_INSTANT_SEQ,
   MAX_RUN_MICROS,
   type Pos,
   type SimMicros,
 } from '../../../model/position.ts'
-import type { StepUnit } from '../../../model/events/event-display.ts'
+import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackSpeed } from '../store/app-state.ts'
-import { applyFrames, applyWindow, applyPlayheadPos } from '../store/reducers.ts'
+import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import type { PlayheadClock } from './clock.ts'
 import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
 import { SimulationLookAhead } from './look-ahead.ts'
-import { isPlayheadAdvancing, selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
-import { PaceReporter } from './pace-reporter.ts'
+import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
+import { PlaybackSpeedReporter } from './pace-reporter.ts'
 import { Playhead } from './playhead.ts'
 
 /**
@@ -26,7 +26,7 @@ const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
 
 /** The playhead of the main run, which a side-by-side run follows in simulated time. */
-export interface PlayheadSource {
+export interface MainRunPlayhead {
   playhead(): SimMicros
   clock(): PlayheadClock
   viewMs(at: SimMicros): number
@@ -40,28 +40,28 @@ const MAX_CATCH_UP_MICROS = 2_000_000
 
 /**
  * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
- * Positions outside those frames are requested through `RunClient`.
+ * Positions outside those frames are requested through `WorkerRunManager`.
  */
 export class FramePlayer {
   private readonly head = new Playhead()
   private readonly ahead: SimulationLookAhead
-  private readonly pacing: PaceReporter
+  private readonly pacing: PlaybackSpeedReporter
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
   private ignoresViolations = false
 
   constructor(
     private readonly store: StoreApi<AppState>,
-    private readonly modes: ModesActor,
-    client: EngineClient,
+    private readonly modes: UiModesActor,
+    client: SimWorkerClient,
     /** Called when the playhead reaches the maximum run length. */
     private readonly onRunEnd: () => void,
-    private readonly mainPlayhead: PlayheadSource | null = null,
+    private readonly mainPlayhead: MainRunPlayhead | null = null,
     /** Called when the main playhead is outside the frames loaded for this run. */
     private readonly onOutOfRange: (at: SimMicros) => void = () => undefined,
   ) {
     this.ahead = new SimulationLookAhead(client)
-    this.pacing = new PaceReporter(this.head, store, modes)
+    this.pacing = new PlaybackSpeedReporter(this.head, store, modes)
   }
 
   /** Returns the playhead's simulated time, which may be between two steps. */
@@ -159,7 +159,9 @@ export class FramePlayer {
     const { moment } = this.store.getState()
     const pos = this.head.pos()
     if (moment === null) return pos
-    return this.ahead.coarse || moment.pos.at === pos.at ? moment.pos : { at: pos.at, seq: END_OF_INSTANT }
+    return this.ahead.coarse || moment.pos.at === pos.at
+      ? moment.pos
+      : { at: pos.at, seq: END_OF_INSTANT_SEQ }
   }
 
   /** Moves to a position within the loaded frames. Returns false if it is outside them. */
@@ -175,7 +177,7 @@ export class FramePlayer {
   }
 
   /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
-  step(n: number, unit: StepUnit): boolean {
+  step(n: number, unit: PlaybackStepUnit): boolean {
     const { frames } = this.store.getState().run
     const near = this.ahead.coarse ? null : findStepInFrames(frames, this.currentPos(), n, unit)
     if (near !== null) this.moveTo(near)
@@ -185,19 +187,19 @@ export class FramePlayer {
   /**
    * Handles a new window from the worker: another run, or another position in it. Ignores windows from an older epoch.
    */
-  receiveWindow(window: RunWindow): void {
+  receiveWindow(window: RunResetMessage): void {
     if (window.epoch < this.store.getState().run.epoch && window.reason !== 'load') return
     this.publishPosition()
     this.head.jump(window.pos)
     this.head.updatePacing(window.segments, window.recording)
     this.ahead.restart(window.pos, false)
-    this.store.setState((state) => applyWindow(state, window))
+    this.store.setState((state) => applyRunReset(state, window))
     this.keepAhead()
     this.pacing.publish()
   }
 
-  receiveFrames(report: FrameBatch): void {
-    this.store.setState((state) => applyFrames(state, report))
+  receiveFrames(report: SimFrameBatch): void {
+    this.store.setState((state) => appendSimFrames(state, report))
     const { run } = this.store.getState()
     this.head.updatePacing(run.segments, run.recording)
   }
@@ -210,7 +212,7 @@ export class FramePlayer {
       if (next <= current) return
       this.head.setTime(next)
       this.publishMoment()
-    } else if (!this.jump({ at: to, seq: END_OF_INSTANT })) this.onOutOfRange(to)
+    } else if (!this.jump({ at: to, seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(to)
   }
 
   private moves(): boolean {

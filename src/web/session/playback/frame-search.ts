@@ -1,5 +1,5 @@
 import { comparePos, type Pos } from '../../../model/position.ts'
-import { STEP_END_PREDICATES, type StepUnit } from '../../../model/events/event-display.ts'
+import { PLAYBACK_STEP_PREDICATES, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackFrame } from '../store/app-state.ts'
 import { frameIndexAt } from '../store/reducers.ts'
 
@@ -11,9 +11,9 @@ export function findStepInFrames(
   frames: readonly PlaybackFrame[],
   pos: Pos,
   n: number,
-  unit: StepUnit,
+  unit: PlaybackStepUnit,
 ): Pos | null {
-  const counts = STEP_END_PREDICATES[unit]
+  const counts = PLAYBACK_STEP_PREDICATES[unit]
   const direction = Math.sign(n)
   let left = Math.abs(n)
   let index = frameIndexAt(frames, pos)

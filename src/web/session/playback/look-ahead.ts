@@ -1,4 +1,4 @@
-import type { EngineClient } from '../engine-client.ts'
+import type { SimWorkerClient } from '../engine-client.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 
 const SECOND = 1_000_000
@@ -13,9 +13,9 @@ export class SimulationLookAhead {
   private requestedTo: SimMicros = 0
   /** Whether the frames of the current window batch several steps each. */
   coarse = false
-  private readonly client: EngineClient
+  private readonly client: SimWorkerClient
 
-  constructor(client: EngineClient) {
+  constructor(client: SimWorkerClient) {
     this.client = client
   }
 

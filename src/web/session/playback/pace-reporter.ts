@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { AppState, PlaybackPace } from '../store/app-state.ts'
-import { selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
+import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
 import type { Playhead } from './playhead.ts'
 
 /** Range of the tempo factor that the − and + playback controls apply to automatic pacing. */
@@ -11,7 +11,7 @@ const TEMPO = { least: 0.25, most: 4 } as const
  * Publishes the playhead's speed and the reason for it: the automatic pace times the user's tempo, or zero while
  * playback is held.
  */
-export class PaceReporter {
+export class PlaybackSpeedReporter {
   private userTempo = 1
   /** Temporary factor applied while fast-forwarding to a position. */
   private boost = 1
@@ -19,7 +19,7 @@ export class PaceReporter {
   constructor(
     private readonly head: Playhead,
     private readonly store: StoreApi<AppState>,
-    private readonly modes: ModesActor,
+    private readonly modes: UiModesActor,
   ) {}
 
   /** The combined factor applied to the automatic pace. */

@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { AppState } from '../store/app-state.ts'
-import { selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
+import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
 
 /**
  * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
@@ -10,7 +10,7 @@ import { selectPlaybackMode, type ModesActor } from '../machines/modes.ts'
  */
 export function playUntil(
   store: StoreApi<AppState>,
-  modes: ModesActor,
+  modes: UiModesActor,
   getPos: () => Pos,
   end: Pos,
   signal?: AbortSignal,

@@ -1,6 +1,6 @@
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
-import { makePacing, type Pacing } from '../../../model/pacing/pacing.ts'
-import { END_OF_INSTANT, type Pos, type SimMicros } from '../../../model/position.ts'
+import { buildPlaybackPacing, type PlaybackPacing } from '../../../model/pacing/pacing.ts'
+import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'
 
@@ -11,7 +11,7 @@ import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'
 export class Playhead {
   private at = 0
   private seq = 0
-  private pacing: Pacing | null = null
+  private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
   private pacedFor: Recording | null = null
 
@@ -32,7 +32,7 @@ export class Playhead {
   /** Moves to a possibly fractional time between two steps. */
   setTime(at: number): void {
     this.at = at
-    this.seq = END_OF_INSTANT
+    this.seq = END_OF_INSTANT_SEQ
   }
 
   jump(pos: Pos): void {
@@ -44,7 +44,7 @@ export class Playhead {
   advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
     const to = this.peekAdvance(ms, speed, tempo, limit)
     if (to === this.at) return
-    if (Math.floor(to) !== Math.floor(this.at) || to >= limit) this.seq = END_OF_INSTANT
+    if (Math.floor(to) !== Math.floor(this.at) || to >= limit) this.seq = END_OF_INSTANT_SEQ
     this.at = to
   }
 
@@ -69,7 +69,7 @@ export class Playhead {
     if (recording === null || (segments === this.pacedBy && recording === this.pacedFor)) return
     this.pacedBy = segments
     this.pacedFor = recording
-    this.pacing = segments.length === 0 ? null : makePacing(segments, recording, 1)
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(segments, recording, 1)
   }
 
   viewMs(at: SimMicros): number {

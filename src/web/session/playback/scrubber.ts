@@ -4,7 +4,7 @@ import type { SimMicros } from '../../../model/position.ts'
  * Serializes seeks while the user drags the playhead beyond the loaded frames: one request at a time, always for the
  * latest position.
  */
-export class Scrubber {
+export class ScrubSeekQueue {
   private target: SimMicros | null = null
   private isSeeking = false
   private readonly seek: (at: SimMicros) => Promise<unknown>

@@ -1,5 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
-import type { EntryStore } from './entry-store.ts'
+import type { LogEntryStore } from './entry-store.ts'
 import type { EmbeddablePanelId, PanelId } from './panels.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
@@ -8,10 +8,10 @@ import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/recording/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { UserActionPoint, Frame } from '../../../model/protocol/messages.ts'
+import type { UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
 import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
-import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
+import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { Route } from '../route.ts'
 
@@ -27,7 +27,7 @@ export interface AppState {
   /** The displayed moment, updated when the playhead crosses a frame. Null until the first window arrives. */
   readonly moment: DisplayedMoment | null
   readonly playback: PlaybackState
-  readonly view: ViewState
+  readonly view: UiViewState
   readonly status: SimulationStatus
   /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
@@ -40,7 +40,7 @@ export interface RunState {
   readonly done: number
   readonly undoable: boolean
   /** The user's own actions in this run. */
-  readonly userActions: readonly UserActionPoint[]
+  readonly userActions: readonly UndoPoint[]
   readonly redoable: boolean
   /** The input removed by the last undo, as long as it can be redone. */
   readonly undone: Input | null
@@ -50,7 +50,7 @@ export interface RunState {
   readonly frames: readonly PlaybackFrame[]
   readonly flights: ReadonlyMap<number, Flight>
   /** Contents of log entries, keyed by `${index}:${term}`. */
-  readonly entries: EntryStore
+  readonly entries: LogEntryStore
   readonly marks: readonly TimelineMark[]
   /** The event log, oldest first. May include events after the displayed moment. */
   readonly eventLog: readonly EventLogEntry[]
@@ -59,13 +59,13 @@ export interface RunState {
   /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros
   /** Runs abandoned by acting in the past, undoing or restoring a branch. At most eight, oldest first. */
-  readonly branches: readonly OldBranch[]
+  readonly branches: readonly AbandonedRunBranch[]
 }
 
 /** An abandoned run. Its point of divergence from the current run is derived from the two recordings. */
-export interface OldBranch {
+export interface AbandonedRunBranch {
   readonly recording: Recording
-  readonly userActions: readonly UserActionPoint[]
+  readonly userActions: readonly UndoPoint[]
   readonly seenTo: SimMicros
   /** Timeline marks from the start of the run up to `seenTo`. */
   readonly marks: readonly TimelineMark[]
@@ -77,7 +77,7 @@ export interface PlaybackFrame {
   /** Total number of trace events up to `pos`. */
   readonly eventCount?: number
   readonly world: World
-  readonly events: Frame['events']
+  readonly events: SimFrame['events']
 }
 
 export interface DisplayedMoment {
@@ -106,10 +106,10 @@ export interface PlaybackState {
 export interface PlaybackPace {
   /** Simulated seconds per real second. */
   readonly speed: number
-  readonly reason: PaceReason
+  readonly reason: PlaybackPaceReason
 }
 
-export type PaceReason =
+export type PlaybackPaceReason =
   | 'election'
   | 'refusal'
   | 'write'
@@ -140,7 +140,7 @@ export type AppSelection =
   /** An etcd key as a binary string, with one UTF-16 code unit per byte. */
   | { readonly kind: 'key'; readonly key: string }
 
-export interface ViewState {
+export interface UiViewState {
   readonly panel: PanelId
   /** Whether the Keys panel shows the pages of the `db` file instead of the revision history. */
   readonly showsDbPages: boolean
@@ -159,7 +159,7 @@ export interface ViewState {
   /** Whether the timeline is expanded to show lanes, speeds and messages, instead of collapsed to one line. */
   readonly isTimelineOpen: boolean
   /** The layers that the stage draws. */
-  readonly detail: DetailLevel
+  readonly detail: StageDetailLevel
   /** Whether introductory lessons use the simplified layout, with few layers and no tabs, tools or timeline. */
   readonly simplifiesLessons: boolean
   /** Whether the story's side view is shown in place of the panels. Cleared when the user picks a panel. */

@@ -8,7 +8,7 @@ function storageOf(scope: StorageScope): Storage {
   return scope === 'browser' ? localStorage : sessionStorage
 }
 
-export function readStored(key: string, scope: StorageScope = 'browser'): string | null {
+export function readBrowserStorage(key: string, scope: StorageScope = 'browser'): string | null {
   try {
     return storageOf(scope).getItem(`etcdscope.${key}`)
   } catch {
@@ -17,7 +17,7 @@ export function readStored(key: string, scope: StorageScope = 'browser'): string
 }
 
 /** Stores a value, ignoring errors. Does nothing in embeds and frames, whose origin may be that of the host site. */
-export function writeStored(key: string, value: string, scope: StorageScope = 'browser'): void {
+export function writeBrowserStorage(key: string, value: string, scope: StorageScope = 'browser'): void {
   try {
     if (/[#&]embed=/.test(globalThis.location?.hash ?? '') || globalThis.top !== globalThis.window) return
     storageOf(scope).setItem(`etcdscope.${key}`, value)

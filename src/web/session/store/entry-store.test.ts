@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 
 import type { EntryView } from '../../../model/protocol/view/world.ts'
-import { EntryStore } from './entry-store.ts'
+import { LogEntryStore } from './entry-store.ts'
 
 function entry(index: number, value: string): EntryView {
   return { index, term: 1, kind: 'put', key: 'k', value, subject: '', bytes: 1 }
 }
 
 it('holds thousands of entries, and a later version of an entry wins', () => {
-  let store = EntryStore.EMPTY
+  let store = LogEntryStore.EMPTY
   for (let from = 1; from <= 5000; from += 7)
     store = store.with(Array.from({ length: 7 }, (_, i) => entry(from + i, 'first')))
   const before = store
@@ -20,6 +20,6 @@ it('holds thousands of entries, and a later version of an entry wins', () => {
 })
 
 it('adding no entries returns the same instance', () => {
-  const store = EntryStore.EMPTY.with([entry(1, 'a')])
+  const store = LogEntryStore.EMPTY.with([entry(1, 'a')])
   expect(store.with([])).toBe(store)
 })

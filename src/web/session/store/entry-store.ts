@@ -6,8 +6,8 @@ type Conflicts = ReadonlyMap<string, readonly EntryView[]>
 /** Maximum number of recent entries that an update copies. */
 const MAX_RECENT_ENTRIES = 1024
 
-/** Returns the key under which `EntryStore` holds an entry. */
-export function entryKey(index: number, term: number): string {
+/** Returns the key under which `LogEntryStore` holds an entry. */
+export function entryIndexTermKey(index: number, term: number): string {
   return `${index}:${term}`
 }
 
@@ -15,8 +15,8 @@ export function entryKey(index: number, term: number): string {
  * Immutable map of a run's log entries by `index:term`. `with` returns an extended copy, and usually copies only the
  * recent entries, so its cost does not grow with the log.
  */
-export class EntryStore {
-  static readonly EMPTY = new EntryStore(new Map(), new Map(), new Map(), '', Infinity)
+export class LogEntryStore {
+  static readonly EMPTY = new LogEntryStore(new Map(), new Map(), new Map(), '', Infinity)
 
   private constructor(
     private readonly older: ReadonlyMap<string, EntryView>,
@@ -38,9 +38,9 @@ export class EntryStore {
   }
 
   /** Returns a view of the store at the moment when `eventCount` trace events had occurred. */
-  at(eventCount: number): EntryStore {
+  at(eventCount: number): LogEntryStore {
     const { older, recent, conflicts, onlyKey } = this
-    return conflicts.size === 0 ? this : new EntryStore(older, recent, conflicts, onlyKey, eventCount)
+    return conflicts.size === 0 ? this : new LogEntryStore(older, recent, conflicts, onlyKey, eventCount)
   }
 
   /** Returns whether different entries have had this index and term. */
@@ -48,18 +48,24 @@ export class EntryStore {
     return this.conflicts.has(key)
   }
 
-  with(more: readonly EntryView[]): EntryStore {
+  with(more: readonly EntryView[]): LogEntryStore {
     if (more.length === 0) return this
     const onlyKey = more.reduce<string | null>(
       (key, entry) => (entry.kind !== 'put' || key === entry.key ? key : key === '' ? entry.key : null),
       this.onlyKey,
     )
-    const named = more.map((entry) => [entryKey(entry.index, entry.term), entry] as const)
+    const named = more.map((entry) => [entryIndexTermKey(entry.index, entry.term), entry] as const)
     const conflicts = this.conflictsWith(named)
     const { older, recent, eventCount } = this
     if (recent.size + more.length <= MAX_RECENT_ENTRIES)
-      return new EntryStore(older, new Map([...recent, ...named]), conflicts, onlyKey, eventCount)
-    return new EntryStore(new Map([...older, ...recent, ...named]), new Map(), conflicts, onlyKey, eventCount)
+      return new LogEntryStore(older, new Map([...recent, ...named]), conflicts, onlyKey, eventCount)
+    return new LogEntryStore(
+      new Map([...older, ...recent, ...named]),
+      new Map(),
+      conflicts,
+      onlyKey,
+      eventCount,
+    )
   }
 
   private conflictsWith(named: readonly (readonly [string, EntryView])[]): Conflicts {

@@ -1,25 +1,25 @@
-import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
-import { EntryStore } from './entry-store.ts'
-import type { AppState, ClientFormFields, ViewState, RunState, PlaybackSpeed } from './app-state.ts'
-import { PLAYGROUND } from '../route.ts'
+import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
+import { LogEntryStore } from './entry-store.ts'
+import type { AppState, ClientFormFields, UiViewState, RunState, PlaybackSpeed } from './app-state.ts'
+import { PLAYGROUND_ROUTE } from '../route.ts'
 
 export function createInitialAppState(
-  view: Partial<ViewState> = {},
+  view: Partial<UiViewState> = {},
   speed: PlaybackSpeed = 'director',
 ): AppState {
   return {
-    route: PLAYGROUND,
+    route: PLAYGROUND_ROUTE,
     visit: 0,
-    run: EMPTY_RUN,
+    run: EMPTY_RUN_STATE,
     moment: null,
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
-    view: { ...DEFAULT_VIEW, ...view },
+    view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     notice: null,
   }
 }
 
-export const EMPTY_RUN: RunState = {
+export const EMPTY_RUN_STATE: RunState = {
   epoch: -1,
   recording: null,
   done: 0,
@@ -30,7 +30,7 @@ export const EMPTY_RUN: RunState = {
   lastAction: null,
   frames: [],
   flights: new Map(),
-  entries: EntryStore.EMPTY,
+  entries: LogEntryStore.EMPTY,
   marks: [],
   eventLog: [],
   segments: [],
@@ -39,20 +39,20 @@ export const EMPTY_RUN: RunState = {
   branches: [],
 }
 
-export const EMPTY_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
+export const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
-export const DEFAULT_VIEW: ViewState = {
+export const DEFAULT_VIEW_STATE: UiViewState = {
   panel: 'log',
   serverLog: null,
   selection: null,
   hover: null,
-  clientForm: EMPTY_FORM,
+  clientForm: EMPTY_CLIENT_FORM,
   theme: 'auto',
   lang: 'en',
   motion: 'full',
   present: false,
   isTimelineOpen: true,
-  detail: FULL_DETAIL,
+  detail: FULL_DETAIL_LEVEL,
   simplifiesLessons: true,
   showsSideView: false,
   embed: null,

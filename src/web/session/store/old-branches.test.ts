@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
-import type { RunWindow } from '../../../model/protocol/messages.ts'
+import type { RunResetMessage } from '../../../model/protocol/messages.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
-import { defaultConfig } from '../../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { RunState } from './app-state.ts'
 import { createInitialAppState } from './initial-state.ts'
-import { MAX_OLD_BRANCHES, updateOldBranches, findOldBranch } from './old-branches.ts'
+import { MAX_ABANDONED_BRANCHES, updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
 
 /** Returns a recording that crashes n1 at the given times. */
 function crashes(...at: readonly number[]): Recording {
@@ -15,15 +15,15 @@ function crashes(...at: readonly number[]): Recording {
     pos: { at: time, seq: 3 },
     input: { kind: 'crash', member: 'n1' } as const,
   }))
-  return { version: 1, seed: 1, config: defaultConfig(3), inputs }
+  return { version: 1, seed: 1, config: defaultClusterConfig(3), inputs }
 }
 
 function run(recording: Recording, seenTo: number, change: Partial<RunState> = {}): RunState {
   return { ...createInitialAppState().run, recording, seenTo, ...change }
 }
 
-function to(recording: Recording, reason: RunWindow['reason'] = 'act'): RunWindow {
-  return { reason, recording } as RunWindow
+function to(recording: Recording, reason: RunResetMessage['reason'] = 'act'): RunResetMessage {
+  return { reason, recording } as RunResetMessage
 }
 
 /** Switches through the given runs and returns the resulting old branches, each as its crash times. */
@@ -31,7 +31,8 @@ function branchesLeftBy(...steps: readonly (readonly [Recording, number])[]): re
   let branches: RunState['branches'] = []
   steps.forEach(([recording, seenTo], i) => {
     const next = steps[i + 1]
-    if (next !== undefined) branches = updateOldBranches(run(recording, seenTo, { branches }), to(next[0]))
+    if (next !== undefined)
+      branches = updateAbandonedBranches(run(recording, seenTo, { branches }), to(next[0]))
   })
   return branches.map(({ recording }) => recording.inputs.map(({ pos }) => pos.at))
 }
@@ -77,25 +78,25 @@ test('restoring a branch turns the current run into a branch', () => {
 test('only the eight newest branches are kept', () => {
   const starts = Array.from({ length: 12 }, (_, i) => [crashes(i + 1), 50] as const)
   const kept = branchesLeftBy(...starts, [crashes(40), 40])
-  expect(kept).toHaveLength(MAX_OLD_BRANCHES)
+  expect(kept).toHaveLength(MAX_ABANDONED_BRANCHES)
   expect(kept).toEqual([[5], [6], [7], [8], [9], [10], [11], [12]])
 })
 
 test('seeking keeps the branches, loading another run clears them, and reloading the same run keeps them', () => {
-  const branches = updateOldBranches(run(crashes(), 20), to(crashes(5)))
+  const branches = updateAbandonedBranches(run(crashes(), 20), to(crashes(5)))
   const present = run(crashes(5), 9, { branches })
-  expect(updateOldBranches(present, to(crashes(5), 'seek'))).toBe(branches)
-  expect(updateOldBranches(present, to({ ...crashes(5), seed: 2 }, 'load'))).toEqual([])
-  expect(updateOldBranches(present, to(crashes(5), 'load'))).toBe(branches)
+  expect(updateAbandonedBranches(present, to(crashes(5), 'seek'))).toBe(branches)
+  expect(updateAbandonedBranches(present, to({ ...crashes(5), seed: 2 }, 'load'))).toEqual([])
+  expect(updateAbandonedBranches(present, to(crashes(5), 'load'))).toBe(branches)
 })
 
 test('a branch keeps its marks up to the played time and can be found by its recording', () => {
   const mark = (at: number): TimelineMark => ({ id: at, at, seq: 0, kind: 'elected', member: 'n1', term: 2 })
-  const branches = updateOldBranches(
+  const branches = updateAbandonedBranches(
     run(crashes(), 20, { marks: [mark(2), mark(15), mark(25)] }),
     to(crashes(5)),
   )
   expect(branches[0]?.marks.map(({ at }) => at)).toEqual([2, 15])
-  expect(findOldBranch(branches, crashes())).toBe(branches[0])
-  expect(findOldBranch(branches, crashes(5))).toBeUndefined()
+  expect(findAbandonedBranch(branches, crashes())).toBe(branches[0])
+  expect(findAbandonedBranch(branches, crashes(5))).toBeUndefined()
 })

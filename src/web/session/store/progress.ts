@@ -1,19 +1,19 @@
-import { STORY_KINDS, storyKey, type StorySource } from '../../../model/story/source.ts'
-import { writeStored, readStored } from './browser-storage.ts'
+import { STORY_KINDS, storyKey, type StoryUrlRef } from '../../../model/story/source.ts'
+import { writeBrowserStorage, readBrowserStorage } from './browser-storage.ts'
 
 /** The user's progress through the guide, stored only in this browser. */
 export interface GuideProgress {
   /** Names of finished stories and solved exercises, such as `scene:figure-8`. */
   readonly seen: readonly string[]
   /** The story and step that the user last viewed, or null if that story was finished. */
-  readonly last: { readonly source: StorySource; readonly step: number } | null
+  readonly last: { readonly source: StoryUrlRef; readonly step: number } | null
 }
 
-export const NO_PROGRESS: GuideProgress = { seen: [], last: null }
+export const EMPTY_GUIDE_PROGRESS: GuideProgress = { seen: [], last: null }
 
 export function loadGuideProgress(): GuideProgress {
   try {
-    const stored = JSON.parse(readStored('progress') ?? 'null') as {
+    const stored = JSON.parse(readBrowserStorage('progress') ?? 'null') as {
       seen?: unknown
       last?: { kind?: unknown; id?: unknown; list?: unknown; step?: unknown } | null
     } | null
@@ -26,19 +26,19 @@ export function loadGuideProgress(): GuideProgress {
         : { kind, id, ...(typeof list === 'string' && { list }) }
     return { seen, last: source === null || typeof step !== 'number' ? null : { source, step } }
   } catch {
-    return NO_PROGRESS
+    return EMPTY_GUIDE_PROGRESS
   }
 }
 
 /** Stores the user's current story step. `ended` means it is the last step or the exercise is solved. */
-export function saveGuideProgress(source: StorySource, step: number, ended: boolean): void {
+export function saveGuideProgress(source: StoryUrlRef, step: number, ended: boolean): void {
   const { seen } = loadGuideProgress()
   const name = storyKey(source)
   const next: GuideProgress = {
     seen: ended && !seen.includes(name) ? [...seen, name] : seen,
     last: ended ? null : { source, step },
   }
-  writeStored(
+  writeBrowserStorage(
     'progress',
     JSON.stringify({ seen: next.seen, last: next.last === null ? null : { ...next.last.source, step } }),
   )

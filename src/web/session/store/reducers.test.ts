@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 
 import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
-import type { FrameBatch, RunWindow } from '../../../model/protocol/messages.ts'
+import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
-import { defaultConfig } from '../../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { AppState } from './app-state.ts'
 import { createInitialAppState } from './initial-state.ts'
-import { applyFrames, applyWindow, applyPlayheadPos } from './reducers.ts'
+import { appendSimFrames, applyRunReset, applyPlayheadPos } from './reducers.ts'
 
-const recording: Recording = { version: 1, seed: 1, config: defaultConfig(3), inputs: [] }
+const recording: Recording = { version: 1, seed: 1, config: defaultClusterConfig(3), inputs: [] }
 
 function memberView(name: string, term: number): MemberView {
   return {
@@ -77,7 +77,7 @@ function paused(id: number, pos: Pos): TraceEvent {
   return { id, ...pos, cause: -1, kind: 'paused', member: 'n1' }
 }
 
-function windowAt(pos: Pos, change: Partial<RunWindow> = {}): RunWindow {
+function windowAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessage {
   return {
     kind: 'window',
     epoch: 1,
@@ -102,7 +102,7 @@ function windowAt(pos: Pos, change: Partial<RunWindow> = {}): RunWindow {
   }
 }
 
-function framesOf(change: Partial<FrameBatch> = {}): FrameBatch {
+function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   const pos = { at: 20, seq: 1 }
   return {
     kind: 'frames',
@@ -120,7 +120,7 @@ function framesOf(change: Partial<FrameBatch> = {}): FrameBatch {
   }
 }
 
-const loaded = applyWindow(createInitialAppState(), windowAt({ at: 10, seq: 1 }))
+const loaded = applyRunReset(createInitialAppState(), windowAt({ at: 10, seq: 1 }))
 
 test('a window sets the displayed moment and marks the run ready', () => {
   expect(loaded.status.kind).toBe('ready')
@@ -132,13 +132,13 @@ test('a member that logs a lot does not evict another member’s log lines', () 
   const line = (id: number, member: string) =>
     ({ kind: 'log-line', id, at: id, seq: 0, member, text: '' }) as EventLogEntry
   const busy = Array.from({ length: 9000 }, (_, id) => line(id + 1, 'n1'))
-  const { eventLog } = applyFrames(loaded, framesOf({ eventLog: [line(0, 'n2'), ...busy] })).run
+  const { eventLog } = appendSimFrames(loaded, framesOf({ eventLog: [line(0, 'n2'), ...busy] })).run
   expect(eventLog.length).toBeLessThan(1000)
   expect([eventLog[0]?.id, eventLog.at(-1)?.id]).toEqual([0, 9000])
 })
 
 test('the moment changes only when the playhead crosses a frame, and unchanged members keep their identity', () => {
-  const ahead = applyFrames(loaded, framesOf())
+  const ahead = appendSimFrames(loaded, framesOf())
   expect(ahead.moment).toBe(loaded.moment)
   expect(applyPlayheadPos(ahead, { at: 19, seq: 9 }).moment).toBe(loaded.moment)
   const crossed = applyPlayheadPos(ahead, { at: 20, seq: 1 })
@@ -149,14 +149,14 @@ test('the moment changes only when the playhead crosses a frame, and unchanged m
 })
 
 test('frames from an older epoch are ignored', () => {
-  expect(applyFrames(loaded, framesOf({ epoch: 0 }))).toBe(loaded)
+  expect(appendSimFrames(loaded, framesOf({ epoch: 0 }))).toBe(loaded)
 })
 
 test('the played extent survives seeking back and is reset by acting there', () => {
-  const seen = applyPlayheadPos(applyFrames(loaded, framesOf()), { at: 20, seq: 1 })
-  const back = applyWindow(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
+  const seen = applyPlayheadPos(appendSimFrames(loaded, framesOf()), { at: 20, seq: 1 })
+  const back = applyRunReset(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
   expect(back.run.seenTo).toBe(20)
-  const acted = applyWindow(
+  const acted = applyRunReset(
     back,
     windowAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act', recording: crashAt(5) }),
   )
@@ -165,36 +165,39 @@ test('the played extent survives seeking back and is reset by acting there', () 
 
 test('played messages survive seeking back and are cleared when the run changes', () => {
   const flight = { id: 7, sent: { at: 15, seq: 0 } } as Flight
-  const seen = applyPlayheadPos(applyFrames(loaded, framesOf({ flights: [flight] })), { at: 20, seq: 1 })
-  const back = applyWindow(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
+  const seen = applyPlayheadPos(appendSimFrames(loaded, framesOf({ flights: [flight] })), { at: 20, seq: 1 })
+  const back = applyRunReset(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
   expect(back.run.flights.get(7)).toBe(flight)
-  const acted = applyWindow(back, windowAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act' }))
+  const acted = applyRunReset(back, windowAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act' }))
   expect(acted.run.flights.size).toBe(0)
 })
 
 test('undoing an action after the playhead keeps the played extent up to that action', () => {
   const acted = crashAt(15)
-  const there = applyWindow(createInitialAppState(), windowAt({ at: 10, seq: 1 }, { recording: acted }))
-  const seen = applyPlayheadPos(applyFrames(there, framesOf()), { at: 20, seq: 1 })
-  const back = applyWindow(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek', recording: acted }))
-  const undone = applyWindow(back, windowAt({ at: 5, seq: 1 }, { epoch: 3, reason: 'undo' }))
+  const there = applyRunReset(createInitialAppState(), windowAt({ at: 10, seq: 1 }, { recording: acted }))
+  const seen = applyPlayheadPos(appendSimFrames(there, framesOf()), { at: 20, seq: 1 })
+  const back = applyRunReset(
+    seen,
+    windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek', recording: acted }),
+  )
+  const undone = applyRunReset(back, windowAt({ at: 5, seq: 1 }, { epoch: 3, reason: 'undo' }))
   expect(undone.run.seenTo).toBe(15)
   expect(undone.run.branches).toMatchObject([{ recording: acted, seenTo: 20 }])
 })
 
 test('an entry selected by URL without a term gets the term from the member’s log', () => {
   const initial = createInitialAppState({ selection: { kind: 'entry', member: 'n1', index: 2, term: 0 } })
-  const { view } = applyWindow(initial, windowAt({ at: 10, seq: 1 }))
+  const { view } = applyRunReset(initial, windowAt({ at: 10, seq: 1 }))
   expect(view.selection).toEqual({ kind: 'entry', member: 'n1', index: 2, term: 1 })
 })
 
 test('a selected member that is not in the new run is deselected', () => {
   const initial = createInitialAppState({ selection: { kind: 'member', member: 'n9' } })
-  expect(applyWindow(initial, windowAt({ at: 10, seq: 1 })).view.selection).toBeNull()
+  expect(applyRunReset(initial, windowAt({ at: 10, seq: 1 })).view.selection).toBeNull()
 })
 
 test('a moment has the same events whether it was reached step by step or in one jump', () => {
-  const at = (i: number): FrameBatch['frames'][number] => {
+  const at = (i: number): SimFrameBatch['frames'][number] => {
     const pos = { at: 20 + i, seq: 1 }
     const beat = { ...paused(2 * i, pos), kind: 'sent', type: 'MsgHeartbeat' } as never
     return {
@@ -205,7 +208,7 @@ test('a moment has the same events whether it was reached step by step or in one
       events: i % 3 === 0 ? [beat, paused(2 * i + 1, pos)] : [beat],
     }
   }
-  const ahead = applyFrames(loaded, framesOf({ frames: Array.from({ length: 12 }, (_, i) => at(i)) }))
+  const ahead = appendSimFrames(loaded, framesOf({ frames: Array.from({ length: 12 }, (_, i) => at(i)) }))
   const ids = (state: AppState): readonly number[] | undefined => state.moment?.events.map(({ id }) => id)
   let walked = ahead
   for (let i = 0; i < 12; i++) {
@@ -223,9 +226,9 @@ test.each(['act', 'undo', 'redo'] as const)(
     const at8 = (value: string) => [
       { index: 8, term: 3, kind: 'put', key: 'k', value, subject: '', bytes: 1, member: 'n2' } as const,
     ]
-    const ahead = applyFrames(loaded, framesOf({ entries: at8('left') }))
-    const forked = applyWindow(ahead, windowAt({ at: 10, seq: 1 }, { reason }))
-    const { entries } = applyFrames(forked, framesOf({ entries: at8('taken') })).run
+    const ahead = appendSimFrames(loaded, framesOf({ entries: at8('left') }))
+    const forked = applyRunReset(ahead, windowAt({ at: 10, seq: 1 }, { reason }))
+    const { entries } = appendSimFrames(forked, framesOf({ entries: at8('taken') })).run
     expect(['n1', 'n2'].map((member) => entries.get('8:3', member)?.value)).toEqual(['taken', 'taken'])
   },
 )

@@ -1,11 +1,11 @@
 import { isInEventLog } from '../../../model/events/event-display.ts'
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { FrameBatch, RunWindow } from '../../../model/protocol/messages.ts'
+import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
-import { updateOldBranches, findOldBranch } from './old-branches.ts'
-import { EntryStore } from './entry-store.ts'
+import { updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
+import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { patchWorld } from './patch-world.ts'
 import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
@@ -21,7 +21,7 @@ const MAX_INCREMENTAL_FRAMES = 50
 const EVENT_LOG_TRIM_LENGTH = 4000
 
 /** Applies a new window from the worker, resetting the loaded frames and displaying `window.pos`. */
-export function applyWindow(state: AppState, window: RunWindow): AppState {
+export function applyRunReset(state: AppState, window: RunResetMessage): AppState {
   const before = state.run
   const recent = window.recent.filter(isInEventLog)
   const frame: PlaybackFrame = {
@@ -49,7 +49,7 @@ export function applyWindow(state: AppState, window: RunWindow): AppState {
     ]),
     // An abandoned future has different entries at the same index and term, which would look like those of a second
     // leader.
-    entries: (window.reason === 'seek' ? before.entries : EntryStore.EMPTY)
+    entries: (window.reason === 'seek' ? before.entries : LogEntryStore.EMPTY)
       .with(window.entries)
       .at(window.eventCount),
     marks: window.marks,
@@ -57,14 +57,14 @@ export function applyWindow(state: AppState, window: RunWindow): AppState {
     segments: window.segments,
     simulatedTo: window.pos.at,
     seenTo,
-    branches: updateOldBranches(before, window),
+    branches: updateAbandonedBranches(before, window),
   }
   const moment = momentOf(frame, recent.slice(-MAX_MOMENT_EVENTS))
   return { ...state, run, moment, view: withValidSelection(state, window), status: { kind: 'ready' } }
 }
 
 /** Appends frames that the worker has simulated ahead. Frames from another epoch are ignored. */
-export function applyFrames(state: AppState, report: FrameBatch): AppState {
+export function appendSimFrames(state: AppState, report: SimFrameBatch): AppState {
   if (report.epoch !== state.run.epoch) return state
   const frames = report.frames.length === 0 ? state.run.frames : [...state.run.frames]
   if (frames !== state.run.frames) {
@@ -180,20 +180,20 @@ function withFlights(flights: RunState['flights'], more: readonly Flight[]): Run
   return out
 }
 
-function withEventLog(eventLog: RunState['eventLog'], more: FrameBatch['eventLog']): RunState['eventLog'] {
+function withEventLog(eventLog: RunState['eventLog'], more: SimFrameBatch['eventLog']): RunState['eventLog'] {
   if (more.length === 0) return eventLog
   const all = [...eventLog, ...more]
   return all.length > EVENT_LOG_TRIM_LENGTH ? trimEventLog(all) : all
 }
 
-function withSegments(segments: RunState['segments'], more: FrameBatch['segments']): RunState['segments'] {
+function withSegments(segments: RunState['segments'], more: SimFrameBatch['segments']): RunState['segments'] {
   const first = more[0]
   if (first === undefined) return segments
   return [...segments.filter((segment) => comparePos(segment.from, first.from) < 0), ...more]
 }
 
 /** Returns the user's latest action, as long as it is still part of the run. */
-function lastAction(before: RunState, window: RunWindow): RunState['lastAction'] {
+function lastAction(before: RunState, window: RunResetMessage): RunState['lastAction'] {
   if (window.reason === 'load' || window.reason === 'undo') return null
   if (window.reason === 'seek') return before.lastAction
   return window.recording.inputs[window.done - 1] ?? null
@@ -203,16 +203,16 @@ function lastAction(before: RunState, window: RunWindow): RunState['lastAction']
  * Returns how far a window's run has been played: up to its divergence from the previous run or, for a restored branch,
  * as far as before.
  */
-function playedExtentOf({ recording, seenTo, branches }: RunState, window: RunWindow): number {
+function playedExtentOf({ recording, seenTo, branches }: RunState, window: RunResetMessage): number {
   if (window.reason === 'seek') return seenTo
   if (window.reason === 'load') return 0
-  const known = window.reason === 'redo' ? findOldBranch(branches, window.recording) : undefined
+  const known = window.reason === 'redo' ? findAbandonedBranch(branches, window.recording) : undefined
   const fork = recording === null ? null : findRecordingDivergence(recording, window.recording)
   return known?.seenTo ?? Math.min(seenTo, fork?.at ?? window.pos.at)
 }
 
 /** Clears a selection that does not exist in the new run, and fills in a selected entry's missing term. */
-function withValidSelection(state: AppState, window: RunWindow): AppState['view'] {
+function withValidSelection(state: AppState, window: RunResetMessage): AppState['view'] {
   const { view } = state
   const selection = resolveSelection(view.selection, window.world)
   return selection === view.selection ? view : { ...view, selection }

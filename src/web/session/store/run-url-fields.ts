@@ -1,12 +1,12 @@
-import { defaultPageConfig } from '../../../model/recording/config.ts'
+import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { ShareState } from './share-state.ts'
+import type { UrlHashParams } from './share-state.ts'
 import { changedSettings } from '../../../model/recording/setting-lines.ts'
-import { applySetting } from '../../../model/recording/settings.ts'
+import { applyClusterSetting } from '../../../model/recording/settings.ts'
 
 /** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */
-export function runToUrlFields(recording: Recording): Partial<ShareState> {
+export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
   const { seed, config, inputs, typed } = recording
   const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
   if (typed !== undefined) return { recording }
@@ -18,10 +18,10 @@ export function runToUrlFields(recording: Recording): Partial<ShareState> {
     return {}
   const members = config.initialCluster.length
   if (inputs.length > 0) return { recording }
-  let rebuilt = defaultPageConfig(members, config.release)
+  let rebuilt = defaultAppClusterConfig(members, config.release)
   const settings = changedSettings(config, rebuilt)
   for (const [key, text] of settings) {
-    const next = applySetting(rebuilt, key, text)
+    const next = applyClusterSetting(rebuilt, key, text)
     if (next.ok) rebuilt = next.value
   }
   return isSame(config, rebuilt) ? { release: config.release, seed, members, settings } : { recording }

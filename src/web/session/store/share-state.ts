@@ -1,28 +1,28 @@
 import type { Lang } from '../../../base/lang.ts'
 import { toBase64url } from '../../../base/base64url.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
-import { formatSettingChange, type SettingChange } from '../../../model/recording/setting-change.ts'
+import { formatSettingChange, type ComparisonSettingChange } from '../../../model/recording/setting-change.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
-import type { StorySource } from '../../../model/story/source.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type { Pos } from '../../../model/position.ts'
 import {
-  formatFingerprint,
+  formatLinkFingerprint,
   ETCDSCOPE_VERSION,
-  type LinkFingerprint,
+  type ShareLinkFingerprint,
 } from '../../../model/recording/link-fingerprint.ts'
-import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import { formatPos } from '../../../model/position-text.ts'
-import type { Release } from '../../../model/releases/releases.ts'
+import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EmbedSettings, AppState, AppSelection, PlaybackSpeed, ThemeSetting } from './app-state.ts'
 import type { PanelId } from './panels.ts'
-import type { EditorId } from '../route.ts'
+import type { AuthoringEditorId } from '../route.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
-export interface ShareState {
+export interface UrlHashParams {
   /** The name of a page that has no keys of its own. */
   readonly page: string | null
-  readonly editor: EditorId | null
+  readonly editor: AuthoringEditorId | null
   readonly recording: Recording | null
   /** Id of a guide scene, as in `scene=figure-8`. Lessons work the same way: `lesson=who-may-lead&step=3`. */
   readonly scene: string | null
@@ -35,7 +35,7 @@ export interface ShareState {
   /** Id of an exercise. With a recording, the link is a user's attempt at it. */
   readonly exercise: string | null
   readonly drill: string | null
-  /** A user-written story page, encoded by `encodeLinkText`. */
+  /** A user-written story page, encoded by `compressTextForUrl`. */
   readonly story: string | null
   /** One-based story step. */
   readonly step: number | null
@@ -45,7 +45,7 @@ export interface ShareState {
   readonly revealedAt: Pos | null
   /** The steps of the tour that were shown, or null if the tour is not running. */
   readonly tour: readonly string[] | null
-  readonly release: Release | null
+  readonly release: EtcdRelease | null
   readonly seed: number | null
   readonly members: number | null
   /** The `set.key=value` pairs, in URL order. */
@@ -61,15 +61,15 @@ export interface ShareState {
   readonly motion: 'full' | 'reduced' | null
   readonly embed: EmbedSettings | null
   readonly present: boolean
-  readonly compared: SettingChange | null
+  readonly compared: ComparisonSettingChange | null
   /** The etcdscope version that wrote the URL, and the fingerprint of the linked moment in that version. */
   readonly engine: string | null
-  readonly expect: LinkFingerprint | null
+  readonly expect: ShareLinkFingerprint | null
   /** Origins that may make any API call through `postMessage`. */
   readonly allow: readonly string[]
 }
 
-export const EMPTY_SHARE_STATE: ShareState = {
+export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
   editor: null,
   author: null,
@@ -104,7 +104,7 @@ export const EMPTY_SHARE_STATE: ShareState = {
 }
 
 /** Serializes the state to a URL hash, without the leading `#`. */
-export function formatUrlHash(state: ShareState): string {
+export function formatUrlHash(state: UrlHashParams): string {
   const out: string[] = ['v=1']
   const add = (key: string, value: string | number | null): void => {
     if (value !== null) out.push(`${key}=${escapeValue(String(value))}`)
@@ -127,7 +127,7 @@ export function formatUrlHash(state: ShareState): string {
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
   add('panel', state.panel)
-  add('select', state.selection === null ? null : formatSelection(state.selection))
+  add('select', state.selection === null ? null : formatSelectionParam(state.selection))
   add('speed', state.speed)
   add('play', state.play === null ? null : Number(state.play))
   add('lang', state.lang)
@@ -143,9 +143,9 @@ export function formatUrlHash(state: ShareState): string {
   add('compare', state.compared === null ? null : formatSettingChange(state.compared))
   if (state.allow.length > 0) add('allow', state.allow.join(','))
   add('engine', state.engine)
-  add('expect', state.expect === null ? null : formatFingerprint(state.expect))
+  add('expect', state.expect === null ? null : formatLinkFingerprint(state.expect))
   // Informational: disabled rules are not readable in the encoded recording.
-  const off = state.recording === null ? [] : getDisabledRules(state.recording.config)
+  const off = state.recording === null ? [] : getDisabledSafetyRules(state.recording.config)
   if (off.length > 0) add('off', off.join(','))
   // The recording is long, so it goes after the human-readable keys.
   add('r', state.recording === null ? null : encodeRecording(state.recording))
@@ -156,7 +156,7 @@ export function formatUrlHash(state: ShareState): string {
  * Returns the URL hash of a story at a zero-based step, such as `scene=figure-8&step=2`. Omits the first step and
  * includes any playlist.
  */
-export function formatStoryHash(source: StorySource, step: number): string {
+export function formatStoryUrlHash(source: StoryUrlRef, step: number): string {
   const name = `${source.list === undefined ? '' : `playlist=${source.list}&`}${source.kind}=${source.id}`
   return step === 0 ? name : `${name}&step=${step + 1}`
 }
@@ -166,7 +166,7 @@ function escapeValue(text: string): string {
   return text.replace(/[^A-Za-z0-9\-_.~:+,/@!*']/gu, (character) => encodeURIComponent(character))
 }
 
-export function formatSelection(selection: AppSelection): string {
+export function formatSelectionParam(selection: AppSelection): string {
   switch (selection.kind) {
     case 'member':
       return `member:${selection.member}`
@@ -193,16 +193,16 @@ export function formatSelection(selection: AppSelection): string {
  * Returns the URL hash that opens one exact moment, paused. `task` is the assignment that the run attempts, and
  * `expect` the moment's fingerprint, if known.
  */
-export function formatMomentHash(
+export function formatMomentUrlHash(
   { view, route }: Pick<AppState, 'view' | 'route'>,
   recording: Recording,
   at: Pos,
-  task: StorySource | null = null,
-  expect: LinkFingerprint | null = null,
+  task: StoryUrlRef | null = null,
+  expect: ShareLinkFingerprint | null = null,
 ): string {
   const { panel, selection, embed, present } = view
   return formatUrlHash({
-    ...EMPTY_SHARE_STATE,
+    ...EMPTY_URL_HASH_PARAMS,
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,

@@ -1,9 +1,9 @@
-import type { SideView } from '../../../model/story/side-view.ts'
-import type { ViewState } from './app-state.ts'
+import type { StorySideViewSpec } from '../../../model/story/side-view.ts'
+import type { UiViewState } from './app-state.ts'
 
-type SideViewState = Pick<ViewState, 'panel' | 'showsDbPages' | 'serverLog' | 'selection' | 'showsSideView'>
+type SideViewState = Pick<UiViewState, 'panel' | 'showsDbPages' | 'serverLog' | 'selection' | 'showsSideView'>
 
-const PANEL_BY_VIEW: Readonly<Record<string, ViewState['panel']>> = {
+const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   keys: 'keys',
   rows: 'keys',
   index: 'keys',
@@ -25,7 +25,7 @@ const PANEL_BY_VIEW: Readonly<Record<string, ViewState['panel']>> = {
  * Returns the view state that displays a story's `show` directive. Views without a panel of their own use the Log
  * panel.
  */
-export function sideViewToViewState({ view, args }: SideView): SideViewState {
+export function sideViewToViewState({ view, args }: StorySideViewSpec): SideViewState {
   return {
     panel: PANEL_BY_VIEW[view] ?? 'log',
     showsDbPages: view === 'pages' || view === 'tree',

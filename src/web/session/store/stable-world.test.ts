@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
-import { stableWorld } from './stable-world.ts'
+import { memoizeWorldIgnoringTimers } from './stable-world.ts'
 
 const member = (name: string, over: Partial<MemberView> = {}): MemberView =>
   ({
@@ -24,16 +24,16 @@ const world = (members: readonly MemberView[], over: Partial<World> = {}): World
     ...over,
   }) as unknown as World
 
-const first = stableWorld(world([member('n1'), member('n2')]))
+const first = memoizeWorldIgnoringTimers(world([member('n1'), member('n2')]))
 
 test('a timer reset returns the same world object', () => {
   const beat = {
     timer: { startedAt: 5, firesAt: 15 },
     progress: [{ peer: 'n9', match: 3, recentActive: true }] as never,
   }
-  expect(stableWorld(world([member('n1', beat), member('n2')], { cluster: { term: 2 } as never }))).toBe(
-    first,
-  )
+  expect(
+    memoizeWorldIgnoringTimers(world([member('n1', beat), member('n2')], { cluster: { term: 2 } as never })),
+  ).toBe(first)
 })
 
 test('any other change returns a new world in which only the changed member is a new object', () => {
@@ -44,12 +44,12 @@ test('any other change returns a new world in which only the changed member is a
     { progress: [{ peer: 'n9', match: 4, recentActive: false }] as never },
     { progress: null },
   ]) {
-    const before = stableWorld(world([member('n1'), member('n2')]))
-    const now = stableWorld(world([member('n1'), member('n2', change)]))
+    const before = memoizeWorldIgnoringTimers(world([member('n1'), member('n2')]))
+    const now = memoizeWorldIgnoringTimers(world([member('n1'), member('n2', change)]))
     expect(now.members[0]).toBe(before.members[0])
     expect(now.members[1]).toMatchObject(change)
   }
-  const cut = stableWorld(
+  const cut = memoizeWorldIgnoringTimers(
     world([member('n1'), member('n2')], { links: { groups: [['n1'], ['n2']] } as never }),
   )
   expect(cut.links.groups).toEqual([['n1'], ['n2']])
@@ -57,7 +57,7 @@ test('any other change returns a new world in which only the changed member is a
 
 test('the same world always gives the same result, regardless of calls in between', () => {
   const one = world([member('n1', { term: 7 })])
-  const result = stableWorld(one)
-  stableWorld(world([member('n1', { term: 8 })]))
-  expect(stableWorld(one)).toBe(result)
+  const result = memoizeWorldIgnoringTimers(one)
+  memoizeWorldIgnoringTimers(world([member('n1', { term: 8 })]))
+  expect(memoizeWorldIgnoringTimers(one)).toBe(result)
 })

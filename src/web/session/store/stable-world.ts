@@ -1,11 +1,11 @@
-import type { MemberView, ProgressView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, PeerProgressView, World } from '../../../model/protocol/view/world.ts'
 
 /**
  * Returns a world whose identity, and that of its members, changes only when something other than a timer does.
  * Heartbeats reset timers ten times a second, which would otherwise re-render everything. Fields in `TIMER_FIELDS` may
  * be stale; all others equal those of `world`.
  */
-export function stableWorld(world: World): World {
+export function memoizeWorldIgnoringTimers(world: World): World {
   const known = seen.get(world)
   if (known !== undefined) return known
   const stable = reuseUnchanged(last, world)
@@ -15,7 +15,7 @@ export function stableWorld(world: World): World {
 }
 
 /** Fields that only track timers or recent activity. */
-const TIMER_FIELDS: ReadonlySet<string> = new Set<keyof MemberView | keyof ProgressView>([
+const TIMER_FIELDS: ReadonlySet<string> = new Set<keyof MemberView | keyof PeerProgressView>([
   'timer',
   'quorumCheck',
   'recentActive',

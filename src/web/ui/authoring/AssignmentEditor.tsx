@@ -2,22 +2,28 @@ import { useEffect } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { isKeyRequest } from '../../../model/input/client-request.ts'
-import { describeInput } from '../../../model/input/input-text.ts'
-import { endOfInstant } from '../../../model/position.ts'
+import { formatInputAsCommand } from '../../../model/input/input-text.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import { TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { guessSetupLength } from '../../../model/story/assignment.ts'
+import { guessAssignmentSetupLength } from '../../../model/story/assignment.ts'
 import { recordingStartsWith } from '../../../model/story/story.ts'
 import { toSolutionStats } from '../../../model/story/solution-stats.ts'
-import { MAX_TEXT_LENGTHS, formatAssignmentPage } from '../../../model/story/write-page.ts'
+import { MAX_AUTHORED_TEXT_LENGTHS, formatAssignmentMarkdown } from '../../../model/story/write-page.ts'
 import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
+import {
+  CopyLinkButton,
+  storyPageUrl,
+  OpenOrSaveStoryLinks,
+  EditorPanelFrame,
+  EditorStatusStrip,
+} from './EditorFrame.tsx'
 import { formatSeconds } from './authoring-texts.ts'
 import { useAssignmentDraft } from './assignment-draft.ts'
 import styles from './Authoring.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 const change = useAssignmentDraft.setState
 /** Number of actions listed on each side of the setup/solution slider. */
@@ -46,7 +52,10 @@ function useSetupLength(): {
   return {
     recording,
     given,
-    setupLength: Math.max(given, Math.min(chosen ?? guessSetupLength(recording), recording.inputs.length)),
+    setupLength: Math.max(
+      given,
+      Math.min(chosen ?? guessAssignmentSetupLength(recording), recording.inputs.length),
+    ),
   }
 }
 
@@ -57,7 +66,7 @@ export function AssignmentEditorPanel() {
   const inputs = recording?.inputs ?? []
   const canCover = offer?.canCover ?? true
   return (
-    <EditorPanel title={t('taskHead')}>
+    <EditorPanelFrame title={t('taskHead')}>
       <div className={styles.setupSplit}>
         <ActionList head={t('beginning')} inputs={inputs.slice(given, setupLength)} last />
         <ActionList head={t('solution')} inputs={inputs.slice(setupLength)} />
@@ -110,7 +119,7 @@ export function AssignmentEditorPanel() {
           className={`${styles.field} ${styles.title}`}
           aria-label={t('title')}
           placeholder={t('titleHint')}
-          maxLength={MAX_TEXT_LENGTHS.title}
+          maxLength={MAX_AUTHORED_TEXT_LENGTHS.title}
           value={title}
           onChange={({ target }) => change({ title: target.value })}
         />
@@ -118,7 +127,7 @@ export function AssignmentEditorPanel() {
           className={styles.field}
           aria-label={t('yourWords')}
           placeholder={t('wordsHint')}
-          maxLength={MAX_TEXT_LENGTHS.words}
+          maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
           value={description}
           onChange={({ target }) => change({ description: target.value })}
         />
@@ -142,7 +151,7 @@ export function AssignmentEditorPanel() {
           {t('travels')} <small>{t('travelsNot')}</small>
         </label>
       </div>
-    </EditorPanel>
+    </EditorPanelFrame>
   )
 }
 
@@ -161,7 +170,7 @@ function ActionList({
   return (
     <div>
       <h3>{head}</h3>
-      <code>{named.map(({ input }) => describeInput(input)).join(', ')}</code>{' '}
+      <code>{named.map(({ input }) => formatInputAsCommand(input)).join(', ')}</code>{' '}
       {inputs.length > MAX_LISTED_ACTIONS && (
         <small>{t('more', { n: inputs.length - MAX_LISTED_ACTIONS })}</small>
       )}
@@ -181,7 +190,7 @@ function GoalPicker() {
     change({ goal: WRITES })
     void session.load(
       { ...recording, config: { ...recording.config, workload: 1 } },
-      endOfInstant(Math.floor(session.playhead())),
+      posAtEndOfInstant(Math.floor(session.playhead())),
     )
   }
   const chosen =
@@ -206,7 +215,7 @@ function GoalPicker() {
             checked={condition === chosen}
             onChange={() => change({ goal: condition })}
           />
-          {getLanguage(t.lang).story.formatGoal({ text: condition, syntax })}
+          {getLanguagePack(t.lang).story.formatGoal({ text: condition, syntax })}
           <small>{is === 'reached' ? t('you', { s: formatSeconds(after) }) : t(is)}</small>
         </label>
       ))}
@@ -240,9 +249,9 @@ export function AssignmentEditorStrip() {
   const actions = recording?.inputs.length ?? 0
   if (result?.ok === false)
     return (
-      <EditorStrip headline={t('noTask')} note={result.error}>
+      <EditorStatusStrip headline={t('noTask')} note={result.error}>
         {none}
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   // Reads and writes alone break nothing, unless they still yield a valid assignment.
   const hasNoFaults = recording?.inputs
@@ -250,33 +259,33 @@ export function AssignmentEditorStrip() {
     .every(({ input }) => input.kind === 'client' && isKeyRequest(input.request))
   if (actions === given || (hasNoFaults === true && offer?.result == null))
     return (
-      <EditorStrip headline={t('breakFirst')} note={t('breakHow')}>
+      <EditorStatusStrip headline={t('breakFirst')} note={t('breakHow')}>
         {none}
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   if (actions === setupLength)
     return (
-      <EditorStrip headline={t('fixFirst')} detail={t('fixWhy')} note={t('fixHow')}>
+      <EditorStatusStrip headline={t('fixFirst')} detail={t('fixWhy')} note={t('fixHow')}>
         {none}
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   if (!isFresh)
     return (
-      <EditorStrip headline="" detail={t('trying')} note="">
+      <EditorStatusStrip headline="" detail={t('trying')} note="">
         {none}
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   if (offer?.result == null)
     return (
-      <EditorStrip headline={t('unsolved')} note={t('unsolvedHow')}>
+      <EditorStatusStrip headline={t('unsolved')} note={t('unsolvedHow')}>
         {none}
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   const { script, summary } = offer.result
   const figures = { n: summary.actions.length, s: formatSeconds(summary.took) }
-  const { formatAlert, goalInstructions } = getLanguage(t.lang).story
+  const { formatAlert, goalInstructions } = getLanguagePack(t.lang).story
   const chosen = offer.goals.find(({ condition }) => condition === script.goal)
-  const page = formatAssignmentPage(script, {
+  const page = formatAssignmentMarkdown(script, {
     formatAlert,
     title: title.trim() === '' ? t('someTask') : title,
     assignment: chosen === undefined ? script.goal : goalInstructions[chosen.instruction](chosen.member),
@@ -285,13 +294,13 @@ export function AssignmentEditorStrip() {
     stats: toSolutionStats(summary),
   })
   return (
-    <EditorStrip
+    <EditorStatusStrip
       headline={t('solvable')}
       detail={t('solvableBy', figures)}
       note={t('proven')}
-      links={<StoryPageLinks page={page} open={t('tryIt')} />}
+      links={<OpenOrSaveStoryLinks page={page} open={t('tryIt')} />}
     >
       <CopyLinkButton link={storyPageUrl(page)} />
-    </EditorStrip>
+    </EditorStatusStrip>
   )
 }

@@ -1,12 +1,15 @@
 import type { ComponentType } from 'react'
 
-import type { EditorId } from '../../session/route.ts'
+import type { AuthoringEditorId } from '../../session/route.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import type { AuthoringStripProps } from './EditorFrame.tsx'
 
 /** The side panel and the strip of each authoring mode, loaded on first use. */
 const VIEWS_BY_MODE: Readonly<
-  Record<EditorId | 'received', readonly [panel: ComponentType, strip: ComponentType<AuthoringStripProps>]>
+  Record<
+    AuthoringEditorId | 'received',
+    readonly [panel: ComponentType, strip: ComponentType<AuthoringStripProps>]
+  >
 > = {
   assignment: [
     lazyComponent(async () => (await import('./AssignmentEditor.tsx')).AssignmentEditorPanel),
@@ -30,10 +33,10 @@ const VIEWS_BY_MODE: Readonly<
   ],
 }
 
-export const AssignmentBrief = lazyComponent(
+export const LazyAssignmentBrief = lazyComponent(
   async () => (await import('./ReceivedAssignment.tsx')).AssignmentBrief,
 )
-export const AssignmentBriefStrip = lazyComponent(
+export const LazyAssignmentBriefStrip = lazyComponent(
   async () => (await import('./ReceivedAssignment.tsx')).AssignmentBriefStrip,
 )
 

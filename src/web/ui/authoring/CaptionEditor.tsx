@@ -2,12 +2,18 @@ import { X } from 'lucide-react'
 import { useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { comparePos, endOfInstant, START_POS } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, START_POS } from '../../../model/position.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { MAX_TEXT_LENGTHS, type UserCaption } from '../../../model/story/write-page.ts'
+import { MAX_AUTHORED_TEXT_LENGTHS, type UserCaption } from '../../../model/story/write-page.ts'
 import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
+import {
+  CopyLinkButton,
+  storyPageUrl,
+  OpenOrSaveStoryLinks,
+  EditorPanelFrame,
+  EditorStatusStrip,
+} from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
 import { formatSeconds } from './authoring-texts.ts'
 import styles from './Authoring.module.css'
@@ -48,11 +54,12 @@ export function CaptionEditorPanel() {
   const add = (): void => {
     // The stage keeps moving between two steps, so attach the caption to the exact time on screen.
     const at = Math.floor(session.playhead())
-    if (text.trim() !== '') setCaptions([...captions, { pos: at > pos.at ? endOfInstant(at) : pos, text }])
+    if (text.trim() !== '')
+      setCaptions([...captions, { pos: at > pos.at ? posAtEndOfInstant(at) : pos, text }])
     setText('')
   }
   return (
-    <EditorPanel title={t('captionsHead')}>
+    <EditorPanelFrame title={t('captionsHead')}>
       <form
         onSubmit={(event) => {
           event.preventDefault()
@@ -67,7 +74,7 @@ export function CaptionEditorPanel() {
             id="own-caption"
             className={styles.field}
             placeholder={t('captionHint')}
-            maxLength={MAX_TEXT_LENGTHS.words}
+            maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
             value={text}
             onFocus={() => session.pause()}
             onChange={({ target }) => setText(target.value)}
@@ -83,7 +90,7 @@ export function CaptionEditorPanel() {
             className={`${styles.field} ${styles.title}`}
             aria-label={t('title')}
             placeholder={t('title')}
-            maxLength={MAX_TEXT_LENGTHS.title}
+            maxLength={MAX_AUTHORED_TEXT_LENGTHS.title}
             value={title}
             onChange={({ target }) => useDraft.setState({ title: target.value })}
           />
@@ -112,7 +119,7 @@ export function CaptionEditorPanel() {
           </ol>
         </div>
       )}
-    </EditorPanel>
+    </EditorPanelFrame>
   )
 }
 
@@ -131,12 +138,12 @@ export function CaptionEditorStrip() {
   const page = isFresh && result?.ok === true ? result.value : null
   const stepCount = new Set(captions.map(({ pos }) => `${pos.at} ${pos.seq}`)).size
   return (
-    <EditorStrip
+    <EditorStatusStrip
       headline={stepCount === 0 ? t('noCaptions') : t('captioned', { n: stepCount })}
       note={result?.ok === false ? result.error : t(stepCount === 0 ? 'noCaptionsHow' : 'captionedHow')}
-      links={<StoryPageLinks page={page} open={t('playIt')} />}
+      links={<OpenOrSaveStoryLinks page={page} open={t('playIt')} />}
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
-    </EditorStrip>
+    </EditorStatusStrip>
   )
 }

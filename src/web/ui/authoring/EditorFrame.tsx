@@ -2,12 +2,12 @@ import { Check, Copy, X } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode, type RefObject } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { encodeLinkText } from '../../../model/recording/text-link.ts'
+import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import styles from './Authoring.module.css'
-import { PLAYGROUND } from '../../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 
 const COPIED_MS = 2000
 
@@ -20,7 +20,13 @@ export interface AuthoringStripProps {
 }
 
 /** Side panel of an authoring tool, with a heading, a close button and its fields. */
-export function EditorPanel({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+export function EditorPanelFrame({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children: ReactNode
+}) {
   const t = useT('authoring')
   const session = useSession()
   // Focus the heading so that keyboard users continue from here.
@@ -38,7 +44,7 @@ export function EditorPanel({ title, children }: { readonly title: string; reado
           type="button"
           className={controls.quiet}
           aria-label={t('close')}
-          onClick={() => session.navigate(PLAYGROUND)}
+          onClick={() => session.navigate(PLAYGROUND_ROUTE)}
         >
           <X size={20} aria-hidden />
         </button>
@@ -49,7 +55,7 @@ export function EditorPanel({ title, children }: { readonly title: string; reado
 }
 
 /** Strip below the stage with an authoring tool's status and its primary button. */
-export function EditorStrip({
+export function EditorStatusStrip({
   headline,
   detail = '',
   note,
@@ -155,7 +161,13 @@ export function CopyLinkButton({
 }
 
 /** Links to open a finished story page in a new tab or save it as Markdown. `open` is the label of the first. */
-export function StoryPageLinks({ page, open }: { readonly page: string | null; readonly open: string }) {
+export function OpenOrSaveStoryLinks({
+  page,
+  open,
+}: {
+  readonly page: string | null
+  readonly open: string
+}) {
   const t = useT('authoring')
   const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
   if (page === null || isPrivate) return null
@@ -184,7 +196,7 @@ export function urlWithHash(hash: string): string {
 }
 
 export function storyPageUrl(page: string): string {
-  return urlWithHash(`story=${encodeLinkText(page)}`)
+  return urlWithHash(`story=${compressTextForUrl(page)}`)
 }
 
 export function downloadTextFile(name: string, text: string): void {

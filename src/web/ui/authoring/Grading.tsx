@@ -2,24 +2,28 @@ import { Check, Download } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { describeInput } from '../../../model/input/input-text.ts'
+import { formatInputAsCommand } from '../../../model/input/input-text.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { formatGradesCsv, findDuplicateRuns, type GradedSubmission } from '../../../model/story/attempts.ts'
+import {
+  formatGradesCsv,
+  findDuplicateSubmissions,
+  type GradedSubmission,
+} from '../../../model/story/attempts.ts'
 import controls from '../kit/controls.module.css'
 import {
   gradeAllSubmissions,
   getGradeOutcome,
   GRADE_OUTCOMES,
-  useClassGrades,
+  useStudentGrades,
   type GradeOutcome,
 } from './class-grades.ts'
-import { PrimaryButton, EditorPanel, downloadTextFile, EditorStrip } from './EditorFrame.tsx'
+import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
 import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
-const change = useClassGrades.setState
+const change = useStudentGrades.setState
 const MAX_LISTED_ACTIONS = 8
 /** Number of rows visible without scrolling. Longer tables get a search field. */
 const VISIBLE_ROWS = 12
@@ -28,12 +32,12 @@ const UTF8_BOM = '\ufeff'
 
 export function GradingPanel() {
   const t = useT('authoring')
-  const { pasted, lines, graded } = useClassGrades()
+  const { pasted, lines, graded } = useStudentGrades()
   const classes = new Map<string, GradedSubmission[]>()
   for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
   const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
   return (
-    <EditorPanel title={t('gradeHead')}>
+    <EditorPanelFrame title={t('gradeHead')}>
       {lines === null ? (
         <textarea
           className={`${styles.field} ${styles.paste}`}
@@ -50,7 +54,7 @@ export function GradingPanel() {
           return <AssignmentResults key={task} isCopy={isCopy && titleOf(rows) !== undefined} rows={rows} />
         })
       )}
-    </EditorPanel>
+    </EditorPanelFrame>
   )
 }
 
@@ -72,8 +76,8 @@ function AssignmentResults({
   const t = useT('authoring')
   const [only, setOnly] = useState<GradeOutcome | null>(null)
   const [search, setSearch] = useState('')
-  const graded = useClassGrades((now) => now.graded)
-  const same = useMemo(() => findDuplicateRuns(graded), [graded])
+  const graded = useStudentGrades((now) => now.graded)
+  const same = useMemo(() => findDuplicateSubmissions(graded), [graded])
   const isListed = (row: GradedSubmission): boolean =>
     (only ?? getGradeOutcome(row)) === getGradeOutcome(row) &&
     row.attempt.studentName.toLowerCase().includes(search.trim().toLowerCase())
@@ -126,7 +130,7 @@ function AssignmentResults({
               )}
             </th>
             {goals.map((goal, index) => (
-              <th key={index}>{getLanguage(t.lang).story.formatGoal(goal)}</th>
+              <th key={index}>{getLanguagePack(t.lang).story.formatGoal(goal)}</th>
             ))}
             <th>{t('at')}</th>
             <th>{t('actions')}</th>
@@ -152,7 +156,7 @@ function AssignmentResults({
 
 function useName(row: GradedSubmission | null): string {
   const t = useT('authoring')
-  const n = useClassGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
+  const n = useStudentGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
   return row === null || row.attempt.studentName === '' ? t('row', { n }) : row.attempt.studentName
 }
 
@@ -167,7 +171,7 @@ function SubmissionRow({
 }) {
   const t = useT('authoring')
   const session = useSession()
-  const isShown = useClassGrades(({ shown }) => shown === row)
+  const isShown = useStudentGrades(({ shown }) => shown === row)
   const name = useName(row)
   const other = useName(sameAs)
   const { grade, attempt } = row
@@ -240,15 +244,15 @@ function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
 export function GradingStrip() {
   const t = useT('authoring')
   const session = useSession()
-  const { pasted, lines, graded, shown } = useClassGrades()
+  const { pasted, lines, graded, shown } = useStudentGrades()
   const who = useName(shown)
   if (lines === null)
     return (
-      <EditorStrip headline={t('noLinks')} note={t('staysHere')}>
+      <EditorStatusStrip headline={t('noLinks')} note={t('staysHere')}>
         <PrimaryButton onClick={pasted.trim() === '' ? null : () => void gradeAllSubmissions(session)}>
           {t('grade')}
         </PrimaryButton>
-      </EditorStrip>
+      </EditorStatusStrip>
     )
   const isDone = graded.length === lines.length
   const solved = graded.filter((row) => getGradeOutcome(row) === 'solvedIt').length
@@ -262,7 +266,7 @@ export function GradingStrip() {
     [...done.slice(0, MAX_LISTED_ACTIONS), ...(done.length > MAX_LISTED_ACTIONS ? ['…'] : [])].join(', ') ||
     t('didNothing')
   return (
-    <EditorStrip
+    <EditorStatusStrip
       headline={isDone ? t('graded', { n: solved, of: lines.length }) : ''}
       detail={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: lines.length })}</span>}
       note={shown === null ? t('clickRow') : t('onStage', { who, actions })}
@@ -285,7 +289,7 @@ export function GradingStrip() {
       >
         <Download size={20} aria-hidden /> {t('saveCsv')}
       </PrimaryButton>
-    </EditorStrip>
+    </EditorStatusStrip>
   )
 }
 
@@ -293,7 +297,7 @@ function actionsOf({ attempt: { run }, grade }: GradedSubmission): readonly { wh
   if (!run.ok || !grade.ok) return []
   const { given, begins } = grade.value
   return (run.value?.recording.inputs.slice(given) ?? []).map(({ input, pos }) => ({
-    what: describeInput(input),
+    what: formatInputAsCommand(input),
     s: formatSeconds(Math.max(0, pos.at - begins.at)),
   }))
 }

@@ -3,16 +3,16 @@ import { create } from 'zustand'
 
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { comparePos, endOfInstant, START_POS, type Pos } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { StoryContext } from '../../session/machines/story-state.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
-import { EMPTY_SHARE_STATE, formatUrlHash } from '../../session/store/share-state.ts'
-import { writeStored, readStored } from '../../session/store/browser-storage.ts'
-import { MAX_NAME_LENGTH } from '../../../model/story/attempts.ts'
-import type { SolutionSummary } from '../../../model/story/assignment.ts'
-import type { Prose } from '../../../model/story/page.ts'
-import { parseAuthorStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
+import type { StoryMachineContext } from '../../session/machines/story-state.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-state.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
+import type { AssignmentSolutionSummary } from '../../../model/story/assignment.ts'
+import type { StoryProse } from '../../../model/story/page.ts'
+import { parseAuthorSolutionStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
@@ -21,13 +21,13 @@ import {
   CopyLinkButton,
   hasKeyboard,
   PrimaryButton,
-  EditorStrip,
+  EditorStatusStrip,
   type AuthoringStripProps,
 } from './EditorFrame.tsx'
 import { formatSeconds } from './authoring-texts.ts'
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{
@@ -40,7 +40,7 @@ const useStashedAttempt = create<{
 /** Returns the user's attempt and, once it has ended, its summary. */
 function useUserAttempt() {
   const session = useSession()
-  const { text, story, solved, revealedAt } = useStory((now) => now.context)
+  const { text, story, solved, revealedAt } = useStorySelector((now) => now.context)
   const shown = useApp(({ run }) => run.recording)
   const stash = useStashedAttempt()
   const isViewingSolution = stash.text === text && stash.recording !== null
@@ -55,14 +55,14 @@ function useUserAttempt() {
     until === null || recording === null ? null : { about: 'way', text, recording, given, begins, until },
     session.queryGuide,
   ).data?.result
-  const way: SolutionSummary | null = result?.ok === true ? result.value : null
+  const way: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
   return { isViewingSolution, recording, until, way }
 }
 
 /** Returns the name of the student who submitted the attempt on screen, if any. */
 function useAuthor(): string | null {
   return useApp(({ route }) =>
-    route.page === 'story' ? (route.author?.slice(0, MAX_NAME_LENGTH) ?? null) : null,
+    route.page === 'story' ? (route.author?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? null) : null,
   )
 }
 
@@ -71,8 +71,8 @@ function AuthorProse({
   prose,
   context,
 }: {
-  readonly prose: Prose | null | undefined
-  readonly context: StoryContext
+  readonly prose: StoryProse | null | undefined
+  readonly context: StoryMachineContext
 }) {
   const { story, captionValues } = context
   return (
@@ -89,7 +89,7 @@ function AuthorProse({
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
 export function AssignmentBrief() {
   const t = useT('authoring')
-  const context = useStory((now) => now.context)
+  const context = useStorySelector((now) => now.context)
   const { story } = context
   return (
     <section className={styles.brief}>
@@ -109,7 +109,7 @@ export function AssignmentBrief() {
         )}
         <div>
           <dt>{t('goal')}</dt>
-          <dd>{story?.task?.goals.map(getLanguage(t.lang).story.formatGoal).join(' · ')}</dd>
+          <dd>{story?.task?.goals.map(getLanguagePack(t.lang).story.formatGoal).join(' · ')}</dd>
         </div>
         <div>
           <dt>{t('youHave')}</dt>
@@ -122,10 +122,10 @@ export function AssignmentBrief() {
 
 export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void }) {
   const t = useT('authoring')
-  const now = useStory((state) => state)
+  const now = useStorySelector((state) => state)
   const { context } = now
   return (
-    <EditorStrip
+    <EditorStatusStrip
       headline={<AuthorProse prose={context.story?.steps[0]?.say} context={context} />}
       detail={t('thenSolved')}
       note={t('waits')}
@@ -133,7 +133,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
       <PrimaryButton autoFocus hint={t('clockStarts')} onClick={now.hasTag('attempting') ? onBegin : null}>
         {t('begin')}
       </PrimaryButton>
-    </EditorStrip>
+    </EditorStatusStrip>
   )
 }
 
@@ -142,7 +142,7 @@ export function ReceivedAssignmentPanel() {
   const author = useAuthor()
   const t = useT('authoring')
   const session = useSession()
-  const context = useStory((now) => now.context)
+  const context = useStorySelector((now) => now.context)
   const { text, story, resumes } = context
   const { isViewingSolution, recording, until, way } = useUserAttempt()
   const result = useWorkerQuery({ about: 'solution', text, seed: story?.seed ?? 1 }, session.queryGuide).data
@@ -152,14 +152,14 @@ export function ReceivedAssignmentPanel() {
     useStashedAttempt.setState({
       text,
       recording,
-      at: endOfInstant(Math.floor(session.playhead())),
+      at: posAtEndOfInstant(Math.floor(session.playhead())),
       ends: until,
     })
     await session.load(run, story?.task?.begins ?? null)
     session.play(1)
   }
   const authorSummary = authorSolution?.way ?? null
-  const metrics = parseAuthorStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
+  const metrics = parseAuthorSolutionStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
   const solutions = [
     ...(way === null
       ? []
@@ -214,10 +214,10 @@ export function ReceivedAssignmentPanel() {
 export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
   const t = useT('authoring')
   const session = useSession()
-  const { source, revealedAt } = useStory((now) => now.context)
+  const { source, revealedAt } = useStorySelector((now) => now.context)
   const { isViewingSolution, recording, until, way } = useUserAttempt()
   const isOver = way !== null && (way.solved !== null || revealedAt !== null)
-  const [name, setName] = useState(() => readStored('name') ?? '')
+  const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const send = useRef<HTMLButtonElement>(null)
@@ -236,13 +236,13 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   }
   if (isViewingSolution)
     return withNotices(
-      <EditorStrip headline={t('watching')} note="">
+      <EditorStatusStrip headline={t('watching')} note="">
         <PrimaryButton onClick={() => void back()}>{t('backToMine')}</PrimaryButton>
-      </EditorStrip>,
+      </EditorStatusStrip>,
     )
   if (!isOver) return children
   const hash = formatUrlHash({
-    ...EMPTY_SHARE_STATE,
+    ...EMPTY_URL_HASH_PARAMS,
     story: source?.id ?? null,
     recording,
     at: way.solved ?? until,
@@ -254,7 +254,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     session.story.send({ type: 'AGAIN' })
   }
   return withNotices(
-    <EditorStrip
+    <EditorStatusStrip
       headline={t(way.solved === null ? 'notSolved' : 'solved')}
       detail={
         way.solved === null
@@ -270,7 +270,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
             aria-label={t('yourName')}
             placeholder={t('yourName')}
             autoComplete="name"
-            maxLength={MAX_NAME_LENGTH}
+            maxLength={MAX_STUDENT_NAME_LENGTH}
             value={name}
             onChange={({ target }) => setName(target.value)}
             onKeyDown={({ key, nativeEvent }) => {
@@ -292,9 +292,9 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
         hint={t('sendHint')}
         onCopied={() => {
           setCopied(true)
-          writeStored('name', name)
+          writeBrowserStorage('name', name)
         }}
       />
-    </EditorStrip>,
+    </EditorStatusStrip>,
   )
 }

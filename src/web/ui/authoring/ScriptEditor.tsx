@@ -3,13 +3,23 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { lineCompletions, proseCompletions, type Completions } from '../../../model/story/completions.ts'
+import {
+  labLineCompletions,
+  placeholderCompletions,
+  type StoryEditorCompletions,
+} from '../../../model/story/completions.ts'
 import type { StoryErrorInfo } from '../../../model/story/page.ts'
 import controls from '../kit/controls.module.css'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { CopyLinkButton, storyPageUrl, StoryPageLinks, EditorPanel, EditorStrip } from './EditorFrame.tsx'
+import {
+  CopyLinkButton,
+  storyPageUrl,
+  OpenOrSaveStoryLinks,
+  EditorPanelFrame,
+  EditorStatusStrip,
+} from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
-import { isInLabScript, findMomentAtLine, toEditorPage } from './script-page.ts'
+import { isCaretInLabScript, findMomentAtScriptLine, wrapScriptAsStory } from './script-page.ts'
 import styles from './Authoring.module.css'
 
 const SAMPLE_SCRIPT = `set members=5
@@ -20,7 +30,7 @@ wait until somebody leads
 etcdctl get color
 `
 const MAX_SUGGESTIONS = 8
-const NONE: Completions = { from: 0, words: [] }
+const NONE: StoryEditorCompletions = { from: 0, words: [] }
 
 interface Draft {
   readonly typed: string
@@ -66,7 +76,7 @@ export function ScriptEditorPanel() {
     accept(words[0])
   }
   return (
-    <EditorPanel title={t('scriptHead')}>
+    <EditorPanelFrame title={t('scriptHead')}>
       <div className={styles.editor}>
         <ol aria-hidden>
           {lines.map((_, index) => (
@@ -106,7 +116,7 @@ export function ScriptEditorPanel() {
           {printed}
         </pre>
       )}
-    </EditorPanel>
+    </EditorPanelFrame>
   )
 }
 
@@ -114,12 +124,16 @@ export function ScriptEditorPanel() {
  * Returns completions at the caret, with `from` as an offset into the whole text. Most come from the grammar; member
  * names and etcdctl come from the running cluster.
  */
-async function completionsAt(session: Session, typed: string, caret: number): Promise<Completions> {
+async function completionsAt(
+  session: Session,
+  typed: string,
+  caret: number,
+): Promise<StoryEditorCompletions> {
   const before = typed.slice(0, caret)
   const begins = before.lastIndexOf('\n') + 1
   const line = before.slice(begins)
   if (line.trim() === '') return NONE
-  let found = isInLabScript(before, typed) ? lineCompletions(line) : proseCompletions(line)
+  let found = isCaretInLabScript(before, typed) ? labLineCompletions(line) : placeholderCompletions(line)
   if (found === null) {
     const response = await session.queryPanel({ about: 'completion', text: line, caret: line.length })
     found = response.ok ? response.value.view.completion : NONE
@@ -134,7 +148,7 @@ export function ScriptEditorStrip() {
   const t = useT('authoring')
   const session = useSession()
   const { typed, caret, error } = useDraft()
-  const { text, lineOffset, lateSet } = toEditorPage(typed, t('someScript'), t('scriptEnd'))
+  const { text, lineOffset, lateSet } = wrapScriptAsStory(typed, t('someScript'), t('scriptEnd'))
   const { data, isFresh } = useWorkerQuery({ about: 'draft', text }, session.queryGuide, { debounceMs: 600 })
   const result = data?.result
   const story = isFresh && lateSet === null && result?.ok === true ? result.value : null
@@ -148,7 +162,7 @@ export function ScriptEditorStrip() {
     useDraft.setState({ error: lateSet === null ? found : { line: lateSet, text: late } })
   }, [result, isFresh, lineOffset, lateSet, late])
   useEffect(() => {
-    const moment = story === null ? null : findMomentAtLine(story, line)
+    const moment = story === null ? null : findMomentAtScriptLine(story, line)
     useDraft.setState({ printed: moment?.printed ?? '' })
     if (moment === null) return
     session.pause()
@@ -156,13 +170,13 @@ export function ScriptEditorStrip() {
   }, [session, story, line])
   const page = story === null || story.steps.length === 0 ? null : text
   return (
-    <EditorStrip
+    <EditorStatusStrip
       headline={error !== null ? t('faultAt', error) : story === null ? '' : t('plays')}
       detail={error?.text ?? (story === null ? t('playing') : '')}
       note={error === null ? t('playsHow') : ''}
-      links={<StoryPageLinks page={page} open={t('playIt')} />}
+      links={<OpenOrSaveStoryLinks page={page} open={t('playIt')} />}
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
-    </EditorStrip>
+    </EditorStatusStrip>
   )
 }

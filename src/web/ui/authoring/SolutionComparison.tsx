@@ -1,6 +1,6 @@
 import { useT } from '../../i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { SolutionSummary } from '../../../model/story/assignment.ts'
+import type { AssignmentSolutionSummary } from '../../../model/story/assignment.ts'
 import type { SolutionStats } from '../../../model/story/solution-stats.ts'
 import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
@@ -11,7 +11,7 @@ export interface ComparedSolution {
   readonly name: string
   readonly metrics: SolutionStats
   /** Details of the solution, or null if the author left it out of the link. */
-  readonly summary: SolutionSummary | null
+  readonly summary: AssignmentSolutionSummary | null
 }
 
 /**

@@ -5,8 +5,8 @@ import {
   type SubmittedRun,
   type GradedSubmission,
 } from '../../../model/story/attempts.ts'
-import { loadPage } from '../../../model/story/load-guide.ts'
-import type { StorySource } from '../../../model/story/source.ts'
+import { loadStoryMarkdown } from '../../../model/story/load-guide.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
 import { createDraftStore } from './draft-store.ts'
 
 /** The submission links that a teacher has pasted, and the grades computed so far. */
@@ -19,7 +19,7 @@ interface ClassGrades {
   readonly shown: GradedSubmission | null
 }
 
-export const useClassGrades = createDraftStore<ClassGrades>(
+export const useStudentGrades = createDraftStore<ClassGrades>(
   'links',
   {
     pasted: '',
@@ -32,7 +32,7 @@ export const useClassGrades = createDraftStore<ClassGrades>(
 
 /** Grades the pasted links one at a time, so that rows appear as they finish. Stops if the links are changed. */
 export async function gradeAllSubmissions(session: Session): Promise<void> {
-  const { getState, setState } = useClassGrades
+  const { getState, setState } = useStudentGrades
   const lines = getState()
     .pasted.split('\n')
     .filter((line) => line.trim() !== '')
@@ -46,10 +46,10 @@ export async function gradeAllSubmissions(session: Session): Promise<void> {
 
 async function gradeOf(
   session: Session,
-  source: StorySource,
+  source: StoryUrlRef,
   run: SubmittedRun | null,
 ): Promise<GradedSubmission['grade']> {
-  const page = await loadPage(source, session.store.getState().view.lang)
+  const page = await loadStoryMarkdown(source, session.store.getState().view.lang)
   if (!page.ok) return page
   const response = await session.queryGuide({ about: 'attempt', text: page.value.text, run })
   return response?.result ?? err('this run could not be played')

@@ -1,12 +1,12 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware'
 
-import { writeStored, readStored } from '../../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 
 const TAB_STORAGE: StateStorage = {
-  getItem: (key) => readStored(key, 'tab'),
-  setItem: (key, value) => writeStored(key, value, 'tab'),
-  removeItem: (key) => writeStored(key, 'null', 'tab'),
+  getItem: (key) => readBrowserStorage(key, 'tab'),
+  setItem: (key, value) => writeBrowserStorage(key, value, 'tab'),
+  removeItem: (key) => writeBrowserStorage(key, 'null', 'tab'),
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 
 /** The script editor's text, converted to a story page. */
-export interface EditorPage {
+export interface ScriptEditorStory {
   readonly text: string
   /** Number of generated lines before the first typed line. */
   readonly lineOffset: number
@@ -14,7 +14,7 @@ export interface EditorPage {
 const FENCE = /^\s*(```|~~~)/
 
 /** Wraps a bare script in a story page with one `lab` block. Text that is already a story is returned unchanged. */
-export function toEditorPage(typed: string, title: string, end: string): EditorPage {
+export function wrapScriptAsStory(typed: string, title: string, end: string): ScriptEditorStory {
   const lines = typed.split('\n')
   if (lines.some((line) => FENCE.test(line))) return { text: typed, lineOffset: 0, lateSet: null }
   const runs = lines.findIndex((line) => !/^\s*(set\s|#|$)/.test(line))
@@ -27,7 +27,7 @@ export function toEditorPage(typed: string, title: string, end: string): EditorP
 }
 
 /** Returns whether the end of `before` is in lab script: anywhere in a bare script, or inside a story's `lab` block. */
-export function isInLabScript(before: string, typed: string): boolean {
+export function isCaretInLabScript(before: string, typed: string): boolean {
   if (!typed.split('\n').some((line) => FENCE.test(line))) return true
   return /^\s*(```|~~~)lab/.test(
     before
@@ -38,7 +38,7 @@ export function isInLabScript(before: string, typed: string): boolean {
 }
 
 /** Returns the moment and output of the last script line or caption at or before a line of the page. */
-export function findMomentAtLine(
+export function findMomentAtScriptLine(
   { runs, steps }: PlayedStory,
   line: number,
 ): { readonly recording: Recording; readonly pos: Pos | null; readonly printed: string } | null {

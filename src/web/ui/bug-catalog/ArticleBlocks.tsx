@@ -1,11 +1,11 @@
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import type { StoryBlock, Prose } from '../../../model/story/page.ts'
-import { linkedPageName, pageNameToSource } from '../../../model/story/source.ts'
+import type { StoryMarkdownBlock, StoryProse } from '../../../model/story/page.ts'
+import { guidePageNameFromHref, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { RichText } from '../kit/RichText.tsx'
 
 /** Renders the headings, paragraphs and code blocks of a built-in guide page that has no simulation. */
-export function ArticleBlocks({ blocks }: { readonly blocks: readonly StoryBlock[] }) {
+export function GuideArticleBlocks({ blocks }: { readonly blocks: readonly StoryMarkdownBlock[] }) {
   return blocks.map((block) => {
     if (block.kind === 'code') return <pre key={block.line}>{block.text}</pre>
     if (block.kind !== 'say' && block.kind !== 'heading') return null
@@ -18,11 +18,11 @@ export function ArticleBlocks({ blocks }: { readonly blocks: readonly StoryBlock
   })
 }
 
-export function LinkedProse({ prose }: { readonly prose: Prose }) {
+export function LinkedProse({ prose }: { readonly prose: StoryProse }) {
   const { lang } = useT()
   return proseToTextParts(prose, {}, lang).map((part, i) => {
     const content = <RichText key={i} parts={[part]} />
-    const name = linkedPageName(part.href ?? '')
+    const name = guidePageNameFromHref(part.href ?? '')
     return name === null ? (
       content
     ) : (
@@ -35,6 +35,6 @@ export function LinkedProse({ prose }: { readonly prose: Prose }) {
 
 /** Returns the URL hash that opens the named guide page. */
 function guidePageHash(name: string): string {
-  const { kind, id } = pageNameToSource(name)
+  const { kind, id } = pageNameToStoryRef(name)
   return `#${kind}=${id}`
 }

@@ -1,16 +1,16 @@
 import { useMemo, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { MINOR_VERSIONS, minorVersionOf, type Release } from '../../../model/releases/release-name.ts'
-import { bugVariantIn, upgradeTargets } from '../../../model/releases/bug-catalog.ts'
+import { MINOR_VERSIONS, minorVersionOf, type EtcdRelease } from '../../../model/releases/release-name.ts'
+import { bugVariantInRelease, upgradeTargets } from '../../../model/releases/bug-catalog.ts'
 import type { Guide } from '../../../model/story/guide.ts'
 import controls from '../kit/controls.module.css'
 import { BugRow } from './BugRow.tsx'
-import { ReleaseBarsHeader } from './ReleaseBars.tsx'
-import { parseBugCatalogPage, type BugCatalogRow } from './bug-catalog-page.ts'
+import { AffectedReleaseBarsHeader } from './ReleaseBars.tsx'
+import { parseBugCatalogPage, type BugCatalogEntry } from './bug-catalog-page.ts'
 import styles from './BugCatalog.module.css'
 import { parseReleaseInput } from './parse-release-input.ts'
-import { ArticleBlocks } from './ArticleBlocks.tsx'
+import { GuideArticleBlocks } from './ArticleBlocks.tsx'
 
 /**
  * Helps with upgrade decisions: lists the known bugs of an etcd release, which of them an upgrade fixes, and the
@@ -35,7 +35,7 @@ export function BugCatalog({
   const upgrades = userRelease === null ? [] : upgradeTargets(userRelease)
   const target = upgrades.find((one) => one === chosenTarget) ?? upgrades[0] ?? null
   const affecting = rows.filter(
-    ({ entry }) => userRelease !== null && bugVariantIn(userRelease, entry) !== null,
+    ({ entry }) => userRelease !== null && bugVariantInRelease(userRelease, entry) !== null,
   )
   const of = rows.length
   return (
@@ -80,7 +80,7 @@ export function BugCatalog({
         </p>
       </header>
       <div className={styles.names}>
-        <ReleaseBarsHeader userRelease={userRelease} />
+        <AffectedReleaseBarsHeader userRelease={userRelease} />
       </div>
       <ul className={styles.rows}>
         {[...affecting, ...rows.filter((row) => !affecting.includes(row))].map((row) => (
@@ -94,7 +94,7 @@ export function BugCatalog({
         className={`${styles.article} ${styles.below}`}
         aria-label={t('hit')}
       >
-        <ArticleBlocks blocks={footer} />
+        <GuideArticleBlocks blocks={footer} />
       </section>
     </div>
   )
@@ -106,13 +106,13 @@ function UpgradePicker({
   affecting,
   onChoose,
 }: {
-  readonly from: Release
-  readonly to: Release
-  readonly affecting: readonly BugCatalogRow[]
+  readonly from: EtcdRelease
+  readonly to: EtcdRelease
+  readonly affecting: readonly BugCatalogEntry[]
   readonly onChoose: (release: string) => void
 }) {
   const t = useT('bugCatalog')
-  const fixed = affecting.filter(({ entry }) => bugVariantIn(to, entry) === null)
+  const fixed = affecting.filter(({ entry }) => bugVariantInRelease(to, entry) === null)
   const minors = MINOR_VERSIONS.slice(
     MINOR_VERSIONS.indexOf(minorVersionOf(from)) + 1,
     MINOR_VERSIONS.indexOf(minorVersionOf(to)),

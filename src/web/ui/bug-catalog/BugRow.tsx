@@ -2,15 +2,15 @@ import { Play } from 'lucide-react'
 import { useId } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { Release } from '../../../model/releases/release-name.ts'
-import { bugVariantIn, issueUrl, firstFixedRelease } from '../../../model/releases/bug-catalog.ts'
+import type { EtcdRelease } from '../../../model/releases/release-name.ts'
+import { bugVariantInRelease, issueUrl, firstFixedRelease } from '../../../model/releases/bug-catalog.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { pageNameToSource } from '../../../model/story/source.ts'
+import { pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { ReleaseBars } from './ReleaseBars.tsx'
-import type { BugCatalogRow } from './bug-catalog-page.ts'
+import { AffectedReleaseBars } from './ReleaseBars.tsx'
+import type { BugCatalogEntry } from './bug-catalog-page.ts'
 import styles from './BugCatalog.module.css'
-import { LinkedProse, ArticleBlocks } from './ArticleBlocks.tsx'
+import { LinkedProse, GuideArticleBlocks } from './ArticleBlocks.tsx'
 
 /**
  * One row of the bug catalog. `userRelease` is the release that the user runs, and `target` is the one they plan to
@@ -21,18 +21,18 @@ export function BugRow({
   userRelease,
   target,
 }: {
-  readonly row: BugCatalogRow
-  readonly userRelease: Release | null
-  readonly target: Release | null
+  readonly row: BugCatalogEntry
+  readonly userRelease: EtcdRelease | null
+  readonly target: EtcdRelease | null
 }) {
   const t = useT('bugCatalog')
   const session = useSession()
   const id = useId()
-  const variant = userRelease === null ? null : bugVariantIn(userRelease, entry)
+  const variant = userRelease === null ? null : bugVariantInRelease(userRelease, entry)
   const fixedIn = userRelease === null ? null : firstFixedRelease(userRelease, entry)
-  const isInTarget = target !== null && bugVariantIn(target, entry) !== null
+  const isInTarget = target !== null && bugVariantInRelease(target, entry) !== null
   const reported = variant === 'rest' && entry.rest !== undefined ? entry.rest : entry.bug
-  const play = (): void => session.openStory(pageNameToSource(name))
+  const play = (): void => session.openStory(pageNameToStoryRef(name))
   return (
     <li className={styles.row} data-has={userRelease === null ? undefined : variant !== null}>
       <div className={styles.description}>
@@ -40,7 +40,7 @@ export function BugRow({
         <p>
           <LinkedProse prose={description} />
         </p>
-        {variant === 'rest' && <ArticleBlocks blocks={advice.slice(0, 1)} />}
+        {variant === 'rest' && <GuideArticleBlocks blocks={advice.slice(0, 1)} />}
         <p className={styles.releases}>{releases}</p>
         <div className={styles.facts}>
           {userRelease !== null && variant === null && <span>{t('notYours', { release: userRelease })}</span>}
@@ -54,12 +54,12 @@ export function BugRow({
           <details>
             <summary aria-describedby={id}>{t('whatNow')}</summary>
             <div className={styles.article}>
-              <ArticleBlocks blocks={advice.slice(variant === 'rest' ? 1 : 0)} />
+              <GuideArticleBlocks blocks={advice.slice(variant === 'rest' ? 1 : 0)} />
             </div>
           </details>
         </div>
       </div>
-      <ReleaseBars bug={entry} userRelease={userRelease} label={t('inReleases', { releases })} />
+      <AffectedReleaseBars bug={entry} userRelease={userRelease} label={t('inReleases', { releases })} />
       <button
         type="button"
         className={`${controls.button} ${styles.play}`}

@@ -6,9 +6,9 @@ import {
   MINOR_VERSIONS,
   minorVersionOf,
   patchNumberOf,
-  type Release,
+  type EtcdRelease,
 } from '../../../model/releases/release-name.ts'
-import { bugVariantIn, type CatalogedBug } from '../../../model/releases/bug-catalog.ts'
+import { bugVariantInRelease, type CatalogedBug } from '../../../model/releases/bug-catalog.ts'
 import styles from './ReleaseBars.module.css'
 
 const RELEASE_LINES = MINOR_VERSIONS.map((minor) => ({
@@ -17,7 +17,7 @@ const RELEASE_LINES = MINOR_VERSIONS.map((minor) => ({
 }))
 
 /** Header above the release bars: names each minor version and marks the user's release. */
-export function ReleaseBarsHeader({ userRelease }: { readonly userRelease: Release | null }) {
+export function AffectedReleaseBarsHeader({ userRelease }: { readonly userRelease: EtcdRelease | null }) {
   const t = useT('bugCatalog')
   return (
     <div className={`${styles.lines} ${styles.names}`} aria-hidden="true">
@@ -31,20 +31,20 @@ export function ReleaseBarsHeader({ userRelease }: { readonly userRelease: Relea
 }
 
 /** Draws one bar per minor version, spanning the patch releases that have the bug. `label` is the text alternative. */
-export function ReleaseBars({
+export function AffectedReleaseBars({
   bug,
   userRelease,
   label,
 }: {
   readonly bug: CatalogedBug
-  readonly userRelease: Release | null
+  readonly userRelease: EtcdRelease | null
   readonly label: string
 }) {
   const t = useT('bugCatalog')
   return (
     <div className={styles.lines} role="img" aria-label={label}>
       {RELEASE_LINES.map(({ minor, patches }) => {
-        const variants = patches.map((one) => bugVariantIn(one, bug))
+        const variants = patches.map((one) => bugVariantInRelease(one, bug))
         const last = variants.findLastIndex((variant) => variant !== null)
         const end =
           last < 0 ? '' : last === patches.length - 1 ? <b>{t('open')}</b> : t('upTo', { patch: last })
@@ -78,8 +78,8 @@ function ReleaseLine({
   end,
   children,
 }: {
-  readonly patches: readonly Release[]
-  readonly userRelease: Release | null
+  readonly patches: readonly EtcdRelease[]
+  readonly userRelease: EtcdRelease | null
   /** Label on the marker that shows the user's release. */
   readonly markerLabel: string
   readonly end: ReactNode

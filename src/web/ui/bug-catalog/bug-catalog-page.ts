@@ -1,29 +1,29 @@
 import { BUG_CATALOG, type CatalogedBug } from '../../../model/releases/bug-catalog.ts'
 import type { Guide } from '../../../model/story/guide.ts'
-import type { StoryBlock, Prose } from '../../../model/story/page.ts'
+import type { StoryMarkdownBlock, StoryProse } from '../../../model/story/page.ts'
 import { parseStoryPage } from '../../../model/story/parse-page.ts'
 import { BUG_CATALOG_PAGE } from '../../../model/story/source.ts'
 
 /** One bug in the catalog: its description from `bugs.md` and the releases that it affects. */
-export interface BugCatalogRow {
+export interface BugCatalogEntry {
   /** Name of the story that reproduces the bug. */
   readonly name: string
   readonly title: string
   /** The affected releases, as display text. */
   readonly releases: string
-  readonly description: Prose
+  readonly description: StoryProse
   /** Advice for affected users. If the bug has a residual variant (`rest`), the first paragraph describes it. */
-  readonly advice: readonly StoryBlock[]
+  readonly advice: readonly StoryMarkdownBlock[]
   readonly entry: CatalogedBug
 }
 
-export interface BugCatalogPage {
-  readonly rows: readonly BugCatalogRow[]
+export interface BugCatalogContent {
+  readonly rows: readonly BugCatalogEntry[]
   /** The blocks that follow the bug list on the page. */
-  readonly footer: readonly StoryBlock[]
+  readonly footer: readonly StoryMarkdownBlock[]
 }
 
-export function parseBugCatalogPage({ cards }: Guide): BugCatalogPage {
+export function parseBugCatalogPage({ cards }: Guide): BugCatalogContent {
   const card = cards.get(BUG_CATALOG_PAGE)
   const page = parseStoryPage(card?.text ?? '')
   const blocks = page.ok ? page.value.blocks : []

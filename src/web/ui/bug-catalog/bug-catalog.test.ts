@@ -8,7 +8,7 @@ import {
   patchNumberOf,
 } from '../../../model/releases/release-name.ts'
 import {
-  bugVariantIn,
+  bugVariantInRelease,
   firstFixedRelease,
   BUG_CATALOG,
   upgradeTargets,
@@ -26,7 +26,7 @@ const shelved = (name: string): CatalogedBug => BUG_CATALOG[`bug-${name}`] as Ca
 function expectedVersions(bug: CatalogedBug): readonly string[] {
   return MINOR_VERSIONS.flatMap((minor) => {
     const line = allReleases().filter((one) => minorVersionOf(one) === minor)
-    const affected = line.filter((one) => bugVariantIn(one, bug) !== null)
+    const affected = line.filter((one) => bugVariantInRelease(one, bug) !== null)
     if (affected.length === line.length) return [minor]
     // A range that starts at the oldest known release is written as "up to X", without its start.
     return [...affected.slice(0, 1).filter((one) => one !== '3.4.0'), ...affected.slice(-1)]
@@ -61,14 +61,14 @@ test('a bug counts as fixed in the first release that has none of its variants',
   expect(firstFixedRelease('3.5.12', shelved('old-leader-revokes'))).toBe('3.5.13')
   expect(firstFixedRelease('3.5.12', shelved('silent-delete'))).toBe('3.5.18')
   expect(firstFixedRelease('3.5.12', shelved('members-differ'))).toBe('3.7.0')
-  expect(bugVariantIn('3.5.12', shelved('watch-back-in-time'))).toBe('rest')
+  expect(bugVariantInRelease('3.5.12', shelved('watch-back-in-time'))).toBe('rest')
 })
 
 test('no suggested upgrade introduces a cataloged bug', () => {
   for (const release of allReleases())
     for (const target of upgradeTargets(release)) {
       const introduced = Object.values(BUG_CATALOG).filter(
-        (one) => bugVariantIn(target, one) && !bugVariantIn(release, one),
+        (one) => bugVariantInRelease(target, one) && !bugVariantInRelease(release, one),
       )
       expect([release, patchNumberOf(target), introduced]).toEqual([release, patchNumberOf(target), []])
     }

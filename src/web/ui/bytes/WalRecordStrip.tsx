@@ -1,12 +1,17 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { WalRecordItem, WalStripItem, WalStripView } from '../../../model/protocol/view/bytes.ts'
+import type { WalStripRecord, WalStripItem, WalStripView } from '../../../model/protocol/view/bytes.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
-import { isRecordGroup, stripItemTitle } from './bytes-texts.ts'
+import { isWalRecordGroup, walStripItemTitle } from './bytes-texts.ts'
 import styles from './WalRecordStrip.module.css'
-import { StripItemMark } from './StripItemMark.tsx'
-import { findNearestItem, STRIP_LAYOUT, stripWidth, STRIP_END_PADDING } from './strip-geometry.ts'
+import { WalStripItemShape } from './WalStripItemShape.tsx'
+import {
+  findNearestWalStripItem,
+  WAL_STRIP_LAYOUT,
+  walStripWidth,
+  WAL_STRIP_END_PADDING,
+} from './strip-geometry.ts'
 
 export interface WalRecordStripProps {
   readonly strip: WalStripView
@@ -16,10 +21,10 @@ export interface WalRecordStripProps {
   readonly selectedOffset: number | null
   /** The Raft entry that is selected in another view, or null. Its record is highlighted. */
   readonly linked: { readonly index: number; readonly term: number } | null
-  readonly onSelect: (item: WalRecordItem) => void
+  readonly onSelect: (item: WalStripRecord) => void
   /** Called when the user clicks a collapsed group of records, to zoom in on it. */
   readonly onExpandGroup: (offset: number) => void
-  readonly onHover?: (item: WalRecordItem | null) => void
+  readonly onHover?: (item: WalStripRecord | null) => void
   /**
    * Called when the view scrolls past the loaded records, with the byte offset to load from (null for the end of the
    * file).
@@ -40,7 +45,7 @@ export function WalRecordStrip(props: WalRecordStripProps) {
   const t = useT('walRecords')
   const id = useId()
   const scroller = useStripScroll(props)
-  const width = stripWidth(strip, scale)
+  const width = walStripWidth(strip, scale)
   const shownFrom = strip.items[0]?.offset ?? strip.from
   const active = strip.items.find((item) => selectedOffset !== null && containsOffset(item, selectedOffset))
   const end = strip.bytes * scale
@@ -51,7 +56,11 @@ export function WalRecordStrip(props: WalRecordStripProps) {
       ref={scroller}
       role="listbox"
       tabIndex={0}
-      aria-label={t('strip', { file: baseName(strip.path), records: strip.records, bytes: strip.bytes })}
+      aria-label={t('strip', {
+        file: fileNameOfPath(strip.path),
+        records: strip.records,
+        bytes: strip.bytes,
+      })}
       aria-activedescendant={active === undefined ? undefined : `${id}-${active.offset}`}
       data-strip={strip.path}
       onClick={(event) => handleClick(event)}
@@ -64,24 +73,24 @@ export function WalRecordStrip(props: WalRecordStripProps) {
           className={styles.drawing}
           style={{ left }}
           width={Math.max(1, width - left)}
-          height={STRIP_LAYOUT.bottom}
+          height={WAL_STRIP_LAYOUT.bottom}
           role="presentation"
         >
           <HatchPatterns id={id} />
           <g transform={`translate(${-left} 0)`}>
             <StripBackground strip={strip} scale={scale} id={id} isPreallocated={isPreallocated} />
             {strip.items.map((item) => (
-              <StripItemMark
+              <WalStripItemShape
                 key={item.offset}
                 item={item}
                 id={id}
                 scale={scale}
                 emphasis={item === active ? 'selected' : isLinked(item, linked) ? 'linked' : null}
                 damaged={strip.broken?.offset === item.offset}
-                label={`${stripItemTitle(item, t)}, ${t(strip.broken?.offset === item.offset ? 'damaged' : item.status)}`}
+                label={`${walStripItemTitle(item, t)}, ${t(strip.broken?.offset === item.offset ? 'damaged' : item.status)}`}
               />
             ))}
-            <text className={styles.crc} x={end + 8} y={STRIP_LAYOUT.chain + 4}>
+            <text className={styles.crc} x={end + 8} y={WAL_STRIP_LAYOUT.chain + 4}>
               {strip.crcAfter}
             </text>
           </g>
@@ -90,15 +99,17 @@ export function WalRecordStrip(props: WalRecordStripProps) {
     </div>
   )
 
-  function recordUnder(event: MouseEvent<HTMLElement>): WalRecordItem | null {
+  function recordUnder(event: MouseEvent<HTMLElement>): WalStripRecord | null {
     const item = itemUnder(event)
-    return item === null || isRecordGroup(item) ? null : item
+    return item === null || isWalRecordGroup(item) ? null : item
   }
 
   function itemUnder(event: MouseEvent<HTMLElement>): WalStripItem | null {
     const { x } = toLocalPoint(event, event.currentTarget)
     const byte = (x + event.currentTarget.scrollLeft) / scale
-    return byte > strip.bytes + STRIP_END_PADDING / scale ? null : findNearestItem(strip.items, byte)
+    return byte > strip.bytes + WAL_STRIP_END_PADDING / scale
+      ? null
+      : findNearestWalStripItem(strip.items, byte)
   }
 
   function handleClick(event: MouseEvent<HTMLElement>): void {
@@ -107,7 +118,7 @@ export function WalRecordStrip(props: WalRecordStripProps) {
 
   function selectItem(item: WalStripItem | null | undefined): void {
     if (item === null || item === undefined) return
-    if (isRecordGroup(item)) props.onExpandGroup(item.offset)
+    if (isWalRecordGroup(item)) props.onExpandGroup(item.offset)
     else props.onSelect(item)
   }
 
@@ -131,7 +142,7 @@ export function WalRecordStrip(props: WalRecordStripProps) {
   }
 }
 
-export function baseName(path: string): string {
+export function fileNameOfPath(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
@@ -141,7 +152,7 @@ function containsOffset(item: WalStripItem, offset: number): boolean {
 
 function isLinked(item: WalStripItem, linked: WalRecordStripProps['linked']): boolean {
   if (linked === null) return false
-  if (isRecordGroup(item))
+  if (isWalRecordGroup(item))
     return item.first !== null && item.first <= linked.index && linked.index <= (item.last ?? 0)
   return item.entry?.index === linked.index && item.entry.term === linked.term
 }
@@ -238,31 +249,31 @@ function StripBackground({
       {(unsynced || isPreallocated) && (
         <rect
           x={end}
-          y={STRIP_LAYOUT.top - 4}
-          width={STRIP_END_PADDING}
-          height={STRIP_LAYOUT.height + 8}
+          y={WAL_STRIP_LAYOUT.top - 4}
+          width={WAL_STRIP_END_PADDING}
+          height={WAL_STRIP_LAYOUT.height + 8}
           fill={`url(#${id}-void)`}
         />
       )}
       {unread !== null && unread < end && (
         <rect
           x={unread}
-          y={STRIP_LAYOUT.top}
+          y={WAL_STRIP_LAYOUT.top}
           width={end - unread}
-          height={STRIP_LAYOUT.height}
+          height={WAL_STRIP_LAYOUT.height}
           fill={`url(#${id}-void)`}
         />
       )}
-      <path className={styles.chain} d={`M${start} ${STRIP_LAYOUT.chain}H${end}`} />
+      <path className={styles.chain} d={`M${start} ${WAL_STRIP_LAYOUT.chain}H${end}`} />
       {(unsynced || isPreallocated) && (
-        <text className={styles.note} x={end + 8} y={STRIP_LAYOUT.top + STRIP_LAYOUT.height / 2 + 4}>
+        <text className={styles.note} x={end + 8} y={WAL_STRIP_LAYOUT.top + WAL_STRIP_LAYOUT.height / 2 + 4}>
           {unsynced ? t('diesInCrash') : t('setAside')}
         </text>
       )}
       {(unsynced || isPreallocated) && (
         <path
           className={styles.cursor}
-          d={`M${cursor} ${STRIP_LAYOUT.top - 2}V${STRIP_LAYOUT.chain}M${cursor - 6} ${STRIP_LAYOUT.top - 11}H${cursor + 6}L${cursor} ${STRIP_LAYOUT.top - 2}Z`}
+          d={`M${cursor} ${WAL_STRIP_LAYOUT.top - 2}V${WAL_STRIP_LAYOUT.chain}M${cursor - 6} ${WAL_STRIP_LAYOUT.top - 11}H${cursor + 6}L${cursor} ${WAL_STRIP_LAYOUT.top - 2}Z`}
         >
           <title>{t('cursor', { bytes: durableBytes })}</title>
         </path>

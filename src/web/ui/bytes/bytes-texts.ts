@@ -1,21 +1,21 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { WalRecordGroup, WalRecordItem, WalStripItem } from '../../../model/protocol/view/bytes.ts'
+import type { WalRecordGroup, WalStripRecord, WalStripItem } from '../../../model/protocol/view/bytes.ts'
 
-export type BytesT = CatalogTranslator<'walRecords'>
+export type WalByteViewTranslator = CatalogTranslator<'walRecords'>
 
-export function isRecordGroup(item: WalStripItem): item is WalRecordGroup {
+export function isWalRecordGroup(item: WalStripItem): item is WalRecordGroup {
   return 'records' in item
 }
 
 /** Returns the title and accessible name of a WAL record or a group of records. */
-export function stripItemTitle(item: WalStripItem, t: BytesT): string {
-  if (!isRecordGroup(item)) return walRecordTitle(item, t)
+export function walStripItemTitle(item: WalStripItem, t: WalByteViewTranslator): string {
+  if (!isWalRecordGroup(item)) return walRecordTitle(item, t)
   return item.first === null || item.last === null
     ? t('foldNoEntries', { records: item.records })
     : t('fold', { records: item.records, first: item.first, last: item.last })
 }
 
-export function walRecordTitle(item: WalRecordItem, t: BytesT): string {
+export function walRecordTitle(item: WalStripRecord, t: WalByteViewTranslator): string {
   if (item.entry !== null) return t('entry', item.entry)
   if (item.state !== null) return t('state', { ...item.state, vote: item.state.vote ?? t('nobody') })
   if (item.snapshot !== null) return t('snapshot', item.snapshot)

@@ -1,27 +1,27 @@
-import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
-import { formatCompletedInput } from '../../i18n/captions/input.ts'
+import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
+import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { formatIdleCaption } from '../../i18n/captions/idle.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { isFullDetail } from '../../../model/protocol/view/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { stableWorld } from '../../session/store/stable-world.ts'
+import { memoizeWorldIgnoringTimers } from '../../session/store/stable-world.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { termLineCss } from '../kit/term-colors.ts'
-import { SHORT_SCREEN_QUERY, PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { termLineCssColor } from '../kit/term-colors.ts'
+import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
-import { WhyCard } from '../explain/LazyWhyCard.tsx'
+import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import styles from './CaptionBar.module.css'
-import { useCaption, type CurrentCaption } from './use-caption.ts'
+import { useCaption, type CurrentEventCaption } from './use-caption.ts'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 
@@ -38,7 +38,7 @@ export function CaptionBar() {
   const [isHovered, setHovered] = useState(false)
   const caption = useCaption(t.lang, isHovered)
   const idleCaption = useIdleCaption(caption === null)
-  const [low, phone] = [useMediaQuery(SHORT_SCREEN_QUERY), useMediaQuery(PHONE_QUERY)]
+  const [low, phone] = [useMediaQuery(SHORT_SCREEN_MEDIA_QUERY), useMediaQuery(PHONE_MEDIA_QUERY)]
   const embed = useApp(({ view }) => view.embed !== null)
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
@@ -66,7 +66,7 @@ export function CaptionBar() {
       {/* Keyed by language, so that no text in the previous language remains. */}
       <CaptionAnnouncer key={t.lang} text={parts === null ? '' : partsToPlainText(parts)} />
       {showsCardInline ? (
-        <WhyCard />
+        <LazyWhyCard />
       ) : (
         <div className={styles.row} inert={covered}>
           <div className={styles.text}>
@@ -103,20 +103,22 @@ export function CaptionBar() {
  * Classifies a caption by length: `long` overflows two lines on a narrow stage, `longest` on any stage. A Han character
  * counts as two.
  */
-function lengthClass(parts: readonly TextPart[] | null): 'long' | 'longest' | undefined {
+function lengthClass(parts: readonly RichTextPart[] | null): 'long' | 'longest' | undefined {
   const letters = parts === null ? 0 : partsToPlainText(parts).replace(/\p{Script=Han}/gu, 'mm').length
   return letters > 100 ? 'longest' : letters > 72 ? 'long' : undefined
 }
 
 /** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
-function useIdleCaption(isIdle: boolean): readonly TextPart[] | null {
+function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
   const t = useT()
-  const world = useApp(({ moment }) => (isIdle && moment !== null ? stableWorld(moment.world) : null))
+  const world = useApp(({ moment }) =>
+    isIdle && moment !== null ? memoizeWorldIgnoringTimers(moment.world) : null,
+  )
   return world === null ? null : formatIdleCaption(world, t.lang)
 }
 
 /** Shows the last log entries that a voter compared before rejecting a vote: `n5 3·20 > 3·19 n4`. */
-function LogComparison({ caption }: { readonly caption: CurrentCaption }) {
+function LogComparison({ caption }: { readonly caption: CurrentEventCaption }) {
   const event = caption?.event
   if (event?.kind !== 'vote' || event.granted || event.reason !== 'stale-log') return null
   return (
@@ -126,9 +128,9 @@ function LogComparison({ caption }: { readonly caption: CurrentCaption }) {
   )
 }
 
-function Chip({ point }: { readonly point: LogPoint }) {
+function Chip({ point }: { readonly point: TermAndIndex }) {
   return (
-    <span className={styles.chip} style={{ borderColor: termLineCss(point.term) }}>
+    <span className={styles.chip} style={{ borderColor: termLineCssColor(point.term) }}>
       {point.term}·{point.index}
     </span>
   )
@@ -151,7 +153,7 @@ function NoteLine() {
   }))
   const hasFullDetail = useApp(({ view }) => isFullDetail(view.detail))
   const touch = useMediaQuery('(pointer: coarse)')
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const redo = (
     <button type="button" className={controls.link} onClick={() => void session.redo()}>
       {t('shell.redo')}
@@ -161,7 +163,7 @@ function NoteLine() {
     return (
       <p className={styles.note}>
         {t('why.undone')}
-        <RichText parts={formatCompletedInput(undone, t.lang)} /> · {redo}
+        <RichText parts={formatCompletedUserAction(undone, t.lang)} /> · {redo}
         {/* On a phone, the header has no room for the Undo button. */}
         {undoable && phone && (
           <>
@@ -177,7 +179,7 @@ function NoteLine() {
   if (undoable && action !== null) {
     return (
       <p className={styles.note}>
-        <RichText parts={formatCompletedInput(action.input, t.lang)} /> ·{' '}
+        <RichText parts={formatCompletedUserAction(action.input, t.lang)} /> ·{' '}
         <button type="button" className={controls.link} onClick={() => void session.undo()}>
           {t('shell.undo')}
         </button>
@@ -212,7 +214,7 @@ const ANNOUNCE_PAUSED_MS = 400
  * Live region that announces the caption: at most once every four seconds during playback, and never while scrubbing.
  */
 function CaptionAnnouncer({ text }: { readonly text: string }) {
-  const mode = useMode(selectPlaybackMode)
+  const mode = useUiModeSelector(selectPlaybackMode)
   const [isScrubbing, isPlaying] = [mode === 'scrubbing', mode === 'playing']
   const line = useRef<HTMLSpanElement>(null)
   const announcedAt = useRef(-Infinity)

@@ -2,7 +2,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { applySettingChange } from '../../../model/recording/setting-change.ts'
-import { endOfInstant } from '../../../model/position.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
 
@@ -52,6 +52,6 @@ export async function seekToViolationCause(session: Session): Promise<boolean> {
   const divergence = view?.runs.divergence ?? null
   if (divergence === null) return false
   session.pause()
-  await session.seek(endOfInstant(divergence.at))
+  await session.seek(posAtEndOfInstant(divergence.at))
   return true
 }

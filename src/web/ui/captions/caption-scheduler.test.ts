@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 
 import type { TraceEvent, TraceEventData } from '../../../model/events/trace.ts'
 import {
-  captionRank,
+  captionPriorityIndex,
   captionDwellMs,
   pickCaptionAtStep,
   pickCaptionWhilePlaying,
-  type RankedEvent,
+  type PrioritizedCaptionEvent,
 } from './caption-scheduler.ts'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 const event = (id: number, at: number, facts: TraceEventData): TraceEvent => ({
   id,
@@ -17,9 +17,9 @@ const event = (id: number, at: number, facts: TraceEventData): TraceEvent => ({
   cause: -1,
   ...facts,
 })
-const ranked = (id: number, at: number, facts: TraceEventData): RankedEvent => {
+const ranked = (id: number, at: number, facts: TraceEventData): PrioritizedCaptionEvent => {
   const of = event(id, at, facts)
-  return { event: of, rank: captionRank(of) ?? 99, length: 40, msPerChar: 45 }
+  return { event: of, rank: captionPriorityIndex(of) ?? 99, length: 40, msPerChar: 45 }
 }
 const voteRejection: TraceEventData = {
   kind: 'vote',
@@ -36,7 +36,7 @@ const voteRejection: TraceEventData = {
   leads: false,
   leaseTicksLeft: 0,
 }
-const vote = (id: number, at: number): RankedEvent => ranked(id, at, voteRejection)
+const vote = (id: number, at: number): PrioritizedCaptionEvent => ranked(id, at, voteRejection)
 const committing: TraceEventData = {
   kind: 'committed',
   member: 'n1',
@@ -48,7 +48,7 @@ const committing: TraceEventData = {
   stored: ['n1', 'n2'],
   voters: 3,
 }
-const commit = (id: number, at: number): RankedEvent => ranked(id, at, committing)
+const commit = (id: number, at: number): PrioritizedCaptionEvent => ranked(id, at, committing)
 const won: TraceEventData = {
   kind: 'election',
   member: 'n1',
@@ -82,7 +82,7 @@ const ms = (at: number): number => at
 
 test("a caption's dwell time grows with its length, up to 4.5 seconds", () => {
   expect(captionDwellMs({ length: 20, msPerChar: 45 })).toBe(2400)
-  expect(captionDwellMs({ length: 20, msPerChar: getLanguage('zh').locale.readingMsPerChar })).toBe(3700)
+  expect(captionDwellMs({ length: 20, msPerChar: getLanguagePack('zh').locale.readingMsPerChar })).toBe(3700)
   expect(captionDwellMs({ length: 400, msPerChar: 45 })).toBe(4500)
 })
 
@@ -134,15 +134,15 @@ test('event kinds are ranked in order of importance', () => {
     },
     sent(1, false),
   ]
-  const ranks = order.map((facts) => captionRank(event(0, 0, facts)))
+  const ranks = order.map((facts) => captionPriorityIndex(event(0, 0, facts)))
   expect(ranks).toEqual([...ranks].sort((a, b) => (a ?? 99) - (b ?? 99)))
   expect(new Set(ranks).size).toBe(order.length)
 })
 
 test('a write from the user outranks a write from the workload', () => {
   const before = [event(0, 0, sent(1, true)), event(1, 0, sent(2, false))]
-  expect(captionRank(event(2, 1, done(1, 'ok')), before)).toBeLessThan(
-    captionRank(event(3, 1, done(2, 'ok')), before) ?? 0,
+  expect(captionPriorityIndex(event(2, 1, done(1, 'ok')), before)).toBeLessThan(
+    captionPriorityIndex(event(3, 1, done(2, 'ok')), before) ?? 0,
   )
 })
 

@@ -6,7 +6,7 @@ import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
  * Returns an event's caption priority as an index into `CAPTION_PRIORITIES` (0 is highest), or null if the caption bar
  * never shows it. `history` holds the earlier events, oldest first, and is used to detect the user's own writes.
  */
-export function captionRank(event: TraceEvent, history: readonly TraceEvent[] = []): number | null {
+export function captionPriorityIndex(event: TraceEvent, history: readonly TraceEvent[] = []): number | null {
   const rank = getCaptionPriority(event)
   if (rank === null) return null
   const isUserWrite = event.kind === 'client-done' && isUserRequest(event.request, history)
@@ -35,7 +35,7 @@ function isUserRequest(request: number, history: readonly TraceEvent[]): boolean
   return history.some((event) => event.kind === 'client-sent' && event.request === request && event.byUser)
 }
 
-export interface RankedEvent {
+export interface PrioritizedCaptionEvent {
   readonly event: TraceEvent
   /** Caption priority, where 0 is the highest. */
   readonly rank: number
@@ -46,11 +46,11 @@ export interface RankedEvent {
 }
 
 /** Returns how long a caption stays on screen, in real ms: 1.5 s plus its reading time, at most 4.5 s. */
-export function captionDwellMs(caption: Pick<RankedEvent, 'length' | 'msPerChar'>): number {
+export function captionDwellMs(caption: Pick<PrioritizedCaptionEvent, 'length' | 'msPerChar'>): number {
   return Math.min(4500, 1500 + caption.length * caption.msPerChar)
 }
 
-interface QueuedCaption<T extends RankedEvent> {
+interface QueuedCaption<T extends PrioritizedCaptionEvent> {
   readonly caption: T
   readonly from: number
   /** Viewer time in ms after which a waiting caption is stale and is skipped. */
@@ -61,12 +61,12 @@ interface QueuedCaption<T extends RankedEvent> {
 const MIN_DISPLAY_MS = 1000
 
 /** Returns how many dwell times a caption may wait for its turn. Important captions wait longer. */
-function waitFactor({ rank }: RankedEvent): number {
+function waitFactor({ rank }: PrioritizedCaptionEvent): number {
   return rank <= USER_WRITE_RANK ? 2 : 1
 }
 
 /** The caption to show, and the viewer time in ms until which it stays if no new event occurs. */
-export interface ScheduledCaption<T extends RankedEvent> {
+export interface ScheduledCaption<T extends PrioritizedCaptionEvent> {
   readonly caption: T
   readonly untilMs: number
 }
@@ -78,7 +78,7 @@ export interface ScheduledCaption<T extends RankedEvent> {
  * priority, earliest first, unless they have expired. If none is waiting, the last caption stays. `events` must be in
  * trace order and not after the playhead.
  */
-export function pickCaptionWhilePlaying<T extends RankedEvent>(
+export function pickCaptionWhilePlaying<T extends PrioritizedCaptionEvent>(
   events: readonly T[],
   nowMs: number,
   viewMs: (at: number) => number,
@@ -96,7 +96,7 @@ export function pickCaptionWhilePlaying<T extends RankedEvent>(
 }
 
 /** Schedules captions one at a time, and tracks which one is shown and until when. */
-class CaptionScheduler<T extends RankedEvent> {
+class CaptionScheduler<T extends PrioritizedCaptionEvent> {
   caption: T | null = null
   until = -Infinity
   private since = -Infinity
@@ -147,7 +147,7 @@ class CaptionScheduler<T extends RankedEvent> {
  * Picks the caption to show while paused or stepping: the highest-priority event of the step at `pos`, or else the last
  * one before it.
  */
-export function pickCaptionAtStep<T extends RankedEvent>(
+export function pickCaptionAtStep<T extends PrioritizedCaptionEvent>(
   events: readonly T[],
   pos: { readonly at: number; readonly seq: number },
 ): T | null {

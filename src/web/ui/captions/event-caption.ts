@@ -1,18 +1,18 @@
 import { type Lang, LANGS } from '../../../base/lang.ts'
-import { asCaptionData, partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
+import { asCaptionData, partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { captionRank, isRoutineCommit, type RankedEvent } from './caption-scheduler.ts'
-import { getLanguage } from '../../i18n/translator.ts'
+import { captionPriorityIndex, isRoutineCommit, type PrioritizedCaptionEvent } from './caption-scheduler.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
-export interface EventCaption extends RankedEvent {
-  readonly parts: readonly TextPart[]
+export interface EventCaption extends PrioritizedCaptionEvent {
+  readonly parts: readonly RichTextPart[]
 }
 
 const captionCache = new Map(LANGS.map((lang) => [lang, new WeakMap<TraceEvent, EventCaption | 'untold'>()]))
 
 /** Rank of events that appear only in the event feed, never in the caption bar. */
-export const FEED_ONLY_RANK = 99
+export const EVENT_FEED_ONLY_PRIORITY = 99
 
 /** Returns the captions of all events that have one. Captions are cached per event and language. */
 export function captionsForEvents(events: readonly TraceEvent[], lang: Lang): readonly EventCaption[] {
@@ -35,7 +35,7 @@ export function latestCaptions(
   const last: EventCaption[] = []
   for (let i = events.length - 1; i >= 0 && last.length < count; i--) {
     const caption = captionAt(events, i, lang)
-    if (caption !== 'untold' && caption.rank < FEED_ONLY_RANK && !shouldSkip(caption.event))
+    if (caption !== 'untold' && caption.rank < EVENT_FEED_ONLY_PRIORITY && !shouldSkip(caption.event))
       last.push(caption)
   }
   return last.reverse()
@@ -57,13 +57,13 @@ const CONTEXT_DEPENDENT_KINDS: ReadonlySet<TraceEvent['kind']> = new Set(['commi
 function buildCaption(event: TraceEvent, before: readonly TraceEvent[], lang: Lang): EventCaption | 'untold' {
   const parts = routineCommitParts(event, before, lang) ?? formatEventCaption(event, lang)
   if (parts === null) return 'untold'
-  const rank = captionRank(event, before) ?? FEED_ONLY_RANK
+  const rank = captionPriorityIndex(event, before) ?? EVENT_FEED_ONLY_PRIORITY
   return {
     event,
     rank,
     parts,
     length: partsToPlainText(parts).length,
-    msPerChar: getLanguage(lang).locale.readingMsPerChar,
+    msPerChar: getLanguagePack(lang).locale.readingMsPerChar,
   }
 }
 
@@ -72,8 +72,8 @@ function routineCommitParts(
   event: TraceEvent,
   before: readonly TraceEvent[],
   lang: Lang,
-): readonly TextPart[] | null {
+): readonly RichTextPart[] | null {
   return event.kind === 'committed' && isRoutineCommit(event, before)
-    ? getLanguage(lang).shortCommitCaption(asCaptionData(event))
+    ? getLanguagePack(lang).shortCommitCaption(asCaptionData(event))
     : null
 }

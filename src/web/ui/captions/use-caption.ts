@@ -6,12 +6,12 @@ import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { DisplayedMoment } from '../../session/store/app-state.ts'
-import { onFrame } from '../kit/frame-loop.ts'
+import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { captionDwellMs, pickCaptionAtStep, pickCaptionWhilePlaying } from './caption-scheduler.ts'
 import { latestCaptions, type EventCaption } from './event-caption.ts'
 
 /** The current event caption, or null when there is none and the idle cluster is described instead. */
-export type CurrentCaption = EventCaption | null
+export type CurrentEventCaption = EventCaption | null
 
 /** Delay between the end of the last event caption and the idle caption. It does not apply when there is no leader. */
 const IDLE_DELAY_MS = 6000
@@ -19,7 +19,7 @@ const MAX_RECENT_CAPTIONS = 90
 
 /** The current caption, and the viewer time in ms until which it stays if no new event occurs. */
 interface CaptionState {
-  readonly caption: CurrentCaption
+  readonly caption: CurrentEventCaption
   readonly untilMs: number
 }
 
@@ -27,9 +27,9 @@ interface CaptionState {
  * Returns the current caption: that of the displayed step when paused, or of a recent event during playback. While
  * `held` is true (the pointer is over it), playback does not replace it.
  */
-export function useCaption(lang: Lang, held: boolean): CurrentCaption {
+export function useCaption(lang: Lang, held: boolean): CurrentEventCaption {
   const session = useSession()
-  const [shown, setShown] = useState<CurrentCaption>(() => computeCaption(session, lang).caption)
+  const [shown, setShown] = useState<CurrentEventCaption>(() => computeCaption(session, lang).caption)
   const [renderedLang, setRenderedLang] = useState(lang)
   // Recompute during render, so that no frame shows a caption in the previous language.
   if (renderedLang !== lang) {
@@ -53,7 +53,7 @@ export function useCaption(lang: Lang, held: boolean): CurrentCaption {
     update()
     // Update on store changes, so that the caption renders together with its state, and on every frame for time-based
     // expiry.
-    const unsubscribers = [session.store.subscribe(update), onFrame(update)]
+    const unsubscribers = [session.store.subscribe(update), subscribeToAnimationFrame(update)]
     return () => unsubscribers.forEach((stop) => stop())
   }, [session, lang, held])
   return shown

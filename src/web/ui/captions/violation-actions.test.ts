@@ -2,9 +2,9 @@ import { afterEach, expect, test } from 'vitest'
 
 import { createSession } from '../../session/create-session.ts'
 import type { Session } from '../../session/session.ts'
-import { defaultConfig } from '../../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { spawnInProcess } from '../../../../tests/support/in-process-worker.ts'
+import { spawnInProcessWorker } from '../../../../tests/support/in-process-worker.ts'
 import { seekToViolationCause } from './ViolationActions.tsx'
 
 const open: Session[] = []
@@ -13,7 +13,7 @@ afterEach(() => {
 })
 
 test('seeks from an invariant violation back to where the disabled safety rule first changed the run', async () => {
-  const config = { ...defaultConfig(3), preVote: false, rulesOff: ['majority-quorum'] as const }
+  const config = { ...defaultClusterConfig(3), preVote: false, rulesOff: ['majority-quorum'] as const }
   const recording: Recording = {
     version: 1,
     seed: 1,
@@ -22,7 +22,7 @@ test('seeks from an invariant violation back to where the disabled safety rule f
       { pos: { at: 2_500_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } },
     ],
   }
-  const session = createSession({ spawn: spawnInProcess, recording, at: null, view: {}, play: false })
+  const session = createSession({ spawn: spawnInProcessWorker, recording, at: null, view: {}, play: false })
   open.push(session)
   await session.seek({ at: 6_000_000, seq: 0 })
   expect(session.store.getState().moment?.world.violations).not.toEqual([])

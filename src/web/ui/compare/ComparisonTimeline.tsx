@@ -3,15 +3,15 @@ import { useRef, useState } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { SessionProvider, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { overviewLengthMs } from '../../scene/timeline/axis.ts'
-import { buildLaneSpans } from '../../scene/timeline/lanes.ts'
+import { timelineOverviewLengthMs } from '../../scene/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../scene/timeline/lanes.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { LaneBar } from '../timeline/LaneBar.tsx'
+import { TimelineLaneBar } from '../timeline/TimelineLaneBar.tsx'
 import { TimeSlider } from '../timeline/TimeSlider.tsx'
 import { furthestPlayedTime, useFollowPlayhead } from '../timeline/use-follow-playhead.ts'
-import { useScrub } from '../timeline/use-scrub.ts'
+import { useTimelineScrub } from '../timeline/use-scrub.ts'
 import styles from './Compare.module.css'
 
 /** Height of one run's row in pixels, and the y position of its line within the row. */
@@ -45,20 +45,20 @@ function Lines({
   const t = useT('compare')
   const session = useSession()
   const [total, setTotal] = useState(() =>
-    overviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
+    timelineOverviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
   )
   const slider = useRef<HTMLDivElement>(null)
   const head = useRef<HTMLDivElement>(null)
   const cover = useRef<HTMLDivElement>(null)
   const x = (at: number): number => (session.viewMs(at) / total) * width
-  const { onKeyDown, ...scrub } = useScrub(slider, (px) => Math.max(0, (px / width) * total))
+  const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) => Math.max(0, (px / width) * total))
   useFollowPlayhead(
     (at) => [
       { element: head.current, x: x(at) },
       { element: cover.current, x: x(furthestPlayedTime(session, at)) },
     ],
     (at) => {
-      const wanted = overviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
+      const wanted = timelineOverviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
       if (wanted !== total) setTotal(wanted)
     },
   )
@@ -90,11 +90,11 @@ function LeaderRow({ x, y }: { readonly x: (at: number) => number; readonly y: n
   return (
     <>
       <path className={styles.leaderless} d={`M0 ${y}H${x(knownTo).toFixed(1)}`} />
-      {buildLaneSpans(marks, knownTo).map((span) => {
+      {buildTimelineLaneSpans(marks, knownTo).map((span) => {
         const [x1, x2] = [x(span.from), x(span.to)]
         return (
           <g key={`${span.member} ${span.from}`}>
-            <LaneBar x1={x1} x2={x2} y={y} pitch={16} span={span} collapsed />
+            <TimelineLaneBar x1={x1} x2={x2} y={y} pitch={16} span={span} collapsed />
             {span.role === 'leader' && span.status !== 'down' && x2 - x1 > MIN_LABELED_SPAN_PX && (
               <text className={styles.leader} x={x1 + 2} y={y - 10}>
                 {span.member}

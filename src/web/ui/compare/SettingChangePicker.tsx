@@ -3,18 +3,18 @@ import { useId, useLayoutEffect, useRef } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import {
-  suggestSettingChanges,
+  suggestComparisonSettings,
   applySettingChange,
   formatSettingChange,
-  type SettingChange,
+  type ComparisonSettingChange,
 } from '../../../model/recording/setting-change.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { ReleaseSelect } from '../kit/ReleaseSelect.tsx'
 import styles from './Compare.module.css'
-import { formatChangeLabel } from './format-setting.ts'
+import { formatSettingChangeLabel } from './format-setting.ts'
 
 /** Lets the user pick the one setting or safety rule that differs in the comparison run. */
-export function SettingChangePicker({ chosen }: { readonly chosen: SettingChange }) {
+export function SettingChangePicker({ chosen }: { readonly chosen: ComparisonSettingChange }) {
   const t = useT('compare')
   const recording = useApp(({ run }) => run.recording)
   const session = useSession()
@@ -22,7 +22,7 @@ export function SettingChangePicker({ chosen }: { readonly chosen: SettingChange
   const key = formatSettingChange(chosen)
   useLayoutEffect(() => scrollToSelected(list.current), [key])
   if (recording === null) return null
-  const offered = suggestSettingChanges(recording.config)
+  const offered = suggestComparisonSettings(recording.config)
   const known = offered.some((change) => formatSettingChange(change) === key)
   // A release picked from the full list goes last, next to that dropdown.
   const all = known ? offered : chosen.key === 'release' ? [...offered, chosen] : [chosen, ...offered]
@@ -71,8 +71,8 @@ function SettingChangeOption({
   chosen,
 }: {
   readonly recording: Recording
-  readonly change: SettingChange
-  readonly chosen: SettingChange
+  readonly change: ComparisonSettingChange
+  readonly chosen: ComparisonSettingChange
 }) {
   const t = useT('compare')
   const page = useT()
@@ -89,7 +89,7 @@ function SettingChangeOption({
         checked={formatSettingChange(change) === formatSettingChange(chosen)}
         onChange={() => session.compare(change)}
       />
-      <span>{formatChangeLabel(recording.config, changed.value.config, change, t, page)}</span>
+      <span>{formatSettingChangeLabel(recording.config, changed.value.config, change, t, page)}</span>
     </label>
   )
 }

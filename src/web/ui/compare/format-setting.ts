@@ -1,9 +1,9 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import { type Translator, getLanguage } from '../../i18n/translator.ts'
-import type { SettingChange } from '../../../model/recording/setting-change.ts'
+import { type Translator, getLanguagePack } from '../../i18n/translator.ts'
+import type { ComparisonSettingChange } from '../../../model/recording/setting-change.ts'
 import type { ClusterConfig, SafetyRule } from '../../../model/recording/config.ts'
-import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
-import { formatSetting } from '../../../model/recording/settings.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { formatClusterSetting } from '../../../model/recording/settings.ts'
 
 type CompareTranslator = CatalogTranslator<'compare'>
 
@@ -26,21 +26,21 @@ export function formatComparedSetting(
     case 'release':
       return t('release', { release: config.release })
     case 'rulesOff': {
-      const rules = getDisabledRules(config)
+      const rules = getDisabledSafetyRules(config)
         .map((rule) => page(`rules.${rule}`))
-        .join(getLanguage(t.lang).locale.semicolon)
+        .join(getLanguagePack(t.lang).locale.semicolon)
       return rules === '' ? t('everyRule') : t('without', { rules })
     }
     default:
-      return `${key}=${formatSetting(config, key)}`
+      return `${key}=${formatClusterSetting(config, key)}`
   }
 }
 
 /** Formats the label of a setting change. For safety rules, it names the rule being turned off or back on. */
-export function formatChangeLabel(
+export function formatSettingChangeLabel(
   config: ClusterConfig,
   changed: ClusterConfig,
-  { key }: SettingChange,
+  { key }: ComparisonSettingChange,
   t: CompareTranslator,
   page: Translator,
 ): string {

@@ -2,7 +2,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { GroupedLogLine } from '../../../model/protocol/view/drill.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { createIdReplacer } from '../panels/members/server-lines.ts'
+import { createMemberIdReplacer } from '../panels/members/server-lines.ts'
 import styles from './OnCallLayout.module.css'
 
 /** Server logs during a drill. Repeated lines are grouped into one with a count. */
@@ -17,7 +17,7 @@ export function DrillServerLogs({
 }) {
   const t = useT('drill')
   const members = useApp(({ moment }) => moment?.world.members) ?? []
-  const named = createIdReplacer(members)
+  const named = createMemberIdReplacer(members)
   // Raft prefixes its lines with the member's name, which is already shown.
   const stripMemberPrefix = (member: string, text: string): string =>
     text.startsWith(`${member} `) ? text.slice(member.length + 1) : text

@@ -1,15 +1,15 @@
 import { useT } from '../../i18n/use-t.ts'
-import { useSession, useStory } from '../../session/session-context.tsx'
+import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from '../story/StoryTitle.module.css'
-import { PLAYGROUND } from '../../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 
 /** Header title of the current drill, with a link that leaves it. */
 export function DrillTitle() {
   const t = useT('drill')
   const session = useSession()
-  const title = useStory(({ context }) => context.story?.title)
+  const title = useStorySelector(({ context }) => context.story?.title)
   const leave = (): void => {
-    session.navigate(PLAYGROUND)
+    session.navigate(PLAYGROUND_ROUTE)
     session.setView({ panel: 'guide' })
   }
   return (

@@ -4,35 +4,35 @@ import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession } from '../../session/session-context.tsx'
-import type { ChartId } from '../../../model/metrics/charts.ts'
-import type { DrillView } from '../../../model/protocol/view/drill.ts'
+import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
+import type { MetricsChartId } from '../../../model/metrics/charts.ts'
+import type { DrillSymptoms } from '../../../model/protocol/view/drill.ts'
 import { requestConsoleFocus } from '../kit/console-focus.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { HANDHELD_QUERY, PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
-import { usePlayhead } from '../kit/use-playhead.ts'
+import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import { ConsolePanel } from '../panels/console/ConsolePanel.tsx'
 import { groupAlerts } from '../panels/metrics/alert-groups.ts'
 import { describeAlert } from '../panels/metrics/AlertList.tsx'
 import { MetricsCharts } from '../panels/metrics/MetricsCharts.tsx'
 import { usePanelQuery, usePanelQueryAt } from '../panels/use-panel-query.ts'
 import { startFrameLoop } from '../stage/frame-loop.ts'
-import { StageCover } from './StageCover.tsx'
-import type { Drill } from './drill.ts'
+import { DrillStagePlaceholder } from './DrillStagePlaceholder.tsx'
+import type { OnCallDrill } from './drill.ts'
 import { DrillServerLogs } from './DrillServerLogs.tsx'
 import styles from './OnCallLayout.module.css'
-import { formatMinutesSeconds, createDrillClock } from './wall-clock.ts'
-import { WriteHealth } from './WriteHealth.tsx'
+import { formatMinutesSeconds, createDrillTimeFormatter } from './wall-clock.ts'
+import { DrillWriteStatus } from './DrillWriteStatus.tsx'
 
-const CHARTS: readonly ChartId[] = ['leader', 'writes', 'puts', 'fsync', 'sends']
+const CHARTS: readonly MetricsChartId[] = ['leader', 'writes', 'puts', 'fsync', 'sends']
 
 /** Dashboard of a running drill: the alert, metrics, console and server logs, as in a real incident. */
-export function IncidentDashboard({ drill }: { readonly drill: Drill }) {
+export function IncidentDashboard({ drill }: { readonly drill: OnCallDrill }) {
   const t = useT('drill')
   const session = useSession()
   const { alertPos } = drill
-  const clock = createDrillClock(drill)
+  const clock = createDrillTimeFormatter(drill)
   const now = useApp(({ moment }) => moment?.pos.at ?? alertPos.at)
   const hasApp = useApp(({ run }) => (run.recording?.config.workload ?? 0) > 0)
   const seenTo = useApp(({ run }) => run.seenTo)
@@ -43,13 +43,13 @@ export function IncidentDashboard({ drill }: { readonly drill: Drill }) {
   // The stage normally runs the frame loop, but it is hidden here.
   useEffect(() => startFrameLoop(session, () => true), [session])
   // The incident keeps running, so resume after an idle pause.
-  const isPaused = useMode(selectPlaybackMode) === 'paused'
+  const isPaused = useUiModeSelector(selectPlaybackMode) === 'paused'
   useEffect(() => {
     if (isPaused) session.play(1)
   }, [session, isPaused])
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   // A handheld screen has room for one tool at a time.
-  const isHandheld = useMediaQuery(HANDHELD_QUERY)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const [tool, setTool] = useState<Tool>('metrics')
   const isHidden = (one: Tool): boolean => isHandheld && one !== tool
   useEffect(() => {
@@ -61,9 +61,9 @@ export function IncidentDashboard({ drill }: { readonly drill: Drill }) {
       <div className={styles.tools}>
         <AlertBanner drill={drill} />
         <div className={styles.side}>
-          <StageCover />
+          <DrillStagePlaceholder />
           {clientView !== null && hasApp && (
-            <WriteHealth
+            <DrillWriteStatus
               view={clientView.view.drill}
               isHealthy={isHealthy}
               now={clientView.at.at}
@@ -137,7 +137,7 @@ function ToolSwitcher({ chosen, choose }: { readonly chosen: Tool; readonly choo
 }
 
 /** Shows the drill's alert as it was when it fired, even if it has resolved since. */
-function AlertBanner({ drill }: { readonly drill: Drill }) {
+function AlertBanner({ drill }: { readonly drill: OnCallDrill }) {
   const t = useT('drill')
   const m = useT('metrics')
   const {
@@ -157,17 +157,17 @@ function AlertBanner({ drill }: { readonly drill: Drill }) {
         <br />
         <RichText parts={proseToTextParts(note ?? [], values, story.lang)} />
       </span>
-      {alert !== null && <b>{t('critical', { at: createDrillClock(drill)(alertPos.at) })}</b>}
+      {alert !== null && <b>{t('critical', { at: createDrillTimeFormatter(drill)(alertPos.at) })}</b>}
     </section>
   )
 }
 
 /** Returns whether writes are succeeding. A few are always pending. */
-function areWritesHealthy({ failed, waiting }: DrillView): boolean {
+function areWritesHealthy({ failed, waiting }: DrillSymptoms): boolean {
   return failed === 0 && waiting.length < 3
 }
 
-function Objective({ drill: { step, story } }: { readonly drill: Drill }) {
+function Objective({ drill: { step, story } }: { readonly drill: OnCallDrill }) {
   return (
     <div>
       <h3>
@@ -187,10 +187,10 @@ function ConsoleHint() {
   )
 }
 
-function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: Drill }) {
+function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: OnCallDrill }) {
   const t = useT('drill')
   const [after, setAfter] = useState('0:00')
-  usePlayhead((at) => setAfter(formatMinutesSeconds(at - alertPos.at)))
+  usePlayheadEffect((at) => setAfter(formatMinutesSeconds(at - alertPos.at)))
   return (
     <p>
       <b>{after}</b>

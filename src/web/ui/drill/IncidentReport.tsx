@@ -4,17 +4,17 @@ import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { getStoryTitle, useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { comparePos, endOfInstant, type Pos } from '../../../model/position.ts'
-import { pageNameToSource } from '../../../model/story/source.ts'
+import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import { pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import { usePanelQueryAt } from '../panels/use-panel-query.ts'
 import { findNextStory } from '../story/story-navigation.ts'
 import type { FinishedDrill } from './drill.ts'
-import { suppressKeysUntilPause } from './suppress-typing.ts'
-import { findFirstMutation, buildIncidentTimeline } from './incident-timeline.ts'
+import { swallowKeysUntilTypingStops } from './suppress-typing.ts'
+import { findFirstMutatingInputPos, buildIncidentTimeline } from './incident-timeline.ts'
 import styles from './IncidentReport.module.css'
-import { formatMinutesSeconds, createDrillClock } from './wall-clock.ts'
+import { formatMinutesSeconds, createDrillTimeFormatter } from './wall-clock.ts'
 
 /**
  * Report shown after a drill: what went wrong, what the user did and the shortest fix. Each timeline entry seeks to its
@@ -31,11 +31,11 @@ export function IncidentReport({
   const session = useSession()
   const guide = useGuide(t.lang)
   const { source, story, task, step, alertPos } = drill
-  const clock = createDrillClock(drill)
+  const clock = createDrillTimeFormatter(drill)
   const recording = useApp(({ run }) => run.recording)
   const typed = usePanelQueryAt({ about: 'console' }, revealedAt)?.console.lines ?? []
   const unanswered = usePanelQueryAt({ about: 'drill' }, revealedAt)?.drill.unanswered ?? null
-  const acted = recording === null ? null : findFirstMutation(recording, alertPos)
+  const acted = recording === null ? null : findFirstMutatingInputPos(recording, alertPos)
   const after = (pos: Pos): string => formatMinutesSeconds(pos.at - alertPos.at)
   const steps = [
     ...buildIncidentTimeline(drill, typed),
@@ -54,7 +54,7 @@ export function IncidentReport({
   const title = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     title.current?.focus()
-    return suppressKeysUntilPause()
+    return swallowKeysUntilTypingStops()
   }, [])
   return (
     <section className={styles.report} aria-live="polite">
@@ -81,7 +81,7 @@ export function IncidentReport({
       <ol>
         {steps.map(({ by, pos, text }, i) => (
           <li key={i} data-by={by} aria-current={i === current ? 'step' : undefined}>
-            <button type="button" onClick={() => goTo(endOfInstant(pos.at))}>
+            <button type="button" onClick={() => goTo(posAtEndOfInstant(pos.at))}>
               <time>{clock(pos.at)}</time>
               <code>{text}</code>
             </button>
@@ -112,7 +112,7 @@ export function IncidentReport({
       {guide !== null && story.next.length > 0 && (
         <p>
           {t('seeMore')}{' '}
-          {story.next.map(pageNameToSource).map((scene) => (
+          {story.next.map(pageNameToStoryRef).map((scene) => (
             <button
               key={scene.id}
               type="button"

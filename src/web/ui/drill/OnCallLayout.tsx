@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
-import { StageCover } from './StageCover.tsx'
-import type { Drill } from './drill.ts'
+import { DrillStagePlaceholder } from './DrillStagePlaceholder.tsx'
+import type { OnCallDrill } from './drill.ts'
 import { IncidentDashboard } from './IncidentDashboard.tsx'
 import styles from './OnCallLayout.module.css'
 
@@ -15,7 +15,7 @@ export function OnCallLayout({
   children,
 }: {
   /** The drill, or null while its setup is being simulated. */
-  readonly drill: Drill | null
+  readonly drill: OnCallDrill | null
   readonly problem: string | null
   readonly children: ReactNode
 }) {
@@ -24,7 +24,7 @@ export function OnCallLayout({
       {children}
       {drill === null ? (
         <div className={styles.side}>
-          <StageCover isLoading problem={problem} />
+          <DrillStagePlaceholder isLoading problem={problem} />
         </div>
       ) : (
         <IncidentDashboard drill={drill} />

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import type { ConsoleLine } from '../../../model/protocol/view/console.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
-import { endOfInstant, type Pos } from '../../../model/position.ts'
-import { findFirstMutation, buildIncidentTimeline } from './incident-timeline.ts'
+import { posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import { findFirstMutatingInputPos, buildIncidentTimeline } from './incident-timeline.ts'
 
 const at = (at: number): Pos => ({ at, seq: 0 })
 
@@ -35,6 +35,6 @@ test('the first action is the first input after the alert that is not read-only'
     { pos: at(30), input: request('status') },
     { pos: at(40), input: request('put') },
   ]
-  expect(findFirstMutation({ ...DEFAULT_RECORDING, inputs }, at(20))).toEqual(at(40))
-  expect(findFirstMutation({ ...DEFAULT_RECORDING, inputs }, endOfInstant(40))).toBeNull()
+  expect(findFirstMutatingInputPos({ ...DEFAULT_RECORDING, inputs }, at(20))).toEqual(at(40))
+  expect(findFirstMutatingInputPos({ ...DEFAULT_RECORDING, inputs }, posAtEndOfInstant(40))).toBeNull()
 })

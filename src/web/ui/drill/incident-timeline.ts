@@ -2,7 +2,7 @@ import type { ConsoleLine } from '../../../model/protocol/view/console.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { Drill } from './drill.ts'
+import type { OnCallDrill } from './drill.ts'
 
 /**
  * One action in a drill's timeline. `by` is `night` for the scripted faults before the alert, and otherwise the user or
@@ -19,7 +19,7 @@ const SETUP_LINE_PATTERN = /^(set|wait|at|#)( |$)/
 
 /** Returns a drill's scripted faults and the commands typed in response, in time order. */
 export function buildIncidentTimeline(
-  { lines }: Pick<Drill, 'lines'>,
+  { lines }: Pick<OnCallDrill, 'lines'>,
   typed: readonly ConsoleLine[],
 ): readonly IncidentEvent[] {
   const before = lines
@@ -49,7 +49,7 @@ const READ_ONLY_VERBS: readonly ClientRequest['verb'][] = [
 /**
  * Returns the position of the first input after the alert that is not a read-only request, or null if there is none.
  */
-export function findFirstMutation({ inputs }: Recording, alertPos: Pos): Pos | null {
+export function findFirstMutatingInputPos({ inputs }: Recording, alertPos: Pos): Pos | null {
   const act = inputs.find(
     ({ pos, input }) =>
       comparePos(pos, alertPos) >= 0 &&

@@ -4,7 +4,7 @@ const PAUSE_MS = 1000
  * Swallows keystrokes until typing pauses, so that console input in progress when a drill ends does not trigger
  * shortcuts. Returns a function that stops it early.
  */
-export function suppressKeysUntilPause(): () => void {
+export function swallowKeysUntilTypingStops(): () => void {
   let last = performance.now()
   const end = (): void => removeEventListener('keydown', onKeyDown, true)
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,11 +1,11 @@
 import type { SimMicros } from '../../../model/position.ts'
-import type { Drill } from './drill.ts'
+import type { OnCallDrill } from './drill.ts'
 
 /**
  * Returns a formatter from simulated time to a drill's time of day, such as `06:14:02`. The alert fires at the time in
  * the story's title, or at 03:00.
  */
-export function createDrillClock({ story, alertPos }: Drill): (at: SimMicros) => string {
+export function createDrillTimeFormatter({ story, alertPos }: OnCallDrill): (at: SimMicros) => string {
   const [hours = 3, minutes = 0] = /(\d\d?):(\d\d)/.exec(story.title)?.slice(1).map(Number) ?? []
   const alertSeconds = (hours * 60 + minutes) * 60
   return (at) => {

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 
-import { buildFrameUrl } from '../../../embed/element/frame-url.ts'
+import { buildEmbedIframeUrl } from '../../../embed/element/frame-url.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useElementSize } from '../kit/use-size.ts'
-import { embedHeightAt } from './embed-code.ts'
+import { embedHeightForWidth } from './embed-code.ts'
 import styles from './EmbedDialog.module.css'
 import { FIXED_EMBED_WIDTH, type EmbedOptions } from './embed-options.ts'
 
@@ -25,7 +25,7 @@ export function EmbedPreview({
   const [column, setColumn] = useState(Infinity)
   const maxWidth = size.width
   const width = Math.min(column, maxWidth, options.fixed ? FIXED_EMBED_WIDTH : Infinity)
-  const url = buildFrameUrl(site, {
+  const url = buildEmbedIframeUrl(site, {
     attribute: (name) => attributes.get(name) ?? null,
     theme: attributes.get('theme') ?? document.documentElement.dataset.theme ?? 'auto',
     lang: attributes.get('lang') ?? t.lang,
@@ -39,7 +39,7 @@ export function EmbedPreview({
           key={shown}
           title={t('frame')}
           src={shown}
-          style={{ width, height: embedHeightAt(width, options) }}
+          style={{ width, height: embedHeightForWidth(width, options) }}
         />
       )}
       <label>
@@ -55,7 +55,7 @@ export function EmbedPreview({
           }
         />
         <output>
-          {width} × {embedHeightAt(width, options)}
+          {width} × {embedHeightForWidth(width, options)}
         </output>
       </label>
     </div>

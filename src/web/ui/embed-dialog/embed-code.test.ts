@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { parseHash } from '../../api/url-state.ts'
+import { parseUrlHash } from '../../api/url-state.ts'
 import { EMBEDDABLE_PANEL_IDS } from '../../session/store/panels.ts'
 import { EMBED_CODE_GENERATORS, type EmbedCodeFormat } from './embed-code.ts'
 import {
@@ -10,11 +10,11 @@ import {
   EMBED_ASPECT_RATIOS,
   DEFAULT_EMBED_OPTIONS,
   type EmbedOptions,
-  type EmbedStartHashes,
+  type EmbedStartUrlHashes,
 } from './embed-options.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
-const START_HASHES: EmbedStartHashes = {
+const START_HASHES: EmbedStartUrlHashes = {
   story: 'playlist=one-lecture&scene=two-leaders&step=2',
   moment: 'v=1&seed=7&t=2.000s',
   start: 'v=1&seed=7&t=0.000s+0',
@@ -56,7 +56,7 @@ test('every combination of options yields an iframe URL that parses back to the 
   fc.assert(
     fc.property(anyOptions, fc.constantFrom<EmbedCodeFormat>('html', 'mdx'), (options, kind) => {
       const [, hash = ''] = /src="[^"#]*(#[^"]*)"/.exec(codeOf(kind, options)) ?? []
-      const { state, warnings, errors } = parseHash(hash)
+      const { state, warnings, errors } = parseUrlHash(hash)
       expect([warnings, errors]).toEqual([[], []])
       expect(['stage', ...(state.embed?.parts ?? [])].join('+')).toBe(formatEmbedParts(options))
       expect([state.theme, state.lang]).toEqual([options.theme ?? 'auto', options.lang])

@@ -1,9 +1,9 @@
-import { buildFrameUrl, minEmbedHeight } from '../../../embed/element/frame-url.ts'
+import { buildEmbedIframeUrl, minEmbedHeight } from '../../../embed/element/frame-url.ts'
 import {
-  formatElementSnippet,
-  formatPosterLines,
+  formatEmbedElementHtml,
+  formatPosterHtmlLines,
   escapeAttribute,
-  type SnippetPoster,
+  type EmbedPoster,
 } from '../../../embed/element/snippet.ts'
 import { FIXED_EMBED_WIDTH, formatEmbedParts, embedAspectRatio, type EmbedOptions } from './embed-options.ts'
 
@@ -18,7 +18,7 @@ export interface EmbedSpec {
   readonly attributes: ReadonlyMap<string, string>
   /** Accessible name of the iframe. */
   readonly title: string
-  readonly picture: SnippetPoster
+  readonly picture: EmbedPoster
   /**
    * Image file for Markdown, which cannot inline one: the prebuilt poster, or the name of the file that the user saves.
    */
@@ -44,12 +44,12 @@ export const EMBED_CODE_GENERATORS: Readonly<Record<EmbedCodeFormat, (spec: Embe
       `  src="${escapeAttribute(iframeUrl(spec))}"`,
       `  style="${width}; aspect-ratio:${ratio}; min-height:${minHeight}px; border:0"`,
       `  sandbox="${SANDBOX}" loading="lazy"></iframe>`,
-      ...withoutScripts(formatPosterLines(spec.picture)),
+      ...withoutScripts(formatPosterHtmlLines(spec.picture)),
     ].join('\n')
   },
   element: ({ site, options, attributes, title, picture }) => {
     const style = options.fixed ? [['style', `width:${FIXED_EMBED_WIDTH}px`] as const] : []
-    return formatElementSnippet(
+    return formatEmbedElementHtml(
       new URL('./etcd-scope.js', site).href,
       [...attributes, ['title', title], ...style],
       picture,
@@ -67,7 +67,7 @@ export const EMBED_CODE_GENERATORS: Readonly<Record<EmbedCodeFormat, (spec: Embe
       `  sandbox="${SANDBOX}"`,
       '  loading="lazy"',
       '/>',
-      ...withoutScripts(formatPosterLines(spec.picture, true)),
+      ...withoutScripts(formatPosterHtmlLines(spec.picture, true)),
     ].join('\n')
   },
   markdown: ({ picture, file, link }) =>
@@ -84,7 +84,7 @@ function escapeMarkdown(text: string): string {
 
 /** Returns the iframe's URL. An iframe cannot see the host page's theme, so it defaults to the browser's preference. */
 function iframeUrl({ site, attributes }: EmbedSpec): string {
-  return buildFrameUrl(site, {
+  return buildEmbedIframeUrl(site, {
     attribute: (name) => attributes.get(name) ?? null,
     theme: attributes.get('theme') ?? 'auto',
     lang: attributes.get('lang') ?? null,
@@ -93,6 +93,6 @@ function iframeUrl({ site, attributes }: EmbedSpec): string {
 }
 
 /** Returns the embed's height in pixels in a column of the given width. */
-export function embedHeightAt(width: number, options: EmbedOptions): number {
+export function embedHeightForWidth(width: number, options: EmbedOptions): number {
   return Math.max(minEmbedHeight(formatEmbedParts(options)), Math.round(width / embedAspectRatio(options)))
 }

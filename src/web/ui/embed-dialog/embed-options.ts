@@ -9,7 +9,7 @@ export const FIXED_EMBED_WIDTH = 720
 /** The options chosen in the embed dialog. */
 export interface EmbedOptions {
   /** Where the embed starts. Null means the open story's current step, or else the current moment. */
-  readonly startsAt: keyof EmbedStartHashes | null
+  readonly startsAt: keyof EmbedStartUrlHashes | null
   readonly narration: boolean
   readonly timeline: boolean
   readonly panel: EmbeddablePanelId | null
@@ -38,7 +38,7 @@ export const DEFAULT_EMBED_OPTIONS: EmbedOptions = {
 }
 
 /** URL hashes of the points at which an embed can start. `story` is null if no story is open. */
-export interface EmbedStartHashes {
+export interface EmbedStartUrlHashes {
   readonly story: string | null
   readonly moment: string
   readonly start: string
@@ -46,8 +46,8 @@ export interface EmbedStartHashes {
 
 export function resolveEmbedStart(
   requested: EmbedOptions['startsAt'],
-  { story }: EmbedStartHashes,
-): keyof EmbedStartHashes {
+  { story }: EmbedStartUrlHashes,
+): keyof EmbedStartUrlHashes {
   if (requested === null || requested === 'story') return story === null ? 'moment' : 'story'
   return requested
 }
@@ -55,7 +55,7 @@ export function resolveEmbedStart(
 /** Returns the `<etcd-scope>` attributes for the options, in reading order, omitting defaults. */
 export function buildEmbedAttributes(
   options: EmbedOptions,
-  startHashes: EmbedStartHashes,
+  startHashes: EmbedStartUrlHashes,
   selected: string | null = null,
 ): ReadonlyMap<string, string> {
   const attributes = new Map<string, string>()

@@ -1,16 +1,16 @@
 import type { Lang } from '../../../base/lang.ts'
-import { posterSize, svgToDataUrl, type SnippetPoster } from '../../../embed/element/snippet.ts'
+import { posterSize, svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
 import { createCatalogTranslator, getTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
+import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { EntryLookup } from '../../scene/entry-lookup.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
-import type { Highlights } from '../../scene/highlights.ts'
+import type { CaptionHighlights } from '../../scene/highlights.ts'
 import type { Mark, ColorToken } from '../../scene/mark.ts'
 import { isLeaderCutOff } from '../../scene/stage-annotations.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { marksToSvg } from '../../scene/to-svg-string.ts'
-import { sceneTexts } from '../stage/scene-texts.ts'
+import { getStageTexts } from '../stage/scene-texts.ts'
 
 /** Poster size for the default 3:2 embed. */
 export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
@@ -31,8 +31,8 @@ export interface PosterOptions {
 export interface PosterContent {
   readonly still: StillFrame
   readonly entryAt?: EntryLookup
-  readonly highlights: Highlights | null
-  readonly detail: DetailLevel
+  readonly highlights: CaptionHighlights | null
+  readonly detail: StageDetailLevel
   readonly caption: string | null
 }
 
@@ -40,7 +40,7 @@ export interface PosterContent {
  * A rendered poster. `src` is a data URL, and `svg` is the same image as a file, with the alt text as its title and the
  * caption as its description.
  */
-export interface SvgPoster extends SnippetPoster {
+export interface SvgPoster extends EmbedPoster {
   readonly svg: string
 }
 
@@ -58,7 +58,7 @@ export function renderPoster(
     still,
     highlights,
     size,
-    sceneTexts(getTranslator(lang), [], detail),
+    getStageTexts(getTranslator(lang), [], detail),
     detail,
     {
       selection,

@@ -1,23 +1,23 @@
 import { useState } from 'react'
 
-import { posterPath } from '../../../embed/element/frame-url.ts'
-import type { SnippetPoster } from '../../../embed/element/snippet.ts'
+import { storyPosterPath } from '../../../embed/element/frame-url.ts'
+import type { EmbedPoster } from '../../../embed/element/snippet.ts'
 import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useGlossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
-import type { StoryState } from '../../session/machines/story-machine.ts'
-import { getCurrentStep } from '../../session/machines/story-state.ts'
-import { computeFingerprint, ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
+import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import type { StoryMachineState } from '../../session/machines/story-machine.ts'
+import { getCurrentStoryStep } from '../../session/machines/story-state.ts'
+import { computeLinkFingerprint, ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
 import { START_POS, type Pos } from '../../../model/position.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
-import { EMPTY_SHARE_STATE, formatStoryHash, formatUrlHash } from '../../session/store/share-state.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
-import { layersForCaption } from '../kit/layers-for-caption.ts'
-import { layersForRun } from '../kit/layers-for-run.ts'
+import { stageLayersForCaption } from '../kit/layers-for-caption.ts'
+import { stageLayersForEmbeddedRun } from '../kit/layers-for-run.ts'
 import { imageFileStem, createHexColorResolver } from '../stage/export-image.ts'
 import type { EmbedSpec } from './embed-code.ts'
 import {
@@ -26,13 +26,13 @@ import {
   embedAspectRatio,
   DEFAULT_EMBED_OPTIONS,
   type EmbedOptions,
-  type EmbedStartHashes,
+  type EmbedStartUrlHashes,
 } from './embed-options.ts'
 import { DEFAULT_POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
 export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> {
-  readonly startHashes: EmbedStartHashes
+  readonly startHashes: EmbedStartUrlHashes
   /** Label for the story's current position, such as "Step 2 of 5", or null if no story is open. */
   readonly storyLabel: string | null
   readonly selected: string | null
@@ -49,19 +49,19 @@ export function useEmbedContent(options: EmbedOptions): EmbedContent {
   const selected = useApp(({ view: { selection } }) =>
     selection?.kind === 'member' ? selection.member : null,
   )
-  const now = useStory((state) => state)
+  const now = useStorySelector((state) => state)
   const glossary = useGlossary(lang)
   const [palettes] = useState(pagePalettes)
   const { source, story, step } = now.context
-  const currentStep = getCurrentStep(now.context)
+  const currentStep = getCurrentStoryStep(now.context)
   const named = source !== null && currentStep !== null && hasStoryUrl(now) ? source : null
   const recording = session.recording()
-  const expect = moment === null ? null : computeFingerprint(moment.world)
+  const expect = moment === null ? null : computeLinkFingerprint(moment.world)
   const hash = (at: Pos | null, more: object = {}): string =>
-    formatUrlHash({ ...EMPTY_SHARE_STATE, recording, at, ...more })
+    formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording, at, ...more })
   const site = session.link().split('#', 1)[0] ?? ''
   const startHashes = {
-    story: named === null ? null : formatStoryHash(named, step),
+    story: named === null ? null : formatStoryUrlHash(named, step),
     moment: hash(moment?.pos ?? null, { engine: ETCDSCOPE_VERSION, expect }),
     start: hash(START_POS),
   }
@@ -76,10 +76,10 @@ export function useEmbedContent(options: EmbedOptions): EmbedContent {
     options.ratio === DEFAULT_EMBED_OPTIONS.ratio &&
     selected === null
   const poster = isPrebuilt
-    ? new URL(posterPath(lang, named.id, step + 1, needsFullDetail ? 'all' : null), site).href
+    ? new URL(storyPosterPath(lang, named.id, step + 1, needsFullDetail ? 'all' : null), site).href
     : null
 
-  function picture(): SnippetPoster {
+  function picture(): EmbedPoster {
     const { run } = session.store.getState()
     const seen = (opens === 'start' ? run.frames[0] : null) ?? moment
     if (seen === null) return { ...DEFAULT_POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
@@ -96,14 +96,14 @@ export function useEmbedContent(options: EmbedOptions): EmbedContent {
       storyStep === null ? [] : proseToTextParts(storyStep.say, storyStep.values, story?.lang ?? lang)
     const minimalDetail =
       storyStep === null || glossary === null
-        ? layersForRun(FULL_DETAIL, [], still)
-        : layersForCaption(storyStep.highlights, markGlossaryTerms(caption, glossary.terms, lang), still)
+        ? stageLayersForEmbeddedRun(FULL_DETAIL_LEVEL, [], still)
+        : stageLayersForCaption(storyStep.highlights, markGlossaryTerms(caption, glossary.terms, lang), still)
     const drawn = renderPoster(
       {
         still,
-        entryAt: (index, term) => run.entries.get(entryKey(index, term)),
+        entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
         highlights: storyStep === null ? null : buildHighlights(storyStep.highlights, caption),
-        detail: needsFullDetail ? FULL_DETAIL : minimalDetail,
+        detail: needsFullDetail ? FULL_DETAIL_LEVEL : minimalDetail,
         caption: storyStep === null ? null : partsToPlainText(caption),
       },
       { lang, palettes, ratio: embedAspectRatio(options), selected },
@@ -132,7 +132,7 @@ export function useEmbedContent(options: EmbedOptions): EmbedContent {
  * Returns whether the displayed moment has a story URL. False while the user explores freely and for random quiz
  * questions.
  */
-function hasStoryUrl(now: StoryState): boolean {
+function hasStoryUrl(now: StoryMachineState): boolean {
   return !now.matches('away') && now.context.randomQuestion === null
 }
 

@@ -1,31 +1,31 @@
 import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
-import { findDemoScene } from '../../../model/events/event-display.ts'
+import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { formatRuleCitation, formatWhyCard } from '../../i18n/explain/format-why-card.ts'
-import type { WhyQuery } from '../../../model/protocol/view/why.ts'
+import type { WhyCardQuery } from '../../../model/protocol/view/why.ts'
 import {
   findBugsBreakingRule,
-  findDisabledPrerequisites,
-  CITED_RULES,
+  findDisabledPrerequisiteRules,
+  WHY_CARD_RULES,
   type WhyCardData,
 } from '../../../model/claims/why-card.ts'
-import type { Claim, ClaimOf, VoterTally } from '../../../model/claims/claim.ts'
+import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/member-change-error.ts'
 import type { Pos } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { QuorumBar } from '../kit/QuorumBar.tsx'
-import { termLineCss, termColorStyle } from '../kit/term-colors.ts'
+import { termLineCssColor, termColorStyle } from '../kit/term-colors.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { useWhyCard, type WhyTarget } from '../kit/why-context.tsx'
-import { DecisionCode } from './DecisionCode.tsx'
+import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
+import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -37,7 +37,7 @@ export function WhyCard() {
   const session = useSession()
   // An embed stays on its own run, so it offers no links to other runs.
   const isFullPage = useApp(({ view }) => view.embed === null)
-  const scene = isFullPage && target?.kind === 'event' ? findDemoScene(target.event) : null
+  const scene = isFullPage && target?.kind === 'event' ? findDemoSceneForEvent(target.event) : null
   // The explanation depends on the run and the step, so both are part of the query.
   const query = useMemo(() => {
     const { run, moment } = session.store.getState()
@@ -111,7 +111,7 @@ export function WhyCard() {
             </button>
           )}
         </div>
-        {code !== null && <DecisionCode key={JSON.stringify(code)} code={code} />}
+        {code !== null && <DecisionSourceExcerpt key={JSON.stringify(code)} code={code} />}
       </div>
     </article>
   )
@@ -119,7 +119,7 @@ export function WhyCard() {
 
 /** Closes the card when playback starts, because an open card would keep playback on hold. */
 function useCloseOnPlay(close: () => void): void {
-  const isPlaying = useMode(selectPlaybackMode) === 'playing'
+  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
   const before = useRef(isPlaying)
   const closed = useEffectEvent(close)
   useEffect(() => {
@@ -130,10 +130,10 @@ function useCloseOnPlay(close: () => void): void {
 
 function Sources({ why }: { readonly why: WhyCardData }) {
   const t = useT()
-  const { rule, etcdDifference } = getLanguage(t.lang).citedRules[why.rule]
+  const { rule, etcdDifference } = getLanguagePack(t.lang).citedRules[why.rule]
   const errorMessage = etcdErrorMessage(why.subject)
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const off = config === null ? [] : findDisabledPrerequisites(why.rule, config)
+  const off = config === null ? [] : findDisabledPrerequisiteRules(why.rule, config)
   const bugs = config === null ? [] : findBugsBreakingRule(why.rule, config)
   return (
     <dl className={styles.sources}>
@@ -151,7 +151,7 @@ function Sources({ why }: { readonly why: WhyCardData }) {
         {off.length > 0 && (
           <strong className={styles.off}>
             {t('why.offHere')}{' '}
-            {off.map((one) => t(`rules.${one}`)).join(getLanguage(t.lang).locale.semicolon)}
+            {off.map((one) => t(`rules.${one}`)).join(getLanguagePack(t.lang).locale.semicolon)}
           </strong>
         )}
         {bugs.length > 0 && (
@@ -162,7 +162,7 @@ function Sources({ why }: { readonly why: WhyCardData }) {
       </dd>
       <dt>{t('why.source')}</dt>
       <dd>
-        {formatRuleCitation(why.rule, t.lang)}; <code>{CITED_RULES[why.rule].code}</code>
+        {formatRuleCitation(why.rule, t.lang)}; <code>{WHY_CARD_RULES[why.rule].code}</code>
       </dd>
       {etcdDifference !== undefined && (
         <>
@@ -181,7 +181,7 @@ function etcdErrorMessage(of: Claim): string | null {
 }
 
 /** Compares the last log entries of a voter and a candidate by term and index. The deciding row is highlighted. */
-function LastEntryComparison({ vote }: { readonly vote: ClaimOf<'vote'> }) {
+function LastEntryComparison({ vote }: { readonly vote: ClaimOfKind<'vote'> }) {
   const t = useT()
   const left = { name: vote.member, point: vote.own }
   const right = { name: vote.candidate, point: vote.theirs }
@@ -204,9 +204,9 @@ function LastEntryComparison({ vote }: { readonly vote: ClaimOf<'vote'> }) {
         {rows.map(({ name, a, b, hue, decides }, i) => (
           <tr key={name} data-decides={decides || undefined} data-off={(byTerm && i === 1) || undefined}>
             <th scope="row">{name}</th>
-            <td style={hue && !decides ? { color: termLineCss(a) } : undefined}>{a}</td>
+            <td style={hue && !decides ? { color: termLineCssColor(a) } : undefined}>{a}</td>
             <td>{a === b ? '=' : a > b ? '>' : '<'}</td>
-            <td style={hue && !decides ? { color: termLineCss(b) } : undefined}>{b}</td>
+            <td style={hue && !decides ? { color: termLineCssColor(b) } : undefined}>{b}</td>
           </tr>
         ))}
       </tbody>
@@ -246,7 +246,7 @@ function useEscape(close: () => void, open: boolean): void {
 /**
  * Builds the worker query for a why-card. An event is explained at its own position, and anything else at the playhead.
  */
-function buildWhyQuery(target: WhyTarget): { question: WhyQuery; pos?: Pos } {
+function buildWhyQuery(target: WhyCardSubject): { question: WhyCardQuery; pos?: Pos } {
   switch (target.kind) {
     case 'event': {
       const { id, at, seq } = target.event

@@ -1,4 +1,4 @@
-import { DECISION_SITES, type DecisionSite } from '../../../model/claims/code-decision.ts'
+import { DECISION_SOURCE_LINES, type DecisionSourceLineId } from '../../../model/claims/code-decision.ts'
 
 /** A few lines of a source file, around the line that made a decision. */
 export interface CodeExcerpt {
@@ -18,8 +18,8 @@ const CONTEXT_LINES = 4
  * Extracts the function that contains a decision line, with its doc comment, or only the surrounding lines if the
  * function is long. Returns null if the line is not found.
  */
-export function extractCodeExcerpt(source: string, site: DecisionSite): CodeExcerpt | null {
-  const { from, line } = DECISION_SITES[site]
+export function extractCodeExcerpt(source: string, site: DecisionSourceLineId): CodeExcerpt | null {
+  const { from, line } = DECISION_SOURCE_LINES[site]
   const lines = source.split('\n')
   const begins = lines.findIndex((text) => text.trimStart().startsWith(from))
   if (begins < 0) return null

@@ -4,56 +4,56 @@ import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/play-story.ts'
-import { Player } from '../../../sim/cluster/player.ts'
-import type { PlayedRun } from '../../../model/story/story.ts'
+import { RecordingPlayer } from '../../../sim/cluster/player.ts'
+import type { PlayedStoryRun } from '../../../model/story/story.ts'
 import {
-  DECISION_SITES,
-  type DecisionSite,
-  type CodeValue,
-  type CodeDecision,
+  DECISION_SOURCE_LINES,
+  type DecisionSourceLineId,
+  type SourceVariableValue,
+  type SourceLineDecision,
 } from '../../../model/claims/code-decision.ts'
 import { START_POS } from '../../../model/position.ts'
-import type { ExplainContext } from '../../../model/explain/explain-context.ts'
-import { findCodeDecision } from '../../../model/explain/find-code-decision.ts'
+import type { WhyCardInputs } from '../../../model/explain/explain-context.ts'
+import { findDecidingSourceLine } from '../../../model/explain/find-code-decision.ts'
 import { explainEvent } from '../../../model/explain/explain.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import { WriteOutcomeIndex } from '../../../model/explain/write-outcomes.ts'
-import { projectWorld } from '../../../worker/views/world.ts'
+import { buildWorldFromSim } from '../../../worker/views/world.ts'
 import { extractCodeExcerpt, splitAtVariables } from './code-excerpt.ts'
 
 const engine = fileURLToPath(new URL('../../../etcd/', import.meta.url))
-const expressions = new Map<DecisionSite, string>()
+const expressions = new Map<DecisionSourceLineId, string>()
 
-function expressionOf(place: DecisionSite): string {
+function expressionOf(place: DecisionSourceLineId): string {
   const known = expressions.get(place)
   if (known !== undefined) return known
-  const excerpt = extractCodeExcerpt(readFileSync(engine + DECISION_SITES[place].file, 'utf8'), place)
+  const excerpt = extractCodeExcerpt(readFileSync(engine + DECISION_SOURCE_LINES[place].file, 'utf8'), place)
   if (excerpt === null) throw new Error(`the source has no line for ${place}`)
   expressions.set(place, excerpt.expression)
   return excerpt.expression
 }
 
 /** Evaluates the actual source expression, with the values shown on the card substituted for its variables. */
-function evaluateDecision({ site, values }: CodeDecision): CodeValue {
+function evaluateDecision({ site, values }: SourceLineDecision): SourceVariableValue {
   const text = splitAtVariables(expressionOf(site), Object.keys(values))
     .map((piece, i) => (i % 2 === 0 ? piece : JSON.stringify(values[piece])))
     .join('')
-  return runInNewContext(text) as CodeValue
+  return runInNewContext(text) as SourceVariableValue
 }
 
 function forEachDecision(
-  { recording, lines }: PlayedRun,
-  visit: (code: CodeDecision, what: unknown) => void,
+  { recording, lines }: PlayedStoryRun,
+  visit: (code: SourceLineDecision, what: unknown) => void,
 ): void {
-  const player = Player.start(recording)
+  const player = RecordingPlayer.start(recording)
   const known = { violations: [], checkers: 0, outcomes: new WriteOutcomeIndex() }
   let traced = 0
   player.runTo(lines.at(-1)?.to ?? START_POS, (sim) => {
     const events = sim.trace.since(traced).filter(hasWhyCard)
     traced = sim.trace.length
     if (events.length === 0) return
-    const context: ExplainContext = {
-      world: projectWorld(sim, known),
+    const context: WhyCardInputs = {
+      world: buildWorldFromSim(sim, known),
       config: sim.config,
       past: sim.trace,
       entryOf: () => null,
@@ -61,7 +61,7 @@ function forEachDecision(
     }
     for (const event of events) {
       const card = explainEvent(event, context)
-      const code = card === null ? null : findCodeDecision(card, context)
+      const code = card === null ? null : findDecidingSourceLine(card, context)
       if (code !== null) visit(code, event)
     }
   })
@@ -144,9 +144,9 @@ const SCRIPTS = [
 ]
 
 test('the source line on a why-card, evaluated with the values shown, gives the decision that the run made', () => {
-  const seen = new Set<DecisionSite>()
+  const seen = new Set<DecisionSourceLineId>()
   const wrong: unknown[] = []
-  const visit = (code: CodeDecision, what: unknown): void => {
+  const visit = (code: SourceLineDecision, what: unknown): void => {
     seen.add(code.site)
     if (evaluateDecision(code) !== code.result) wrong.push({ code, what })
   }
@@ -155,5 +155,7 @@ test('the source line on a why-card, evaluated with the values shown, gives the 
       forEachDecision(run, visit)
   }
   expect(wrong.slice(0, 3)).toEqual([])
-  expect(Object.keys(DECISION_SITES).filter((place) => !seen.has(place as DecisionSite))).toEqual([])
+  expect(
+    Object.keys(DECISION_SOURCE_LINES).filter((place) => !seen.has(place as DecisionSourceLineId)),
+  ).toEqual([])
 })

@@ -3,17 +3,17 @@ import { createPortal } from 'react-dom'
 
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useSession, useStory } from '../../session/session-context.tsx'
-import { FULL_DETAIL } from '../../../model/protocol/view/layers.ts'
+import { useSession, useStorySelector } from '../../session/session-context.tsx'
+import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import type { Prose } from '../../../model/story/page.ts'
-import type { StoryCaption, StoryStep, PlayedStory } from '../../../model/story/story.ts'
+import type { StoryProse } from '../../../model/story/page.ts'
+import type { PlayedStoryCaption, StoryStep, PlayedStory } from '../../../model/story/story.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { buildHighlights } from '../kit/build-highlights.ts'
 import styles from './Handout.module.css'
-import { getLessonDetail } from '../kit/lesson-layers.ts'
+import { getLessonDetailLevel } from '../kit/lesson-layers.ts'
 import { StillFrameImage } from './StillFrameImage.tsx'
 import { useHandoutStories } from './use-handout-stories.ts'
 
@@ -25,7 +25,7 @@ export function Handout({ list }: { readonly list: string | null }) {
   const t = useT('handout')
   const session = useSession()
   const tGuide = useT('guide')
-  const isUserWritten = useStory(({ context }) => list === null && context.source?.kind === 'story')
+  const isUserWritten = useStorySelector(({ context }) => list === null && context.source?.kind === 'story')
   const { title, stories } = useHandoutStories(list)
   const drawn = stories === null || stories === 'failed' ? null : stories
   const onClose = (): void => session.setView({ handout: false })
@@ -109,7 +109,7 @@ function Step({
     <>
       <StillFrameImage
         still={still}
-        detail={getLessonDetail(page, n - 1) ?? FULL_DETAIL}
+        detail={getLessonDetailLevel(page, n - 1) ?? FULL_DETAIL_LEVEL}
         highlights={buildHighlights(highlights, parts)}
         label={t('picture', { n })}
       />
@@ -138,7 +138,7 @@ function Step({
 
 function Answers({ stop, story }: StepProps) {
   const t = useT('handout')
-  const renderProse = (prose: Prose | null, { values }: StoryCaption) => (
+  const renderProse = (prose: StoryProse | null, { values }: PlayedStoryCaption) => (
     <RichText parts={proseToTextParts(prose ?? [], values, story.lang)} />
   )
   return (

@@ -2,11 +2,11 @@ import { useMemo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import type { DetailLevel } from '../../../model/protocol/view/layers.ts'
-import type { Highlights } from '../../scene/highlights.ts'
+import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
+import type { CaptionHighlights } from '../../scene/highlights.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { SvgMarks } from '../stage/SvgMarks.tsx'
-import { sceneTexts } from '../stage/scene-texts.ts'
+import { getStageTexts } from '../stage/scene-texts.ts'
 
 /** Stage size for print. It uses the presentation layout, whose few, large labels match the text beside it. */
 const SIZE = { width: 470, height: 300, isPresenting: true }
@@ -19,13 +19,13 @@ export function StillFrameImage({
   label,
 }: {
   readonly still: StillFrame
-  readonly detail: DetailLevel
-  readonly highlights: Highlights | null
+  readonly detail: StageDetailLevel
+  readonly highlights: CaptionHighlights | null
   readonly label: string
 }) {
   const t = useT()
   const marks = useMemo(
-    () => buildStillFrameScene(still, highlights, SIZE, sceneTexts(t, [], detail), detail),
+    () => buildStillFrameScene(still, highlights, SIZE, getStageTexts(t, [], detail), detail),
     [still, highlights, detail, t],
   )
   return (

@@ -3,10 +3,10 @@ import { useEffect, useState } from 'react'
 import { useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import { useSession, useStory } from '../../session/session-context.tsx'
+import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import { getPlaylistLinks } from '../../../model/story/guide.ts'
-import type { Prose } from '../../../model/story/page.ts'
-import { sourceToPageName } from '../../../model/story/source.ts'
+import type { StoryProse } from '../../../model/story/page.ts'
+import { storyRefToPageName } from '../../../model/story/source.ts'
 import type { PlayedStory } from '../../../model/story/story.ts'
 
 /** One story of a handout, with its still frames. */
@@ -17,7 +17,7 @@ export interface HandoutStory {
   /** One still frame per step. */
   readonly stills: readonly StillFrame[]
   /** In a playlist, the text that introduces the next story, or null. */
-  readonly transition: Prose | null
+  readonly transition: StoryProse | null
 }
 
 /** Simulates the stories of a playlist, or the open story if `list` is null. `stories` is null until all are ready. */
@@ -28,9 +28,9 @@ export function useHandoutStories(list: string | null): {
   const { lang } = useT()
   const session = useSession()
   const guide = useGuide(list === null ? null : lang)
-  const open = useStory(({ context }) => (list === null ? context.story : null))
-  const page = useStory(({ context: { source } }) =>
-    source === null || list !== null ? '' : sourceToPageName(source),
+  const open = useStorySelector(({ context }) => (list === null ? context.story : null))
+  const page = useStorySelector(({ context: { source } }) =>
+    source === null || list !== null ? '' : storyRefToPageName(source),
   )
   const [stories, setStories] = useState<readonly HandoutStory[] | 'failed' | null>(null)
   useEffect(() => {
@@ -39,7 +39,7 @@ export function useHandoutStories(list: string | null): {
     const prepare = async (
       name: string,
       story: PlayedStory | undefined,
-      transition: Prose | null,
+      transition: StoryProse | null,
     ): Promise<HandoutStory> => {
       const stills =
         story === undefined ? undefined : (await session.queryGuide({ about: 'stills', story }))?.stills

@@ -2,7 +2,7 @@ import { Anchor, Root } from 'radix-ui/popover'
 import { useMemo, useState } from 'react'
 
 import { storyKey } from '../../../model/story/source.ts'
-import { GLOSSARY_TERMS, type TermId } from '../../../model/story/terms.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../model/story/terms.ts'
 import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import { getStoryTitle, useGlossary, useGuide, type Glossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -15,13 +15,13 @@ import { usePlaybackHold } from './use-playback-hold.ts'
 import { useWhyCard } from './why-context.tsx'
 
 /** The glossary term whose definition is open, and the button that opened it. */
-export interface OpenGlossaryTerm {
-  readonly term: TermId
+export interface ActiveGlossaryTerm {
+  readonly term: GlossaryTermId
   readonly button: HTMLElement
 }
 
 interface CardProps {
-  readonly openTerm: OpenGlossaryTerm
+  readonly openTerm: ActiveGlossaryTerm
   readonly onClose: () => void
 }
 

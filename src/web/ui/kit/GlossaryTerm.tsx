@@ -1,12 +1,18 @@
 import { useState, type ReactNode } from 'react'
 
-import type { TermId } from '../../../model/story/terms.ts'
-import { GlossaryCard, type OpenGlossaryTerm } from './GlossaryCard.tsx'
+import type { GlossaryTermId } from '../../../model/story/terms.ts'
+import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 
 /** A glossary term in a panel, rendered as a button that opens its definition. */
-export function GlossaryTerm({ about, children }: { readonly about: TermId; readonly children: ReactNode }) {
-  const [openTerm, setOpenTerm] = useState<OpenGlossaryTerm | null>(null)
+export function GlossaryTerm({
+  about,
+  children,
+}: {
+  readonly about: GlossaryTermId
+  readonly children: ReactNode
+}) {
+  const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
   return (
     <>
       <button

@@ -1,21 +1,21 @@
 import { useState, type MouseEvent } from 'react'
 
 import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useGlossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { RichText } from './RichText.tsx'
-import { GlossaryCard, type OpenGlossaryTerm } from './GlossaryCard.tsx'
+import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 
 /**
  * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has
  * loaded.
  */
-export function GlossaryText({ parts }: { readonly parts: readonly TextPart[] }) {
+export function GlossaryText({ parts }: { readonly parts: readonly RichTextPart[] }) {
   const t = useT()
   const glossary = useGlossary(t.lang)
-  const [openTerm, setOpenTerm] = useState<OpenGlossaryTerm | null>(null)
+  const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
   if (glossary === null || glossary.lang !== t.lang) return <RichText parts={parts} />
   const marked = markGlossaryTerms(parts, glossary.terms, t.lang)
   const press = (event: MouseEvent<HTMLElement>): void => {

@@ -3,7 +3,7 @@ import { termColorStyle } from './term-colors.ts'
 
 export type VoterAckState = 'acked' | 'stored' | 'missing' | 'down'
 
-export interface VoterMarker {
+export interface QuorumBarVoter {
   readonly name: string
   readonly state: VoterAckState
 }
@@ -15,7 +15,7 @@ export function QuorumBar({
   term,
   label,
 }: {
-  readonly pips: readonly VoterMarker[]
+  readonly pips: readonly QuorumBarVoter[]
   readonly quorum: number
   readonly term: number
   readonly label: string

@@ -2,7 +2,7 @@ import {
   allReleases,
   MINOR_VERSIONS,
   minorVersionOf,
-  type Release,
+  type EtcdRelease,
 } from '../../../model/releases/release-name.ts'
 import controls from './controls.module.css'
 
@@ -12,8 +12,8 @@ export function ReleaseSelect({
   onChoose,
   ...named
 }: {
-  readonly value: Release
-  readonly onChoose: (release: Release) => void
+  readonly value: EtcdRelease
+  readonly onChoose: (release: EtcdRelease) => void
   readonly id?: string
   readonly 'aria-label'?: string
 }) {
@@ -23,7 +23,7 @@ export function ReleaseSelect({
       {...named}
       className={controls.select}
       value={value}
-      onChange={(event) => onChoose(event.target.value as Release)}
+      onChange={(event) => onChoose(event.target.value as EtcdRelease)}
     >
       {MINOR_VERSIONS.toReversed().map((minor) => (
         <optgroup key={minor} label={minor}>

@@ -1,18 +1,18 @@
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import styles from './RichText.module.css'
-import { termLineCss, termColorStyle } from './term-colors.ts'
+import { termLineCssColor, termColorStyle } from './term-colors.ts'
 
 /** Renders text parts with their styles: Raft terms in their color, keys in monospace. */
-export function RichText({ parts }: { readonly parts: readonly TextPart[] }) {
+export function RichText({ parts }: { readonly parts: readonly RichTextPart[] }) {
   return parts.map((part, i) => <PartSpan key={i} part={part} />)
 }
 
-function PartSpan({ part }: { readonly part: TextPart }) {
+function PartSpan({ part }: { readonly part: RichTextPart }) {
   const name = [styles[part.kind], part.strong ? styles.strong : ''].join(' ')
   if (part.kind === 'text' && !part.strong) return part.text
   if (part.kind === 'write') return <WriteChip part={part} />
   return (
-    <span className={name} style={part.kind === 'term' ? { color: termLineCss(part.term) } : undefined}>
+    <span className={name} style={part.kind === 'term' ? { color: termLineCssColor(part.term) } : undefined}>
       {part.kind === 'key' ? <CodeText text={part.text} /> : part.text}
     </span>
   )
@@ -32,7 +32,7 @@ function CodeText({ text }: { readonly text: string }) {
 }
 
 /** Renders a write like its log entry, with its term and content. A leading space stays outside the chip. */
-function WriteChip({ part }: { readonly part: TextPart & { readonly kind: 'write' } }) {
+function WriteChip({ part }: { readonly part: RichTextPart & { readonly kind: 'write' } }) {
   const text = part.text.trimStart()
   return (
     <>

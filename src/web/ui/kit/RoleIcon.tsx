@@ -1,4 +1,4 @@
-import { termFillCss, termLineCss } from './term-colors.ts'
+import { termFillCssColor, termLineCssColor } from './term-colors.ts'
 
 export interface RoleIconState {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
@@ -9,7 +9,7 @@ export interface RoleIconState {
 
 /** Small icon for a member's role, in the same style as its glyph on the stage. */
 export function RoleIcon({ state, size = 20 }: { readonly state: RoleIconState; readonly size?: number }) {
-  const line = termLineCss(state.term)
+  const line = termLineCssColor(state.term)
   return (
     <svg width={size} height={size} viewBox="-10 -10 20 20" aria-hidden="true" focusable="false">
       {state.status === 'down' ? (
@@ -22,7 +22,7 @@ export function RoleIcon({ state, size = 20 }: { readonly state: RoleIconState; 
           <Ring state={state} line={line} />
           <circle
             r="4.6"
-            fill={state.isLearner ? 'none' : state.role === 'leader' ? line : termFillCss(state.term)}
+            fill={state.isLearner ? 'none' : state.role === 'leader' ? line : termFillCssColor(state.term)}
             stroke={line}
             strokeWidth="1.4"
           />

@@ -1,12 +1,12 @@
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { TextPart } from '../../i18n/text-part.ts'
-import type { Highlights } from '../../scene/highlights.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
+import type { CaptionHighlights } from '../../scene/highlights.ts'
 
 /** Combines a story step's highlight targets with the members and writes that its caption names. */
 export function buildHighlights(
   highlighted: readonly HighlightTarget[],
-  caption: readonly TextPart[],
-): Highlights {
+  caption: readonly RichTextPart[],
+): CaptionHighlights {
   const named = new Set(caption.flatMap((part) => (part.kind === 'member' ? [part.member] : [])))
   for (const one of highlighted) for (const name of membersOf(one)) named.add(name)
   return {

@@ -3,7 +3,10 @@
  * per animation frame, or after the delay set by `setFrameLoopDelay`, while it has subscribers. Returns an unsubscribe
  * function.
  */
-export function onFrame(callback: (nowMs: number) => void, phase: 'move' | 'follow' = 'follow'): () => void {
+export function subscribeToAnimationFrame(
+  callback: (nowMs: number) => void,
+  phase: 'move' | 'follow' = 'follow',
+): () => void {
   const set = phase === 'move' ? movers : followers
   set.add(callback)
   if (movers.size + followers.size === 1) schedule()

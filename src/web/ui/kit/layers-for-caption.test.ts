@@ -6,12 +6,12 @@ import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
 import { glossaryEntries as en } from '../../i18n/en/glossary.ts'
 import { glossaryEntries as zh } from '../../i18n/zh/glossary.ts'
 import type { MemberView } from '../../../model/protocol/view/world.ts'
-import { aMember, aWorld } from '../../../../tests/support/worlds.ts'
-import { layersForCaption } from './layers-for-caption.ts'
+import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
+import { stageLayersForCaption } from './layers-for-caption.ts'
 
 const WORD = { key: 'color', value: 'red', unconfirmed: false }
 const lists = (over: Partial<MemberView> = {}) =>
-  ['n1', 'n2', 'n3'].map((name) => aMember(name, { list: { items: [WORD], more: 0 }, ...over }))
+  ['n1', 'n2', 'n3'].map((name) => createTestMemberView(name, { list: { items: [WORD], more: 0 }, ...over }))
 
 function layersFor(
   text: string,
@@ -21,7 +21,7 @@ function layersFor(
 ) {
   const caption = fillCaptionTemplate(text, { n1: { kind: 'member', member: 'n1' } }, lang)
   const marked = markGlossaryTerms(caption, lang === 'en' ? en : zh, lang)
-  return layersForCaption(lit, marked, { world: aWorld(members), flights: [] }).layers
+  return stageLayersForCaption(lit, marked, { world: createTestWorld(members), flights: [] }).layers
 }
 
 test('the stage gets the layers that its caption needs, in both languages', () => {

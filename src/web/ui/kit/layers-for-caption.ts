@@ -1,10 +1,15 @@
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { TermId } from '../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../model/story/terms.ts'
 import type { GlossaryTextPart } from '../../i18n/mark-glossary-terms.ts'
-import { FULL_DETAIL, LAYERS, type DetailLevel, type Layer } from '../../../model/protocol/view/layers.ts'
+import {
+  FULL_DETAIL_LEVEL,
+  STAGE_LAYERS,
+  type StageDetailLevel,
+  type StageLayer,
+} from '../../../model/protocol/view/layers.ts'
 import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
-import type { LogPoint } from '../../../model/pb/raft-state.ts'
-import { termAtIndex } from '../../scene/member-glyph.ts'
+import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
+import { termFromTermRanges } from '../../scene/member-glyph.ts'
 
 /** The world and the messages in flight at the moment that a caption describes. */
 export interface CaptionMoment {
@@ -12,12 +17,12 @@ export interface CaptionMoment {
   readonly flights: Iterable<Flight>
 }
 
-const LISTS: readonly Layer[] = ['list', 'value', 'client']
-const NAMES: readonly Layer[] = ['name', 'crown']
-const LOGS: readonly Layer[] = ['log', 'term']
+const LISTS: readonly StageLayer[] = ['list', 'value', 'client']
+const NAMES: readonly StageLayer[] = ['name', 'crown']
+const LOGS: readonly StageLayer[] = ['log', 'term']
 
 /** Layers required by glossary terms. Other terms need only the members and their key lists. */
-const BY_TERM: Partial<Record<TermId, readonly Layer[]>> = {
+const BY_TERM: Partial<Record<GlossaryTermId, readonly StageLayer[]>> = {
   leader: NAMES,
   follower: NAMES,
   candidate: ['name', 'votes'],
@@ -30,7 +35,7 @@ const BY_TERM: Partial<Record<TermId, readonly Layer[]>> = {
   truncated: LOGS,
 }
 
-const BY_MESSAGE: Partial<Record<Flight['type'], readonly Layer[]>> = {
+const BY_MESSAGE: Partial<Record<Flight['type'], readonly StageLayer[]>> = {
   MsgVote: ['name', 'votes'],
   MsgVoteResp: ['name', 'votes'],
   MsgPreVoteResp: ['name', 'votes'],
@@ -45,24 +50,24 @@ const BY_MESSAGE: Partial<Record<Flight['type'], readonly Layer[]>> = {
  * Returns the minimal layers that a caption needs, based on its text and highlights. An applied write needs the key
  * lists, an unapplied one the logs, and a highlighted disk with unsynced entries the full detail.
  */
-export function layersForCaption(
+export function stageLayersForCaption(
   highlighted: readonly HighlightTarget[],
   caption: readonly GlossaryTextPart[],
   { world, flights }: CaptionMoment,
-): DetailLevel {
+): StageDetailLevel {
   const types = new Map([...flights].map(({ id, type }) => [id, type]))
-  const needs = new Set<Layer>([
+  const needs = new Set<StageLayer>([
     ...LISTS,
     ...caption.flatMap((part) => layersForPart(part, world)),
     ...highlighted.flatMap((one) => layersForHighlight(one, world, types)),
   ])
-  if (needs.has('instrument')) return FULL_DETAIL
+  if (needs.has('instrument')) return FULL_DETAIL_LEVEL
   // Names are more useful than key lists that have always been empty.
   if (needs.has('name') && !hasWrites(world)) needs.delete('list')
-  return { layers: LAYERS.filter((layer) => needs.has(layer)), named: null }
+  return { layers: STAGE_LAYERS.filter((layer) => needs.has(layer)), named: null }
 }
 
-function layersForPart(part: GlossaryTextPart, world: World): readonly Layer[] {
+function layersForPart(part: GlossaryTextPart, world: World): readonly StageLayer[] {
   switch (part.kind) {
     case 'member':
       return NAMES
@@ -80,7 +85,7 @@ function layersForHighlight(
   one: HighlightTarget,
   world: World,
   types: ReadonlyMap<number, Flight['type']>,
-): readonly Layer[] {
+): readonly StageLayer[] {
   switch (one.kind) {
     case 'timer':
       return ['name', 'timer']
@@ -103,9 +108,9 @@ function layersForHighlight(
   }
 }
 
-function layersForWrite(at: LogPoint, { members }: World): readonly Layer[] {
+function layersForWrite(at: TermAndIndex, { members }: World): readonly StageLayer[] {
   const isApplied = members.some(
-    ({ runs, applied }) => at.index <= applied && termAtIndex(runs, at.index) === at.term,
+    ({ runs, applied }) => at.index <= applied && termFromTermRanges(runs, at.index) === at.term,
   )
   return isApplied ? [] : ['log']
 }

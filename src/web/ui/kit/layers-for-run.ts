@@ -1,36 +1,36 @@
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import {
-  FULL_DETAIL,
+  FULL_DETAIL_LEVEL,
   isFullDetail,
-  KEY_LIST_DETAIL,
-  LAYERS,
-  type DetailLevel,
-  type Layer,
+  BEGINNER_DETAIL_LEVEL,
+  STAGE_LAYERS,
+  type StageDetailLevel,
+  type StageLayer,
 } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
-import { BACKGROUND_CLIENT } from '../../../model/input/client-name.ts'
-import { layersForCaption, type CaptionMoment } from './layers-for-caption.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { stageLayersForCaption, type CaptionMoment } from './layers-for-caption.ts'
 
-const RING_LAYERS: readonly Layer[] = ['log', 'term']
+const RING_LAYERS: readonly StageLayer[] = ['log', 'term']
 
 /**
  * Returns the layers for a small embed of a run without a story. Layers are only ever added, and the key lists are
  * never replaced by log rings. Uses full detail if nothing has been written.
  */
-export function layersForRun(
-  before: DetailLevel,
-  caption: readonly TextPart[],
+export function stageLayersForEmbeddedRun(
+  before: StageDetailLevel,
+  caption: readonly RichTextPart[],
   moment: CaptionMoment,
-): DetailLevel {
-  if (!hasForegroundWrites(moment.world)) return FULL_DETAIL
-  const now = layersForCaption(
+): StageDetailLevel {
+  if (!hasForegroundWrites(moment.world)) return FULL_DETAIL_LEVEL
+  const now = stageLayersForCaption(
     [],
     caption.map((part) => ({ ...part, about: null })),
     moment,
   )
-  const kept = isFullDetail(before) ? KEY_LIST_DETAIL.layers : before.layers
+  const kept = isFullDetail(before) ? BEGINNER_DETAIL_LEVEL.layers : before.layers
   return {
-    layers: LAYERS.filter(
+    layers: STAGE_LAYERS.filter(
       (layer) => kept.includes(layer) || (now.layers.includes(layer) && !RING_LAYERS.includes(layer)),
     ),
     named: null,
@@ -40,6 +40,6 @@ export function layersForRun(
 /** Returns whether any client other than the background workload has written a key. */
 function hasForegroundWrites({ clients }: World): boolean {
   return clients.some(
-    ({ name, requests }) => name !== BACKGROUND_CLIENT && requests.some(({ what }) => what.verb === 'put'),
+    ({ name, requests }) => name !== WORKLOAD_CLIENT_NAME && requests.some(({ what }) => what.verb === 'put'),
   )
 }

@@ -1,8 +1,8 @@
 import {
-  LAYERS,
+  STAGE_LAYERS,
   type CalloutTarget,
-  type DetailLevel,
-  type Layer,
+  type StageDetailLevel,
+  type StageLayer,
   type MemberArrangement,
 } from '../../../model/protocol/view/layers.ts'
 import type { ClientFormFields } from '../../session/store/app-state.ts'
@@ -13,8 +13,8 @@ import type { StoryStep } from '../../../model/story/story.ts'
  */
 interface LayerRow {
   readonly fromStep: number
-  readonly layers: readonly Layer[]
-  readonly introduces?: Layer
+  readonly layers: readonly StageLayer[]
+  readonly introduces?: StageLayer
   /** For an exercise, the requests that it offers. Clicking a member to crash or restart it is always possible. */
   readonly requests?: readonly ExerciseRequest[]
 }
@@ -24,17 +24,17 @@ type ExerciseRequest = Pick<ClientFormFields, 'verb' | 'key' | 'value'>
 const WRITE: ExerciseRequest = { verb: 'put', key: 'color', value: 'red' }
 const READ: ExerciseRequest = { verb: 'get', key: 'color', value: '' }
 
-const LISTS: readonly Layer[] = ['list', 'value', 'client', 'name']
-const WITH_LEADER: readonly Layer[] = [...LISTS, 'crown']
-const LOGS: readonly Layer[] = [...WITH_LEADER, 'log', 'disk']
-const COMMITS: readonly Layer[] = [...LOGS, 'commit']
-const VOTES: readonly Layer[] = ['name', 'timer', 'votes', 'crown']
+const LISTS: readonly StageLayer[] = ['list', 'value', 'client', 'name']
+const WITH_LEADER: readonly StageLayer[] = [...LISTS, 'crown']
+const LOGS: readonly StageLayer[] = [...WITH_LEADER, 'log', 'disk']
+const COMMITS: readonly StageLayer[] = [...LOGS, 'commit']
+const VOTES: readonly StageLayer[] = ['name', 'timer', 'votes', 'crown']
 
 /**
  * The layers drawn at each step of the stories that use the simplified layout, with no tabs, tools or timeline. Client
  * cards, cut links and crashed members label themselves. Each lesson is followed by its exercise.
  */
-export const LESSON_LAYERS: Readonly<Record<string, readonly LayerRow[]>> = {
+export const STAGE_LAYERS_BY_LESSON: Readonly<Record<string, readonly LayerRow[]>> = {
   'lesson-why-a-majority': [
     { fromStep: 1, layers: ['list', 'value', 'name'], introduces: 'list' },
     { fromStep: 2, layers: LISTS },
@@ -86,21 +86,21 @@ export const LESSON_LAYERS: Readonly<Record<string, readonly LayerRow[]>> = {
 }
 
 function rowAt(page: string, step: number): LayerRow | undefined {
-  return Object.hasOwn(LESSON_LAYERS, page)
-    ? LESSON_LAYERS[page]?.findLast(({ fromStep }) => fromStep <= step + 1)
+  return Object.hasOwn(STAGE_LAYERS_BY_LESSON, page)
+    ? STAGE_LAYERS_BY_LESSON[page]?.findLast(({ fromStep }) => fromStep <= step + 1)
     : undefined
 }
 
 /** Returns the client requests that a simplified exercise offers as buttons. */
-export function getExerciseRequests(page: string): readonly ExerciseRequest[] {
+export function getExerciseRequestButtons(page: string): readonly ExerciseRequest[] {
   return rowAt(page, 0)?.requests ?? []
 }
 
 /** Returns the simplified detail level of a page at a zero-based step, or null if the page has none. */
-export function getLessonDetail(page: string, step: number): DetailLevel | null {
+export function getLessonDetailLevel(page: string, step: number): StageDetailLevel | null {
   const row = rowAt(page, step)
   if (row === undefined) return null
-  const layers = LAYERS.filter((layer) => row.layers.includes(layer))
+  const layers = STAGE_LAYERS.filter((layer) => row.layers.includes(layer))
   const arrangement: MemberArrangement =
     layers.includes('crown') || layers.includes('timer') ? 'apart' : 'abreast'
   return {
@@ -116,7 +116,7 @@ export function getLessonDetail(page: string, step: number): DetailLevel | null 
  * Patterns that match a step's highlights, checks or placeholders to the layer they concern, in priority order. The
  * leader icon is explained by the member label.
  */
-const RELEVANCE_PATTERNS: readonly (readonly [Layer, RegExp])[] = [
+const RELEVANCE_PATTERNS: readonly (readonly [StageLayer, RegExp])[] = [
   ['timer', /^timer$/],
   ['votes', /^votes$|^MsgVoteResp is/],
   ['log', /^(entry|log-end)$|in the log/],

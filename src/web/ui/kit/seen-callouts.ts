@@ -1,12 +1,12 @@
 import type { CalloutTarget } from '../../../model/protocol/view/layers.ts'
-import { writeStored, readStored } from '../../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 
 /**
  * Returns the stage elements already explained to the user. Presentation mode tracks them per tab, because the audience
  * has not seen what the lecturer has.
  */
 export function getSeenCallouts(isPresenting: boolean): readonly string[] {
-  return readStored('signs', isPresenting ? 'tab' : 'browser')?.split(' ') ?? []
+  return readBrowserStorage('signs', isPresenting ? 'tab' : 'browser')?.split(' ') ?? []
 }
 
 /**
@@ -14,7 +14,7 @@ export function getSeenCallouts(isPresenting: boolean): readonly string[] {
  * is retried at a later step.
  */
 export function markCalloutSeen(target: CalloutTarget, isPresenting: boolean): void {
-  writeStored(
+  writeBrowserStorage(
     'signs',
     [...new Set([...getSeenCallouts(isPresenting), target])].join(' '),
     isPresenting ? 'tab' : 'browser',

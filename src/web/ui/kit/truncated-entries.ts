@@ -1,11 +1,11 @@
 import type { EntrySummary, TraceEvent } from '../../../model/events/trace.ts'
-import { getStoryMoment, type StoryContext } from '../../session/machines/story-state.ts'
+import { getStoryMoment, type StoryMachineContext } from '../../session/machines/story-state.ts'
 
 /**
  * Returns the simulated time of the previous caption, or Infinity if there is none. Truncations after it are shown as
  * new.
  */
-export function previousCaptionTime(context: StoryContext): number {
+export function previousCaptionTime(context: StoryMachineContext): number {
   return (context.story === null ? null : getStoryMoment(context).from)?.at ?? Infinity
 }
 

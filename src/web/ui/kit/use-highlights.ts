@@ -1,16 +1,16 @@
 import { useMemo } from 'react'
 
-import { useApp, useStory } from '../../session/session-context.tsx'
-import type { StoryState } from '../../session/machines/story-machine.ts'
-import { findHighlightedEntries, type Highlights } from '../../scene/highlights.ts'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import type { StoryMachineState } from '../../session/machines/story-machine.ts'
+import { findHighlightedEntries, type CaptionHighlights } from '../../scene/highlights.ts'
 import { buildHighlights } from './build-highlights.ts'
-import { getCurrentCaption } from './current-caption.ts'
+import { getCurrentStoryCaption } from './current-caption.ts'
 
 /** Returns the highlights of the current story caption, or null if none is shown. */
-export function useHighlights(): Highlights | null {
-  const context = useStory(selectContextAtStep)
+export function useCaptionHighlights(): CaptionHighlights | null {
+  const context = useStorySelector(selectStoryContextIfAtStep)
   const highlights = useMemo(() => {
-    const caption = context === null ? null : getCurrentCaption(context)
+    const caption = context === null ? null : getCurrentStoryCaption(context)
     return caption === null ? null : buildHighlights(caption.source.highlights, caption.text)
   }, [context])
   const holders = useApp(({ moment }) =>
@@ -30,6 +30,6 @@ export function useHighlights(): Highlights | null {
 }
 
 /** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */
-export function selectContextAtStep(now: StoryState): StoryState['context'] | null {
+export function selectStoryContextIfAtStep(now: StoryMachineState): StoryMachineState['context'] | null {
   return now.matches('here') ? now.context : null
 }

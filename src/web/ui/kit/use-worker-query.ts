@@ -2,14 +2,14 @@ import { useEffect, useEffectEvent, useState } from 'react'
 
 import { useSession } from '../../session/session-context.tsx'
 
-export interface QueryOptions {
+export interface WorkerQueryOptions {
   /** Sends a query only after it has stayed the same for this long. */
   readonly debounceMs?: number
   /** Sends the query again whenever `key()` changes with the session's store, at most once per `throttleMs`. */
   readonly refresh?: { readonly key: () => unknown; readonly throttleMs: number }
 }
 
-export interface QueryResult<R> {
+export interface WorkerQueryResult<R> {
   /** The latest response, which may belong to an earlier query. Null before the first one, and while the query is null. */
   readonly data: R | null
   /** Whether `data` belongs to the current query. */
@@ -24,8 +24,8 @@ export interface QueryResult<R> {
 export function useWorkerQuery<const Q, R>(
   query: Q | null,
   send: (query: Q) => Promise<R | null>,
-  { debounceMs = 0, refresh }: QueryOptions = {},
-): QueryResult<R> {
+  { debounceMs = 0, refresh }: WorkerQueryOptions = {},
+): WorkerQueryResult<R> {
   const { store } = useSession()
   const json = query === null ? null : JSON.stringify(query)
   const [latest, setLatest] = useState<{ readonly json: string; readonly data: R } | null>(null)

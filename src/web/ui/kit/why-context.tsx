@@ -5,14 +5,14 @@ import type { AppState } from '../../session/store/app-state.ts'
 type MomentEvent = NonNullable<AppState['moment']>['events'][number]
 
 /** The subject of a why-card: a trace event, the status of a log entry, or a leader's progress for a follower. */
-export type WhyTarget =
+export type WhyCardSubject =
   | { readonly kind: 'event'; readonly event: MomentEvent }
   | { readonly kind: 'entry'; readonly index: number; readonly term: number }
   | { readonly kind: 'progress'; readonly member: string; readonly peer: string }
 
 export interface WhyCardState {
-  readonly target: WhyTarget | null
-  readonly open: (target: WhyTarget) => void
+  readonly target: WhyCardSubject | null
+  readonly open: (target: WhyCardSubject) => void
   readonly close: () => void
 }
 
@@ -24,7 +24,7 @@ const WhyContext = createContext<WhyCardState>({
 
 /** Provides the open why-card's state to the components that open or display it. */
 export function WhyCardProvider({ children }: { readonly children: ReactNode }) {
-  const [target, setTarget] = useState<WhyTarget | null>(null)
+  const [target, setTarget] = useState<WhyCardSubject | null>(null)
   const state = useMemo<WhyCardState>(
     () => ({ target, open: setTarget, close: () => setTarget(null) }),
     [target],

@@ -2,8 +2,8 @@ import * as Tabs from 'radix-ui/tabs'
 import { use } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
-import { selectHiddenByQuiz, isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { selectAreaHiddenByQuiz, isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'
 import { AuthoringPanelContext } from '../kit/authoring-panel-context.ts'
 import { Tab } from '../kit/Tab.tsx'
@@ -23,14 +23,16 @@ export function PanelTabs() {
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)
   const [subject, isSubject] = useSideViewTab()
   const activeTab = isSubject ? 'subject' : panel
-  const covered = useStory(selectHiddenByQuiz) !== null && activeTab !== 'guide'
+  const covered = useStorySelector(selectAreaHiddenByQuiz) !== null && activeTab !== 'guide'
   const customPanel = use(AuthoringPanelContext)
   const titleOf = (id: typeof activeTab): string =>
     (id === 'guide' ? customPanel?.title : null) ?? t(`panel.${id}`)
   const Body = PANEL_COMPONENTS[panel]
   // Hide the Guide tab during a story, because the header already links back to the guide.
   const panelIds =
-    useStory(isStoryNarrating) && activeTab !== 'guide' ? offered.filter((id) => id !== 'guide') : offered
+    useStorySelector(isStoryNarrating) && activeTab !== 'guide'
+      ? offered.filter((id) => id !== 'guide')
+      : offered
   const ids = subject === null ? panelIds : (['subject', ...panelIds] as const)
   const selectTab = (id: typeof activeTab): void =>
     session.setView(id === 'subject' ? { showsSideView: true } : { panel: id })

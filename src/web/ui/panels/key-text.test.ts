@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { toBinaryString } from '../../../base/binary-string.ts'
-import { formatKey, keyMarkLabel, bytesToDisplayText, truncateMiddle } from './key-text.ts'
+import { formatKeyForDisplay, keyVersionLabel, bytesToDisplayText, truncateMiddle } from './key-text.ts'
 
 test('valid UTF-8 in any script is shown unchanged', () => {
-  expect(formatKey(toBinaryString(encodeUtf8('/颜色/a b')))).toBe('/颜色/a b')
+  expect(formatKeyForDisplay(toBinaryString(encodeUtf8('/颜色/a b')))).toBe('/颜色/a b')
 })
 
 test('invalid UTF-8 and non-printable characters are escaped', () => {
@@ -25,9 +25,11 @@ test('a long key is truncated in the middle to fit', () => {
 test('large numbers in a mark are abbreviated, never cut off', () => {
   const put = { column: 0, revision: 2, sub: 0, index: 1, term: 1, value: new Uint8Array(), valueBytes: 0 }
   const at = { create: 2, mod: 2, lease: '0' }
-  const versions = [1, 9999, 12_345].map((version) => keyMarkLabel({ kind: 'put', ...put, ...at, version }))
+  const versions = [1, 9999, 12_345].map((version) =>
+    keyVersionLabel({ kind: 'put', ...put, ...at, version }),
+  )
   expect(versions).toEqual(['1', '9999', '12k'])
   const fold = { kind: 'fold', column: 0, first: 2, last: 9, term: 1 } as const
-  const counts = [2, 99, 254, 2545, 3_000_000].map((puts) => keyMarkLabel({ ...fold, puts, deletes: 0 }))
+  const counts = [2, 99, 254, 2545, 3_000_000].map((puts) => keyVersionLabel({ ...fold, puts, deletes: 0 }))
   expect(counts).toEqual(['×2', '×99', '254', '2k', '3M'])
 })

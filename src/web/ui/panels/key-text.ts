@@ -1,4 +1,4 @@
-import type { KeyMark } from '../../../model/protocol/view/keys.ts'
+import type { KeyChangeMark } from '../../../model/protocol/view/keys.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
 
 /**
@@ -35,7 +35,7 @@ export function bytesToDisplayText(bytes: Uint8Array): string {
 }
 
 /** Formats a key for display. The key is a binary string, with one UTF-16 code unit per byte. */
-export function formatKey(key: string): string {
+export function formatKeyForDisplay(key: string): string {
   return bytesToDisplayText(fromBinaryString(key))
 }
 
@@ -52,7 +52,7 @@ export function truncateMiddle(text: string, maxColumns: number): string {
   return `${units.slice(0, countFitting(widths, Math.ceil(room * 0.4))).join('')}…${units.slice(units.length - countFitting(widths.toReversed(), Math.floor(room * 0.6))).join('')}`
 }
 
-export function displayWidth(text: string): number {
+export function textWidthInColumns(text: string): number {
   return Array.from(text).reduce((sum, unit) => sum + (unit > '\u2e7f' ? 2 : 1), 0)
 }
 
@@ -89,7 +89,7 @@ function escapeByte(byte: number): string {
 }
 
 /** Returns the short label of a mark on the key timeline: a put's version, or the number of grouped changes. */
-export function keyMarkLabel(mark: KeyMark): string {
+export function keyVersionLabel(mark: KeyChangeMark): string {
   if (mark.kind === 'delete') return ''
   if (mark.kind === 'put') return mark.version < 10_000 ? String(mark.version) : shortCount(mark.version)
   const changes = mark.puts + mark.deletes

@@ -4,11 +4,11 @@ import { useT } from '../../i18n/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import type { CurrentCaption } from '../captions/use-caption.ts'
+import type { CurrentEventCaption } from '../captions/use-caption.ts'
 import { CaptionLine } from '../story/CaptionLine.tsx'
 
 /** Caption in presentation mode that narrates the run itself when no story does. */
-export function LiveCaption({ narration }: { readonly narration: CurrentCaption }) {
+export function LiveCaption({ narration }: { readonly narration: CurrentEventCaption }) {
   const t = useT('guide')
   const world = useWorldWithoutTimers()
   // The idle caption talks about majorities, which would be wrong with the majority rule off.

@@ -1,15 +1,15 @@
 import type { Lang } from '../../../base/lang.ts'
 import { formatEntryLabel } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useWorldWithoutTimers, useStory } from '../../session/session-context.tsx'
-import { selectHiddenByQuiz } from '../../session/machines/story-machine.ts'
+import { useApp, useWorldWithoutTimers, useStorySelector } from '../../session/session-context.tsx'
+import { selectAreaHiddenByQuiz } from '../../session/machines/story-machine.ts'
 import type { EntrySummary } from '../../../model/events/trace.ts'
 import { isEntryHighlighted, isMemberDimmed } from '../../scene/highlights.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
-import { termAt } from '../../../model/explain/term-at.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import controls from '../kit/controls.module.css'
 import { termColorStyle } from '../kit/term-colors.ts'
-import { useHighlights } from '../kit/use-highlights.ts'
+import { useCaptionHighlights } from '../kit/use-highlights.ts'
 import { logCellState, type LogCellState } from '../panels/log/log-layout.ts'
 import { previousCaptionTime } from '../kit/truncated-entries.ts'
 import { buildPresentationLogRows } from './log-rows.ts'
@@ -26,9 +26,9 @@ export function PresentationLog() {
   const t = useT('presentation')
   const world = useWorldWithoutTimers()
   const [entries, events] = useApp(({ run, moment }) => [run.entries, moment?.events])
-  const since = useStory(({ context }) => previousCaptionTime(context))
-  const covered = useStory(selectHiddenByQuiz) !== null
-  const highlights = useHighlights()
+  const since = useStorySelector(({ context }) => previousCaptionTime(context))
+  const covered = useStorySelector(selectAreaHiddenByQuiz) !== null
+  const highlights = useCaptionHighlights()
   if (world === null) return null
   const { members } = world
   const rows = covered ? [] : buildPresentationLogRows(world, entries, events ?? [], since, MAX_ROWS)
@@ -50,7 +50,7 @@ export function PresentationLog() {
             <th scope="row">{index}</th>
             {members.map((member) => {
               const truncatedEntry = truncated.get(member.name)
-              const term = termAt(member, index)
+              const term = termAtIndex(member, index)
               return (
                 <td key={member.name}>
                   {truncatedEntry !== undefined && (
@@ -68,7 +68,7 @@ export function PresentationLog() {
                   )}
                   {term > 0 && (
                     <Entry
-                      entry={entries.get(entryKey(index, term), member.name)}
+                      entry={entries.get(entryIndexTermKey(index, term), member.name)}
                       term={term}
                       onlyKey={entries.onlyKey}
                       state={logCellState(member, index)}

@@ -2,13 +2,13 @@ import { useMemo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
-import type { StoryState } from '../../session/machines/story-machine.ts'
-import type { SideView } from '../../../model/story/side-view.ts'
+import type { StoryMachineState } from '../../session/machines/story-machine.ts'
+import type { StorySideViewSpec } from '../../../model/story/side-view.ts'
 import { LazyStoryFigure } from '../panels/LazyStoryFigure.tsx'
-import { sceneTexts } from '../stage/scene-texts.ts'
+import { getStageTexts } from '../stage/scene-texts.ts'
 import { CaptionFigure } from '../story/CaptionFigure.tsx'
-import { canShowFigure } from '../story/can-show-figure.ts'
-import type { SidebarPlan } from './sidebar-plan.ts'
+import { canShowCaptionFigure } from '../story/can-show-figure.ts'
+import type { PresentationSidebarPlan } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
 import { PresentationLog } from './PresentationLog.tsx'
 
@@ -27,9 +27,9 @@ export function PresentationSidebar({
   plan,
   sideView,
 }: {
-  readonly now: StoryState
-  readonly plan: SidebarPlan
-  readonly sideView: SideView
+  readonly now: StoryMachineState
+  readonly plan: PresentationSidebarPlan
+  readonly sideView: StorySideViewSpec
 }) {
   const members = useWorldWithoutTimers()?.members.length ?? 0
   const logs = WIDTH.table + members * (members > 3 ? WIDTH.many : WIDTH.few)
@@ -37,7 +37,7 @@ export function PresentationSidebar({
   return (
     <aside className={styles.board} style={{ width }}>
       {plan.current === 'log' && <PresentationLog />}
-      {plan.current === 'log' && canShowFigure(now) && <CaptionFigure context={now.context} />}
+      {plan.current === 'log' && canShowCaptionFigure(now) && <CaptionFigure context={now.context} />}
       {plan.current === 'figure' && (
         <div className={styles.figure}>
           <LazyStoryFigure shown={sideView} />
@@ -53,7 +53,7 @@ export function PresentationSidebar({
 function RecentRequests() {
   const t = useT()
   const session = useSession()
-  const texts = useMemo(() => sceneTexts(t), [t])
+  const texts = useMemo(() => getStageTexts(t), [t])
   const requests = useWorldWithoutTimers()?.clients.flatMap((client) => client.requests) ?? []
   const last = requests.toSorted((a, b) => a.request - b.request).slice(-2)
   if (last.length === 0) return null

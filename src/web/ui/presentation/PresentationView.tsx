@@ -6,24 +6,28 @@ import { useT } from '../../i18n/use-t.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import {
   useApp,
-  useMode,
+  useUiModeSelector,
   useSession,
   useWorldWithoutTimers,
-  useStory,
+  useStorySelector,
 } from '../../session/session-context.tsx'
-import { isStoryNarrating, type StoryState } from '../../session/machines/story-machine.ts'
-import { getStoryMode, computeNextPosition, getCaptionAt } from '../../session/machines/story-state.ts'
+import { isStoryNarrating, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import {
+  getStoryMode,
+  computeNextStoryPosition,
+  getStoryCaptionAt,
+} from '../../session/machines/story-state.ts'
 import { getPlaylistLinks, type Guide } from '../../../model/story/guide.ts'
-import { sourceToPageName } from '../../../model/story/source.ts'
+import { storyRefToPageName } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
-import { CaptionToolPrompt } from '../stage/CaptionToolPrompt.tsx'
-import { ToolButtons } from '../stage/StageTools.tsx'
+import { CaptionAreaToolPrompt } from '../stage/CaptionToolPrompt.tsx'
+import { FaultToolButtons } from '../stage/StageTools.tsx'
 import { CaptionFigure } from '../story/CaptionFigure.tsx'
-import { goToPreviousStep, goToNextStep, isAtEndOfSequence } from '../story/story-navigation.ts'
-import { canShowFigure } from '../story/can-show-figure.ts'
+import { goToPreviousStep, goToNextStep, isAtEndOfLastStory } from '../story/story-navigation.ts'
+import { canShowCaptionFigure } from '../story/can-show-figure.ts'
 import { buildStoryNavItems } from '../story/nav-items.ts'
 import { StoryCaption } from '../story/StoryCaption.tsx'
 import { useGuideForNavigation } from '../story/use-guide-for-navigation.ts'
@@ -58,13 +62,13 @@ export function PresentationView({
   const tGuide = useT('guide')
   const session = useSession()
   const guide = useGuideForNavigation()
-  const now = useStory((state) => state)
+  const now = useStorySelector((state) => state)
   const narration = useCaptionStepper(t.lang)
   const [isHidden, hide] = useState(false)
   const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
   /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
   const [areToolsOpen, setToolsOpen] = useState(false)
-  const armed = useMode(selectArmedTool)
+  const armed = useUiModeSelector(selectArmedTool)
   const isAway = now.matches('away')
   // Play out the fault that the lecturer has injected.
   useEffect(() => {
@@ -81,7 +85,7 @@ export function PresentationView({
   // The simplified view has no logs or tallies beside it.
   const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
   const { story } = now.context
-  const caption = getCaptionAt(story, now.context)
+  const caption = getStoryCaptionAt(story, now.context)
   const sidebarPlan =
     isSimple || story === null || caption === null || getStoryMode(now.context) !== 'story'
       ? null
@@ -90,7 +94,7 @@ export function PresentationView({
     if (areToolsOpen) closeTools()
     if (now.matches('away')) session.story.send({ type: 'NEXT' })
     else if (!isNarrating) narration.next()
-    else if (isAtEndOfSequence(now, guide)) setBlank('end')
+    else if (isAtEndOfLastStory(now, guide)) setBlank('end')
     else goToNextStep(session, now, guide)
   }
   const back = (): void => {
@@ -157,7 +161,7 @@ export function PresentationView({
         isNarrating &&
         sidebarPlan === null &&
         !isSimple &&
-        canShowFigure(now) && (
+        canShowCaptionFigure(now) && (
           <div className={styles.row}>
             <CaptionFigure context={now.context} />
           </div>
@@ -203,7 +207,7 @@ function SceneHeading({
   onBreak,
   onCode,
 }: {
-  readonly now: StoryState
+  readonly now: StoryMachineState
   /** Opens the list of scenes, or null if there is no other scene. */
   readonly onList: (() => void) | null
   readonly onBreak: () => void
@@ -242,13 +246,13 @@ function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const page = useT()
   const world = useWorldWithoutTimers()
   const selection = useApp(({ view }) => view.selection)
-  const armed = useMode(selectArmedTool)
+  const armed = useUiModeSelector(selectArmedTool)
   return (
     <Toolbar className={styles.tools} aria-label={page('stage.tools')}>
       {armed !== null ? (
-        <CaptionToolPrompt />
+        <CaptionAreaToolPrompt />
       ) : (
-        world !== null && <ToolButtons world={world} selection={selection} armed={null} />
+        world !== null && <FaultToolButtons world={world} selection={selection} armed={null} />
       )}
       {armed === null && (
         <ToolbarButton className={styles.closeTools} onClick={onDone}>
@@ -260,12 +264,23 @@ function FaultTools({ onDone }: { readonly onDone: () => void }) {
 }
 
 /** Shows the transition to the next story of a playlist, below a story's last caption. */
-function PlaylistTransition({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
+function PlaylistTransition({
+  now,
+  guide,
+}: {
+  readonly now: StoryMachineState
+  readonly guide: Guide | null
+}) {
   const { source } = now.context
-  if (source === null || guide === null || !now.matches('here') || computeNextPosition(now.context) !== null)
+  if (
+    source === null ||
+    guide === null ||
+    !now.matches('here') ||
+    computeNextStoryPosition(now.context) !== null
+  )
     return null
   const below = getPlaylistLinks(guide, source.list).find(
-    ({ name }) => name === sourceToPageName(source),
+    ({ name }) => name === storyRefToPageName(source),
   )?.below
   return below == null ? null : (
     <p className={styles.transition}>{partsToPlainText(proseToTextParts(below, {}, guide.lang))}</p>
@@ -278,7 +293,7 @@ function ExerciseInstructions({
     context: { story },
   },
 }: {
-  readonly now: StoryState
+  readonly now: StoryMachineState
 }) {
   const [stop] = story?.steps ?? []
   if (story?.task == null || stop === undefined) return null
@@ -290,7 +305,7 @@ function ExerciseInstructions({
 }
 
 /** Story progress bar along the bottom edge of the screen. */
-function Progress({ now }: { readonly now: StoryState }) {
+function Progress({ now }: { readonly now: StoryMachineState }) {
   const t = useT('presentation')
   const { story, step } = now.context
   const of = story?.steps.length ?? 0

@@ -1,8 +1,8 @@
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { EntrySummary, TraceEvent } from '../../../model/events/trace.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
-import { termAt } from '../../../model/explain/term-at.ts'
-import { computeLogLayout, type EntryLookup } from '../panels/log/log-layout.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { computeLogTableLayout, type LogTableEntryLookup } from '../panels/log/log-layout.ts'
 import { findTruncatedEntries } from '../kit/truncated-entries.ts'
 
 /** One row of the presentation log table, for one log index. */
@@ -15,12 +15,17 @@ export interface PresentationLogRow {
 /** Returns the newest log rows that fit in `maxLines` lines. A row with a truncated entry takes two. */
 export function buildPresentationLogRows(
   world: World,
-  entries: EntryLookup,
+  entries: LogTableEntryLookup,
   events: readonly TraceEvent[],
   since: number,
   maxLines: number,
 ): readonly PresentationLogRow[] {
-  const { collapsed, lastIndex } = computeLogLayout(world, entries, false, firstTruncatedIndex(events, since))
+  const { collapsed, lastIndex } = computeLogTableLayout(
+    world,
+    entries,
+    false,
+    firstTruncatedIndex(events, since),
+  )
   const rows: PresentationLogRow[] = []
   let lines = 0
   for (let index = lastIndex; index > collapsed; index--) {
@@ -37,10 +42,10 @@ export function buildPresentationLogRows(
  * Returns whether an index holds only internal entries that lectures skip: bootstrap, member attributes, the cluster
  * version, or a no-op that all members agree on.
  */
-function isHousekeeping(world: World, entries: EntryLookup, index: number): boolean {
+function isHousekeeping(world: World, entries: LogTableEntryLookup, index: number): boolean {
   const members = world.members.filter(({ firstIndex }) => firstIndex <= index)
-  const terms = members.map((member) => termAt(member, index))
-  const kinds = terms.map((term, i) => entries.get(entryKey(index, term), members[i]?.name)?.kind)
+  const terms = members.map((member) => termAtIndex(member, index))
+  const kinds = terms.map((term, i) => entries.get(entryIndexTermKey(index, term), members[i]?.name)?.kind)
   return (
     terms.every(
       (term, i) =>

@@ -1,11 +1,11 @@
 import { sideViewToViewState } from '../../session/store/side-view-state.ts'
-import type { StoryCaption, PlayedStory } from '../../../model/story/story.ts'
+import type { PlayedStoryCaption, PlayedStory } from '../../../model/story/story.ts'
 
 /**
  * Content of the presentation sidebar. `current` is for this step, and `all` for every step of the same run; the widest
  * of those sets the width.
  */
-export interface SidebarPlan {
+export interface PresentationSidebarPlan {
   readonly current: SidebarContent
   readonly all: readonly SidebarContent[]
 }
@@ -22,12 +22,12 @@ const UNPRESENTABLE_VIEWS = ['nothing', 'runs', 'logs']
  */
 export function planPresentationSidebar(
   { runs, steps }: PlayedStory,
-  here: StoryCaption,
-): SidebarPlan | null {
+  here: PlayedStoryCaption,
+): PresentationSidebarPlan | null {
   // Side-by-side stages need the full width.
   if (here.beside !== null) return null
   const hasWrites = runs[here.run]?.lines.some(({ text }) => WRITE_COMMAND_PATTERN.test(text)) === true
-  const contentAt = ({ sideView }: StoryCaption): SidebarContent =>
+  const contentAt = ({ sideView }: PlayedStoryCaption): SidebarContent =>
     UNPRESENTABLE_VIEWS.includes(sideView.view)
       ? 'nothing'
       : sideViewToViewState(sideView).panel !== 'log'

@@ -4,11 +4,11 @@ import { useEffect, useRef, useState } from 'react'
 import { useSession } from '../../session/session-context.tsx'
 import { comparePos, type Pos } from '../../../model/position.ts'
 import { hasCaption } from '../../../model/events/event-display.ts'
-import { useCaption, type CurrentCaption } from '../captions/use-caption.ts'
+import { useCaption, type CurrentEventCaption } from '../captions/use-caption.ts'
 
 /** Steps through a run one caption at a time. Each caption stays until the presenter advances. */
 export interface CaptionStepper {
-  readonly narration: CurrentCaption
+  readonly narration: CurrentEventCaption
   /** Plays to the next captioned event and pauses there. If called again before then, pauses at once. */
   readonly next: () => void
   readonly back: () => void
@@ -18,7 +18,7 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
   const session = useSession()
   const narration = useCaption(lang, false)
   /** Caption to keep showing while playing to the next one. Undefined while paused or playing freely. */
-  const [frozen, setFrozen] = useState<CurrentCaption | undefined>(undefined)
+  const [frozen, setFrozen] = useState<CurrentEventCaption | undefined>(undefined)
   /** Positions that the presenter advanced from, for going back. */
   const trail = useRef<readonly Pos[]>([])
   const isAdvancing = frozen !== undefined

@@ -2,13 +2,13 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncEx
 
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useMode, useSession } from '../../session/session-context.tsx'
-import type { Highlights } from '../../scene/highlights.ts'
-import type { SceneTexts } from '../../scene/scene-texts.ts'
-import type { StageTarget } from '../../scene/selection.ts'
-import { buildMovingMarks, type StagePlan } from '../../scene/stage-scene.ts'
+import { useUiModeSelector, useSession } from '../../session/session-context.tsx'
+import type { CaptionHighlights } from '../../scene/highlights.ts'
+import type { StageTexts } from '../../scene/scene-texts.ts'
+import type { SelectableStageItem } from '../../scene/selection.ts'
+import { buildMovingMarks, type StageLayoutPlan } from '../../scene/stage-scene.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { isFullDetail } from '../../../model/protocol/view/layers.ts'
 import { getCssZoom } from '../kit/local-point.ts'
 import { nextClientChangeAt } from './next-client-change.ts'
@@ -18,7 +18,7 @@ import {
   resetCanvasFontCache,
   paintCanvas,
   serializePalette,
-  readPalette,
+  readCanvasPalette,
   type CanvasPalette,
 } from './paint-canvas.ts'
 import type { SerializedPalette } from './painter/messages.ts'
@@ -36,16 +36,16 @@ export function AnimationCanvas({
   light: highlights,
   texts,
 }: {
-  readonly plan: StagePlan
-  readonly selection: StageTarget | null
-  readonly hover: StageTarget | null
-  readonly light: Highlights | null
-  readonly texts: SceneTexts
+  readonly plan: StageLayoutPlan
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  readonly light: CaptionHighlights | null
+  readonly texts: StageTexts
 }) {
   const session = useSession()
   const { lang } = useT()
   const ref = useRef<HTMLCanvasElement>(null)
-  const mode = useMode(selectPlaybackMode)
+  const mode = useUiModeSelector(selectPlaybackMode)
   const [workerCanvasRef, thread] = usePaintThread(mode === 'playing')
   const palette = useRef<{ readonly use: CanvasPalette; readonly plain: SerializedPalette } | null>(null)
   const paintedMs = useRef(-Infinity)
@@ -70,7 +70,7 @@ export function AnimationCanvas({
         selection,
         hover,
         highlights,
-        entryAt: (index, term) => run.entries.get(entryKey(index, term)),
+        entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
         texts,
       },
       plan,
@@ -175,7 +175,7 @@ function paletteOf(canvas: HTMLCanvasElement): {
   readonly use: CanvasPalette
   readonly plain: SerializedPalette
 } {
-  const use = readPalette(canvas)
+  const use = readCanvasPalette(canvas)
   return { use, plain: serializePalette(use) }
 }
 

@@ -5,12 +5,12 @@ import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { ClientView, World } from '../../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
-import { usePlayhead } from '../kit/use-playhead.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import styles from './ClientForm.module.css'
-import { sceneTexts } from './scene-texts.ts'
+import { getStageTexts } from './scene-texts.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3
@@ -47,7 +47,7 @@ function OpenForm({
   const session = useSession()
   const name = clientDisplayName(client.name, t.lang)
   // Only the user's own client can send requests. For other clients, the form just lists theirs.
-  const canSend = !locked && client.name === USER_CLIENT
+  const canSend = !locked && client.name === USER_CLIENT_NAME
   useEffect(() => {
     if (!canSend) return
     session.setFormOpen(true)
@@ -196,10 +196,10 @@ function Field({
 /** Lists a client's requests and their outcomes, newest first. Elapsed times update at 10 Hz. */
 function RequestList({ client }: { readonly client: ClientView }) {
   const t = useT()
-  const texts = useMemo(() => sceneTexts(t), [t])
+  const texts = useMemo(() => getStageTexts(t), [t])
   const session = useSession()
   const [at, setAt] = useState(() => session.playhead())
-  usePlayhead(setAt)
+  usePlayheadEffect(setAt)
   if (client.requests.length === 0) return null
   return (
     <ul

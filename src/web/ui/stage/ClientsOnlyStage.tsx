@@ -4,7 +4,7 @@ import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'
-import { sceneTexts } from './scene-texts.ts'
+import { getStageTexts } from './scene-texts.ts'
 
 /**
  * Replaces the stage while it would give away the answer to a question, and shows only the clients' requests and
@@ -12,7 +12,7 @@ import { sceneTexts } from './scene-texts.ts'
  */
 export function ClientsOnlyStage() {
   const t = useT()
-  const texts = useMemo(() => sceneTexts(t), [t])
+  const texts = useMemo(() => getStageTexts(t), [t])
   const session = useSession()
   const activeClients = useWorldWithoutTimers()?.clients.filter(({ requests }) => requests.length > 0) ?? []
   return (

@@ -1,13 +1,13 @@
 import { useEffect, useState, type CSSProperties } from 'react'
 
-import { isFullDetail, type Layer } from '../../../model/protocol/view/layers.ts'
+import { isFullDetail, type StageLayer } from '../../../model/protocol/view/layers.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
 import type { EntryLookup } from '../../scene/entry-lookup.ts'
 import { polarToPoint } from '../../scene/geometry.ts'
 import type { TextMark } from '../../scene/mark.ts'
 import { keyListMarks } from '../../scene/key-list.ts'
-import type { StagePlan } from '../../scene/stage-scene.ts'
-import { writeSlotMidAngle, findWritesInLog } from '../../scene/write-ring.ts'
+import type { StageLayoutPlan } from '../../scene/stage-scene.ts'
+import { simpleRingSlotMidAngle, findWritesInLog } from '../../scene/write-ring.ts'
 import styles from './Stage.module.css'
 
 const TRANSITION_MS = 800
@@ -18,13 +18,13 @@ const RING_RADIUS = 48
  * Animates the tour step in which key lists become logs: each value flies to its slot in the log ring, one after
  * another.
  */
-export function ListToLogTransition({
+export function KeyListToLogAnimation({
   world,
   plan,
   entryAt,
 }: {
   readonly world: World
-  readonly plan: StagePlan
+  readonly plan: StageLayoutPlan
   readonly entryAt: EntryLookup
 }) {
   const { layers } = plan.detail
@@ -50,7 +50,7 @@ export function ListToLogTransition({
   })
 }
 
-function startsTransition(before: readonly Layer[], now: readonly Layer[]): boolean {
+function startsTransition(before: readonly StageLayer[], now: readonly StageLayer[]): boolean {
   return (
     now.includes('log') &&
     !before.includes('log') &&
@@ -75,7 +75,7 @@ function FlyingValues({
   return valueMarks.map(({ id, text, x, y, size }, i) => {
     const write = writes.findLast(({ key }) => id.endsWith(`:word:${key}`))
     if (write === undefined) return null
-    const to = polarToPoint(RING_RADIUS, writeSlotMidAngle(write.ordinal))
+    const to = polarToPoint(RING_RADIUS, simpleRingSlotMidAngle(write.ordinal))
     const style = {
       '--from': `translate(${x}px, ${y}px)`,
       '--to': `translate(${to.x}px, ${to.y}px) scale(0.2)`,

@@ -14,25 +14,25 @@ import {
   type Box,
   type Point,
 } from '../../scene/geometry.ts'
-import type { SceneTexts } from '../../scene/scene-texts.ts'
-import { stageTargetBox, linkMidpoint, type StageTarget } from '../../scene/selection.ts'
-import { toFlightDrawInput, type StagePlan } from '../../scene/stage-scene.ts'
+import type { StageTexts } from '../../scene/scene-texts.ts'
+import { stageItemBoundingBox, linkMidpoint, type SelectableStageItem } from '../../scene/selection.ts'
+import { toFlightDrawParams, type StageLayoutPlan } from '../../scene/stage-scene.ts'
 import { estimateTextWidth } from '../../scene/text-width.ts'
 import { flightPosition } from '../../scene/tracks.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
-import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { formatFlightLabel } from '../kit/flight-label.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
-import { sendInputs } from './use-tool.ts'
+import { sendSimInputs } from './use-tool.ts'
 
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
 
 interface ToolbarProps {
   readonly world: World
-  readonly target: StageTarget
+  readonly target: SelectableStageItem
 }
 
 /** A floating toolbar next to the selection on the stage, with the actions available for it, primary action first. */
@@ -43,8 +43,8 @@ export function SelectionToolbar({
   texts,
   onCrowded,
 }: ToolbarProps & {
-  readonly plan: StagePlan
-  readonly texts: SceneTexts
+  readonly plan: StageLayoutPlan
+  readonly texts: StageTexts
   /** Called when there is no position near the selection where the toolbar would cover nothing. */
   readonly onCrowded: () => void
 }) {
@@ -62,7 +62,9 @@ export function SelectionToolbar({
   }
   const viewMs = (time: number): number => session.viewMs(time)
   const point =
-    flight === null ? null : flightPosition(flight, toFlightDrawInput({ ...sceneInput, viewMs, texts }, plan))
+    flight === null
+      ? null
+      : flightPosition(flight, toFlightDrawParams({ ...sceneInput, viewMs, texts }, plan))
   const near = anchorOf(target, plan, point)
   const labels = (actionSet?.actions ?? []).map((action) => action.label)
   const placement = near === null ? null : placeToolbar(near, labels, plan)
@@ -81,7 +83,7 @@ export function SelectionToolbar({
  */
 export function DockedSelectionToolbar(props: ToolbarProps) {
   const actionSet = useTargetActions(props)
-  const isHandheld = useMediaQuery(HANDHELD_QUERY)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const acts = useApp(({ run }) => run.userActions.length)
   const [before] = useState(acts)
   usePlaybackHold(isHandheld && actionSet !== null && acts === before)
@@ -138,7 +140,7 @@ function ActionToolbar({
       // The button may disappear after its action, so move keyboard focus to the member.
       if (document.activeElement?.matches(':focus-visible') === true)
         document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
-      void sendInputs(session, inputs)
+      void sendSimInputs(session, inputs)
     } else {
       session.select({ kind: 'client', client: write.client })
       session.updateForm({ verb: 'put', to: write.to })
@@ -168,7 +170,7 @@ function ActionToolbar({
   )
 }
 
-function anchorOf(target: StageTarget, plan: StagePlan, flightAt: Point | null): Box | null {
+function anchorOf(target: SelectableStageItem, plan: StageLayoutPlan, flightAt: Point | null): Box | null {
   if (target.kind === 'message') {
     return flightAt === null ? null : { x: flightAt.x - 20, y: flightAt.y - 20, width: 40, height: 40 }
   }
@@ -176,7 +178,7 @@ function anchorOf(target: StageTarget, plan: StagePlan, flightAt: Point | null):
     plan.partitionLabel === null
       ? null
       : { x: plan.partitionLabel.at.x - 22, y: plan.partitionLabel.at.y - 22, width: 44, height: 44 }
-  return stageTargetBox(target, plan.layout, plan.links, plan.cards, label)
+  return stageItemBoundingBox(target, plan.layout, plan.links, plan.cards, label)
 }
 
 /** Maximum distance of the toolbar from the selection, and the step between candidate positions, in pixels. */
@@ -190,7 +192,7 @@ const SEARCH_STEP = 12
 function placeToolbar(
   near: Box,
   labels: readonly string[],
-  plan: StagePlan,
+  plan: StageLayoutPlan,
 ): { readonly box: Box; readonly free: boolean } {
   const { size } = plan.layout
   const width = labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)
@@ -217,7 +219,7 @@ function placeToolbar(
 /**
  * Returns the area of labels, cards and buttons under a box, in px². A toolbar that would cover any is docked instead.
  */
-function coveredTextArea(box: Box, { layout, cards, memberLabels, partitionLabel }: StagePlan): number {
+function coveredTextArea(box: Box, { layout, cards, memberLabels, partitionLabel }: StageLayoutPlan): number {
   const others = [...layout.reserved, ...[...cards, ...memberLabels].map((one) => one.box)]
   return [...others, ...(partitionLabel === null ? [] : [partitionLabel.box])].reduce(
     (sum, one) => sum + overlapArea(box, one),
@@ -229,7 +231,7 @@ function coveredTextArea(box: Box, { layout, cards, memberLabels, partitionLabel
  * Returns the weighted cost of what a toolbar here would cover: member glyphs most, then labels and cards, then link
  * handles.
  */
-function overlapCost(box: Box, near: Box, plan: StagePlan): number {
+function overlapCost(box: Box, near: Box, plan: StageLayoutPlan): number {
   const { reserved } = plan.layout
   const solid = [near, ...reserved, ...plan.cards.map((port) => port.box)]
   const textBoxes = [
@@ -247,12 +249,12 @@ function overlapCost(box: Box, near: Box, plan: StagePlan): number {
 }
 
 /** Returns how far a box reaches into member glyphs, in pixels. */
-function glyphOverlapDepth(box: Box, { layout }: StagePlan): number {
+function glyphOverlapDepth(box: Box, { layout }: StageLayoutPlan): number {
   const deep = [...layout.positions.values()].map((at) => circleOverlapDepth(box, at, 78 * layout.k))
   return deep.reduce((sum, depth) => sum + Math.max(0, depth), 0)
 }
 
-function targetName(target: StageTarget, message: string, partitionName: string): string {
+function targetName(target: SelectableStageItem, message: string, partitionName: string): string {
   switch (target.kind) {
     case 'member':
       return target.member

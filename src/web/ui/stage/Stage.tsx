@@ -1,50 +1,50 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { selectArmedTool, selectPlaybackMode } from '../../session/machines/modes.ts'
 import {
   useApp,
-  useMode,
+  useUiModeSelector,
   useSession,
   useWorldWithoutTimers,
-  useStory,
+  useStorySelector,
 } from '../../session/session-context.tsx'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { getStoryMode } from '../../session/machines/story-state.ts'
 import { isFullDetail } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
-import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import type { EntryLookup } from '../../scene/entry-lookup.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
-import type { StageTarget } from '../../scene/selection.ts'
+import type { SelectableStageItem } from '../../scene/selection.ts'
 import {
   buildSceneFromPlan,
-  toFlightDrawInput,
-  planStage,
-  type StaticSceneInput,
+  toFlightDrawParams,
+  planStageLayout,
+  type StaticSceneParams,
 } from '../../scene/stage-scene.ts'
 import { simplifyCommitsForLesson } from '../../scene/write-ring.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
-import { useHighlights } from '../kit/use-highlights.ts'
-import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useCaptionHighlights } from '../kit/use-highlights.ts'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useElementSize } from '../kit/use-size.ts'
-import { ToolPrompt } from './ToolPrompt.tsx'
+import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { hitTestStage } from './hit-test.ts'
-import { SelectionToolbar } from './lazy-controls.ts'
+import { LazySelectionToolbar } from './lazy-controls.ts'
 import { CrashToggleButtons } from './CrashToggleButtons.tsx'
 import { AnimationCanvas } from './AnimationCanvas.tsx'
 import { shouldDockToolbar } from './stage-breakpoints.ts'
-import { sceneTexts } from './scene-texts.ts'
+import { getStageTexts } from './scene-texts.ts'
 import { isWriteBurst } from './write-burst.ts'
-import { registerSceneSource } from './scene-capture.ts'
+import { registerStageCapture } from './scene-capture.ts'
 import styles from './Stage.module.css'
-import { StageFooter, toStageTarget } from './StageFooter.tsx'
-import { MessageButtons, StageTargets } from './StageTargets.tsx'
-import { StageTools, toolButtonBoxes } from './StageTools.tsx'
-import { StaticLayers } from './StaticLayers.tsx'
+import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
+import { InFlightMessageButtons, StageHitTargets } from './StageHitTargets.tsx'
+import { StageFaultTools, faultToolButtonBoxes } from './StageTools.tsx'
+import { StaticStageLayers } from './StaticStageLayers.tsx'
 import { useLayoutTransition } from './use-layout-transition.ts'
 import { useStageShortcuts } from './use-stage-shortcuts.ts'
 
@@ -68,7 +68,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
   const [docked, dock] = useState<AppSelection | null>(null)
   const low = size.width > 0 && world !== null && shouldDockToolbar(size.width, world.members.length)
-  const isHandheld = useMediaQuery(HANDHELD_QUERY) && !embed
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !embed
   const shouldDock = isHandheld || low || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
@@ -96,7 +96,7 @@ function useShownWorld(): World | null {
     () => (still === null ? null : simplifyCommitsForLesson(still, shown)),
     [still, shown],
   )
-  const isInStory = useStory(({ context }) => getStoryMode(context) === 'story')
+  const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
   return useMemo(
     () =>
       world === null || !isInStory
@@ -124,7 +124,7 @@ function StageScene({
   const session = useSession()
   const [detail, entries] = useApp(({ view, run }) => [view.detail, run.entries])
   const entryAt = useMemo<EntryLookup>(
-    () => (index, term, member) => entries.get(entryKey(index, term), member),
+    () => (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
     [entries],
   )
   const [selected, hovered, motion, embed, present] = useApp(({ view }) => [
@@ -135,33 +135,33 @@ function StageScene({
     view.present,
   ])
   const isInTour = useApp(({ view }) => view.tour !== null)
-  const armed = useMode(selectArmedTool)
-  const mode = useMode(selectPlaybackMode)
+  const armed = useUiModeSelector(selectArmedTool)
+  const mode = useUiModeSelector(selectPlaybackMode)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
   // Hide the tools during a story or a presentation, leaving only the stage and the selection.
-  const isStoryActive = useStory(isStoryNarrating)
+  const isStoryActive = useStorySelector(isStoryNarrating)
   const hasFullDetail = isFullDetail(detail)
   const tools =
     hasFullDetail && !present && !isStoryActive && !locked && (embed === null || embed.controls === 'full')
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const texts = useMemo(
-    () => sceneTexts(t, config === null || isHalf ? [] : getDisabledRules(config), detail),
+    () => getStageTexts(t, config === null || isHalf ? [] : getDisabledSafetyRules(config), detail),
     [t, config, isHalf, detail],
   )
   const corner = !present && !isHalf && embed !== null && embed.controls !== 'none' ? EMBED_CORNER : 0
   const touch = useMediaQuery('(pointer: coarse)')
   const reserved = useMemo(
-    () => (tools ? toolButtonBoxes(size, t, corner, touch) : cornerBox(size, corner)),
+    () => (tools ? faultToolButtonBoxes(size, t, corner, touch) : cornerBox(size, corner)),
     [tools, size, t, corner, touch],
   )
   const planned = useMemo(() => plannedGroups(armed, world), [armed, world])
-  const selection = useMemo(() => toStageTarget(selected), [selected])
-  const hover = useMemo(() => toStageTarget(hovered) ?? memberOf(selected), [hovered, selected])
-  const highlights = useHighlights()
+  const selection = useMemo(() => selectionToStageItem(selected), [selected])
+  const hover = useMemo(() => selectionToStageItem(hovered) ?? memberOf(selected), [hovered, selected])
+  const highlights = useCaptionHighlights()
   const isBurst = useApp(({ moment }) =>
     moment === null ? false : isWriteBurst(moment.events, moment.pos.at, session),
   )
-  const input = useMemo<StaticSceneInput>(
+  const input = useMemo<StaticSceneParams>(
     () => ({
       world,
       size,
@@ -178,7 +178,7 @@ function StageScene({
     [world, size, reserved, planned, selection, hover, highlights, isBurst, texts, detail, entryAt],
   )
   const plan = useLayoutTransition(
-    useMemo(() => planStage(input), [input]),
+    useMemo(() => planStageLayout(input), [input]),
     motion === 'reduced',
   )
   useStageShortcuts(world, armed, selected, locked, hasFullDetail)
@@ -197,7 +197,7 @@ function StageScene({
     }
     return { marks: buildSceneFromPlan({ ...input, ...moving }, plan), size, element }
   })
-  useEffect(() => registerSceneSource(() => drawnNow()), [])
+  useEffect(() => registerStageCapture(() => drawnNow()), [])
 
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasFullDetail) return
@@ -214,7 +214,7 @@ function StageScene({
       highlights: null,
       texts,
     }
-    session.select(hitTestStage(point, plan, all, toFlightDrawInput(moving, plan)))
+    session.select(hitTestStage(point, plan, all, toFlightDrawParams(moving, plan)))
   }
   const targets = { world, plan, selection: selected, armed }
   return (
@@ -224,42 +224,48 @@ function StageScene({
       aria-label={t('stage.picture')}
       onClick={handleClick}
     >
-      <StaticLayers input={input} plan={plan}>
+      <StaticStageLayers input={input} plan={plan}>
         <AnimationCanvas plan={plan} selection={selection} hover={hover} light={highlights} texts={texts} />
-      </StaticLayers>
+      </StaticStageLayers>
       {hasFullDetail || armed !== null ? (
-        <StageTargets {...targets} />
+        <StageHitTargets {...targets} />
       ) : (
         !locked && <CrashToggleButtons world={world} layout={plan.layout} />
       )}
-      {hasFullDetail && mode === 'paused' && <MessageButtons {...targets} input={input} />}
-      {tools && <StageTools world={world} selection={selected} armed={armed} size={size} />}
+      {hasFullDetail && mode === 'paused' && <InFlightMessageButtons {...targets} input={input} />}
+      {tools && <StageFaultTools world={world} selection={selected} armed={armed} size={size} />}
       {armed !== null && !docked && embed !== null && (
-        <ToolPrompt world={world} armed={armed} placement="armed" />
+        <FaultToolPrompt world={world} armed={armed} placement="armed" />
       )}
       {selection !== null && armed === null && !locked && !docked && (
-        <SelectionToolbar world={world} plan={plan} target={selection} texts={texts} onCrowded={onCrowded} />
+        <LazySelectionToolbar
+          world={world}
+          plan={plan}
+          target={selection}
+          texts={texts}
+          onCrowded={onCrowded}
+        />
       )}
     </section>
   )
 }
 
 /** Maps an entry or file selected in a panel to its member, so that the stage can highlight it. */
-function memberOf(selection: AppSelection | null): StageTarget | null {
+function memberOf(selection: AppSelection | null): SelectableStageItem | null {
   return selection?.kind === 'entry' || selection?.kind === 'file'
     ? { kind: 'member', member: selection.member }
     : null
 }
 
 /** Returns the groups that the partition tool would create, or null if no member is picked yet. */
-function plannedGroups(armed: ArmedTool | null, world: World): StaticSceneInput['plannedGroups'] {
+function plannedGroups(armed: ArmedStageTool | null, world: World): StaticSceneParams['plannedGroups'] {
   if (armed?.kind !== 'partition' || armed.side.length === 0) return null
   const rest = world.members.map((member) => member.name).filter((name) => !armed.side.includes(name))
   return [rest, armed.side]
 }
 
 /** Returns the box reserved for an embed's link. In a small embed, the link is only an icon. */
-function cornerBox(size: StageSize, corner: number): StaticSceneInput['reserved'] {
+function cornerBox(size: StageSize, corner: number): StaticSceneParams['reserved'] {
   if (corner === 0) return []
   return size.width < 400 || size.height < 220
     ? [{ x: size.width - 50, y: 6, width: 44, height: 44 }]

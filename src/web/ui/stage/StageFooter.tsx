@@ -1,14 +1,19 @@
 import { useT } from '../../i18n/use-t.ts'
 import { isToolbarOpen, selectArmedTool } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
-import type { StageTarget } from '../../scene/selection.ts'
+import {
+  useApp,
+  useUiModeSelector,
+  useSession,
+  useWorldWithoutTimers,
+} from '../../session/session-context.tsx'
+import type { SelectableStageItem } from '../../scene/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { HANDHELD_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { Toolbar } from '../kit/Toolbar.tsx'
-import { ToolPrompt } from './ToolPrompt.tsx'
-import { ClientForm, DockedSelectionToolbar } from './lazy-controls.ts'
+import { FaultToolPrompt } from './FaultToolPrompt.tsx'
+import { LazyClientForm, LazyDockedSelectionToolbar } from './lazy-controls.ts'
 import styles from './Stage.module.css'
-import { ToolButtons } from './StageTools.tsx'
+import { FaultToolButtons } from './StageTools.tsx'
 
 /**
  * Holds the controls that must not cover a member: the client form, the selection toolbar or the tool prompt. It sits
@@ -19,18 +24,20 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const session = useSession()
   const world = useWorldWithoutTimers()
   const [selection, embed] = useApp(({ view }) => [view.selection, view.embed])
-  const armed = useMode(selectArmedTool)
-  const tools = useMode(isToolbarOpen)
-  const isHandheld = useMediaQuery(HANDHELD_QUERY)
+  const armed = useUiModeSelector(selectArmedTool)
+  const tools = useUiModeSelector(isToolbarOpen)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
-  const target = toStageTarget(selection)
+  const target = selectionToStageItem(selection)
   if (world === null) return null
   // On a phone, the layout shows the form in place of the panel.
-  if (target?.kind === 'client') return isHandheld && embed === null ? null : <ClientForm />
+  if (target?.kind === 'client') return isHandheld && embed === null ? null : <LazyClientForm />
   if (locked || !docked) return null
   // In other layouts, the prompt replaces the caption.
   if (armed !== null)
-    return isHandheld || embed !== null ? <ToolPrompt world={world} armed={armed} placement="docked" /> : null
+    return isHandheld || embed !== null ? (
+      <FaultToolPrompt world={world} armed={armed} placement="docked" />
+    ) : null
   if (tools && isHandheld) {
     return (
       <Toolbar
@@ -39,24 +46,24 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
         aria-label={t('stage.tools')}
         onClick={() => session.setToolbarOpen(false)}
       >
-        <ToolButtons world={world} selection={selection} armed={armed} />
+        <FaultToolButtons world={world} selection={selection} armed={armed} />
       </Toolbar>
     )
   }
   return target === null ? null : (
-    <DockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
+    <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )
 }
 
 /** Returns whether the stage footer has anything to show, so that the layout can make room for it. */
 export function useHasStageFooter(): boolean {
-  const target = useApp(({ view }) => toStageTarget(view.selection))
-  const hasTools = useMode((now) => now.value.tool !== 'away')
+  const target = useApp(({ view }) => selectionToStageItem(view.selection))
+  const hasTools = useUiModeSelector((now) => now.value.tool !== 'away')
   return hasTools || (target !== null && target.kind !== 'client')
 }
 
 /** Returns the selection if it is something drawn on the stage, or else null. */
-export function toStageTarget(selection: AppSelection | null): StageTarget | null {
+export function selectionToStageItem(selection: AppSelection | null): SelectableStageItem | null {
   switch (selection?.kind) {
     case undefined:
     case 'entry':

@@ -1,9 +1,9 @@
 import { Wrench } from 'lucide-react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { isToolbarOpen } from '../../session/machines/modes.ts'
-import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import type { Translator } from '../../i18n/translator.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Box } from '../../scene/geometry.ts'
@@ -12,15 +12,15 @@ import { estimateTextWidth } from '../../scene/text-width.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { NARROW_STAGE_WIDTH } from './stage-breakpoints.ts'
-import { cutLinkInputs } from './stage-inputs.ts'
+import { createLinkCutFaults } from './stage-inputs.ts'
 import styles from './Stage.module.css'
-import { sendInputs, useToggleTool } from './use-tool.ts'
+import { sendSimInputs, useToggleStageTool } from './use-tool.ts'
 
 /**
  * The stage's fault injection buttons. They act on the selection or, if there is none, activate a tool that asks for a
  * target.
  */
-export function StageTools({
+export function StageFaultTools({
   world,
   selection,
   armed,
@@ -28,17 +28,17 @@ export function StageTools({
 }: {
   readonly world: World
   readonly selection: AppSelection | null
-  readonly armed: ArmedTool | null
+  readonly armed: ArmedStageTool | null
   readonly size: StageSize
 }) {
   const t = useT()
   const session = useSession()
-  const open = useMode(isToolbarOpen)
+  const open = useUiModeSelector(isToolbarOpen)
   const embed = useApp(({ view }) => view.embed !== null)
   if (size.width >= NARROW_STAGE_WIDTH) {
     return (
       <Toolbar className={styles.tools} aria-label={t('stage.tools')}>
-        <ToolButtons world={world} selection={selection} armed={armed} />
+        <FaultToolButtons world={world} selection={selection} armed={armed} />
       </Toolbar>
     )
   }
@@ -60,7 +60,7 @@ export function StageTools({
           aria-label={t('stage.tools')}
           onClick={() => session.setToolbarOpen(false)}
         >
-          <ToolButtons world={world} selection={selection} armed={armed} />
+          <FaultToolButtons world={world} selection={selection} armed={armed} />
         </Toolbar>
       )}
     </>
@@ -68,7 +68,7 @@ export function StageTools({
 }
 
 /** Returns the boxes that the tool buttons occupy, so that the scene layout can avoid them. */
-export function toolButtonBoxes(
+export function faultToolButtonBoxes(
   size: StageSize,
   t: Translator,
   corner: number,
@@ -93,23 +93,23 @@ export function toolButtonBoxes(
     : [{ x: size.width - width - 12, y: 10, width, height }]
 }
 
-export function ToolButtons({
+export function FaultToolButtons({
   world,
   selection,
   armed,
 }: {
   readonly world: World
   readonly selection: AppSelection | null
-  readonly armed: ArmedTool | null
+  readonly armed: ArmedStageTool | null
 }) {
   const t = useT()
   const session = useSession()
-  const arm = useToggleTool(armed)
+  const arm = useToggleStageTool(armed)
   const member =
     selection?.kind === 'member' ? world.members.find((one) => one.name === selection.member) : undefined
   const hasNetworkFault = world.links.groups !== null || world.links.cuts.length > 0
   const cut = (): void => {
-    if (selection?.kind === 'link') void sendInputs(session, cutLinkInputs(selection.a, selection.b))
+    if (selection?.kind === 'link') void sendSimInputs(session, createLinkCutFaults(selection.a, selection.b))
     else arm({ kind: 'cut', from: member?.name ?? null })
   }
   return (
@@ -144,9 +144,9 @@ export function ToolButtons({
 }
 
 /** The Crash and Pause tool buttons. A selected member has these actions in its own toolbar instead. */
-function ArmButtons({ armed }: { readonly armed: ArmedTool | null }) {
+function ArmButtons({ armed }: { readonly armed: ArmedStageTool | null }) {
   const t = useT()
-  const arm = useToggleTool(armed)
+  const arm = useToggleStageTool(armed)
   return (['crash', 'pause'] as const).map((kind) => (
     <ToolbarButton
       key={kind}

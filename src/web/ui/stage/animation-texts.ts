@@ -1,11 +1,11 @@
 /** Texts of the animated marks. The paint worker bundles this file, so it may use only the `stage` catalog. */
 import type { Translator } from '../../i18n/translator.ts'
-import type { Flight, RequestView } from '../../../model/protocol/view/world.ts'
+import type { Flight, ClientRequestView } from '../../../model/protocol/view/world.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import type { MovingSceneTexts } from '../../scene/scene-texts.ts'
+import type { StageAnimationTexts } from '../../scene/scene-texts.ts'
 import { formatFlightLabel } from '../kit/flight-label.ts'
 
-export function animationTexts(t: Translator): MovingSceneTexts {
+export function animationTexts(t: Translator): StageAnimationTexts {
   return {
     flight: (flight) => (isHeartbeat(flight) || isClient(flight) ? '' : formatFlightLabel(t, flight)),
     dropped: t('stage.dropped'),
@@ -22,13 +22,13 @@ export function isSingleKeyRead(what: ClientRequest): boolean {
 }
 
 /** Returns whether the request is a txn whose comparison failed, which still counts as a successful response. */
-export function isFailedTxn({ what, text }: RequestView): boolean {
+export function isFailedTxn({ what, text }: ClientRequestView): boolean {
   return what.verb === 'txn' && text.startsWith('FAILURE')
 }
 
 const MAX_DEADLINE_SECONDS = 3600
 
-function requestStateText(t: Translator, request: RequestView, at: number): string {
+function requestStateText(t: Translator, request: ClientRequestView, at: number): string {
   switch (request.state) {
     case 'waiting': {
       const seconds = (micros: number): string => (micros / 1_000_000).toFixed(1)
@@ -55,7 +55,7 @@ function requestStateText(t: Translator, request: RequestView, at: number): stri
 }
 
 /** Describes a successful request. The revision is shown only for key operations. */
-function successText(t: Translator, { what, revision }: RequestView): string {
+function successText(t: Translator, { what, revision }: ClientRequestView): string {
   switch (what.verb) {
     case 'put':
     case 'del':

@@ -1,7 +1,7 @@
 import type { ColorToken } from '../../scene/mark.ts'
 import { marksToSvg } from '../../scene/to-svg-string.ts'
-import { paintCanvas, readPalette } from './paint-canvas.ts'
-import { captureScene, type CapturedScene } from './scene-capture.ts'
+import { paintCanvas, readCanvasPalette } from './paint-canvas.ts'
+import { captureStageScene, type CapturedScene } from './scene-capture.ts'
 
 /** Export at twice the CSS pixel size, so that the image is sharp in print and on a projector. */
 const PNG_RATIO = 2
@@ -34,7 +34,7 @@ function renderSvg({ marks, size, element }: CapturedScene): Blob {
 
 /** Returns a function that resolves color tokens to `#rrggbb`, because not all SVG viewers support oklch. */
 export function createHexColorResolver(element: Element): (token: ColorToken) => string {
-  const palette = readPalette(element)
+  const palette = readCanvasPalette(element)
   const canvas = new OffscreenCanvas(1, 1)
   const ctx = canvas.getContext('2d', { willReadFrequently: true })
   const known = new Map<ColorToken, string>()
@@ -58,7 +58,7 @@ export class ImageExportError extends Error {
 }
 
 async function renderPng({ marks, size, element }: CapturedScene): Promise<Blob> {
-  const palette = readPalette(element)
+  const palette = readCanvasPalette(element)
   const canvas = document.createElement('canvas')
   canvas.width = size.width * PNG_RATIO
   canvas.height = size.height * PNG_RATIO
@@ -85,7 +85,7 @@ export function installPrintRenderer(): () => void {
   sheet.style.cssText = 'position:absolute;inset:0;z-index:9'
   let { theme } = root.dataset
   const draw = (): void => {
-    const scene = captureScene()
+    const scene = captureStageScene()
     if (scene === null) return
     theme = root.dataset.theme
     root.dataset.theme = 'light'

@@ -1,9 +1,9 @@
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import type { Session } from '../../session/session.ts'
-import { END_OF_INSTANT } from '../../../model/position.ts'
+import { END_OF_INSTANT_SEQ } from '../../../model/position.ts'
 import { frameIndexAt } from '../../session/store/reducers.ts'
-import { onFrame, setFrameLoopDelay } from '../kit/frame-loop.ts'
-import { PLAYHEAD_UPDATE_MS } from '../kit/use-playhead.ts'
+import { subscribeToAnimationFrame, setFrameLoopDelay } from '../kit/frame-loop.ts'
+import { PLAYHEAD_UPDATE_MS } from '../kit/use-playhead-effect.ts'
 
 /** Polling interval while nothing moves or the next frame is not loaded yet. */
 const IDLE_POLL_MS = 50
@@ -19,7 +19,7 @@ const MIN_SLEEP_MS = 100
 export function startFrameLoop(session: Session, paint: (at: number, nowMs: number) => boolean): () => void {
   let [last, moved, world, flights]: [number, boolean, unknown, unknown] = [Number.NaN, false, null, null]
   let isWorkerPainting = false
-  return onFrame((nowMs) => {
+  return subscribeToAnimationFrame((nowMs) => {
     session.frame(nowMs)
     const at = session.playhead()
     const { moment, run } = session.store.getState()
@@ -44,7 +44,7 @@ function sleepDuration(session: Session, nowMs: number): number {
 function msUntilNextFrame(session: Session): number {
   const { at, speed, tempo } = session.clock()
   const { frames } = session.store.getState().run
-  const next = frames[frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT }) + 1]
+  const next = frames[frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT_SEQ }) + 1]
   if (next === undefined) return IDLE_POLL_MS
   return speed === 'director'
     ? (session.viewMs(next.pos.at) - session.viewMs(at)) / tempo

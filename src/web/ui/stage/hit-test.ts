@@ -1,9 +1,9 @@
 import type { Flight } from '../../../model/protocol/view/world.ts'
-import { isFlightSelectable, type FlightDrawInput } from '../../scene/flights.ts'
+import { isFlightSelectable, type FlightDrawParams } from '../../scene/flights.ts'
 import { flightPosition } from '../../scene/tracks.ts'
 import { distanceToLine, type Point } from '../../scene/geometry.ts'
-import type { StageTarget } from '../../scene/selection.ts'
-import type { StagePlan } from '../../scene/stage-scene.ts'
+import type { SelectableStageItem } from '../../scene/selection.ts'
+import type { StageLayoutPlan } from '../../scene/stage-scene.ts'
 
 const MESSAGE_PX = 22
 const LINK_PX = 9
@@ -15,11 +15,11 @@ const PARTITION_PX = 12
  */
 export function hitTestStage(
   point: Point,
-  plan: StagePlan,
+  plan: StageLayoutPlan,
   flights: readonly Flight[],
-  flying: FlightDrawInput,
-): StageTarget | null {
-  let nearest: StageTarget | null = null
+  flying: FlightDrawParams,
+): SelectableStageItem | null {
+  let nearest: SelectableStageItem | null = null
   let minDistance = MESSAGE_PX
   for (const flight of flights) {
     if (!isFlightSelectable(flight, flying)) continue
@@ -30,7 +30,7 @@ export function hitTestStage(
   if (nearest !== null) return nearest
   if (plan.layout.partitionLines.some((line) => distanceToLine(point, line) < PARTITION_PX))
     return { kind: 'partition' }
-  let link: StageTarget | null = null
+  let link: SelectableStageItem | null = null
   let closest = LINK_PX
   for (const { a, b, line } of plan.links) {
     const d = distanceToLine(point, line)

@@ -1,10 +1,10 @@
 import { lazyComponent } from '../kit/lazy-component.tsx'
 
 // These controls load the first time the user selects something on the stage.
-export const ClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
-export const SelectionToolbar = lazyComponent(
+export const LazyClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
+export const LazySelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).SelectionToolbar,
 )
-export const DockedSelectionToolbar = lazyComponent(
+export const LazyDockedSelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).DockedSelectionToolbar,
 )

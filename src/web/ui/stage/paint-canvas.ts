@@ -13,7 +13,7 @@ export interface CanvasPalette {
 }
 
 /** Resolves the CSS color and font tokens that apply to an element. Call it again when the theme changes. */
-export function readPalette(element: Element): CanvasPalette {
+export function readCanvasPalette(element: Element): CanvasPalette {
   const style = getComputedStyle(element)
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
   const known = new Map<ColorToken, string>()
@@ -85,10 +85,10 @@ const fonts = new WeakMap<Ctx, string>()
  */
 export function resetCanvasFontCache(canvas: HTMLCanvasElement): void {
   const ctx = canvas.getContext('2d')
-  if (ctx !== null) resetContextFontCache(ctx)
+  if (ctx !== null) resetCanvasContextFontCache(ctx)
 }
 
-export function resetContextFontCache(ctx: Ctx): void {
+export function resetCanvasContextFontCache(ctx: Ctx): void {
   fonts.delete(ctx)
 }
 

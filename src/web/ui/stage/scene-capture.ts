@@ -11,13 +11,13 @@ export interface CapturedScene {
 let source: (() => CapturedScene | null) | null = null
 
 /** Registers the function that captures the mounted stage. Returns a function that unregisters it. */
-export function registerSceneSource(scene: () => CapturedScene | null): () => void {
+export function registerStageCapture(scene: () => CapturedScene | null): () => void {
   source = scene
   return () => {
     if (source === scene) source = null
   }
 }
 
-export function captureScene(): CapturedScene | null {
+export function captureStageScene(): CapturedScene | null {
   return source?.() ?? null
 }

@@ -4,7 +4,7 @@ import { LANGS } from '../../../base/lang.ts'
 import { getTranslator } from '../../i18n/translator.ts'
 import type { WriteOutcome } from '../../../model/claims/claim.ts'
 import { estimateTextWidth } from '../../scene/text-width.ts'
-import { sceneTexts } from './scene-texts.ts'
+import { getStageTexts } from './scene-texts.ts'
 
 const truncated: WriteOutcome = {
   kind: 'came',
@@ -18,7 +18,7 @@ const truncated: WriteOutcome = {
 }
 
 test.each(LANGS)('every write outcome fits in the narrowest client card in %s', (lang) => {
-  const words = sceneTexts(getTranslator(lang))
+  const words = getStageTexts(getTranslator(lang))
   const all: readonly WriteOutcome[] = [
     truncated,
     { ...truncated, leader: null },

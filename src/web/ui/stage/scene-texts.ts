@@ -1,19 +1,24 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import { type Translator, getLanguage } from '../../i18n/translator.ts'
+import { type Translator, getLanguagePack } from '../../i18n/translator.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
 import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { asCaptionData } from '../../i18n/text-part.ts'
 import { clientDisplayName } from '../../i18n/format.ts'
-import type { ClusterView, Flight, MemberView, RequestView } from '../../../model/protocol/view/world.ts'
+import type {
+  ClusterView,
+  Flight,
+  MemberView,
+  ClientRequestView,
+} from '../../../model/protocol/view/world.ts'
 import type { SafetyRule } from '../../../model/recording/config.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import type { SceneTexts } from '../../scene/scene-texts.ts'
+import type { StageTexts } from '../../scene/scene-texts.ts'
 import {
-  FULL_DETAIL,
+  FULL_DETAIL_LEVEL,
   isFullDetail,
   type CalloutTarget,
-  type DetailLevel,
-  type Layer,
+  type StageDetailLevel,
+  type StageLayer,
 } from '../../../model/protocol/view/layers.ts'
 import { formatFlightLabel } from '../kit/flight-label.ts'
 import { isSingleKeyRead, isFailedTxn, animationTexts } from './animation-texts.ts'
@@ -22,11 +27,11 @@ import { isSingleKeyRead, isFailedTxn, animationTexts } from './animation-texts.
  * Returns the stage's texts in one language. `rules` lists the safety rules that are disabled. Below full detail, a
  * partition is called a broken cable.
  */
-export function sceneTexts(
+export function getStageTexts(
   t: Translator,
   rules: readonly SafetyRule[] = [],
-  shown: DetailLevel = FULL_DETAIL,
-): SceneTexts {
+  shown: StageDetailLevel = FULL_DETAIL_LEVEL,
+): StageTexts {
   return {
     rulesOff: formatDisabledRules(rules, t),
     termLong: (n) => t('stage.termLong', { n }),
@@ -47,14 +52,14 @@ export function sceneTexts(
     noRequests: t('stage.noRequests'),
     waits: (n) => t('stage.waits', { n }),
     request: ({ what, about }) => shortCommandText(what, about),
-    writeOutcome: (came) => getLanguage(t.lang).writeOutcomeLabel(asCaptionData(came)),
+    writeOutcome: (came) => getLanguagePack(t.lang).writeOutcomeLabel(asCaptionData(came)),
     simpleState: (request) => shortResponseText(t, request),
     layerCallout: (sign, member) => layerLabel(t, sign, member),
     annotation: (sign) => calloutText(t, sign),
   }
 }
 
-function shortResponseText(t: Translator, request: RequestView): string {
+function shortResponseText(t: Translator, request: ClientRequestView): string {
   switch (request.state) {
     case 'ok':
       if (isSingleKeyRead(request.what)) return request.value?.slice(0, 8) ?? t('stage.noValue')
@@ -71,7 +76,7 @@ function shortResponseText(t: Translator, request: RequestView): string {
 }
 
 /** Returns the two-line label shown next to a newly introduced layer. */
-function layerLabel(t: Translator, sign: Layer, { ballots }: MemberView): readonly [string, string] {
+function layerLabel(t: Translator, sign: StageLayer, { ballots }: MemberView): readonly [string, string] {
   switch (sign) {
     case 'timer':
       return [t('stage.signTimer'), '']

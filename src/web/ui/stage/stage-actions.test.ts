@@ -1,16 +1,24 @@
 import { expect, test } from 'vitest'
 
 import { getTranslator } from '../../i18n/translator.ts'
-import { aMember, aWorld, healthyWorld } from '../../../../tests/support/worlds.ts'
+import {
+  createTestMemberView,
+  createTestWorld,
+  createHealthyTestWorld,
+} from '../../../../tests/support/worlds.ts'
 import { getStageActions } from './stage-actions.ts'
-import { SLOW_FSYNC_MICROS, partitionInput } from './stage-inputs.ts'
+import { SLOW_FSYNC_MICROS, createPartitionFault } from './stage-inputs.ts'
 
 const t = getTranslator('en')
 const labels = (...args: Parameters<typeof getStageActions>): string[] =>
   getStageActions(...args).map((action) => action.label)
 
 test("a member's first action is Crash, or Restart if it is down", () => {
-  const world = aWorld([aMember('n1'), aMember('n2', { role: 'leader' }), aMember('n3', { status: 'down' })])
+  const world = createTestWorld([
+    createTestMemberView('n1'),
+    createTestMemberView('n2', { role: 'leader' }),
+    createTestMemberView('n3', { status: 'down' }),
+  ])
   const on = (member: string): string[] => labels({ kind: 'member', member }, world, t, 4000)
   expect(on('n1')).toEqual(['Crash', 'Pause', 'Isolate', 'Write…', 'Campaign', 'Slow disk', 'Server log'])
   expect(on('n2')).toEqual(['Crash', 'Pause', 'Isolate', 'Write…', 'Slow disk', 'Server log'])
@@ -18,7 +26,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
 })
 
 test('a member on an older release is offered an upgrade to the next one', () => {
-  const calm = healthyWorld(2)
+  const calm = createHealthyTestWorld(2)
   const standing = (name: string, release: '3.6.17' | '3.7.4') => ({
     name,
     membership: 'voter' as const,
@@ -41,9 +49,16 @@ test('a member on an older release is offered an upgrade to the next one', () =>
 
 test('a paused, slow and isolated member offers Resume, Normal disk and Heal', () => {
   const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0 }
-  const world = aWorld([aMember('n1', { status: 'paused', disk }), aMember('n2'), aMember('n3')], {
-    links: { groups: [['n2', 'n3'], ['n1']], cuts: [], lossPermille: 0 },
-  })
+  const world = createTestWorld(
+    [
+      createTestMemberView('n1', { status: 'paused', disk }),
+      createTestMemberView('n2'),
+      createTestMemberView('n3'),
+    ],
+    {
+      links: { groups: [['n2', 'n3'], ['n1']], cuts: [], lossPermille: 0 },
+    },
+  )
   expect(labels({ kind: 'member', member: 'n1' }, world, t, 4000)).toEqual([
     'Crash',
     'Resume',
@@ -54,7 +69,7 @@ test('a paused, slow and isolated member offers Resume, Normal disk and Heal', (
 })
 
 test("a link's first action cuts both directions, and a cut link can be restored", () => {
-  const connected = healthyWorld(3)
+  const connected = createHealthyTestWorld(3)
   const link = { kind: 'link', a: 'n1', b: 'n3' } as const
   expect(getStageActions(link, connected, t, 4000)[0]).toMatchObject({
     label: 'Cut both',
@@ -63,14 +78,14 @@ test("a link's first action cuts both directions, and a cut link can be restored
       { kind: 'cut', from: 'n3', to: 'n1' },
     ],
   })
-  const half = aWorld(connected.members, {
+  const half = createTestWorld(connected.members, {
     links: { groups: null, cuts: [{ from: 'n1', to: 'n3' }], lossPermille: 0 },
   })
   expect(labels(link, half, t, 4000)).toEqual(['Restore link', 'Restore n1 → n3', 'Cut n3 → n1'])
 })
 
 test('a partition separates the picked members from all the others', () => {
-  expect(partitionInput(healthyWorld(5), ['n2', 'n4'])).toEqual({
+  expect(createPartitionFault(createHealthyTestWorld(5), ['n2', 'n4'])).toEqual({
     kind: 'partition',
     groups: [
       ['n1', 'n3', 'n5'],
@@ -80,7 +95,7 @@ test('a partition separates the picked members from all the others', () => {
 })
 
 test('an added member can only be started, and a removed member only shows its log', () => {
-  const calm = healthyWorld(3)
+  const calm = createHealthyTestWorld(3)
   const standing = (name: string, over: object) => ({
     name,
     membership: 'voter' as const,
@@ -102,10 +117,10 @@ test('an added member can only be started, and a removed member only shows its l
 
 test('every action on a member or a message sends the input that its label names', () => {
   const disk = { fsyncMicros: 200_000, sync: null, walBytes: 0, durableBytes: 0 }
-  const world = aWorld([
-    aMember('n1'),
-    aMember('n2', { status: 'paused', disk }),
-    aMember('n3', { status: 'down' }),
+  const world = createTestWorld([
+    createTestMemberView('n1'),
+    createTestMemberView('n2', { status: 'paused', disk }),
+    createTestMemberView('n3', { status: 'down' }),
   ])
   const inputs = (target: Parameters<typeof getStageActions>[0]) =>
     Object.fromEntries(

@@ -2,11 +2,16 @@ import { defaultPatchRelease } from '../../../model/releases/releases.ts'
 import type { Translator } from '../../i18n/translator.ts'
 import { planRollingUpgrade } from '../../../model/protocol/view/next-upgrade.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
-import { isLinkOpen } from '../../../model/protocol/view/reachability.ts'
-import type { StageTarget } from '../../scene/selection.ts'
-import { cutLinkInputs, slowDiskInput, SLOW_FSYNC_MICROS, partitionInput } from './stage-inputs.ts'
+import { isNetworkLinkUp } from '../../../model/protocol/view/reachability.ts'
+import type { SelectableStageItem } from '../../scene/selection.ts'
+import {
+  createLinkCutFaults,
+  createSlowDiskFault,
+  SLOW_FSYNC_MICROS,
+  createPartitionFault,
+} from './stage-inputs.ts'
 
 /** An action on a stage selection: a label, and either the inputs to send or the view to open. */
 export interface StageAction {
@@ -23,7 +28,7 @@ const DELAY_MICROS = 50_000
 
 /** Returns the actions currently available for a stage target, primary action first. */
 export function getStageActions(
-  target: StageTarget,
+  target: SelectableStageItem,
   world: World,
   t: Translator,
   fsyncMicros: number,
@@ -57,14 +62,14 @@ export function getStageActions(
 }
 
 /** Returns the Crash action, or Restart for a member that is down. */
-export function crashAction({ name, status }: MemberView, t: Translator): StageAction {
+export function crashOrRestartAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'down'
     ? { id: 'restart', label: t('stage.restart'), inputs: [{ kind: 'restart', member: name }] }
     : { id: 'crash', label: t('stage.crash'), inputs: [{ kind: 'crash', member: name }] }
 }
 
 /** Returns the Pause action, or Resume for a member that is paused. */
-export function pauseAction({ name, status }: MemberView, t: Translator): StageAction {
+export function pauseOrResumeAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'paused'
     ? { id: 'resume', label: t('stage.resume'), inputs: [{ kind: 'resume', member: name }] }
     : { id: 'pause', label: t('stage.pause'), inputs: [{ kind: 'pause', member: name }] }
@@ -88,11 +93,11 @@ function memberActions(
   const slow = member.disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && member.disk.fsyncMicros > fsyncMicros
   const isIsolated = world.links.groups?.some((group) => group.length === 1 && group[0] === name) ?? false
   return [
-    crashAction(member, t),
-    ...(status === 'down' ? [] : [pauseAction(member, t)]),
+    crashOrRestartAction(member, t),
+    ...(status === 'down' ? [] : [pauseOrResumeAction(member, t)]),
     isIsolated
       ? { id: 'isolate', label: t('stage.heal'), inputs: [{ kind: 'heal' }] as const }
-      : { id: 'isolate', label: t('stage.isolate'), inputs: [partitionInput(world, [name])] },
+      : { id: 'isolate', label: t('stage.isolate'), inputs: [createPartitionFault(world, [name])] },
     ...writeAction(member, t),
     ...(status === 'running' && member.role !== 'leader'
       ? [
@@ -104,8 +109,8 @@ function memberActions(
         ]
       : []),
     slow
-      ? { id: 'disk', label: t('stage.normalDisk'), inputs: [slowDiskInput(name, fsyncMicros)] }
-      : { id: 'disk', label: t('stage.slowDisk'), inputs: [slowDiskInput(name, SLOW_FSYNC_MICROS)] },
+      ? { id: 'disk', label: t('stage.normalDisk'), inputs: [createSlowDiskFault(name, fsyncMicros)] }
+      : { id: 'disk', label: t('stage.slowDisk'), inputs: [createSlowDiskFault(name, SLOW_FSYNC_MICROS)] },
     ...upgradeAction(member, world, t),
     log,
   ]
@@ -127,7 +132,7 @@ function upgradeAction({ name }: MemberView, world: World, t: Translator): reado
 
 function writeAction({ name, status }: MemberView, t: Translator): readonly StageAction[] {
   if (status !== 'running') return []
-  return [{ id: 'write', label: t('stage.write'), inputs: [], write: { client: USER_CLIENT, to: name } }]
+  return [{ id: 'write', label: t('stage.write'), inputs: [], write: { client: USER_CLIENT_NAME, to: name } }]
 }
 
 function linkActions(a: Name, b: Name, world: World, t: Translator): readonly StageAction[] {
@@ -141,7 +146,7 @@ function linkActions(a: Name, b: Name, world: World, t: Translator): readonly St
           inputs: [{ kind: 'restore-link', from, to }],
         }
       : { id: `${from}-${to}`, label: t('stage.cutThere', { from, to }), inputs: [{ kind: 'cut', from, to }] }
-  const isPartitioned = !cut(a, b) && !isLinkOpen(links, a, b)
+  const isPartitioned = !cut(a, b) && !isNetworkLinkUp(links, a, b)
   if (isPartitioned) return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
   const anyCut = cut(a, b) || cut(b, a)
   const restoreInputs: readonly Input[] = [
@@ -151,7 +156,7 @@ function linkActions(a: Name, b: Name, world: World, t: Translator): readonly St
   return [
     anyCut
       ? { id: 'both', label: t('stage.restoreLink'), inputs: restoreInputs }
-      : { id: 'both', label: t('stage.cutBoth'), inputs: cutLinkInputs(a, b) },
+      : { id: 'both', label: t('stage.cutBoth'), inputs: createLinkCutFaults(a, b) },
     one(a, b),
     one(b, a),
   ]

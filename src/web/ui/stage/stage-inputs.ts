@@ -5,7 +5,7 @@ import type { Input, Name } from '../../../model/input/input.ts'
 export const SLOW_FSYNC_MICROS = 100_000
 
 /** Returns the inputs that cut a link in both directions. */
-export function cutLinkInputs(a: Name, b: Name): readonly Input[] {
+export function createLinkCutFaults(a: Name, b: Name): readonly Input[] {
   return [
     { kind: 'cut', from: a, to: b },
     { kind: 'cut', from: b, to: a },
@@ -13,11 +13,11 @@ export function cutLinkInputs(a: Name, b: Name): readonly Input[] {
 }
 
 /** Returns the input that partitions the members in `side` from all the others. */
-export function partitionInput(world: World, side: readonly Name[]): Input {
+export function createPartitionFault(world: World, side: readonly Name[]): Input {
   const rest = world.members.map((member) => member.name).filter((name) => !side.includes(name))
   return { kind: 'partition', groups: [rest, side].filter((group) => group.length > 0) }
 }
 
-export function slowDiskInput(member: Name, micros: number = SLOW_FSYNC_MICROS): Input {
+export function createSlowDiskFault(member: Name, micros: number = SLOW_FSYNC_MICROS): Input {
   return { kind: 'slow-disk', member, micros }
 }

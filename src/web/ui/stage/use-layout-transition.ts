@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 
 import { interpolateLayout, type StageLayout } from '../../scene/layout.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
-import { interpolatePlan, type StagePlan } from '../../scene/stage-scene.ts'
+import { interpolateStagePlan, type StageLayoutPlan } from '../../scene/stage-scene.ts'
 
 const TRANSITION_MS = 180
 /** Duration of the transition between the simplified stage and full detail, which have different layouts. */
@@ -23,7 +23,7 @@ interface LayoutTransition {
  * Returns the stage plan with members animated from the previous layout to the new one. Jumps immediately after a
  * window resize or with reduced motion.
  */
-export function useLayoutTransition(plan: StagePlan, isReducedMotion: boolean): StagePlan {
+export function useLayoutTransition(plan: StageLayoutPlan, isReducedMotion: boolean): StageLayoutPlan {
   const [transition, setTransition] = useState<LayoutTransition>({
     from: plan.layout,
     to: plan.layout,
@@ -52,7 +52,7 @@ export function useLayoutTransition(plan: StagePlan, isReducedMotion: boolean): 
   return useMemo(
     () =>
       transition.to === plan.layout
-        ? interpolatePlan(transition.from, plan, easeCubicOut(transition.progress))
+        ? interpolateStagePlan(transition.from, plan, easeCubicOut(transition.progress))
         : plan,
     [transition, plan],
   )

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 
-import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
@@ -14,7 +14,7 @@ import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
  */
 export function useStageShortcuts(
   world: World,
-  armed: ArmedTool | null,
+  armed: ArmedStageTool | null,
   selection: AppSelection | null,
   locked: boolean,
   /** Whether members are drawn in full detail. Otherwise they cannot be selected. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
-import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import type { Session } from '../../session/session.ts'
-import { healthyWorld } from '../../../../tests/support/worlds.ts'
+import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
 import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
 
-const world = healthyWorld(3)
+const world = createHealthyTestWorld(3)
 
 /** Returns the session methods that `run` calls, with their arguments, in order. */
 function calls(run: (session: Session) => void): unknown[] {
@@ -20,7 +20,7 @@ function calls(run: (session: Session) => void): unknown[] {
   return seen
 }
 
-const chosen = (armed: ArmedTool | null, name: string): unknown[] =>
+const chosen = (armed: ArmedStageTool | null, name: string): unknown[] =>
   calls((session) => handleMemberClick(session, world, armed, name))
 
 test('with no active tool, clicking a member selects it', () => {

@@ -1,17 +1,22 @@
-import type { ArmedTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
-import { cutLinkInputs, slowDiskInput, partitionInput } from './stage-inputs.ts'
+import { createLinkCutFaults, createSlowDiskFault, createPartitionFault } from './stage-inputs.ts'
 
 /** Sends inputs to the session one after another. */
-export async function sendInputs(session: Session, inputs: readonly Input[]): Promise<void> {
+export async function sendSimInputs(session: Session, inputs: readonly Input[]): Promise<void> {
   for (const input of inputs) await session.act(input)
 }
 
 /** Handles a click on a member: applies the active tool to it, or selects it if there is none. */
-export function handleMemberClick(session: Session, world: World, armed: ArmedTool | null, name: Name): void {
+export function handleMemberClick(
+  session: Session,
+  world: World,
+  armed: ArmedStageTool | null,
+  name: Name,
+): void {
   if (armed === null) {
     session.select({ kind: 'member', member: name })
     return
@@ -26,7 +31,7 @@ export function handleMemberClick(session: Session, world: World, armed: ArmedTo
       return
     case 'slow-disk':
       session.armTool(null)
-      void session.act(slowDiskInput(name))
+      void session.act(createSlowDiskFault(name))
       return
     case 'cut':
       if (armed.from === null || armed.from === name) {
@@ -35,7 +40,7 @@ export function handleMemberClick(session: Session, world: World, armed: ArmedTo
       }
       session.armTool(null)
       session.select({ kind: 'link', a: armed.from, b: name })
-      void sendInputs(session, cutLinkInputs(armed.from, name))
+      void sendSimInputs(session, createLinkCutFaults(armed.from, name))
       return
     case 'partition': {
       const side = armed.side.includes(name)
@@ -47,16 +52,16 @@ export function handleMemberClick(session: Session, world: World, armed: ArmedTo
 }
 
 /** Applies the partition picked with the partition tool. Returns false and does nothing if no member is picked. */
-export function applyPickedPartition(session: Session, world: World, armed: ArmedTool | null): boolean {
+export function applyPickedPartition(session: Session, world: World, armed: ArmedStageTool | null): boolean {
   if (armed?.kind !== 'partition' || armed.side.length === 0) return false
   session.armTool(null)
   session.select(null)
-  void session.act(partitionInput(world, armed.side))
+  void session.act(createPartitionFault(world, armed.side))
   return true
 }
 
 /** Returns a function that activates a tool, or deactivates it if it is already active. */
-export function useToggleTool(armed: ArmedTool | null): (tool: ArmedTool) => void {
+export function useToggleStageTool(armed: ArmedStageTool | null): (tool: ArmedStageTool) => void {
   const session = useSession()
   return (tool) => session.armTool(armed?.kind === tool.kind ? null : tool)
 }

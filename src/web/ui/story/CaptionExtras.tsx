@@ -3,24 +3,30 @@ import { RotateCcw } from 'lucide-react'
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { isFullDetail } from '../../../model/protocol/view/layers.ts'
-import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
+import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import {
-  getRandomQuestionId,
-  computeNextPosition,
+  getOfferedQuizQuestionId,
+  computeNextStoryPosition,
   getStoryMoment,
 } from '../../session/machines/story-state.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
 import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
-import { sourceToPageName, pageNameToSource } from '../../../model/story/source.ts'
+import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { CaptionFigure } from './CaptionFigure.tsx'
 import { askRandomQuestion } from './story-navigation.ts'
-import { FollowUpsButton } from './FollowUpsButton.tsx'
+import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import styles from './StoryStrip.module.css'
 
 /** Content next to a story caption: its figure and the step's extra actions, such as replay and follow-up questions. */
-export function CaptionExtras({ now, guide }: { readonly now: StoryState; readonly guide: Guide | null }) {
+export function CaptionExtras({
+  now,
+  guide,
+}: {
+  readonly now: StoryMachineState
+  readonly guide: Guide | null
+}) {
   const t = useT('guide')
   const session = useSession()
   const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
@@ -30,10 +36,10 @@ export function CaptionExtras({ now, guide }: { readonly now: StoryState; readon
   const { context } = now
   const { source, story, answer, replied, randomQuestion } = context
   if (source === null || story === null || !now.matches('here')) return null
-  const isEnd = randomQuestion === null && computeNextPosition(context) === null
-  const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[sourceToPageName(source)] : undefined
+  const isEnd = randomQuestion === null && computeNextStoryPosition(context) === null
+  const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
   const exercise = isEnd
-    ? story.next.map(pageNameToSource).find(({ kind }) => kind === 'exercise')
+    ? story.next.map(pageNameToStoryRef).find(({ kind }) => kind === 'exercise')
     : undefined
   const wasPlayed = (answer !== null || replied !== null) && getStoryMoment(context).from !== null
   return (
@@ -53,8 +59,8 @@ export function CaptionExtras({ now, guide }: { readonly now: StoryState; readon
               <RotateCcw size={15} aria-hidden="true" /> {t('replay')}
             </button>
           )}
-          <FollowUpsButton context={context} />
-          {isEnd && getRandomQuestionId(context) !== null && (
+          <FollowUpQuestionsButton context={context} />
+          {isEnd && getOfferedQuizQuestionId(context) !== null && (
             <button
               type="button"
               className={controls.button}

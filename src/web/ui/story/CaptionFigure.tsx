@@ -1,19 +1,19 @@
-import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
 import { formatEntryLabel } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
-import type { StoryContext } from '../../session/machines/story-state.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
+import type { StoryMachineContext } from '../../session/machines/story-state.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
-import { getCurrentCaption } from '../kit/current-caption.ts'
+import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
-import { buildStoryFigure, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
+import { buildCaptionFigureData, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
 import styles from './CaptionFigure.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 /** Shows the figure for the current story caption, if it has one. */
-export function CaptionFigure({ context }: { readonly context: StoryContext }) {
-  const now = getCurrentCaption(context)
+export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {
+  const now = getCurrentStoryCaption(context)
   if (now === null) return null
   const placeholders = now.source.say.flatMap(({ kind, text }) => (kind === 'place' ? [text] : []))
   // Next to the keys, members or leases views, count a write's copies only if the caption names it.
@@ -27,15 +27,16 @@ function Figure({ content }: { readonly content: CaptionContent }) {
   const world = useWorldWithoutTimers()
   const { lang } = useT()
   const entries = useApp(({ run }) => run.entries)
-  const nameOf = ({ index, term }: LogPoint): string | null => {
-    const entry = entries.get(entryKey(index, term))
+  const nameOf = ({ index, term }: TermAndIndex): string | null => {
+    const entry = entries.get(entryIndexTermKey(index, term))
     return entry === undefined ? null : formatEntryLabel(entry, lang)
   }
-  const figure = world === null ? null : buildStoryFigure(content, world, nameOf)
+  const figure = world === null ? null : buildCaptionFigureData(content, world, nameOf)
   // Copies are counted by index and term, which is wrong if different entries share them.
   const hasConflicts = useApp(({ run }) =>
     [...content.text, ...content.highlighted].some(
-      (one) => 'index' in one && 'term' in one && run.entries.hasConflicts(entryKey(one.index, one.term)),
+      (one) =>
+        'index' in one && 'term' in one && run.entries.hasConflicts(entryIndexTermKey(one.index, one.term)),
     ),
   )
   if (figure === null || hasConflicts) return null
@@ -62,7 +63,7 @@ function TallyFigure({ count, write }: { readonly count: VoterTally; readonly wr
       : of === 'disks'
         ? t('countDisks', { write, n: have.length })
         : t('countRunning')
-  const names = have.map(({ name }) => name).join(getLanguage(t.lang).locale.listSeparator)
+  const names = have.map(({ name }) => name).join(getLanguagePack(t.lang).locale.listSeparator)
   return (
     <figure className={styles.figure} style={termColorStyle(term)}>
       <div role="img" aria-label={t('counted', { what, names, n: have.length, of: pips.length, quorum })}>

@@ -4,23 +4,23 @@ import { useState, type ReactNode } from 'react'
 import { formatLocalizedDuration } from '../../i18n/format.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import type { StoryState } from '../../session/machines/story-machine.ts'
+import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
-import type { Prose } from '../../../model/story/page.ts'
+import type { StoryProse } from '../../../model/story/page.ts'
 import { SAFETY_RULES } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
-import { formatSetting } from '../../../model/recording/settings.ts'
+import { formatClusterSetting } from '../../../model/recording/settings.ts'
 import { copyText } from '../kit/copy-text.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory } from './story-navigation.ts'
-import { PLAYGROUND, storyRoute } from '../../session/route.ts'
-import { getLanguage } from '../../i18n/translator.ts'
+import { PLAYGROUND_ROUTE, routeToStoryPage } from '../../session/route.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 interface ExerciseProps {
-  readonly now: StoryState
+  readonly now: StoryMachineState
   readonly guide: Guide | null
 }
 
@@ -32,7 +32,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
   const failed = now.matches('failed')
   const isSolved = now.matches('solved')
-  const renderProse = (prose: Prose | null | undefined) => (
+  const renderProse = (prose: StoryProse | null | undefined) => (
     <RichText
       parts={proseToTextParts(prose ?? [], { ...stop?.values, ...captionValues }, story?.lang ?? t.lang)}
     />
@@ -84,7 +84,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         </div>
         {!isSolved && (
           <GoalChecklist
-            labels={goals.map(getLanguage(story?.lang ?? t.lang).story.formatGoal)}
+            labels={goals.map(getLanguagePack(story?.lang ?? t.lang).story.formatGoal)}
             reached={goalsReached}
           />
         )}
@@ -173,7 +173,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         <button
           type="button"
           className={`${controls.button} ${isSolved ? controls.solid : ''} ${styles.next}`}
-          onClick={() => session.navigate(next === null ? PLAYGROUND : storyRoute(next))}
+          onClick={() => session.navigate(next === null ? PLAYGROUND_ROUTE : routeToStoryPage(next))}
         >
           {t(next === null ? 'toGuide' : 'nextExercise')}
         </button>
@@ -227,7 +227,9 @@ function AdjustableSetting({ name }: { readonly name: string }) {
   const t = useT('guide')
   const page = useT()
   const session = useSession()
-  const value = useApp(({ run }) => (run.recording === null ? '' : formatSetting(run.recording.config, name)))
+  const value = useApp(({ run }) =>
+    run.recording === null ? '' : formatClusterSetting(run.recording.config, name),
+  )
   const set = (to: string): void => {
     if (to !== value) session.story.send({ type: 'SET', key: name, value: to })
   }

@@ -1,26 +1,26 @@
 import { useState } from 'react'
 
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { getCurrentStep, type StoryContext } from '../../session/machines/story-state.ts'
+import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { linkedPageName, pageNameToSource } from '../../../model/story/source.ts'
+import { guidePageNameFromHref, pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import { getCurrentCaption } from '../kit/current-caption.ts'
+import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import styles from './FollowUpsButton.module.css'
 
 /**
  * Button that opens a caption's longer explanation and its follow-up questions, each of which plays from the current
  * step.
  */
-export function FollowUpsButton({ context }: { readonly context: StoryContext }) {
+export function FollowUpQuestionsButton({ context }: { readonly context: StoryMachineContext }) {
   const t = useT('guide')
   const session = useSession()
   const [isOpen, open] = useState(false)
-  const now = getCurrentCaption(context)
-  const stop = getCurrentStep(context)
+  const now = getCurrentStoryCaption(context)
+  const stop = getCurrentStoryStep(context)
   if (now === null || stop === null) return null
   const asides = context.answer === null ? stop.asides : []
   const { more } = now.source
@@ -75,21 +75,21 @@ function LinkedText({
   parts,
   onLeave,
 }: {
-  readonly parts: readonly TextPart[]
+  readonly parts: readonly RichTextPart[]
   readonly onLeave: () => void
 }) {
   const session = useSession()
   return parts.map((part, i) => {
     const content = <RichText key={i} parts={[part]} />
     if (part.href === undefined) return content
-    const name = linkedPageName(part.href)
+    const name = guidePageNameFromHref(part.href)
     if (name === null)
       return (
         <a key={i} href={part.href} target="_blank" rel="noreferrer">
           {content}
         </a>
       )
-    const source = pageNameToSource(name)
+    const source = pageNameToStoryRef(name)
     return (
       <a
         key={i}

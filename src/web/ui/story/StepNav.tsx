@@ -4,25 +4,25 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
-import { computeNextPosition } from '../../session/machines/story-state.ts'
+import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import type { Guide } from '../../../model/story/guide.ts'
-import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
-import { isBugCatalog, type StorySource } from '../../../model/story/source.ts'
+import { REQUIRED_QUIZ_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { isBugCatalog, type StoryUrlRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
 import styles from './StoryStrip.module.css'
 
 /** Back and Next buttons of a story. Next keeps its position through all steps and into the following story. */
-export function StepNav({
+export function StoryStepNav({
   now,
   source,
   guide,
   children,
 }: {
-  readonly now: StoryState
-  readonly source: StorySource
+  readonly now: StoryMachineState
+  readonly source: StoryUrlRef
   /** The guide, or null if this story cannot lead to another. */
   readonly guide: Guide | null
   /** Content shown below the buttons instead of the default hint. */
@@ -40,7 +40,7 @@ export function StepNav({
   const isLast =
     story !== null &&
     story.beforeTask !== true &&
-    computeNextPosition(now.context) === null &&
+    computeNextStoryPosition(now.context) === null &&
     !now.matches('away')
   // Focus Next from the first step on, for keyboard users. Taking the focus would close an open menu.
   useEffect(() => {
@@ -56,7 +56,7 @@ export function StepNav({
           : !isLast
             ? t('next')
             : isRandomQuestion
-              ? t(streak < REQUIRED_STREAK ? 'another' : 'returnLesson')
+              ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
               : t(nextLabelKey(after))
   return (
     <div className={styles.stepNav}>
@@ -97,7 +97,7 @@ export function StepNav({
   )
 }
 
-function nextLabelKey(after: StorySource | null): 'toGuide' | 'toShelf' | 'nextLesson' | 'nextScene' {
+function nextLabelKey(after: StoryUrlRef | null): 'toGuide' | 'toShelf' | 'nextLesson' | 'nextScene' {
   if (after === null) return 'toGuide'
   return isBugCatalog(after) ? 'toShelf' : after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
 }

@@ -1,24 +1,24 @@
-import { partsToPlainText, type TextPart } from '../../i18n/text-part.ts'
+import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { isAwaitingQuizAnswer, type StoryState } from '../../session/machines/story-machine.ts'
-import { getCurrentStep, type StoryContext } from '../../session/machines/story-state.ts'
+import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../model/story/story.ts'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import { getCurrentCaption } from '../kit/current-caption.ts'
+import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import { TransitionCaption } from './TransitionCaption.tsx'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
-import { getLanguage } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 /** Shows the current story step: a caption, or a quiz question with its answers. */
-export function StoryCaption({ now }: { readonly now: StoryState }) {
+export function StoryCaption({ now }: { readonly now: StoryMachineState }) {
   const t = useT('guide')
   const { context } = now
   if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
-  const caption = getCurrentCaption(context)
+  const caption = getCurrentStoryCaption(context)
   if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
   if (now.matches('coming')) return <TransitionCaption context={context} last={caption} />
   const { text, note, format } = caption
@@ -33,7 +33,9 @@ export function StoryCaption({ now }: { readonly now: StoryState }) {
         <GlossaryText parts={text} />
       </CaptionLine>
       {isAwaitingQuizAnswer(now) && (
-        <QuizAnswers choices={getCurrentStep(context)?.answers.map(({ prose }) => format(prose)) ?? []} />
+        <QuizAnswers
+          choices={getCurrentStoryStep(context)?.answers.map(({ prose }) => format(prose)) ?? []}
+        />
       )}
     </>
   )
@@ -43,10 +45,10 @@ export function StoryCaption({ now }: { readonly now: StoryState }) {
 function ChosenAnswer({
   context: { story, step, answer, replied, chosen },
 }: {
-  readonly context: StoryContext
+  readonly context: StoryMachineContext
 }) {
   const t = useT('guide')
-  const stop = getCurrentStep({ story, step: replied?.step ?? step })
+  const stop = getCurrentStoryStep({ story, step: replied?.step ?? step })
   const branch = [...(stop?.answers ?? []), ...(stop?.asides ?? [])][replied?.answer ?? answer ?? -1]
   if (story === null || stop === null || branch === undefined) return null
   const renderBranch = ({ prose }: StoryBranch) => (
@@ -54,7 +56,7 @@ function ChosenAnswer({
   )
   if (branch.right === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
   const right = stop.answers.find((one) => one.right === true)
-  const gap = getLanguage(t.lang).locale.space
+  const gap = getLanguagePack(t.lang).locale.space
   return (
     <p className={styles.chosenAnswer}>
       <b>{t(!chosen ? 'answerIs' : branch.right ? 'isRight' : 'isWrong')}</b>
@@ -71,7 +73,7 @@ function ChosenAnswer({
   )
 }
 
-function QuizAnswers({ choices }: { readonly choices: readonly (readonly TextPart[])[] }) {
+function QuizAnswers({ choices }: { readonly choices: readonly (readonly RichTextPart[])[] }) {
   const t = useT('guide')
   const session = useSession()
   return (

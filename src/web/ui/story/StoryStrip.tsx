@@ -2,19 +2,19 @@ import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
-import { getStoryMode, getCurrentStep } from '../../session/machines/story-state.ts'
-import { useApp, useStory } from '../../session/session-context.tsx'
+import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
 import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
-import { canShowFigure } from './can-show-figure.ts'
-import { FollowUpsButton } from './FollowUpsButton.tsx'
+import { canShowCaptionFigure } from './can-show-figure.ts'
+import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import { buildStoryNavItems } from './nav-items.ts'
 import { StoryCaption } from './StoryCaption.tsx'
-import { StepProgress } from './StepProgress.tsx'
+import { StoryProgressBar } from './StoryProgressBar.tsx'
 import styles from './StoryStrip.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
-import { StepNav } from './StepNav.tsx'
+import { StoryStepNav } from './StepNav.tsx'
 
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
@@ -23,7 +23,7 @@ import { StepNav } from './StepNav.tsx'
 export function StoryStrip({ children }: { readonly children: ReactNode }) {
   const t = useT('guide')
   const guide = useGuideForNavigation()
-  const now = useStory((state) => state)
+  const now = useStorySelector((state) => state)
   const embed = useApp(({ view }) => view.embed)
   const { context } = now
   const { source } = context
@@ -35,11 +35,11 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       </ExerciseStrip>
     )
   const isQuiz = isAwaitingQuizAnswer(now)
-  const hasAsides = isQuiz && embed === null && (getCurrentStep(context)?.asides.length ?? 0) > 0
+  const hasAsides = isQuiz && embed === null && (getCurrentStoryStep(context)?.asides.length ?? 0) > 0
   const nav = (
-    <StepNav now={now} source={source} guide={guide}>
-      {hasAsides && <FollowUpsButton context={context} />}
-    </StepNav>
+    <StoryStepNav now={now} source={source} guide={guide}>
+      {hasAsides && <FollowUpQuestionsButton context={context} />}
+    </StoryStepNav>
   )
   return (
     <section
@@ -56,9 +56,9 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
         {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
         {now.matches('away') ? children : <StoryCaption now={now} />}
       </div>
-      {canShowFigure(now) && <CaptionExtras now={now} guide={guide} />}
+      {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
       {embed === null && nav}
-      {embed === null && <StepProgress items={buildStoryNavItems(context, guide)} />}
+      {embed === null && <StoryProgressBar items={buildStoryNavItems(context, guide)} />}
     </section>
   )
 }

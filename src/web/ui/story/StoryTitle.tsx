@@ -2,15 +2,15 @@ import { Check, ChevronDown, X } from 'lucide-react'
 import { useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { getStoryMode, type StoryContext } from '../../session/machines/story-state.ts'
-import { useSession, useStory } from '../../session/session-context.tsx'
-import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { getStoryMode, type StoryMachineContext } from '../../session/machines/story-state.ts'
+import { useSession, useStorySelector } from '../../session/session-context.tsx'
+import { REQUIRED_QUIZ_STREAK } from '../../../model/story/questions/question-ids.ts'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
-import { PLAYGROUND } from '../../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */
@@ -18,16 +18,16 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const t = useT('guide')
   const session = useSession()
   const guide = useGuideForNavigation()
-  const context = useStory((state) => state.context)
+  const context = useStorySelector((state) => state.context)
   const [isSourceOpen, setSourceOpen] = useState(false)
   const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
   const toGuide = (): void => {
-    session.navigate(PLAYGROUND)
+    session.navigate(PLAYGROUND_ROUTE)
     session.setView({ panel: 'guide' })
   }
   const leave = (): void => {
-    session.navigate(PLAYGROUND)
+    session.navigate(PLAYGROUND_ROUTE)
     // The story's panel was hidden on the phone, so switch to one that leaves the stage its size.
     if (phone) session.setView({ panel: 'log' })
   }
@@ -103,12 +103,12 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
 
 /** Formats the progress label, such as `4 of 8`. In a playlist, it counts stories instead of steps. */
 function formatProgress(
-  context: StoryContext,
+  context: StoryMachineContext,
   navItems: readonly StoryNavItem[],
   t: CatalogTranslator<'guide'>,
 ): string {
   if (getStoryMode(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
-  if (context.randomQuestion !== null) return t('inARow', { n: context.streak, of: REQUIRED_STREAK })
+  if (context.randomQuestion !== null) return t('inARow', { n: context.streak, of: REQUIRED_QUIZ_STREAK })
   return navItems.length === 0
     ? ''
     : t('step', { n: navItems.findIndex(({ isCurrent }) => isCurrent) + 1, of: navItems.length })

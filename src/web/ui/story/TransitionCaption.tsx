@@ -1,13 +1,17 @@
 import { Fragment } from 'react'
 
 import { partsToPlainText } from '../../i18n/text-part.ts'
-import { formatCompletedInput } from '../../i18n/captions/input.ts'
+import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { comparePos } from '../../../model/position.ts'
-import { captionFadePos, getStoryMoment, type StoryContext } from '../../session/machines/story-state.ts'
+import {
+  captionFadePos,
+  getStoryMoment,
+  type StoryMachineContext,
+} from '../../session/machines/story-state.ts'
 import { useApp } from '../../session/session-context.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import type { CurrentCaption } from '../kit/current-caption.ts'
+import type { CurrentStoryCaption } from '../kit/current-caption.ts'
 import { CaptionLine } from './CaptionLine.tsx'
 
 const MAX_LISTED_ACTIONS = 3
@@ -20,8 +24,8 @@ export function TransitionCaption({
   context,
   last,
 }: {
-  readonly context: StoryContext
-  readonly last: CurrentCaption
+  readonly context: StoryMachineContext
+  readonly last: CurrentStoryCaption
 }) {
   const { lang } = useT()
   const { run, from } = getStoryMoment(context)
@@ -34,7 +38,7 @@ export function TransitionCaption({
   const note = inputs.slice(Math.max(0, done - MAX_LISTED_ACTIONS), done).map(({ input }, i) => (
     <Fragment key={i}>
       {i > 0 && ' · '}
-      <RichText parts={formatCompletedInput(input, lang)} />
+      <RichText parts={formatCompletedUserAction(input, lang)} />
     </Fragment>
   ))
   return (

@@ -1,8 +1,8 @@
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import type { StoryContext } from '../../session/machines/story-state.ts'
+import type { StoryMachineContext } from '../../session/machines/story-state.ts'
 import { getPlaylistLinks, type Guide } from '../../../model/story/guide.ts'
-import { sourceToPageName, pageNameToSource } from '../../../model/story/source.ts'
+import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
 import type { Session } from '../../session/session.ts'
 
 /** A story step or a playlist's story that the user can jump to. */
@@ -19,7 +19,7 @@ const MAX_NAME_LENGTH = 60
 
 /** Returns the navigation items: the stories of the current playlist, or else the steps of the open story. */
 export function buildStoryNavItems(
-  { source, story, step, furthest, randomQuestion }: StoryContext,
+  { source, story, step, furthest, randomQuestion }: StoryMachineContext,
   guide: Guide | null,
 ): readonly StoryNavItem[] {
   if (source?.list !== undefined) {
@@ -27,8 +27,8 @@ export function buildStoryNavItems(
     return (guide === null ? [] : getPlaylistLinks(guide, list)).map(({ name }) => ({
       id: name,
       name: guide?.cards.get(name)?.title ?? name,
-      isCurrent: name === sourceToPageName(source),
-      event: (session) => session.openStory({ ...pageNameToSource(name), list }),
+      isCurrent: name === storyRefToPageName(source),
+      event: (session) => session.openStory({ ...pageNameToStoryRef(name), list }),
     }))
   }
   if (story === null || story.task !== null || randomQuestion !== null || story.steps.length < 2) return []

@@ -1,27 +1,33 @@
 import { expect, test } from 'vitest'
 
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { TextPart } from '../../i18n/text-part.ts'
-import { aMember, aWorld } from '../../../../tests/support/worlds.ts'
-import { buildStoryFigure, type StoryFigure } from './story-figure.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
+import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
+import { buildCaptionFigureData, type CaptionFigureData } from './story-figure.ts'
 
 const RUNS = [{ index: 1, term: 2 }]
-const LEADER = aMember('n2', { runs: RUNS, last: { term: 2, index: 9 }, durable: 9, role: 'leader', term: 2 })
-const world = aWorld([
-  aMember('n1', { runs: RUNS, last: { term: 2, index: 9 }, durable: 8 }),
+const LEADER = createTestMemberView('n2', {
+  runs: RUNS,
+  last: { term: 2, index: 9 },
+  durable: 9,
+  role: 'leader',
+  term: 2,
+})
+const world = createTestWorld([
+  createTestMemberView('n1', { runs: RUNS, last: { term: 2, index: 9 }, durable: 8 }),
   LEADER,
-  aMember('n3', { runs: RUNS, last: { term: 2, index: 9 }, durable: 9 }),
-  aMember('n4', { runs: RUNS, last: { term: 2, index: 8 }, durable: 8, status: 'down' }),
-  aMember('n5', { runs: RUNS, last: { term: 2, index: 8 }, durable: 8 }),
+  createTestMemberView('n3', { runs: RUNS, last: { term: 2, index: 9 }, durable: 9 }),
+  createTestMemberView('n4', { runs: RUNS, last: { term: 2, index: 8 }, durable: 8, status: 'down' }),
+  createTestMemberView('n5', { runs: RUNS, last: { term: 2, index: 8 }, durable: 8 }),
 ])
 
-const write: TextPart = { kind: 'write', index: 9, term: 2, text: 'color=red', strong: false }
+const write: RichTextPart = { kind: 'write', index: 9, term: 2, text: 'color=red', strong: false }
 const figure = (
-  text: readonly TextPart[],
+  text: readonly RichTextPart[],
   highlighted: readonly HighlightTarget[] = [],
   placeholders: readonly string[] = [],
-) => buildStoryFigure({ text, highlighted, placeholders }, world)
-const pips = (of: StoryFigure | null): string =>
+) => buildCaptionFigureData({ text, highlighted, placeholders }, world)
+const pips = (of: CaptionFigureData | null): string =>
   of?.kind === 'counts'
     ? (of.counts[0]?.pips ?? []).map(({ name, state }) => `${name} ${state}`).join(', ')
     : ''

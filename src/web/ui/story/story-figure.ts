@@ -1,29 +1,29 @@
-import type { LogPoint } from '../../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
 import {
   tallyCurrentVotes,
-  tallyEntryHolders,
+  tallyVotersWithEntry,
   tallyRunningVoters,
 } from '../../../model/explain/voter-tallies.ts'
-import { getEntryStatus } from '../../../model/explain/entry-status.ts'
+import { getEntryReplicationStatus } from '../../../model/explain/entry-status.ts'
 
 /** Figure shown next to a caption: a quorum tally or a comparison of log ends. */
-export type StoryFigure =
+export type CaptionFigureData =
   /** One tally for each voter set that needs a majority. */
   | { readonly kind: 'counts'; readonly counts: readonly VoterTally[]; readonly write: string | null }
   | { readonly kind: 'ends'; readonly ends: readonly MemberLogEnd[] }
 
 export interface MemberLogEnd {
   readonly name: string
-  readonly at: LogPoint
+  readonly at: TermAndIndex
 }
 
 /** A caption's text, placeholder names and highlight targets. */
 export interface CaptionContent {
-  readonly text: readonly TextPart[]
+  readonly text: readonly RichTextPart[]
   readonly placeholders: readonly string[]
   readonly highlighted: readonly HighlightTarget[]
 }
@@ -35,16 +35,16 @@ const RUNNING_COUNT_PLACEHOLDERS = ['how many are up', 'how many are down']
  * Returns the figure for a caption, or null if it refers to no count. Computed from the displayed moment, so it updates
  * during playback.
  */
-export function buildStoryFigure(
+export function buildCaptionFigureData(
   { text, placeholders, highlighted }: CaptionContent,
   world: World,
-  nameOf: (entry: LogPoint) => string | null = () => null,
-): StoryFigure | null {
+  nameOf: (entry: TermAndIndex) => string | null = () => null,
+): CaptionFigureData | null {
   const written = text.find((part) => part.kind === 'write')
   const entry = written ?? highlighted.find((one) => one.kind === 'entry')
-  const status = entry === undefined ? null : getEntryStatus(world, entry.index, entry.term)
+  const status = entry === undefined ? null : getEntryReplicationStatus(world, entry.index, entry.term)
   if (entry !== undefined && status !== null)
-    return countsOf(tallyEntryHolders(status, world), written?.text ?? nameOf(entry))
+    return countsOf(tallyVotersWithEntry(status, world), written?.text ?? nameOf(entry))
   const candidates = highlighted.flatMap((one) => (one.kind === 'votes' ? [one.member] : []))
   if (candidates.length > 0)
     return countsOf(
@@ -67,6 +67,6 @@ export function buildStoryFigure(
 }
 
 /** Wraps tallies in a figure. `write` names the write whose copies are counted. */
-function countsOf(counts: readonly VoterTally[], write: string | null = null): StoryFigure | null {
+function countsOf(counts: readonly VoterTally[], write: string | null = null): CaptionFigureData | null {
   return counts.length === 0 ? null : { kind: 'counts', counts, write }
 }

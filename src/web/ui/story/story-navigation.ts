@@ -1,25 +1,25 @@
-import type { StoryActor, StoryState } from '../../session/machines/story-machine.ts'
+import type { StoryActor, StoryMachineState } from '../../session/machines/story-machine.ts'
 import {
-  getRandomQuestionId,
-  computeNextPosition,
-  type StoryContext,
+  getOfferedQuizQuestionId,
+  computeNextStoryPosition,
+  type StoryMachineContext,
 } from '../../session/machines/story-state.ts'
-import { getPlaylistLinks, findGuideListing, type Guide } from '../../../model/story/guide.ts'
-import { REQUIRED_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { getPlaylistLinks, findGuideTocEntry, type Guide } from '../../../model/story/guide.ts'
+import { REQUIRED_QUIZ_STREAK } from '../../../model/story/questions/question-ids.ts'
 import {
-  sourceToPageName,
+  storyRefToPageName,
   BUG_CATALOG_PAGE,
-  pageNameToSource,
-  type StorySource,
+  pageNameToStoryRef,
+  type StoryUrlRef,
 } from '../../../model/story/source.ts'
-import { PLAYGROUND, storyRoute } from '../../session/route.ts'
+import { PLAYGROUND_ROUTE, routeToStoryPage } from '../../session/route.ts'
 import type { Session } from '../../session/session.ts'
 
 /**
  * Handles Next: advances to the next caption, returns to the story, or opens the following story. `guide` is null if
  * there is no other story.
  */
-export function goToNextStep(session: Session, now: StoryState, guide: Guide | null): void {
+export function goToNextStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
   const { story } = session
   const { source, story: loaded, randomQuestion, streak } = now.context
   if (source === null) return
@@ -28,14 +28,14 @@ export function goToNextStep(session: Session, now: StoryState, guide: Guide | n
   if (!isAtStoryEnd(now)) return story.send({ type: 'NEXT' })
   // Keep asking random questions until enough are answered correctly in a row.
   if (randomQuestion !== null)
-    return streak >= REQUIRED_STREAK ? story.send({ type: 'LESSON' }) : askRandomQuestion(story)
+    return streak >= REQUIRED_QUIZ_STREAK ? story.send({ type: 'LESSON' }) : askRandomQuestion(story)
   if (loaded.beforeTask === true) return session.openStory(source, Infinity)
   const after = findNextStory(source, guide)
-  session.navigate(after === null ? PLAYGROUND : storyRoute(after))
+  session.navigate(after === null ? PLAYGROUND_ROUTE : routeToStoryPage(after))
 }
 
 /** Handles Back: goes to the previous caption, which may be the last one of the previous story. */
-export function goToPreviousStep(session: Session, now: StoryState, guide: Guide | null): void {
+export function goToPreviousStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
   const before = findPreviousStory(now.context, guide)
   if (before === null) session.story.send({ type: 'BACK' })
   else session.openStory(before, Infinity)
@@ -43,20 +43,20 @@ export function goToPreviousStep(session: Session, now: StoryState, guide: Guide
 
 /** Returns the previous story in the sequence if the user is at the first caption of this one, or else null. */
 export function findPreviousStory(
-  { source, story, step, answer, randomQuestion }: StoryContext,
+  { source, story, step, answer, randomQuestion }: StoryMachineContext,
   guide: Guide | null,
-): StorySource | null {
+): StoryUrlRef | null {
   const isFirst = step === 0 && answer === null && story !== null && randomQuestion === null
   return isFirst && source !== null && guide !== null ? neighborInSequence(source, guide, -1) : null
 }
 
 /** Returns whether the story's last caption has been shown long enough to be seen. */
-function isAtStoryEnd(now: StoryState): boolean {
-  return now.matches('here') && !now.context.fresh && computeNextPosition(now.context) === null
+function isAtStoryEnd(now: StoryMachineState): boolean {
+  return now.matches('here') && !now.context.fresh && computeNextStoryPosition(now.context) === null
 }
 
 /** Returns whether the user is at the end of a story and no other story follows. */
-export function isAtEndOfSequence(now: StoryState, guide: Guide | null): boolean {
+export function isAtEndOfLastStory(now: StoryMachineState, guide: Guide | null): boolean {
   const { source, randomQuestion, story } = now.context
   return (
     source !== null &&
@@ -69,7 +69,7 @@ export function isAtEndOfSequence(now: StoryState, guide: Guide | null): boolean
 
 /** Opens another random quiz question with a fresh seed, if one is on offer. */
 export function askRandomQuestion(story: StoryActor): void {
-  if (getRandomQuestionId(story.getSnapshot().context) === null) return
+  if (getOfferedQuizQuestionId(story.getSnapshot().context) === null) return
   story.send({ type: 'ANOTHER', seed: Math.floor(performance.timeOrigin + performance.now()) % 1_000_000 })
 }
 
@@ -77,28 +77,30 @@ export function askRandomQuestion(story: StoryActor): void {
  * Returns the story that follows: the next in a playlist or a list of lessons or exercises, the bug catalog after a
  * bug's story, or else the first one that the page recommends.
  */
-export function findNextStory(source: StorySource, guide: Guide | null): StorySource | null {
+export function findNextStory(source: StoryUrlRef, guide: Guide | null): StoryUrlRef | null {
   if (guide === null) return null
   if (source.list !== undefined || source.kind !== 'scene') return neighborInSequence(source, guide, 1)
   if (getPlaylistLinks(guide, BUG_CATALOG_PAGE).some(({ name }) => name === source.id))
-    return pageNameToSource(BUG_CATALOG_PAGE)
+    return pageNameToStoryRef(BUG_CATALOG_PAGE)
   const next = guide.cards
-    .get(sourceToPageName(source))
+    .get(storyRefToPageName(source))
     ?.next.find((name) => guide.cards.get(name)?.links === null)
-  return next === undefined ? null : pageNameToSource(next)
+  return next === undefined ? null : pageNameToStoryRef(next)
 }
 
 /** Returns the story at an offset in the same playlist or guide section, or null. */
-function neighborInSequence(source: StorySource, guide: Guide, offset: number): StorySource | null {
+function neighborInSequence(source: StoryUrlRef, guide: Guide, offset: number): StoryUrlRef | null {
   const { list, kind } = source
-  const name = sourceToPageName(source)
+  const name = storyRefToPageName(source)
   const sequence =
     list !== undefined
       ? getPlaylistLinks(guide, list)
       : kind === 'scene'
         ? []
-        : (findGuideListing(guide, name)?.group.links ?? [])
+        : (findGuideTocEntry(guide, name)?.group.links ?? [])
   const here = sequence.findIndex((link) => link.name === name)
   const other = here < 0 ? undefined : sequence[here + offset]
-  return other === undefined ? null : { ...pageNameToSource(other.name), ...(list !== undefined && { list }) }
+  return other === undefined
+    ? null
+    : { ...pageNameToStoryRef(other.name), ...(list !== undefined && { list }) }
 }

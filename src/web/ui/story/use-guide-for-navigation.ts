@@ -1,6 +1,6 @@
 import { useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useStory } from '../../session/session-context.tsx'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
 
 /**
@@ -10,9 +10,9 @@ import type { Guide } from '../../../model/story/guide.ts'
 export function useGuideForNavigation(): Guide | null {
   const { lang } = useT()
   const isEmbedded = useApp(({ view }) => view.embed !== null)
-  const isBuiltIn = useStory(({ context: { source } }) => source !== null && source.kind !== 'story')
+  const isBuiltIn = useStorySelector(({ context: { source } }) => source !== null && source.kind !== 'story')
   // A single scene links onward only at its end, so do not load the guide for its first step.
-  const needsGuide = useStory(
+  const needsGuide = useStorySelector(
     ({ context: { source, story, step } }) =>
       source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.steps.length === 1,
   )

@@ -3,23 +3,23 @@ import { useRef, useState } from 'react'
 
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
-import { overviewLengthMs } from '../../scene/timeline/axis.ts'
-import { buildLaneSpans } from '../../scene/timeline/lanes.ts'
+import { timelineOverviewLengthMs } from '../../scene/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../scene/timeline/lanes.ts'
 import controls from '../kit/controls.module.css'
-import { termLineCss } from '../kit/term-colors.ts'
+import { termLineCssColor } from '../kit/term-colors.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { SimClock, PaceIndicator } from './PlaybackControls.tsx'
+import { SimTimeDisplay, PlaybackSpeedIndicator } from './PlaybackControls.tsx'
 import styles from './CompactTimeline.module.css'
-import { JumpMenu } from './JumpMenu.tsx'
+import { JumpToEventMenu } from './JumpMenu.tsx'
 import { TimeSlider } from './TimeSlider.tsx'
 import { setTimelineOpen } from './timeline-preference.ts'
-import { TransportButtons } from './TransportButtons.tsx'
+import { PlaybackButtons } from './PlaybackButtons.tsx'
 import { furthestPlayedTime, useFollowPlayhead } from './use-follow-playhead.ts'
-import { useScrub } from './use-scrub.ts'
+import { useTimelineScrub } from './use-scrub.ts'
 
 /**
  * The collapsed, single-line timeline: leader terms, the user's actions and the playhead. It expands into the full
@@ -29,14 +29,14 @@ export function CompactTimeline() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   return (
     <div className={styles.time}>
-      <TransportButtons />
-      <JumpMenu small />
-      <SimClock />
+      <PlaybackButtons />
+      <JumpToEventMenu small />
+      <SimTimeDisplay />
       <DisabledRulesWarning />
       <div className={styles.line} ref={ref}>
         {size.width > 0 && <Track width={size.width} />}
       </div>
-      <PaceIndicator />
+      <PlaybackSpeedIndicator />
       <TimelineToggle />
     </div>
   )
@@ -46,7 +46,7 @@ export function CompactTimeline() {
 function DisabledRulesWarning() {
   const t = useT()
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const [names, short] = formatDisabledRules(config === null ? [] : getDisabledRules(config), t)
+  const [names, short] = formatDisabledRules(config === null ? [] : getDisabledSafetyRules(config), t)
   if (names === undefined) return null
   return (
     <span className={styles.off} title={names}>
@@ -81,10 +81,10 @@ const MIDDLE = 14
 
 function Track({ width }: { readonly width: number }) {
   const t = useT()
-  const isHidden = useStory(isAwaitingQuizAnswer)
+  const isHidden = useStorySelector(isAwaitingQuizAnswer)
   const session = useSession()
   const [total, setTotal] = useState(() =>
-    overviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
+    timelineOverviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
   )
   const slider = useRef<HTMLDivElement>(null)
   const head = useRef<HTMLDivElement>(null)
@@ -94,18 +94,18 @@ function Track({ width }: { readonly width: number }) {
   // During a story question, the rest of the run is hidden and a label after the playhead says so.
   const trackWidth = isHidden ? Math.max(width / 2, width - HIDDEN_LABEL_WIDTH) : width
   const x = (at: number): number => (session.viewMs(at) / total) * trackWidth
-  const { onKeyDown, ...scrub } = useScrub(slider, (px) => Math.max(0, (px / trackWidth) * total))
+  const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) => Math.max(0, (px / trackWidth) * total))
   useFollowPlayhead(
     (at) => [
       { element: head.current, x: x(at) },
       { element: cover.current, x: x(furthestPlayedTime(session, at)) },
     ],
     (at) => {
-      const wanted = overviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
+      const wanted = timelineOverviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
       if (wanted !== total) setTotal(wanted)
     },
   )
-  const leaders = buildLaneSpans(marks, Math.min(knownTo, session.atViewMs(total))).filter(
+  const leaders = buildTimelineLaneSpans(marks, Math.min(knownTo, session.atViewMs(total))).filter(
     ({ role }) => role === 'leader',
   )
   const acts = marks.filter((mark) => mark.kind === 'action')
@@ -117,7 +117,7 @@ function Track({ width }: { readonly width: number }) {
           <path
             key={`${member} ${from}`}
             d={`M${x(from).toFixed(1)} ${MIDDLE}H${x(to).toFixed(1)}`}
-            stroke={termLineCss(term)}
+            stroke={termLineCssColor(term)}
             strokeWidth="4"
           />
         ))}

@@ -2,20 +2,20 @@ import { Ellipsis } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useSession, useStory } from '../../session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
-import { PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
-import { BranchRows } from './branches/BranchRows.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { AbandonedBranchList } from './branches/AbandonedBranchList.tsx'
 import styles from './PlaybackControls.module.css'
-import { JumpRows } from './JumpRows.tsx'
+import { JumpToEventRows } from './JumpToEventRows.tsx'
 
 /**
  * A popover for running until a condition holds, or jumping to the previous or next election, rejected vote, commit,
  * fault or violation. It is not an ARIA menu, because it can also hold the speed and step selects.
  */
-export function JumpMenu({
+export function JumpToEventMenu({
   small = false,
   onOpenChange,
   children = null,
@@ -28,7 +28,7 @@ export function JumpMenu({
   const t = useT()
   const isForked = useApp(({ run }) => run.branches.length > 0)
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
-  const isHidden = useStory(isAwaitingQuizAnswer)
+  const isHidden = useStorySelector(isAwaitingQuizAnswer)
   const trigger = (
     <button
       type="button"
@@ -59,8 +59,8 @@ export function JumpMenu({
           <div className={styles.menuUnit}>{children}</div>
           <RunUntilButtons onClose={close} />
           <CompareRow />
-          <JumpRows onClose={close} />
-          {isForked && <BranchRows onClose={close} />}
+          <JumpToEventRows onClose={close} />
+          {isForked && <AbandonedBranchList onClose={close} />}
         </>
       )}
     </Popover>
@@ -71,9 +71,9 @@ export function JumpMenu({
 function CompareRow() {
   const t = useT()
   const session = useSession()
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isFullPage = useApp(({ view }) => view.embed === null)
-  const isExercise = useStory(({ context }) => context.story?.task != null)
+  const isExercise = useStorySelector(({ context }) => context.story?.task != null)
   if (!phone || !isFullPage || isExercise) return null
   return (
     <div className={styles.goOn}>

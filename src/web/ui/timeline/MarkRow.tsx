@@ -1,14 +1,14 @@
 import { bisector } from 'd3'
 import { memo, useRef, type KeyboardEvent, useLayoutEffect, type RefObject } from 'react'
 
-import { inputTimelineLabel, inputIconPath } from '../../i18n/captions/input.ts'
+import { userActionTimelineLabel, userActionIconPath } from '../../i18n/captions/input.ts'
 import { notableEventLabel, notableEventIconPath } from '../../i18n/captions/notable-event.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
 import type { Translator } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
-import type { OverviewScale } from '../../scene/timeline/axis.ts'
+import type { TimelineOverviewScale } from '../../scene/timeline/axis.ts'
 import {
   timelineLabelWidth,
   placeTimelineMarks,
@@ -17,16 +17,16 @@ import {
 } from '../../scene/timeline/marks.ts'
 import type { TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
 import { focusPlayButton } from '../kit/focus-play.ts'
-import { termLineCss } from '../kit/term-colors.ts'
+import { termLineCssColor } from '../kit/term-colors.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { usePlayhead } from '../kit/use-playhead.ts'
-import { formatSpokenTime } from './clock-text.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
+import { formatTimeForScreenReader } from './clock-text.ts'
 import styles from './Timeline.module.css'
 
 interface RowProps {
   readonly layout: TimelineLayout
   readonly marks: readonly TimelineMark[]
-  readonly x: OverviewScale
+  readonly x: TimelineOverviewScale
 }
 
 /**
@@ -100,7 +100,7 @@ export const TimelineMarkButtons = memo(function TimelineMarkButtons(props: RowP
             tabIndex={i === placed.length - 1 ? 0 : -1}
             aria-label={t('timeline.goToMark', {
               words: text,
-              time: formatSpokenTime(mark.at),
+              time: formatTimeForScreenReader(mark.at),
               more: count - 1,
             })}
             onClick={(event) => {
@@ -133,7 +133,7 @@ const byTime = bisector((mark: TimelineMark) => mark.at)
 /** A mark's icon, with a background-colored outline so that the playhead line passes behind it. */
 function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
   if (mark.kind === 'elected')
-    return <rect x="-4" y="-5" width="8" height="10" fill={termLineCss(mark.term)} />
+    return <rect x="-4" y="-5" width="8" height="10" fill={termLineCssColor(mark.term)} />
   if (mark.kind === 'violation') {
     return (
       <g stroke="var(--bad)" strokeWidth="2" fill="none">
@@ -147,7 +147,7 @@ function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
       ? 'M0-6L6 5H-6ZM0-2V1.5'
       : mark.kind === 'news'
         ? notableEventIconPath(mark.event)
-        : inputIconPath(mark.input)
+        : userActionIconPath(mark.input)
   return (
     <g fill="none" strokeLinejoin="round">
       <path d={iconPath} stroke="var(--bg1)" strokeWidth="6" />
@@ -162,7 +162,7 @@ export function timelineMarkLabel(mark: TimelinePointMark, t: Translator): strin
   if (mark.kind === 'news') return notableEventLabel(mark.event, t.lang)
   return mark.kind === 'violation'
     ? t('timeline.broken', { claim: mark.claim })
-    : inputTimelineLabel(mark.input, t.lang)
+    : userActionTimelineLabel(mark.input, t.lang)
 }
 
 /** Sets `data-ahead` on the elements in `box` whose `data-at` time (simulated microseconds) is after the playhead. */
@@ -173,6 +173,6 @@ function useDimAfterPlayhead(box: RefObject<Element | null>): void {
       dated.toggleAttribute('data-ahead', Number(dated.getAttribute('data-at')) > at)
     }
   }
-  usePlayhead(update)
+  usePlayheadEffect(update)
   useLayoutEffect(() => update(session.playhead()))
 }

@@ -1,16 +1,16 @@
 import { useId, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useMode, useSession } from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { MAX_RUN_MICROS } from '../../../model/position.ts'
-import { STEP_UNITS, type StepUnit } from '../../../model/events/event-display.ts'
-import type { PaceReason, PlaybackSpeed } from '../../session/store/app-state.ts'
+import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { PlaybackPaceReason, PlaybackSpeed } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
-import { usePlayhead } from '../kit/use-playhead.ts'
-import { formatClock, formatSpeed } from './clock-text.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
+import { formatClock, formatPlaybackSpeed } from './clock-text.ts'
 import styles from './PlaybackControls.module.css'
-import { JumpMenu } from './JumpMenu.tsx'
-import { TransportButtons } from './TransportButtons.tsx'
+import { JumpToEventMenu } from './JumpMenu.tsx'
+import { PlaybackButtons } from './PlaybackButtons.tsx'
 
 /**
  * The clock, transport buttons and speed controls. Fills its container, and uses a single row if that is wide and
@@ -19,7 +19,7 @@ import { TransportButtons } from './TransportButtons.tsx'
 export function PlaybackControls() {
   const t = useT()
   const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
-  const [unit, setUnit] = useState<StepUnit>('caption')
+  const [unit, setUnit] = useState<PlaybackStepUnit>('caption')
   const [tempo, setTempo] = useState(2)
   const choices = useRef<HTMLDivElement>(null)
   // The jump menu offers the controls that the container queries have hidden here.
@@ -37,15 +37,15 @@ export function PlaybackControls() {
       data-control={control}
     >
       <div className={styles.inner}>
-        <SimClock />
-        <TransportButtons unit={unit} hasSkipButtons={control === 'full'} />
-        <PaceIndicator />
+        <SimTimeDisplay />
+        <PlaybackButtons unit={unit} hasSkipButtons={control === 'full'} />
+        <PlaybackSpeedIndicator />
         {control === 'full' && (
           <div className={styles.choices} ref={choices}>
             <SpeedRow tempo={tempo} choose={setTempo} />
             <div className={styles.stepRow}>
               <StepUnitSelect unit={unit} choose={setUnit} />
-              <JumpMenu onOpenChange={findHiddenControls}>
+              <JumpToEventMenu onOpenChange={findHiddenControls}>
                 {hidden.speed && <SpeedRow tempo={tempo} choose={setTempo} />}
                 {hidden.unit && (
                   <div className={styles.speed}>
@@ -53,7 +53,7 @@ export function PlaybackControls() {
                     <StepUnitSelect unit={unit} choose={setUnit} />
                   </div>
                 )}
-              </JumpMenu>
+              </JumpToEventMenu>
             </div>
           </div>
         )}
@@ -67,8 +67,8 @@ function StepUnitSelect({
   unit,
   choose,
 }: {
-  readonly unit: StepUnit
-  readonly choose: (unit: StepUnit) => void
+  readonly unit: PlaybackStepUnit
+  readonly choose: (unit: PlaybackStepUnit) => void
 }) {
   const t = useT()
   return (
@@ -77,9 +77,9 @@ function StepUnitSelect({
       aria-label={t('timeline.stepTo')}
       title={t('timeline.stepTo')}
       value={unit}
-      onChange={(event) => choose(STEP_UNITS.find((one) => one === event.target.value) ?? 'caption')}
+      onChange={(event) => choose(PLAYBACK_STEP_UNITS.find((one) => one === event.target.value) ?? 'caption')}
     >
-      {STEP_UNITS.map((one) => (
+      {PLAYBACK_STEP_UNITS.map((one) => (
         <option key={one} value={one}>
           {t(`timeline.step ${one}`)}
         </option>
@@ -92,11 +92,11 @@ function StepUnitSelect({
  * Displays the simulated time, updating the DOM directly instead of through React state. The digits overlay a hidden
  * copy that reserves their space, so an update causes no other layout.
  */
-export function SimClock() {
+export function SimTimeDisplay() {
   const t = useT()
   const digits = useRef<HTMLSpanElement>(null)
   const sizer = useRef<HTMLSpanElement>(null)
-  usePlayhead((at) => {
+  usePlayheadEffect((at) => {
     const text = formatClock(at)
     setText(digits.current, text)
     if (sizer.current?.textContent.length !== text.length) setText(sizer.current, text)
@@ -121,10 +121,10 @@ function setText(element: HTMLElement | null, text: string): void {
 }
 
 /** Shows the playback speed and the reason for it: *0.01× slow: election*. */
-export function PaceIndicator() {
+export function PlaybackSpeedIndicator() {
   const t = useT()
   const { speed, reason } = useApp(({ playback }) => playback.pace)
-  const mode = useMode((now) => now.value.playback)
+  const mode = useUiModeSelector((now) => now.value.playback)
   const ended = useApp(({ moment }) => moment !== null && moment.pos.at >= MAX_RUN_MICROS - 100_000)
   const why =
     mode === 'halted'
@@ -136,7 +136,7 @@ export function PaceIndicator() {
           : REASON_KEYS[reason]
   return (
     <div className={styles.pace}>
-      {mode !== 'halted' && <span className={styles.paceSpeed}>{formatSpeed(speed)}</span>}
+      {mode !== 'halted' && <span className={styles.paceSpeed}>{formatPlaybackSpeed(speed)}</span>}
       {(speed < 1 || !SLOWDOWN_REASONS.has(reason)) && <span className={styles.paceWhy}>{t(why)}</span>}
     </div>
   )
@@ -146,7 +146,7 @@ export function PaceIndicator() {
  * Pace reasons that describe a slowdown. They are hidden at 1× or faster, as when a story fast-forwards to its next
  * step.
  */
-const SLOWDOWN_REASONS: ReadonlySet<PaceReason> = new Set([
+const SLOWDOWN_REASONS: ReadonlySet<PlaybackPaceReason> = new Set([
   'election',
   'refusal',
   'write',
@@ -211,7 +211,7 @@ function SpeedRow({ tempo, choose }: { readonly tempo: number; readonly choose: 
         onChange={(event) => session.setSpeed(parseSpeed(event.target.value))}
       >
         <option value="director">{t('timeline.director')}</option>
-        {odd && <option value={String(choice)}>{formatSpeed(choice)}</option>}
+        {odd && <option value={String(choice)}>{formatPlaybackSpeed(choice)}</option>}
         {SPEEDS.map(({ speed, label }) => (
           <option key={speed} value={String(speed)}>
             {label}

@@ -1,9 +1,9 @@
 import type { KeyboardEvent, RefObject } from 'react'
 
-import { formatSpokenTime } from './clock-text.ts'
+import { formatTimeForScreenReader } from './clock-text.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { usePlayhead } from '../kit/use-playhead.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import { furthestPlayedTime } from './use-follow-playhead.ts'
 
 /**
@@ -21,7 +21,7 @@ export function TimeSlider({
 }) {
   const t = useT()
   const session = useSession()
-  usePlayhead((at) => {
+  usePlayheadEffect((at) => {
     const seen = furthestPlayedTime(session, at)
     const setAria = (name: string, value: string | number): void =>
       slider.current?.setAttribute(`aria-${name}`, String(value))
@@ -29,7 +29,10 @@ export function TimeSlider({
     setAria('valuenow', Math.round(at / 1000))
     setAria(
       'valuetext',
-      t('timeline.sliderValue', { time: formatSpokenTime(at), seen: formatSpokenTime(seen) }),
+      t('timeline.sliderValue', {
+        time: formatTimeForScreenReader(at),
+        seen: formatTimeForScreenReader(seen),
+      }),
     )
   }, 2)
   return (

@@ -4,27 +4,27 @@ import { useMemo, useRef, useState } from 'react'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
-import { getDisabledRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import {
-  DETAIL_STRIP_MS,
-  detailStripAnchorMs,
-  detailStripStartMs,
-  overviewLengthMs,
+  TIMELINE_DETAIL_LENGTH_MS,
+  timelineDetailAnchorMs,
+  timelineDetailStartMs,
+  timelineOverviewLengthMs,
 } from '../../scene/timeline/axis.ts'
 import { layoutTimeline, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { BranchLanes } from './branches/BranchLanes.tsx'
+import { AbandonedBranchLanes } from './branches/AbandonedBranchLanes.tsx'
 import { TimelineDetail } from './TimelineDetail.tsx'
 import { TimelineMarkButtons, TimelineMarkRow } from './MarkRow.tsx'
-import { UnplayedCover } from './UnplayedCover.tsx'
+import { UnplayedTimelineCover } from './UnplayedTimelineCover.tsx'
 import { TimelineOverview } from './TimelineOverview.tsx'
 import { PlayheadLine } from './PlayheadLine.tsx'
-import type { SlidePosition } from './slide.ts'
+import type { TimelineElementPosition } from './slide.ts'
 import styles from './Timeline.module.css'
 import { TimeSlider } from './TimeSlider.tsx'
 import { furthestPlayedTime, useFollowPlayhead } from './use-follow-playhead.ts'
-import { useScrub } from './use-scrub.ts'
+import { useTimelineScrub } from './use-scrub.ts'
 import { useHideClippedLabels } from './unclipped-labels.ts'
 
 /**
@@ -46,7 +46,7 @@ export function Timeline() {
 
 /** Returns a mark at time 0 for the safety rules that are disabled for the whole run, if any. */
 function rulesOffMark(config: ClusterConfig | null): readonly TimelineMark[] {
-  const rules = config === null ? [] : getDisabledRules(config)
+  const rules = config === null ? [] : getDisabledSafetyRules(config)
   return rules.length === 0 ? [] : [{ id: -1, at: 0, seq: 0, kind: 'rules-off', rules }]
 }
 
@@ -68,7 +68,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
   const x0 = layout.left
   const inner = width - layout.left - layout.right
   const [total, setTotal] = useState(() =>
-    overviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
+    timelineOverviewLengthMs(session.viewMs(session.store.getState().run.seenTo)),
   )
   const [anchor, setAnchor] = useState(0)
   const svgRef = useRef<SVGSVGElement>(null)
@@ -84,14 +84,16 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
   const segments = useThrottledSelector(({ run }) => run.segments, 1000)
   const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
   const x = useMemo(() => scaleLinear([0, total], [x0, x0 + inner]), [total, x0, inner])
-  const { onKeyDown, ...scrub } = useScrub(slider, (px, py) => {
+  const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px, py) => {
     const inDetail = layout.detail !== null && py >= layout.detail.top
     const head = session.viewMs(session.playhead())
-    const ms = inDetail ? detailStripStartMs(head) + ((px - x0) / inner) * DETAIL_STRIP_MS : x.invert(px)
+    const ms = inDetail
+      ? timelineDetailStartMs(head) + ((px - x0) / inner) * TIMELINE_DETAIL_LENGTH_MS
+      : x.invert(px)
     return Math.max(0, ms)
   })
 
-  const positionsAt = (at: number): readonly SlidePosition[] => {
+  const positionsAt = (at: number): readonly TimelineElementPosition[] => {
     const headMs = session.viewMs(at)
     const [headX, seenX] = [x(headMs), x(session.viewMs(furthestPlayedTime(session, at)))]
     return [
@@ -101,16 +103,16 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
       seenX - headX < 0.5
         ? { element: veil.current, x: 0, scaleX: 0 }
         : { element: veil.current, x: headX, scaleX: (seenX - headX) / VEIL_PX },
-      { element: frame.current, x: Math.max(x0 - 2, x(detailStripStartMs(headMs))) },
+      { element: frame.current, x: Math.max(x0 - 2, x(timelineDetailStartMs(headMs))) },
     ]
   }
   useFollowPlayhead(positionsAt, (at) => {
     const headMs = session.viewMs(at)
     const seenMs = session.viewMs(furthestPlayedTime(session, at))
-    if (overviewLengthMs(seenMs) !== total) setTotal(overviewLengthMs(seenMs))
-    if (detailStripAnchorMs(headMs) !== anchor) setAnchor(detailStripAnchorMs(headMs))
-    const from = Math.max(x0 - 2, x(detailStripStartMs(headMs)))
-    const to = Math.min(x0 + inner, x(detailStripStartMs(headMs) + DETAIL_STRIP_MS))
+    if (timelineOverviewLengthMs(seenMs) !== total) setTotal(timelineOverviewLengthMs(seenMs))
+    if (timelineDetailAnchorMs(headMs) !== anchor) setAnchor(timelineDetailAnchorMs(headMs))
+    const from = Math.max(x0 - 2, x(timelineDetailStartMs(headMs)))
+    const to = Math.min(x0 + inner, x(timelineDetailStartMs(headMs) + TIMELINE_DETAIL_LENGTH_MS))
     setWidth(frame.current, to - from < inner * 0.97 ? to - from : 0)
   })
   useHideClippedLabels(svgRef, (at) => [0, x(session.viewMs(furthestPlayedTime(session, at)))])
@@ -151,7 +153,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
           knownTo={knownTo}
         />
       </svg>
-      <UnplayedCover
+      <UnplayedTimelineCover
         ref={cover}
         hatch={hatch}
         width={x0 + inner}
@@ -194,7 +196,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
         {/* A narrow timeline has no mark buttons, because each touch target would cover too much of it. */}
         {layout.left >= 40 && <TimelineMarkButtons layout={layout} marks={marks} x={x} />}
       </div>
-      {layout.branches !== null && <BranchLanes layout={layout} x={x} />}
+      {layout.branches !== null && <AbandonedBranchLanes layout={layout} x={x} />}
     </>
   )
 }

@@ -6,24 +6,28 @@ import { useSession } from '../../session/session-context.tsx'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { Flight } from '../../../model/protocol/view/world.ts'
 import {
-  DETAIL_STRIP_MS,
-  detailStripEdges,
-  detailStripStartMs,
+  TIMELINE_DETAIL_LENGTH_MS,
+  timelineDetailPlayheadFractions,
+  timelineDetailStartMs,
   type PlaybackTimeScale,
 } from '../../scene/timeline/axis.ts'
-import { buildLaneSpans, partitionSeparates, buildPartitionSpans } from '../../scene/timeline/lanes.ts'
-import { buildSpaceTimeDiagram, type FlightBundle } from '../../scene/timeline/space-time.ts'
+import {
+  buildTimelineLaneSpans,
+  partitionSeparates,
+  buildPartitionSpans,
+} from '../../scene/timeline/lanes.ts'
+import { buildSpaceTimeDiagram, type MergedFlightPath } from '../../scene/timeline/space-time.ts'
 import { laneCenterY, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
-import { termLineCss } from '../kit/term-colors.ts'
+import { termLineCssColor } from '../kit/term-colors.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { LaneBar } from './LaneBar.tsx'
-import { UnplayedCover } from './UnplayedCover.tsx'
+import { TimelineLaneBar } from './TimelineLaneBar.tsx'
+import { UnplayedTimelineCover } from './UnplayedTimelineCover.tsx'
 import { TimeAxis } from './TimelineOverview.tsx'
 import { PlayheadLine } from './PlayheadLine.tsx'
-import type { SlidePosition } from './slide.ts'
+import type { TimelineElementPosition } from './slide.ts'
 import styles from './Timeline.module.css'
 import { furthestPlayedTime, useFollowPlayhead } from './use-follow-playhead.ts'
-import { useHideClippedLabels, unclippedLabelProps } from './unclipped-labels.ts'
+import { useHideClippedLabels, hideWhenClippedProps } from './unclipped-labels.ts'
 
 interface DetailProps {
   readonly layout: TimelineLayout
@@ -57,11 +61,14 @@ export function TimelineDetail(props: DetailProps) {
   const unplayedLabel = useRef<HTMLSpanElement>(null)
   const xs = (at: number): { readonly from: number; readonly head: number; readonly seen: number } => {
     const headMs = session.viewMs(at)
-    const { head, seen } = detailStripEdges(headMs, session.viewMs(furthestPlayedTime(session, at)))
-    const from = (anchor - detailStripStartMs(headMs)) / DETAIL_STRIP_MS
+    const { head, seen } = timelineDetailPlayheadFractions(
+      headMs,
+      session.viewMs(furthestPlayedTime(session, at)),
+    )
+    const from = (anchor - timelineDetailStartMs(headMs)) / TIMELINE_DETAIL_LENGTH_MS
     return { from: from * inner, head: head * inner, seen: seen * inner }
   }
-  const positionsAt = (at: number): readonly SlidePosition[] => {
+  const positionsAt = (at: number): readonly TimelineElementPosition[] => {
     const { from, head, seen } = xs(at)
     return [
       { element: content.current, x: from },
@@ -102,7 +109,7 @@ export function TimelineDetail(props: DetailProps) {
       <div ref={strip} className={styles.strip} style={{ left: x0, top, width: inner, height: height - top }}>
         <Content {...props} box={strip} drawing={content} labels={labels} />
         <div ref={veil} className={styles.veil} style={{ width: VEIL_PX, height: bottom - top }} />
-        <UnplayedCover
+        <UnplayedTimelineCover
           ref={cover}
           hatch={hatch}
           width={inner}
@@ -151,9 +158,11 @@ const Content = memo(function Content({
   const flights = useThrottledSelector(({ run }) => run.flights, FLIGHTS_EVERY_MS)
   useHideClippedLabels(box, (at) => {
     const head = time.viewMs(at)
-    const from = detailStripStartMs(head)
-    const { seen } = detailStripEdges(head, time.viewMs(furthestPlayedTime(session, at)))
-    return [from, from + seen * DETAIL_STRIP_MS, head].map((ms) => ((ms - anchor) / DETAIL_STRIP_MS) * inner)
+    const from = timelineDetailStartMs(head)
+    const { seen } = timelineDetailPlayheadFractions(head, time.viewMs(furthestPlayedTime(session, at)))
+    return [from, from + seen * TIMELINE_DETAIL_LENGTH_MS, head].map(
+      (ms) => ((ms - anchor) / TIMELINE_DETAIL_LENGTH_MS) * inner,
+    )
   })
   const { lanes } = detail
   const width = inner * CONTENT_WIDTH_FACTOR
@@ -207,7 +216,7 @@ const Content = memo(function Content({
               x={cx}
               y={cy + 4}
               textAnchor="middle"
-              {...unclippedLabelProps(flightLabel(flight), 14, false)}
+              {...hideWhenClippedProps(flightLabel(flight), 14, false)}
             >
               {flightLabel(flight)}
             </text>
@@ -228,7 +237,7 @@ type StaticContentProps = Pick<DetailProps, 'detail' | 'members' | 'marks' | 'ti
 const StaticContent = memo(function StaticContent({ detail, members, marks, ...axis }: StaticContentProps) {
   const { fromAt, toAt, x, width } = contentAxis(axis)
   const lanes = detail.lanes
-  const spans = buildLaneSpans(marks, toAt).filter((span) => span.to > fromAt)
+  const spans = buildTimelineLaneSpans(marks, toAt).filter((span) => span.to > fromAt)
   return (
     <>
       {buildPartitionSpans(marks, toAt)
@@ -250,7 +259,7 @@ const StaticContent = memo(function StaticContent({ detail, members, marks, ...a
             ),
         )}
       {spans.map((span, i) => (
-        <LaneBar
+        <TimelineLaneBar
           key={i}
           x1={Math.max(-20, x(span.from))}
           x2={x(span.to)}
@@ -274,8 +283,8 @@ function contentAxis({ time, anchor, inner }: Pick<DetailProps, 'time' | 'anchor
 } {
   return {
     fromAt: time.atViewMs(anchor),
-    toAt: time.atViewMs(anchor + DETAIL_STRIP_MS * CONTENT_WIDTH_FACTOR),
-    x: (at) => ((time.viewMs(at) - anchor) / DETAIL_STRIP_MS) * inner,
+    toAt: time.atViewMs(anchor + TIMELINE_DETAIL_LENGTH_MS * CONTENT_WIDTH_FACTOR),
+    x: (at) => ((time.viewMs(at) - anchor) / TIMELINE_DETAIL_LENGTH_MS) * inner,
     width: inner * CONTENT_WIDTH_FACTOR,
   }
 }
@@ -285,8 +294,8 @@ const FADE_THRESHOLD = 120
 /** Above this many lines of one style, their end markers are omitted because they would be indistinguishable. */
 const MAX_END_MARKERS = 240
 
-function Bundle({ bundle }: { readonly bundle: FlightBundle }) {
-  const hue = termLineCss(bundle.term)
+function Bundle({ bundle }: { readonly bundle: MergedFlightPath }) {
+  const hue = termLineCssColor(bundle.term)
   const thin = Math.max(0.16, Math.min(1, FADE_THRESHOLD / bundle.count))
   return (
     <>

@@ -2,22 +2,22 @@ import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
-import type { OverviewScale, PlaybackTimeScale } from '../../scene/timeline/axis.ts'
-import { buildLaneSpans } from '../../scene/timeline/lanes.ts'
-import { commitNotches } from '../../scene/timeline/marks.ts'
+import type { TimelineOverviewScale, PlaybackTimeScale } from '../../scene/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../scene/timeline/lanes.ts'
+import { timelineCommitTicks } from '../../scene/timeline/marks.ts'
 import { speedCurvePaths } from '../../scene/timeline/pacing-line.ts'
 import { laneCenterY, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
-import { buildTimeTicks } from '../../scene/timeline/ticks.ts'
-import { LaneBar } from './LaneBar.tsx'
+import { buildTimeAxisTicks } from '../../scene/timeline/ticks.ts'
+import { TimelineLaneBar } from './TimelineLaneBar.tsx'
 import styles from './Timeline.module.css'
-import { unclippedLabelProps } from './unclipped-labels.ts'
+import { hideWhenClippedProps } from './unclipped-labels.ts'
 
 interface OverviewProps {
   readonly layout: TimelineLayout
   readonly members: readonly string[]
   readonly marks: readonly TimelineMark[]
   readonly time: PlaybackTimeScale
-  readonly x: OverviewScale
+  readonly x: TimelineOverviewScale
   /** The latest simulated time that is known, whether simulated in the current window or played earlier. */
   readonly knownTo: number
 }
@@ -63,8 +63,8 @@ export const TimelineOverview = memo(function TimelineOverview({
           </text>
         ))}
       <g>
-        {buildLaneSpans(marks, end).map((span, i) => (
-          <LaneBar
+        {buildTimelineLaneSpans(marks, end).map((span, i) => (
+          <TimelineLaneBar
             key={i}
             x1={x(span.from)}
             x2={x(span.to)}
@@ -74,7 +74,7 @@ export const TimelineOverview = memo(function TimelineOverview({
             collapsed={lanes.collapsed}
           />
         ))}
-        {commitNotches(marks, x, 7).map((notch, i) => (
+        {timelineCommitTicks(marks, x, 7).map((notch, i) => (
           <path
             key={i}
             className={styles.notch}
@@ -103,7 +103,7 @@ function SpeedLine({
   end,
 }: {
   readonly time: PlaybackTimeScale
-  readonly x: OverviewScale
+  readonly x: TimelineOverviewScale
   readonly top: number
   readonly height: number
   readonly end: number
@@ -138,10 +138,10 @@ export function TimeAxis({
   return (
     <g className={styles.ticks}>
       <path d={`M${x0} ${top + 0.5}h${width}`} />
-      {buildTimeTicks(from, to, x, 52).map(({ at, x: here, text }) => (
+      {buildTimeAxisTicks(from, to, x, 52).map(({ at, x: here, text }) => (
         <g key={at}>
           <path d={`M${here.toFixed(1)} ${top}v4`} />
-          <text x={here} y={top + 14} textAnchor="middle" {...unclippedLabelProps(text, 11, true)}>
+          <text x={here} y={top + 14} textAnchor="middle" {...hideWhenClippedProps(text, 11, true)}>
             {text}
           </text>
         </g>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { formatClock, formatSpeed } from './clock-text.ts'
+import { formatClock, formatPlaybackSpeed } from './clock-text.ts'
 
 test('the clock shows minutes, seconds and milliseconds, and hours only when nonzero', () => {
   expect(formatClock(12_462_017)).toBe('00:12.462')
@@ -9,7 +9,7 @@ test('the clock shows minutes, seconds and milliseconds, and hours only when non
 })
 
 test('a speed is formatted with at most two significant digits', () => {
-  expect([100, 10, 1, 0.5, 0.05, 0.012, 0.0005].map(formatSpeed)).toEqual([
+  expect([100, 10, 1, 0.5, 0.05, 0.012, 0.0005].map(formatPlaybackSpeed)).toEqual([
     '100×',
     '10×',
     '1×',

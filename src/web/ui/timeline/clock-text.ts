@@ -10,11 +10,11 @@ export function formatClock(at: SimMicros): string {
 }
 
 /** Formats a playback speed as `0.01×`, `0.5×` or `10×`, with two significant digits below 10. */
-export function formatSpeed(speed: number): string {
+export function formatPlaybackSpeed(speed: number): string {
   return `${speed >= 10 ? Math.round(speed) : Number(speed.toPrecision(2))}×`
 }
 
 /** Formats a simulated time for screen readers: `12.462 s`. */
-export function formatSpokenTime(at: SimMicros): string {
+export function formatTimeForScreenReader(at: SimMicros): string {
   return `${(at / 1_000_000).toFixed(3)} s`
 }

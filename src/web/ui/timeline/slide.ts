@@ -1,5 +1,5 @@
 /** An element's horizontal position on the timeline, in pixels. `scaleX` stretches it from its left edge. */
-export interface SlidePosition {
+export interface TimelineElementPosition {
   readonly element: HTMLElement | null
   readonly x: number
   readonly scaleX?: number
@@ -12,7 +12,10 @@ export interface SlidePosition {
  * The animation runs on the compositor, without layout, paint or script. Stationary elements snap to half pixels to
  * keep text sharp.
  */
-export function slideElements(keyframes: readonly (readonly SlidePosition[])[], ms: number): void {
+export function animateTimelineElements(
+  keyframes: readonly (readonly TimelineElementPosition[])[],
+  ms: number,
+): void {
   for (const [i, { element, ...from }] of (keyframes[0] ?? []).entries()) {
     if (element === null) continue
     const path = keyframes.map((positions) => positions[i] ?? from)
@@ -30,13 +33,13 @@ function startAnimation(element: HTMLElement, transform: string[], duration: num
   before?.cancel()
 }
 
-function setStatic(element: HTMLElement, { x, scaleX = 1 }: Omit<SlidePosition, 'element'>): void {
+function setStatic(element: HTMLElement, { x, scaleX = 1 }: Omit<TimelineElementPosition, 'element'>): void {
   const value = toTransform({ x: Math.round(x * 2) / 2, scaleX })
   if (element.style.transform !== value) element.style.transform = value
   animations.get(element)?.cancel()
   animations.delete(element)
 }
 
-function toTransform({ x, scaleX = 1 }: Omit<SlidePosition, 'element'>): string {
+function toTransform({ x, scaleX = 1 }: Omit<TimelineElementPosition, 'element'>): string {
   return `translateX(${x.toFixed(2)}px) scaleX(${scaleX.toFixed(4)})`
 }

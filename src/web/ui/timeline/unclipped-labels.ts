@@ -2,12 +2,12 @@ import { useLayoutEffect, type RefObject } from 'react'
 
 import { useSession } from '../../session/session-context.tsx'
 import { estimateTextWidth } from '../../scene/text-width.ts'
-import { usePlayhead } from '../kit/use-playhead.ts'
+import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 
 /**
  * Returns the attributes that make `useHideClippedLabels` hide a centered SVG label instead of letting it be clipped.
  */
-export function unclippedLabelProps(text: string, size: number, mono: boolean): Record<string, number> {
+export function hideWhenClippedProps(text: string, size: number, mono: boolean): Record<string, number> {
   return { 'data-half': Math.ceil(estimateTextWidth(text, size, 600, mono) / 2) + 1 }
 }
 
@@ -32,6 +32,6 @@ export function useHideClippedLabels(
       else label.removeAttribute('visibility')
     }
   }
-  usePlayhead(update, 2)
+  usePlayheadEffect(update, 2)
   useLayoutEffect(() => update(session.playhead()))
 }

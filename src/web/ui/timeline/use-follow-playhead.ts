@@ -2,8 +2,8 @@ import { useEffect, useEffectEvent, useLayoutEffect } from 'react'
 
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { onFrame } from '../kit/frame-loop.ts'
-import { slideElements, type SlidePosition } from './slide.ts'
+import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
+import { animateTimelineElements, type TimelineElementPosition } from './slide.ts'
 
 /** How often the playhead's path is recomputed during playback. Each animation covers twice this time. */
 const UPDATE_INTERVAL_MS = 1000
@@ -19,7 +19,7 @@ const KEYFRAME_COUNT = 4
  * same elements in the same order. `onUpdate` is called on each update, including after every render.
  */
 export function useFollowPlayhead(
-  positionsAt: (at: number) => readonly SlidePosition[],
+  positionsAt: (at: number) => readonly TimelineElementPosition[],
   onUpdate: (at: number) => void,
 ): void {
   const session = useSession()
@@ -31,12 +31,12 @@ export function useFollowPlayhead(
     const ahead = moves
       ? KEYFRAME_OFFSETS.map((part) => session.playheadIn(part * 2 * UPDATE_INTERVAL_MS))
       : []
-    slideElements([at, ...ahead].map(positionsAt), 2 * UPDATE_INTERVAL_MS)
+    animateTimelineElements([at, ...ahead].map(positionsAt), 2 * UPDATE_INTERVAL_MS)
   }
   const updateLatest = useEffectEvent(update)
   useEffect(() => {
     let [last, lastMs, lastClockKey, ends] = [Number.NaN, -Infinity, '', false]
-    return onFrame((nowMs) => {
+    return subscribeToAnimationFrame((nowMs) => {
       const at = session.playhead()
       const { isAdvancing, speed, tempo, limit } = session.clock()
       const now = `${isAdvancing} ${speed} ${tempo} ${session.store.getState().run.epoch}`

@@ -29,7 +29,7 @@ const KEY_MS: Readonly<Record<string, number>> = {
  * Returns pointer and keyboard handlers for scrubbing the timeline. `msAt` maps a point in the element to viewer time
  * in ms. Scrubbing is limited to the played part of the run.
  */
-export function useScrub(
+export function useTimelineScrub(
   ref: RefObject<HTMLElement | null>,
   msAt: (x: number, y: number) => number,
 ): ScrubHandlers {

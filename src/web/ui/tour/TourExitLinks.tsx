@@ -1,11 +1,11 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { PHONE_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { endTour } from './tour-mode.ts'
 
 /** Buttons that leave the tour for the first lesson or, except on phones, the assignment editor. */
 export function TourExitLinks({ className }: { readonly className: string | undefined }) {
-  const phone = useMediaQuery(PHONE_QUERY)
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const t = useT()
   const session = useSession()
   const ready = useApp(({ moment }) => moment !== null)

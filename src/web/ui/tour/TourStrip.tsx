@@ -1,15 +1,15 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 
 import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
-import type { TextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { type Layer, LAYERS } from '../../../model/protocol/view/layers.ts'
+import { type StageLayer, STAGE_LAYERS } from '../../../model/protocol/view/layers.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { buildTourContext } from './tour-context.ts'
+import { buildTourClusterState } from './tour-context.ts'
 import styles from './TourStrip.module.css'
-import { selectSuggestedKey, TourPlayer, selectSeenSteps } from './tour-player.ts'
+import { selectTourKeyToWrite, TourPlayer, selectSeenTourSteps } from './tour-player.ts'
 import { pickTourStep, type TourStep } from './tour-steps.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
 import { TourExitLinks } from './TourExitLinks.tsx'
@@ -25,8 +25,8 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
   const [player] = useState(() => new TourPlayer(session))
   // A tour step is small but rebuilt on every change, so compare it as JSON.
   const json = useApp((state) => {
-    const now = buildTourContext(state)
-    return now === null ? null : JSON.stringify(pickTourStep(now, selectSeenSteps(state)))
+    const now = buildTourClusterState(state)
+    return now === null ? null : JSON.stringify(pickTourStep(now, selectSeenTourSteps(state)))
   })
   const step = useMemo(() => (json === null ? null : (JSON.parse(json) as TourStep)), [json])
   const [isBusy, setBusy] = useState(false)
@@ -65,7 +65,7 @@ function TourCaption({ step: { captionKey, facts } }: { readonly step: TourStep 
   const end = parts.findIndex(({ strong }) => !strong)
   const rest = parts
     .slice(end)
-    .map((part, i): TextPart => (i === 0 ? { ...part, text: part.text.trimStart() } : part))
+    .map((part, i): RichTextPart => (i === 0 ? { ...part, text: part.text.trimStart() } : part))
   return (
     <p className={styles.caption} aria-live="polite">
       <span key={captionKey}>
@@ -83,9 +83,9 @@ function useTourLayers(step: TourStep | null): void {
   const introduced = step?.introduces.join(' ') ?? null
   useEffect(() => {
     if (introduced === null) return
-    const fresh = introduced === '' ? [] : (introduced.split(' ') as readonly Layer[])
+    const fresh = introduced === '' ? [] : (introduced.split(' ') as readonly StageLayer[])
     const { layers: known } = session.store.getState().view.detail
-    const layers = LAYERS.filter((sign) => known.includes(sign) || fresh.includes(sign))
+    const layers = STAGE_LAYERS.filter((sign) => known.includes(sign) || fresh.includes(sign))
     session.setView({ detail: { layers, named: fresh[0] ?? null } })
   }, [session, introduced])
 }
@@ -152,7 +152,7 @@ function TourAction({ step, player, onBusy }: TourActionProps) {
   const t = useT('tour')
   const session = useSession()
   const leader = useApp(({ moment }) => moment?.world.cluster.leader ?? null)
-  const offered = useApp(selectSuggestedKey)
+  const offered = useApp(selectTourKeyToWrite)
   const [typed, setTyped] = useState<string | null>(null)
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {

@@ -1,17 +1,20 @@
 import type { EntryLookup } from '../../scene/entry-lookup.ts'
 import type { AppState, PlaybackFrame } from '../../session/store/app-state.ts'
-import { entryKey } from '../../session/store/entry-store.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { frameIndexAt } from '../../session/store/reducers.ts'
 import type { Pos } from '../../../model/position.ts'
-import { pickTourStep, type TourContext, type TourStep, type TourStepId } from './tour-steps.ts'
+import { pickTourStep, type TourClusterState, type TourStep, type TourStepId } from './tour-steps.ts'
 
 /** Builds the tour's view of the displayed moment, or of a future `frame`. Returns null before the first moment. */
-export function buildTourContext({ run, moment }: AppState, frame?: PlaybackFrame): TourContext | null {
+export function buildTourClusterState(
+  { run, moment }: AppState,
+  frame?: PlaybackFrame,
+): TourClusterState | null {
   const { world, pos } = frame ?? moment ?? {}
   if (world === undefined || pos === undefined) return null
   const elected = run.marks.findLast(({ kind, at }) => kind === 'elected' && at <= pos.at)?.at ?? 0
   const crash = run.recording?.inputs.findLast((one) => one.input.kind === 'crash' && one.pos.at < elected)
-  const entryAt: EntryLookup = (index, term) => run.entries.get(entryKey(index, term))
+  const entryAt: EntryLookup = (index, term) => run.entries.get(entryIndexTermKey(index, term))
   const failoverMicros = crash === undefined ? null : elected - crash.pos.at
   return { world, flights: run.flights.values(), at: pos.at, failoverMicros, entryAt }
 }
@@ -39,7 +42,7 @@ export function findNextTourStep(
   const { frames } = state.run
   for (let i = frameIndexAt(frames, pos) + 1; i < frames.length; i++) {
     const frame = frames[i]
-    const context = frame === undefined ? null : buildTourContext(state, frame)
+    const context = frame === undefined ? null : buildTourClusterState(state, frame)
     const step = context === null ? null : pickTourStep(context, seenSteps)
     if (frame !== undefined && step !== null && tourStepKey(step) !== stepKey) return { pos: frame.pos, step }
   }

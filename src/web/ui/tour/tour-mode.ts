@@ -1,12 +1,12 @@
-import { FULL_DETAIL, KEY_LIST_DETAIL } from '../../../model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { Session } from '../../session/session.ts'
-import { writeStored, readStored } from '../../session/store/browser-storage.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 
 /** Returns whether the user has finished or skipped the tour in this browser. */
 export function hasCompletedTour(): boolean {
-  return readStored('shows') === 'all'
+  return readBrowserStorage('shows') === 'all'
 }
 
 /**
@@ -14,11 +14,11 @@ export function hasCompletedTour(): boolean {
  * until the user acts.
  */
 export function endTour(session: Session, keepCaption = false): void {
-  writeStored('shows', 'all')
+  writeBrowserStorage('shows', 'all')
   const { view, run } = session.store.getState()
   const last = view.tour === null ? null : { ...view.tour, endedAtAction: run.userActions.length }
   session.setView({
-    detail: FULL_DETAIL,
+    detail: FULL_DETAIL_LEVEL,
     tour: keepCaption ? last : null,
     ...(keepCaption ? { panel: 'log' as const } : {}),
   })
@@ -27,12 +27,12 @@ export function endTour(session: Session, keepCaption = false): void {
 
 /** Restarts the tour with the key-list view. Keeps the run unless it is partitioned or no longer has five members. */
 export function restartTour(session: Session): void {
-  writeStored('shows', 'less')
+  writeBrowserStorage('shows', 'less')
   const { moment } = session.store.getState()
   const { links, members } = moment?.world ?? { links: null, members: [] }
   const fits = members.length === 5 && links?.groups === null && links.cuts.length === 0
   session.select(null)
-  session.setView({ detail: KEY_LIST_DETAIL, tour: { seenSteps: [], endedAtAction: null } })
+  session.setView({ detail: BEGINNER_DETAIL_LEVEL, tour: { seenSteps: [], endedAtAction: null } })
   if (!fits) void session.load(TOUR_RECORDING, TOUR_START_POS)
   session.play()
 }

@@ -1,10 +1,15 @@
-import { END_OF_INSTANT, type Pos } from '../../../model/position.ts'
-import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import { END_OF_INSTANT_SEQ, type Pos } from '../../../model/position.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Name } from '../../../model/input/input.ts'
 import { isPlayheadAdvancing } from '../../session/machines/modes.ts'
 import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { tourStepKey, findNextTourStep, buildTourContext, type UpcomingTourStep } from './tour-context.ts'
+import {
+  tourStepKey,
+  findNextTourStep,
+  buildTourClusterState,
+  type UpcomingTourStep,
+} from './tour-context.ts'
 import { endTour } from './tour-mode.ts'
 import { TOUR_IDLE_SPEED, pickTourStep, type TourStep, type TourStepId } from './tour-steps.ts'
 
@@ -23,12 +28,12 @@ const SUGGESTED_KEYS = ['bread', 'tea', 'rice', 'salt', 'figs', 'corn', 'soap', 
 /** Steps that auto-advance even after the user has interacted. */
 const AUTO_ADVANCE_STEPS: ReadonlySet<TourStepId> = new Set(['down', 'waits', 'votes'])
 
-export function selectSeenSteps({ view }: AppState): readonly TourStepId[] {
+export function selectSeenTourSteps({ view }: AppState): readonly TourStepId[] {
   return (view.tour?.seenSteps ?? []) as readonly TourStepId[]
 }
 
 /** Returns the first suggested key that has not been written yet. */
-export function selectSuggestedKey({ moment }: AppState): string {
+export function selectTourKeyToWrite({ moment }: AppState): string {
   const written = moment?.world.clients.flatMap(({ requests }) =>
     requests.flatMap(({ what }) => (what.verb === 'put' ? [what.key] : [])),
   )
@@ -105,18 +110,18 @@ export class TourPlayer {
     // Slow down first, so that the request is visible from the start.
     session.setSpeed(0.02)
     const request = { verb: 'put', key: word, value: '1' } as const
-    return session.act({ kind: 'client', client: USER_CLIENT, request, to: [to] })
+    return session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   }
 
   private currentPos(): Pos {
-    return { at: this.session.playhead(), seq: END_OF_INSTANT }
+    return { at: this.session.playhead(), seq: END_OF_INSTANT_SEQ }
   }
 
   private current(): { readonly state: AppState; readonly step: TourStep } | null {
     const state = this.session.store.getState()
-    const context = buildTourContext(state)
+    const context = buildTourClusterState(state)
     if (context === null || state.view.tour?.endedAtAction !== null) return null
-    return { state, step: pickTourStep(context, selectSeenSteps(state)) }
+    return { state, step: pickTourStep(context, selectSeenTourSteps(state)) }
   }
 
   private tick(): void {
@@ -161,7 +166,7 @@ export class TourPlayer {
   }
 
   private changeAfter(state: AppState, stepKey: string): UpcomingTourStep | null {
-    const seenSteps = selectSeenSteps(state)
+    const seenSteps = selectSeenTourSteps(state)
     const cacheKey = `${stepKey} ${seenSteps.join(' ')}`
     const { frames } = state.run
     if (this.cachedNext?.frames !== frames || this.cachedNext.cacheKey !== cacheKey)
@@ -206,7 +211,7 @@ export class TourPlayer {
     this.isTyping = false
     if (action.kind === 'act') await session.act(action.input)
     if (action.kind === 'write')
-      await this.write(action.to, word ?? selectSuggestedKey(session.store.getState()))
+      await this.write(action.to, word ?? selectTourKeyToWrite(session.store.getState()))
   }
 
   /**
@@ -220,7 +225,7 @@ export class TourPlayer {
     )
     const waits = clients.some(({ requests }) => requests.some((one) => one.state === 'waiting'))
     this.hasSentStalledWrite = waits || up !== undefined
-    if (up !== undefined && !waits) void this.write(up.name, selectSuggestedKey(state))
+    if (up !== undefined && !waits) void this.write(up.name, selectTourKeyToWrite(state))
   }
 
   /**
@@ -233,8 +238,8 @@ export class TourPlayer {
       const seen = this.current()
       if (seen === null) return
       const { state, step } = seen
-      const isThere = step.id === 'silent' || !selectSeenSteps(state).includes(step.id)
-      const change = findNextTourStep(state, this.currentPos(), selectSeenSteps(state), tourStepKey(step))
+      const isThere = step.id === 'silent' || !selectSeenTourSteps(state).includes(step.id)
+      const change = findNextTourStep(state, this.currentPos(), selectSeenTourSteps(state), tourStepKey(step))
       if (isThere && !(isMotionReduced && step.isPrelude)) {
         if (isMotionReduced && step.speed < TOUR_IDLE_SPEED && change !== null)
           await session.seek({ at: Math.floor((session.playhead() + change.pos.at) / 2), seq: 0 })
@@ -243,7 +248,7 @@ export class TourPlayer {
       if (change !== null) await session.seek(change.pos)
       // A seek restarts the look-ahead, so on a slow machine wait until it has made progress.
       else if (isMotionReduced && state.run.simulatedTo - session.playhead() >= MIN_LOOK_AHEAD_MICROS)
-        await session.seek({ at: state.run.simulatedTo, seq: END_OF_INSTANT })
+        await session.seek({ at: state.run.simulatedTo, seq: END_OF_INSTANT_SEQ })
       await new Promise((resolve) => setTimeout(resolve, 30))
     }
   }

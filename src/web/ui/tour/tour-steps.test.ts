@@ -3,18 +3,18 @@ import { expect, test } from 'vitest'
 import { Rng } from '../../../base/rng.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
 import type { Simulation } from '../../../sim/cluster/simulation.ts'
-import { Player } from '../../../sim/cluster/player.ts'
+import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { CaptionValue } from '../../../model/story/caption-value.ts'
 import type { EntryView, MemberView } from '../../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { WriteOutcomeIndex } from '../../../model/explain/write-outcomes.ts'
-import { projectRecentFlights } from '../../../worker/views/flight.ts'
-import { projectWorld } from '../../../worker/views/world.ts'
-import { pickTourStep, type TourContext, type TourStep, type TourStepId } from './tour-steps.ts'
+import { buildRecentFlightViews } from '../../../worker/views/flight.ts'
+import { buildWorldFromSim } from '../../../worker/views/world.ts'
+import { pickTourStep, type TourClusterState, type TourStep, type TourStepId } from './tour-steps.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
-import { seeds } from '../../../../tests/support/seeds.ts'
+import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
 const KEYS = ['bread', 'tea', 'rice', 'salt', 'corn', 'soap', 'figs', 'plums']
 
@@ -31,7 +31,7 @@ class Visit {
   written = 0
 
   constructor(seed: number) {
-    const player = Player.start({ ...TOUR_RECORDING, seed })
+    const player = RecordingPlayer.start({ ...TOUR_RECORDING, seed })
     player.runTo(TOUR_START_POS)
     this.sim = player.sim
   }
@@ -44,10 +44,15 @@ class Visit {
 
   write(to: Name): void {
     const key = KEYS[this.written++ % KEYS.length] ?? ''
-    this.act({ kind: 'client', client: USER_CLIENT, request: { verb: 'put', key, value: '1' }, to: [to] })
+    this.act({
+      kind: 'client',
+      client: USER_CLIENT_NAME,
+      request: { verb: 'put', key, value: '1' },
+      to: [to],
+    })
   }
 
-  now(): TourContext {
+  now(): TourClusterState {
     const { sim } = this
     for (const event of sim.trace.since(this.traced)) {
       this.outcomes.observe(event)
@@ -59,8 +64,8 @@ class Visit {
     }
     this.traced = sim.trace.length
     return {
-      world: projectWorld(sim, { violations: [], checkers: 0, outcomes: this.outcomes }),
-      flights: projectRecentFlights(sim),
+      world: buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes }),
+      flights: buildRecentFlightViews(sim),
       at: sim.pos.at,
       failoverMicros: this.tookOver,
       entryAt: (index, term) => this.entries.get(`${index}:${term}`),
@@ -115,7 +120,7 @@ function running(sim: Simulation): readonly Name[] {
 }
 
 function userRequests(sim: Simulation) {
-  return sim.clients.find(({ name }) => name === USER_CLIENT)?.requests ?? []
+  return sim.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
 }
 
 function isPut(what: { readonly verb: string; readonly key?: string }, word: string): boolean {
@@ -224,7 +229,7 @@ function runRandomVisit(seed: number, acts: number): ReadonlySet<TourCaptionKey>
 
 test('every caption and key list is correct whatever order the user acts in', () => {
   const seen = new Set<TourCaptionKey>()
-  for (const seed of seeds(14)) for (const one of runRandomVisit(seed, 14)) seen.add(one)
+  for (const seed of fuzzSeeds(14)) for (const one of runRandomVisit(seed, 14)) seen.add(one)
   expect(seen.size).toBeGreaterThan(16)
 })
 

@@ -1,14 +1,14 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import {
-  codeValue,
-  countValue,
-  memberValue,
-  termValue,
+  codeCaptionValue,
+  countCaptionValue,
+  memberCaptionValue,
+  termCaptionValue,
   type CaptionValues,
 } from '../../../model/story/caption-value.ts'
-import type { Layer } from '../../../model/protocol/view/layers.ts'
-import type { Flight, MemberView, RequestView, World } from '../../../model/protocol/view/world.ts'
-import { USER_CLIENT } from '../../../model/input/client-name.ts'
+import type { StageLayer } from '../../../model/protocol/view/layers.ts'
+import type { Flight, MemberView, ClientRequestView, World } from '../../../model/protocol/view/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { EntryLookup } from '../../scene/entry-lookup.ts'
@@ -16,7 +16,7 @@ import { findWritesInLog } from '../../scene/write-ring.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
 
 /** State from which the tour picks its step: the run at one moment, without the user's history. */
-export interface TourContext {
+export interface TourClusterState {
   readonly world: World
   readonly flights: Iterable<Flight>
   readonly at: SimMicros
@@ -38,7 +38,7 @@ export interface TourStep {
   readonly captionKey: TourCaptionKey
   readonly facts: CaptionValues
   /** Layers that the step introduces, newest first. */
-  readonly introduces: readonly Layer[]
+  readonly introduces: readonly StageLayer[]
   /** Time in seconds needed to read the caption and look at the stage. */
   readonly seconds: number
   /** Maximum playback speed during the step, so that messages in flight can be seen. */
@@ -72,7 +72,7 @@ const IN_FLIGHT_MICROS: SimMicros = 500_000
 const STALLED_MICROS: SimMicros = 900_000
 
 /** Returns the first applicable step not yet shown, or else the most recently shown one. */
-export function pickTourStep(context: TourContext, seenSteps: readonly TourStepId[]): TourStep {
+export function pickTourStep(context: TourClusterState, seenSteps: readonly TourStepId[]): TourStep {
   const all = applicableSteps(deriveFacts(context))
   const again = seenSteps.findLast((id) => all.some((one) => one.id === id))
   const fresh = all.find(({ id }) => id === 'silent' || id === 'sent' || !seenSteps.includes(id))
@@ -96,12 +96,12 @@ const FINAL_STEP: TourStep = {
 }
 
 /** Derives the facts about the run that the step rules use. */
-function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourContext) {
+function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourClusterState) {
   const { members, cluster } = world
   const up = members.filter(({ status }) => status === 'running')
   const down = members.filter(({ status }) => status === 'down')
   const leader = up.find(({ name, role }) => name === cluster.leader && role === 'leader')
-  const mine = (world.clients.find(({ name }) => name === USER_CLIENT)?.requests ?? []).filter(isPut)
+  const mine = (world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []).filter(isPut)
   const answered = mine.findLast(({ state }) => state === 'ok')
   const word = answered?.what.key ?? mostUpToDate(members)?.list.items.at(-1)?.key ?? ''
   const flying = [...flights].filter(
@@ -129,9 +129,9 @@ function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourContex
 }
 
 type RunFacts = ReturnType<typeof deriveFacts>
-type Put = RequestView & { readonly what: { readonly verb: 'put' } }
+type Put = ClientRequestView & { readonly what: { readonly verb: 'put' } }
 
-function isPut(request: RequestView): request is Put {
+function isPut(request: ClientRequestView): request is Put {
   return request.what.verb === 'put'
 }
 
@@ -154,7 +154,7 @@ function applicableSteps(f: RunFacts): readonly TourStep[] {
       createStep(
         'sent',
         'sent',
-        { word: codeValue(f.last.what.key) },
+        { word: codeCaptionValue(f.last.what.key) },
         { introduces: ['client'], seconds: 2.3, speed: 0.02, isPrelude: true },
       ),
     ]
@@ -187,7 +187,7 @@ function createStep(
 
 function noQuorumStep({ quorum, members, down }: RunFacts): TourStep {
   const first = down[0]
-  const facts = { quorum: countValue(quorum), voters: countValue(members.length) }
+  const facts = { quorum: countCaptionValue(quorum), voters: countCaptionValue(members.length) }
   const action: TourStepAction =
     first === undefined ? GO_ON : { kind: 'act', input: { kind: 'restart', member: first.name } }
   return createStep('silent', 'silent', facts, { introduces: ['client'], speed: 0.3, action })
@@ -196,7 +196,12 @@ function noQuorumStep({ quorum, members, down }: RunFacts): TourStep {
 /** Returns the step for a write that succeeded after waiting for a quorum. */
 function recoveredWriteSteps({ answered, quorum }: RunFacts): readonly TourStep[] {
   if (answered === undefined || (answered.doneAt ?? 0) - answered.sentAt < STALLED_MICROS) return []
-  return [createStep('back', 'back', { quorum: countValue(quorum), word: codeValue(answered.what.key) })]
+  return [
+    createStep('back', 'back', {
+      quorum: countCaptionValue(quorum),
+      word: codeCaptionValue(answered.what.key),
+    }),
+  ]
 }
 
 /** Returns the steps for while the first leader is still in office. */
@@ -208,14 +213,18 @@ function firstLeaderSteps(
   if (down.length > 1) return []
   if (down.length === 1) {
     const everywhere = up.every((one) => hasConfirmedKey(one, word))
-    return [createStep('one', everywhere ? 'one' : 'oneSoon', { word: codeValue(word) }, { action: crash })]
+    return [
+      createStep('one', everywhere ? 'one' : 'oneSoon', { word: codeCaptionValue(word) }, { action: crash }),
+    ]
   }
   if (answered === undefined) {
     const action: TourStepAction = { kind: 'write', to: leader.name }
-    return [createStep('write', 'write', { voters: countValue(members.length) }, { seconds: 6, action })]
+    return [
+      createStep('write', 'write', { voters: countCaptionValue(members.length) }, { seconds: 6, action }),
+    ]
   }
   const soon = members.some((one) => !hasConfirmedKey(one, word))
-  const facts = { word: codeValue(word), voters: countValue(members.length) }
+  const facts = { word: codeCaptionValue(word), voters: countCaptionValue(members.length) }
   const [sentence, seconds] = soon ? (['storedSoon', 3] as const) : (['stored', 2.2] as const)
   return [createStep('stored', sentence, facts, { introduces: ['client'], seconds, action: crash })]
 }
@@ -226,7 +235,7 @@ function maxFailuresSteps(
   leader: MemberView,
 ): readonly TourStep[] {
   if (down.length < 2 || up.length > quorum) return []
-  const facts = { down: countValue(down.length), word: codeValue(word) }
+  const facts = { down: countCaptionValue(down.length), word: codeCaptionValue(word) }
   const isNew =
     answered !== undefined &&
     down.every((one) => !hasConfirmedKey(one, word)) &&
@@ -246,11 +255,11 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
   const { up, down, word, answered, members, quorum, flying } = f
   const old = down.find(({ name }) => up.some(({ lead }) => lead === name))
   const facts: CaptionValues = {
-    old: memberValue(old?.name),
-    up: countValue(up.length),
-    word: codeValue(word),
-    quorum: countValue(quorum),
-    voters: countValue(members.length),
+    old: memberCaptionValue(old?.name),
+    up: countCaptionValue(up.length),
+    word: codeCaptionValue(word),
+    quorum: countCaptionValue(quorum),
+    voters: countCaptionValue(members.length),
   }
   const everywhere = up.every((one) => hasConfirmedKey(one, word))
   const isMine = answered !== undefined && answered.to === old?.name
@@ -284,9 +293,9 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
   const others = granted.filter(({ voter }) => voter !== candidate.name).length + coming.length
   const more = {
     ...facts,
-    candidate: memberValue(candidate.name),
-    yes: countValue(others),
-    votes: countValue(others + 1),
+    candidate: memberCaptionValue(candidate.name),
+    yes: countCaptionValue(others),
+    votes: countCaptionValue(others + 1),
   }
   const voteOptions = { introduces: ['votes', 'timer', 'name'], speed: 0.012 } as const
   return [
@@ -305,11 +314,11 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
   const { members, word, quorum, gap, flying, entryAt } = f
   const everywhere = members.every((one) => hasConfirmedKey(one, word))
   const facts: CaptionValues = {
-    leader: memberValue(leader.name),
-    word: codeValue(word),
-    quorum: countValue(quorum),
-    voters: countValue(members.length),
-    seconds: countValue(gap ?? undefined),
+    leader: memberCaptionValue(leader.name),
+    word: codeCaptionValue(word),
+    quorum: countCaptionValue(quorum),
+    voters: countCaptionValue(members.length),
+    seconds: countCaptionValue(gap ?? undefined),
   }
   const known = ['crown', 'votes', 'timer', 'name'] as const
   const beats = flying.some(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name)
@@ -347,14 +356,14 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
             'term',
             {
               ...facts,
-              word: codeValue(older.key),
-              term: termValue(leader.term),
-              before: termValue(older.term),
-              old: memberValue(oldLeader),
+              word: codeCaptionValue(older.key),
+              term: termCaptionValue(leader.term),
+              before: termCaptionValue(older.term),
+              old: memberCaptionValue(oldLeader),
             },
             { introduces: ['term', 'log', 'heartbeat', ...known] },
           ),
-          { ...FINAL_STEP, facts: { word: codeValue(older.key) } },
+          { ...FINAL_STEP, facts: { word: codeCaptionValue(older.key) } },
         ]),
   ]
 }

@@ -1,14 +1,21 @@
-import type { EntryStatus } from '../../../../model/claims/claim.ts'
-import { b, memberPart, p, type CaptionData, type TextPart, type FactTemplate } from '../../text-part.ts'
+import type { EntryReplicationStatus } from '../../../../model/claims/claim.ts'
+import {
+  b,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type StateClaimTemplate,
+} from '../../text-part.ts'
 import { pluralize, memberListParts, termPart } from '../phrases.ts'
 
 /** Describes whether a log entry is committed, on how many disks it is stored and what it still needs. */
-export const entryStatusCaption: FactTemplate<EntryStatus> = formatEntryStatus
+export const entryStatusCaption: StateClaimTemplate<EntryReplicationStatus> = formatEntryStatus
 
-function formatEntryStatus(s: CaptionData<EntryStatus>): readonly TextPart[] {
+function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): readonly RichTextPart[] {
   const disks = formatDiskCount(s)
-  const leader = s.leader === null ? p`` : memberPart(s.leader)
-  const other = s.other?.leader == null ? p`another leader` : memberPart(s.other.leader)
+  const leader = s.leader === null ? p`` : memberTextPart(s.leader)
+  const other = s.other?.leader == null ? p`another leader` : memberTextPart(s.other.leader)
   const otherTerm = s.other === null ? p`` : termPart(s.other.term)
   switch (s.fate) {
     case 'committed':
@@ -38,7 +45,11 @@ function formatEntryStatus(s: CaptionData<EntryStatus>): readonly TextPart[] {
   }
 }
 
-function formatDiskCount({ holders, voters, joint }: CaptionData<EntryStatus>): readonly TextPart[] {
+function formatDiskCount({
+  holders,
+  voters,
+  joint,
+}: BrandedCaptionData<EntryReplicationStatus>): readonly RichTextPart[] {
   return joint === null
     ? p`on ${holders.length} ${pluralize(holders.length, 'disk', 'disks')} of ${voters}`
     : p`on ${joint.now.held} of ${joint.now.voters} incoming and ${joint.old.held} of ${joint.old.voters} outgoing disks`

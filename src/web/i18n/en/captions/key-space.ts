@@ -1,27 +1,27 @@
 import { humanBytes } from '../../../../base/human-bytes.ts'
-import { b, codePart, memberPart, p, type EventCaptionTable } from '../../text-part.ts'
+import { b, codeTextPart, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
 import { pluralize } from '../phrases.ts'
 
 export const keySpaceCaptions = {
   'lease-expired': (e) =>
-    p`${b`Lease ${codePart(e.lease)} has run out`}: ${memberPart(e.member)} has counted its ${e.ttl} s and seen no renewal. It asks all to revoke it${e.keys === 0 ? '' : pluralize(e.keys, ', and its key goes with it', `, and its ${e.keys} keys go with it`)}.`,
+    p`${b`Lease ${codeTextPart(e.lease)} has run out`}: ${memberTextPart(e.member)} has counted its ${e.ttl} s and seen no renewal. It asks all to revoke it${e.keys === 0 ? '' : pluralize(e.keys, ', and its key goes with it', `, and its ${e.keys} keys go with it`)}.`,
   compacted: (e) =>
-    p`${b`The key space is compacted at revision ${e.revision}`}${e.auto ? p`, as ${memberPart(e.member)} does by itself` : ''}: reads of earlier revisions are refused from now on.`,
+    p`${b`The key space is compacted at revision ${e.revision}`}${e.auto ? p`, as ${memberTextPart(e.member)} does by itself` : ''}: reads of earlier revisions are refused from now on.`,
   'leases-restarted': (e) =>
-    p`${b`${memberPart(e.member)} gives ${pluralize(e.leases, 'a lease its', `${e.leases} leases their`)} whole time again`}: only a leader counts it, and a new one starts over.`,
+    p`${b`${memberTextPart(e.member)} gives ${pluralize(e.leases, 'a lease its', `${e.leases} leases their`)} whole time again`}: only a leader counts it, and a new one starts over.`,
   alarm: (e) => {
     if (e.subject === '')
       return e.raised
         ? p`${b`Alarm: the members’ data differ.`} Until it is disarmed, no write is taken.`
         : p`${b`The alarm is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
     if (!e.raised)
-      return p`${b`The alarm of ${memberPart(e.subject)} is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
+      return p`${b`The alarm of ${memberTextPart(e.subject)} is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
     return e.alarm === 'NOSPACE'
-      ? p`${b`Alarm: the file db of ${memberPart(e.subject)} has reached its quota.`} No member takes new values until it is disarmed.`
-      : p`${b`Alarm: the data of ${memberPart(e.subject)} differ from the others’.`} Until it is disarmed, no write is taken.`
+      ? p`${b`Alarm: the file db of ${memberTextPart(e.subject)} has reached its quota.`} No member takes new values until it is disarmed.`
+      : p`${b`Alarm: the data of ${memberTextPart(e.subject)} differ from the others’.`} Until it is disarmed, no write is taken.`
   },
   defragmented: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberPart(e.member)} rewrites its db file`}, without the free room in it: until that is done, reads there wait.`
-      : p`${b`${memberPart(e.member)} has defragmented its file db`}: ${humanBytes(e.before)} before, ${humanBytes(e.after)} now.`,
+      ? p`${b`${memberTextPart(e.member)} rewrites its db file`}, without the free room in it: until that is done, reads there wait.`
+      : p`${b`${memberTextPart(e.member)} has defragmented its file db`}: ${humanBytes(e.before)} before, ${humanBytes(e.after)} now.`,
 } satisfies EventCaptionTable

@@ -1,12 +1,19 @@
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
-import { b, memberPart, p, type CaptionData, type TextPart, type EventCaptionTable } from '../../text-part.ts'
+import {
+  b,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type EventCaptionTable,
+} from '../../text-part.ts'
 import { pluralize, memberListParts } from '../phrases.ts'
 
 export const membershipCaptions = {
   /** An added voter counts toward the quorum immediately, even before it has started. */
   configured: (e) => {
     const after = p`${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}`
-    const subject = memberPart(e.subject)
+    const subject = memberTextPart(e.subject)
     switch (e.change) {
       case 'added':
         return p`${b`${subject} is a member now`}: ${after}. It counts at once, started or not.`
@@ -27,7 +34,7 @@ export const membershipCaptions = {
       : p`${b`One configuration again:`} ${memberListParts(e.voters)}.`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
   'member-refused': (e) =>
-    p`${b`${memberPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberPart(e.subject)}:`} ${formatReason(e)}.`,
+    p`${b`${memberTextPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}:`} ${formatReason(e)}.`,
 } satisfies EventCaptionTable
 
 export const MEMBER_CHANGE_VERBS = {
@@ -38,7 +45,7 @@ export const MEMBER_CHANGE_VERBS = {
   'member-list': 'list',
 } as const
 
-function formatReason(e: CaptionData<TraceEventOf<'member-refused'>>): readonly TextPart[] {
+function formatReason(e: BrandedCaptionData<TraceEventOf<'member-refused'>>): readonly RichTextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`it has not heard of any voter yet`

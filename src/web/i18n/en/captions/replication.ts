@@ -1,11 +1,11 @@
 import type { EntrySummary, TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
-  codePart,
-  memberPart,
+  codeTextPart,
+  memberTextPart,
   p,
-  type CaptionData,
-  type TextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
   type EventCaptionTemplate,
   type EventCaptionTable,
 } from '../../text-part.ts'
@@ -18,23 +18,23 @@ import {
   termPart,
   termListParts,
 } from '../phrases.ts'
-import { truncatedEntryTerms, followersThatStored } from '../../captions/caption-data.ts'
+import { truncatedEntryTerms, followersThatStoredEntry } from '../../captions/caption-data.ts'
 
 export const replicationCaptions = {
   /** Only the leader's own appends get a caption. Followers' copies are visible in the log. */
   appended: (e) =>
     e.own && e.entries.length > 0
-      ? p`${b`${memberPart(e.member)} appends ${pluralize(e.entries.length, 'entry', 'entries')} ${entryRangeParts(e.first, e.last, e.term)}`} in ${termPart(e.term)}: ${summarizeEntries(e.entries)}.`
+      ? p`${b`${memberTextPart(e.member)} appends ${pluralize(e.entries.length, 'entry', 'entries')} ${entryRangeParts(e.first, e.last, e.term)}`} in ${termPart(e.term)}: ${summarizeEntries(e.entries)}.`
       : null,
   truncated: (e) => {
     const one = e.from === e.last
-    return p`${b`${memberPart(e.member)} strikes ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}`}${formatLostWrite(e.entries)}: the leader of ${termPart(e.newTerm)} has ${one ? 'another entry' : 'other entries'} there. ${formatWereCommitted(e.entries)}`
+    return p`${b`${memberTextPart(e.member)} strikes ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}`}${formatLostWrite(e.entries)}: the leader of ${termPart(e.newTerm)} has ${one ? 'another entry' : 'other entries'} there. ${formatWereCommitted(e.entries)}`
   },
   'append-refused': (e) =>
-    p`${b`${memberPart(e.member)} refuses ${memberPart(e.leader)}’s entries:`} ${e.ownTerm === 0 ? p`it has no entry ${e.prev.index}` : p`its entry ${e.prev.index} is of ${termPart(e.ownTerm)}, not of ${termPart(e.prev.term)}`}; it hints at ${e.hint.index}.`,
+    p`${b`${memberTextPart(e.member)} refuses ${memberTextPart(e.leader)}’s entries:`} ${e.ownTerm === 0 ? p`it has no entry ${e.prev.index}` : p`its entry ${e.prev.index} is of ${termPart(e.ownTerm)}, not of ${termPart(e.prev.term)}`}; it hints at ${e.hint.index}.`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */
   progress: (e) => {
-    const [leader, peer] = [memberPart(e.member), memberPart(e.peer)]
+    const [leader, peer] = [memberTextPart(e.member), memberTextPart(e.peer)]
     if (e.before === null || e.before === e.state) return null
     switch (e.state) {
       case 'StateReplicate':
@@ -49,13 +49,15 @@ export const replicationCaptions = {
   committed: (e) => {
     const one = e.from === e.to
     return e.leads
-      ? p`${b`${one ? 'Entry' : 'Entries'} ${formatCommittedRange(e)} ${one ? 'is' : 'are'} committed:`} ${memberPart(e.member)} knows that a majority has stored ${one ? 'it' : 'them'}.`
+      ? p`${b`${one ? 'Entry' : 'Entries'} ${formatCommittedRange(e)} ${one ? 'is' : 'are'} committed:`} ${memberTextPart(e.member)} knows that a majority has stored ${one ? 'it' : 'them'}.`
       : null
   },
 } satisfies EventCaptionTable
 
 /** Formats a range of truncated entries, such as `19 to 22`, with each end tagged with its own term. */
-export function formatTruncatedRange(e: CaptionData<TraceEventOf<'truncated'>>): readonly TextPart[] {
+export function formatTruncatedRange(
+  e: BrandedCaptionData<TraceEventOf<'truncated'>>,
+): readonly RichTextPart[] {
   return entryRangeParts(e.from, e.last, e.oldTerm, truncatedEntryTerms(e).at(-1))
 }
 
@@ -63,8 +65,10 @@ export function formatTruncatedRange(e: CaptionData<TraceEventOf<'truncated'>>):
  * Formats a range of committed entries, such as `19 to 22`. The ends can differ in term, since a leader also commits
  * earlier leaders' entries.
  */
-export function formatCommittedRange(e: CaptionData<TraceEventOf<'committed'>>): readonly TextPart[] {
-  const termOf = (index: number): CaptionData<number> =>
+export function formatCommittedRange(
+  e: BrandedCaptionData<TraceEventOf<'committed'>>,
+): readonly RichTextPart[] {
+  const termOf = (index: number): BrandedCaptionData<number> =>
     e.runs.findLast((run) => run.index <= index)?.term ?? e.term
   return entryRangeParts(e.from, e.to, termOf(e.from), termOf(e.to))
 }
@@ -72,7 +76,7 @@ export function formatCommittedRange(e: CaptionData<TraceEventOf<'committed'>>):
 /**
  * States whether the truncated entries were committed, which is only possible with a safety rule off or a damaged disk.
  */
-function formatWereCommitted(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
   const one = entries.length === 1
   if (were === 0) return p`${one ? 'It was' : 'They were'} not committed.`
@@ -80,10 +84,10 @@ function formatWereCommitted(entries: CaptionData<readonly EntrySummary[]>): rea
 }
 
 /** Names the first client write among the truncated entries, such as `, c1’s a=1`. */
-function formatLostWrite(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first, second] = entries.filter(({ asked }) => asked !== undefined)
   if (first?.asked === undefined) return []
-  const whose = p`, ${clientPossessive(first.asked.client)} ${codePart(formatEntryLabel(first))}`
+  const whose = p`, ${clientPossessive(first.asked.client)} ${codeTextPart(formatEntryLabel(first))}`
   return second === undefined ? whose : p`${whose} among them`
 }
 
@@ -91,11 +95,11 @@ function formatLostWrite(entries: CaptionData<readonly EntrySummary[]>): readonl
 export const shortCommitCaption: EventCaptionTemplate<'committed'> = (e) =>
   e.stored.length < 2
     ? null
-    : p`${b`${memberListParts(followersThatStored(e))} stored ${formatCommittedRange(e)}:`} ${e.stored.length} of ${e.voters}, committed.`
+    : p`${b`${memberListParts(followersThatStoredEntry(e))} stored ${formatCommittedRange(e)}:`} ${e.stored.length} of ${e.voters}, committed.`
 
-function summarizeEntries(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function summarizeEntries(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first] = entries
   if (first === undefined) return []
-  const label = codePart(formatEntryLabel(first))
+  const label = codeTextPart(formatEntryLabel(first))
   return entries.length === 1 ? [label] : p`${label} … (${entries.length})`
 }

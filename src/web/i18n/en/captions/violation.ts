@@ -1,4 +1,10 @@
-import { b, p, type CaptionData, type TextPart, type EventCaptionTemplate } from '../../text-part.ts'
+import {
+  b,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type EventCaptionTemplate,
+} from '../../text-part.ts'
 import { memberListParts } from '../phrases.ts'
 import { INVARIANT_DESCRIPTIONS } from './invariants.ts'
 
@@ -9,7 +15,7 @@ export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
  * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
  * linearizability.
  */
-function involvedMembers(names: CaptionData<readonly string[]>): readonly TextPart[] {
+function involvedMembers(names: BrandedCaptionData<readonly string[]>): readonly RichTextPart[] {
   if (names.length === 0) return []
   return p` (${memberListParts(names)})`
 }

@@ -2,10 +2,10 @@ import type { VoteRejectReason } from '../../../../model/pb/raft-state.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
-  memberPart,
+  memberTextPart,
   p,
-  type CaptionData,
-  type TextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
   type EventCaptionTemplate,
 } from '../../text-part.ts'
 import { logPointParts, termPart } from '../phrases.ts'
@@ -13,19 +13,19 @@ import { logPointParts, termPart } from '../phrases.ts'
 export const voteCaption: EventCaptionTemplate<'vote'> = (e) =>
   e.granted
     ? e.pre
-      ? p`${b`${memberPart(e.member)} would vote for ${memberPart(e.candidate)}`} in ${termPart(e.term)} (pre-vote).`
-      : p`${b`${memberPart(e.member)} votes for ${memberPart(e.candidate)}`} in ${termPart(e.term)}.`
-    : p`${b`${memberPart(e.member)} ${e.pre ? 'would not vote' : 'refuses to vote'} for ${memberPart(e.candidate)}:`} ${formatReason(e)}.`
+      ? p`${b`${memberTextPart(e.member)} would vote for ${memberTextPart(e.candidate)}`} in ${termPart(e.term)} (pre-vote).`
+      : p`${b`${memberTextPart(e.member)} votes for ${memberTextPart(e.candidate)}`} in ${termPart(e.term)}.`
+    : p`${b`${memberTextPart(e.member)} ${e.pre ? 'would not vote' : 'refuses to vote'} for ${memberTextPart(e.candidate)}:`} ${formatReason(e)}.`
 
-function formatReason(e: CaptionData<TraceEventOf<'vote'>>): readonly TextPart[] {
+function formatReason(e: BrandedCaptionData<TraceEventOf<'vote'>>): readonly RichTextPart[] {
   const reason: VoteRejectReason = e.reason ?? 'lower-term'
   switch (reason) {
     case 'stale-log':
-      return p`its own last entry (${logPointParts(e.own)}) is ahead of ${memberPart(e.candidate)}’s (${logPointParts(e.theirs)})`
+      return p`its own last entry (${logPointParts(e.own)}) is ahead of ${memberTextPart(e.candidate)}’s (${logPointParts(e.theirs)})`
     case 'already-voted':
       return e.votedFor === null
         ? p`its vote in ${termPart(e.term)} is already given`
-        : p`in ${termPart(e.term)} it has already voted for ${memberPart(e.votedFor)}`
+        : p`in ${termPart(e.term)} it has already voted for ${memberTextPart(e.votedFor)}`
     case 'has-leader':
       return e.leads ? p`it leads ${termPart(e.term)} itself` : p`it follows a leader in ${termPart(e.term)}`
     case 'lower-term':

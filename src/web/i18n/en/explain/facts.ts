@@ -1,6 +1,6 @@
-import { USER_CLIENT } from '../../../../model/input/client-name.ts'
-import type { ClaimOf } from '../../../../model/claims/claim.ts'
-import { b, memberPart, p, type FactTemplate } from '../../text-part.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import type { ClaimOfKind } from '../../../../model/claims/claim.ts'
+import { b, memberTextPart, p, type StateClaimTemplate } from '../../text-part.ts'
 import {
   pluralize,
   clientPart,
@@ -11,45 +11,45 @@ import {
 } from '../phrases.ts'
 
 /** Lists the leader's matchIndex values and the index that a majority has reached. */
-export const matchIndexFact: FactTemplate<ClaimOf<'reached'>> = (f) =>
-  p`${memberPart(f.leader)}’s matchIndex values are ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
+export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
+  p`${memberTextPart(f.leader)}’s matchIndex values are ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
 
-export const timerRestartedFact: FactTemplate<ClaimOf<'timer-restarted'>> = (f) =>
-  p`${memberPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
+export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
+  p`${memberTextPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
 
-export const uncommittedEntriesFact: FactTemplate<ClaimOf<'left-open'>> = (f) =>
+export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'left-open'>> = (f) =>
   p`${f.from === f.to ? 'Its entry' : 'Its entries'} ${entryRangeParts(f.from, f.to, f.term)} ${f.from === f.to ? 'is' : 'are'} not committed: the next leader decides what happens to ${f.from === f.to ? 'it' : 'them'}.`
 
-export const clientWaitFact: FactTemplate<ClaimOf<'waited'>> = (f) =>
-  p`${clientPart(f.client, true)} asked ${memberPart(f.to)} and ${f.client === USER_CLIENT ? 'have' : 'has'} waited ${formatLocalizedDuration(f.micros)}.`
+export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
+  p`${clientPart(f.client, true)} asked ${memberTextPart(f.to)} and ${f.client === USER_CLIENT_NAME ? 'have' : 'has'} waited ${formatLocalizedDuration(f.micros)}.`
 
-export const runningVotersFact: FactTemplate<ClaimOf<'running'>> = (f) =>
+export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
   p`${f.running} of ${f.voters} ${pluralize(f.running, 'is running', 'are running')}.`
 
-export const transferProgressFact: FactTemplate<ClaimOf<'handover'>> = (f) =>
-  p`${memberPart(f.to)} has ${f.match} of ${f.last} entries now.`
+export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
+  p`${memberTextPart(f.to)} has ${f.match} of ${f.last} entries now.`
 
-export const readAppliedIndexFact: FactTemplate<ClaimOf<'read-waits'>> = (f) =>
+export const readAppliedIndexFact: StateClaimTemplate<ClaimOfKind<'read-waits'>> = (f) =>
   p`It has applied ${f.applied}.`
 
-export const blockedOnDiskFact: FactTemplate<ClaimOf<'loop-stuck'>> = (f) =>
-  p`${memberPart(f.member)} is waiting for its disk, and its timers do not tick until the disk responds.`
+export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'loop-stuck'>> = (f) =>
+  p`${memberTextPart(f.member)} is waiting for its disk, and its timers do not tick until the disk responds.`
 
-export const deposedLeaderFact: FactTemplate<ClaimOf<'replaced'>> = (f) =>
-  p`But ${memberPart(f.by)} leads ${termPart(f.term)} now. ${memberPart(f.member)} still thinks it is the leader, and does not see the renewals sent to ${memberPart(f.by)}.`
+export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f) =>
+  p`But ${memberTextPart(f.by)} leads ${termPart(f.term)} now. ${memberTextPart(f.member)} still thinks it is the leader, and does not see the renewals sent to ${memberTextPart(f.by)}.`
 
-export const clockSkewFact: FactTemplate<ClaimOf<'own-clock'>> = (f) =>
-  p`${memberPart(f.member)} uses its own clock, which runs at ${f.percent}% of real speed.`
+export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'own-clock'>> = (f) =>
+  p`${memberTextPart(f.member)} uses its own clock, which runs at ${f.percent}% of real speed.`
 
-export const forwardedProposalFact: FactTemplate<ClaimOf<'passed-on'>> = (f) =>
+export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'passed-on'>> = (f) =>
   f.to === null
-    ? p`${memberPart(f.member)} had held it, because it had no leader to forward it to.`
+    ? p`${memberTextPart(f.member)} had held it, because it had no leader to forward it to.`
     : f.lost
-      ? p`${memberPart(f.member)} had forwarded it to ${memberPart(f.to)}. That message was lost, and it is not retried.`
-      : p`${memberPart(f.member)} thought ${memberPart(f.to)} was the leader, so the write had to go there first.`
+      ? p`${memberTextPart(f.member)} had forwarded it to ${memberTextPart(f.to)}. That message was lost, and it is not retried.`
+      : p`${memberTextPart(f.member)} thought ${memberTextPart(f.to)} was the leader, so the write had to go there first.`
 
 /** States whether a write was in no log, uncommitted or committed when its client stopped waiting. */
-export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
+export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => {
   switch (f.status) {
     case 'nowhere':
       return p`At that moment the write was not in any log.`
@@ -61,20 +61,20 @@ export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
 }
 
 /** Explains why a write was dropped before it reached any log. */
-export const droppedWriteFact: FactTemplate<ClaimOf<'dropped-write'>> = (f) => {
+export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> = (f) => {
   switch (f.why) {
     case 'handover':
-      return p`${memberPart(f.member)} had dropped it while transferring leadership to ${f.to === null ? 'another member' : memberPart(f.to)}.`
+      return p`${memberTextPart(f.member)} had dropped it while transferring leadership to ${f.to === null ? 'another member' : memberTextPart(f.to)}.`
     case 'no-leader':
-      return p`${memberPart(f.member)} had dropped it, because it had no leader to forward it to.`
+      return p`${memberTextPart(f.member)} had dropped it, because it had no leader to forward it to.`
     case 'removed':
-      return p`${memberPart(f.member)} had dropped it, because it was no longer a member.`
+      return p`${memberTextPart(f.member)} had dropped it, because it was no longer a member.`
   }
 }
 
 /** States the eventual outcome of a write that got no response: committed or truncated. */
-export const writeOutcomeFact: FactTemplate<ClaimOf<'came'>> = (f) => {
-  const leader = f.leader === null ? p`another leader` : memberPart(f.leader)
+export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'came'>> = (f) => {
+  const leader = f.leader === null ? p`another leader` : memberTextPart(f.leader)
   if (f.outcome === 'committed')
     return f.revision === 0
       ? p`${b`Outcome:`} committed after all; it changed no key.`

@@ -1,18 +1,18 @@
-import { entryPart as position, codePart, memberPart, p } from '../../text-part.ts'
+import { entryTextPart as position, codeTextPart, memberTextPart, p } from '../../text-part.ts'
 import { pluralize, termPart, termListParts } from '../phrases.ts'
 import { formatCommittedRange, formatTruncatedRange } from '../captions/replication.ts'
 import { truncatedEntryTerms } from '../../captions/caption-data.ts'
-import type { ExplanationTable } from '../../explain/explanation-template.ts'
+import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'
 
 export const logExplanations = {
   'append-refused': {
-    question: (e) => p`Why does ${memberPart(e.member)} reject ${memberPart(e.leader)}’s entries?`,
+    question: (e) => p`Why does ${memberTextPart(e.member)} reject ${memberTextPart(e.leader)}’s entries?`,
     answer: (e) =>
-      p`They follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. Its AppendEntries response hints where the logs may match: at ${e.hint.index}.`,
+      p`They follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. Its AppendEntries response hints where the logs may match: at ${e.hint.index}.`,
   },
   truncated: {
     question: (e) =>
-      p`Why does ${memberPart(e.member)} truncate ${e.from === e.last ? 'entry' : 'entries'} ${formatTruncatedRange(e)}?`,
+      p`Why does ${memberTextPart(e.member)} truncate ${e.from === e.last ? 'entry' : 'entries'} ${formatTruncatedRange(e)}?`,
     answer: (e) => {
       const one = e.from === e.last
       if (e.entries.some(({ committed }) => committed === true))
@@ -24,7 +24,7 @@ export const logExplanations = {
     question: (e) =>
       p`Why ${e.from === e.to ? 'is entry' : 'are entries'} ${formatCommittedRange(e)} committed?`,
     answer: (e) =>
-      p`${memberPart(e.member)} knows that a majority has ${e.from === e.to ? 'it' : 'them'} on disk. The others learn from its next message that ${e.from === e.to ? 'it is' : 'they are'} committed.`,
+      p`${memberTextPart(e.member)} knows that a majority has ${e.from === e.to ? 'it' : 'them'} on disk. The others learn from its next message that ${e.from === e.to ? 'it is' : 'they are'} committed.`,
   },
   entry: {
     question: (s) =>
@@ -36,8 +36,8 @@ export const logExplanations = {
         s.joint === null
           ? p`${s.holders.length} of ${s.voters} ${pluralize(s.voters, 'disk', 'disks')} ${pluralize(s.holders.length, 'has', 'have')} it.`
           : p`Two majorities are needed, of the incoming and of the outgoing voters.`
-      const leader = s.leader === null ? p`no leader` : memberPart(s.leader)
-      const other = s.other?.leader == null ? p`another leader` : memberPart(s.other.leader)
+      const leader = s.leader === null ? p`no leader` : memberTextPart(s.leader)
+      const other = s.other?.leader == null ? p`another leader` : memberTextPart(s.other.leader)
       const otherTerm = s.other === null ? p`` : termPart(s.other.term)
       switch (s.fate) {
         case 'committed':
@@ -63,7 +63,7 @@ export const logExplanations = {
   },
   sends: {
     question: (s) => {
-      const [leader, peer] = [memberPart(s.member), memberPart(s.peer)]
+      const [leader, peer] = [memberTextPart(s.member), memberTextPart(s.peer)]
       switch (s.state) {
         case 'StateProbe':
           return p`Why does ${leader} probe ${peer}?`
@@ -74,7 +74,7 @@ export const logExplanations = {
       }
     },
     answer: (s) => {
-      const peer = memberPart(s.peer)
+      const peer = memberTextPart(s.peer)
       const sent = p`${s.inflight} of at most ${s.maxInflight} ${pluralize(s.inflight, 'AppendEntries request is', 'AppendEntries requests are')} in flight.`
       switch (s.state) {
         case 'StateProbe':
@@ -89,18 +89,18 @@ export const logExplanations = {
     },
   },
   'read-index': {
-    question: (e) => p`Why can ${memberPart(e.member)} serve a read without writing anything?`,
+    question: (e) => p`Why can ${memberTextPart(e.member)} serve a read without writing anything?`,
     answer: (e) =>
       e.unconfirmed === true
         ? p`The leader returned its own commit index, ${e.index}, without confirming that it is still the leader. A newer leader may have committed more.`
         : e.byHalf === true
           ? p`The leader returned its commit index, ${e.index}. It needed no majority to confirm that it still leads: another leader may have committed more.`
-          : p`When the read arrived, the leader recorded its commit index, ${e.index}, and a majority has acknowledged its heartbeats since, so no newer leader can have been active at that moment. ${memberPart(e.member)} responds once it has applied ${e.index}.`,
+          : p`When the read arrived, the leader recorded its commit index, ${e.index}, and a majority has acknowledged its heartbeats since, so no newer leader can have been active at that moment. ${memberTextPart(e.member)} responds once it has applied ${e.index}.`,
   },
   'lease-expired': {
-    question: (e) => p`Why does lease ${codePart(e.lease)} expire now?`,
+    question: (e) => p`Why does lease ${codeTextPart(e.lease)} expire now?`,
     answer: (e) =>
-      p`A lease counts down on any member that thinks it is the leader. ${memberPart(e.member)} has counted ${e.ttl} s since it granted, renewed or took over the lease. It does not delete anything directly: it proposes revoking the lease, like any write.`,
+      p`A lease counts down on any member that thinks it is the leader. ${memberTextPart(e.member)} has counted ${e.ttl} s since it granted, renewed or took over the lease. It does not delete anything directly: it proposes revoking the lease, like any write.`,
   },
   compacted: {
     question: (e) => p`What does a compaction at revision ${e.revision} discard?`,
@@ -111,11 +111,11 @@ export const logExplanations = {
   'leases-restarted': {
     question: (e) => p`Why ${e.leases < 2 ? 'does the lease' : p`do ${e.leases} leases`} restart?`,
     answer: (e) =>
-      p`The log records which leases exist, but not how much time they have left. Only the leader tracks that, in memory. ${memberPart(e.member)} has just become leader, so it resets each lease to its full TTL.`,
+      p`The log records which leases exist, but not how much time they have left. Only the leader tracks that, in memory. ${memberTextPart(e.member)} has just become leader, so it resets each lease to its full TTL.`,
   },
   /** Explains why one member exceeding its quota blocks writes on all members. */
   alarm: {
-    question: (e) => p`Why does the quota of ${memberPart(e.subject)} stop all members?`,
+    question: (e) => p`Why does the quota of ${memberTextPart(e.subject)} stop all members?`,
     answer: () =>
       p`One more write would push its db file over the quota. A member crashes when its disk fills up, so etcd stops earlier: the alarm is replicated through the log to every member. Reads and deletes still work.`,
   },
@@ -123,12 +123,12 @@ export const logExplanations = {
   defragmented: {
     question: () => p`What is defragmentation for?`,
     answer: (e) =>
-      p`Compaction frees space inside the db file, but does not shrink it. ${memberPart(e.member)} copies the live data into a new file, which replaces the old one. Reads on ${memberPart(e.member)} block until it is done.`,
+      p`Compaction frees space inside the db file, but does not shrink it. ${memberTextPart(e.member)} copies the live data into a new file, which replaces the old one. Reads on ${memberTextPart(e.member)} block until it is done.`,
   },
   /** Explains why a member restores a snapshot instead of receiving entries. */
   'snapshot-restored': {
-    question: (e) => p`Why does ${memberPart(e.member)} start over from a snapshot?`,
+    question: (e) => p`Why does ${memberTextPart(e.member)} start over from a snapshot?`,
     answer: (e) =>
-      p`The entry that it needed next was no longer in the leader’s log. So the leader sent its state as of ${position(e.index, e.term)}, and ${memberPart(e.member)} replaced its own keys with it. From there, normal replication resumes.`,
+      p`The entry that it needed next was no longer in the leader’s log. So the leader sent its state as of ${position(e.index, e.term)}, and ${memberTextPart(e.member)} replaced its own keys with it. From there, normal replication resumes.`,
   },
-} satisfies ExplanationTable
+} satisfies WhyCardTemplatesByKind

@@ -1,23 +1,30 @@
 import { classifyFatalError } from '../../../../model/events/fatal-error.ts'
-import { b, codePart, memberPart, p, type CaptionData, type TextPart } from '../../text-part.ts'
+import {
+  b,
+  codeTextPart,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+} from '../../text-part.ts'
 import { pluralize, clientPart, memberListParts } from '../phrases.ts'
-import type { ClaimOf } from '../../../../model/claims/claim.ts'
-import { USER_CLIENT } from '../../../../model/input/client-name.ts'
+import type { ClaimOfKind } from '../../../../model/claims/claim.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import { formatClientCommand } from '../../captions/caption-data.ts'
 import { MEMBER_CHANGE_VERBS } from '../captions/membership.ts'
-import type { ExplanationTable } from '../../explain/explanation-template.ts'
+import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'
 
 export const memberAndClientExplanations = {
   crashed: {
     question: (e) =>
-      p`Why did ${memberPart(e.member)} lose ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')}?`,
+      p`Why did ${memberTextPart(e.member)} lose ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')}?`,
     answer: (e) =>
-      p`No fsync had covered ${pluralize(e.lostEntries, 'it', 'them')}: ${e.lostBytes} bytes were still in the OS page cache, and ${memberPart(e.member)} had not acknowledged ${pluralize(e.lostEntries, 'it', 'them')}.`,
+      p`No fsync had covered ${pluralize(e.lostEntries, 'it', 'them')}: ${e.lostBytes} bytes were still in the OS page cache, and ${memberTextPart(e.member)} had not acknowledged ${pluralize(e.lostEntries, 'it', 'them')}.`,
   },
   stopped: {
-    question: (e) => p`Why did ${memberPart(e.member)} shut itself down?`,
+    question: (e) => p`Why did ${memberTextPart(e.member)} shut itself down?`,
     answer: (e) => {
-      const it = memberPart(e.member)
+      const it = memberTextPart(e.member)
       if (e.why === 'removed')
         return p`${it} has applied the entry that removed it, so it knows that it is no longer a member.`
       switch (classifyFatalError(e.text)) {
@@ -40,31 +47,31 @@ export const memberAndClientExplanations = {
   proposed: {
     question: () => p`Why is the write waiting?`,
     answer: (e) =>
-      p`${memberPart(e.member)} has no leader to forward it to. The client’s own timeout ends the wait.`,
+      p`${memberTextPart(e.member)} has no leader to forward it to. The client’s own timeout ends the wait.`,
   },
   'client-done': {
     question: (e) => {
-      const request = codePart(formatClientCommand(e.what))
+      const request = codeTextPart(formatClientCommand(e.what))
       if (e.status === 'unavailable' || e.status === 'error') return p`Why does ${request} fail?`
       return p`Why is there no response to ${request}?`
     },
     answer: (e) => {
       switch (e.status) {
         case 'unavailable':
-          return p`No member that ${clientPart(e.client)} ${e.client === USER_CLIENT ? 'know' : 'knows'} responds.`
+          return p`No member that ${clientPart(e.client)} ${e.client === USER_CLIENT_NAME ? 'know' : 'knows'} responds.`
         case 'error':
           return p`The response was: ${e.text}.`
         case 'lost':
           return p`The connection to the member that had the request broke before a response arrived.`
         case 'timeout':
         case 'ok':
-          return p`The timeout that ${clientPart(e.client)} ${e.client === USER_CLIENT ? 'set' : 'sets'} for a request expired.`
+          return p`The timeout that ${clientPart(e.client)} ${e.client === USER_CLIENT_NAME ? 'set' : 'sets'} for a request expired.`
       }
     },
   },
   configured: {
     question: (e) => {
-      const subject = memberPart(e.subject)
+      const subject = memberTextPart(e.subject)
       switch (e.change) {
         case 'added':
           return p`Why does ${subject} count immediately?`
@@ -79,7 +86,7 @@ export const memberAndClientExplanations = {
       }
     },
     answer: (e) =>
-      p`Entry ${e.index} took effect when ${memberPart(e.member)} applied it: ${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}.`,
+      p`Entry ${e.index} took effect when ${memberTextPart(e.member)} applied it: ${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}.`,
   },
   joint: {
     question: (e) =>
@@ -91,28 +98,28 @@ export const memberAndClientExplanations = {
   },
   'member-refused': {
     question: (e) =>
-      p`Why does ${memberPart(e.member)} refuse to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberPart(e.subject)}?`,
+      p`Why does ${memberTextPart(e.member)} refuse to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}?`,
     answer: (e) =>
       p`${rejectionReason(e)} ${e.index === 0 ? 'Nothing was proposed, so nothing has changed.' : p`The change is in the log, as entry ${e.index}, and every member rejects it in the same way when applying it.`}`,
   },
-} satisfies ExplanationTable
+} satisfies WhyCardTemplatesByKind
 
-type RejectedMemberChange = CaptionData<ClaimOf<'member-refused'>>
+type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-refused'>>
 
-function rejectionReason(e: RejectedMemberChange): readonly TextPart[] {
-  const subject = memberPart(e.subject)
+function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
+  const subject = memberTextPart(e.subject)
   const learner = e.what.verb === 'member-add' && e.what.learner
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0)
-        return p`${memberPart(e.member)} does not know of any voters yet, so it cannot remove a member.`
+        return p`${memberTextPart(e.member)} does not know of any voters yet, so it cannot remove a member.`
       return e.after === 0
         ? p`It is the last voter: without it there would be no cluster.`
         : p`The change would leave ${e.after} voters, of which ${e.quorum} form a majority, but only ${e.started} ${pluralize(e.started, 'has', 'have')} ever started: ${b`${e.started} < ${e.quorum}`}.`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberPart(e.member)} included. With one fewer, that is below the quorum of ${e.quorum} that ${e.after} voters need. Remove the unreachable member instead.`
-        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberPart(e.member)} included, and ${e.needs === e.voters ? 'all' : e.needs} must be: ${memberListParts(e.missing)} ${pluralize(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count immediately: ${e.after} voters, quorum ${e.quorum}.`}`
+        ? p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberTextPart(e.member)} included. With one fewer, that is below the quorum of ${e.quorum} that ${e.after} voters need. Remove the unreachable member instead.`
+        : p`${e.connected.length} of ${e.voters} voters have been connected for 5 s, ${memberTextPart(e.member)} included, and ${e.needs === e.voters ? 'all' : e.needs} must be: ${memberListParts(e.missing)} ${pluralize(e.missing.length, 'is', 'are')} missing.${learner ? '' : p` ${subject} would count immediately: ${e.after} voters, quorum ${e.quorum}.`}`
     case 'learner-not-ready':
       return p`Its matchIndex is ${e.match}, and the leader’s log ends at ${e.last}: ${b`${e.percent}% < 90%`}.`
     case 'not-a-learner':

@@ -1,7 +1,7 @@
-import type { CitedRule } from '../../../../model/claims/why-card.ts'
-import type { RuleText } from '../../explain/explanation-template.ts'
+import type { WhyCardRuleId } from '../../../../model/claims/why-card.ts'
+import type { WhyCardRuleText } from '../../explain/explanation-template.ts'
 
-export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, RuleText>> = {
+export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> = {
   'one-vote': {
     rule: 'A member grants one vote per term, first come first served, and only to a log at least as up to date as its own. The vote is persisted before the response is sent, so a restart cannot make it vote twice.',
   },

@@ -1,9 +1,9 @@
-import { USER_CLIENT } from '../../../../model/input/client-name.ts'
-import { formatRequest } from '../../../../model/input/command-text.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import { formatRequestAsEtcdctl } from '../../../../model/input/command-text.ts'
 import type { Name } from '../../../../model/name.ts'
-import { b, codePart, p } from '../../text-part.ts'
+import { b, codeTextPart, p } from '../../text-part.ts'
 import { clientPart } from '../phrases.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
 
 /** Picks the English verb form for a client: "you stall", but "c1 stalls". */
@@ -11,13 +11,13 @@ function conjugate(
   { client: name }: { readonly client: Name },
   [yours, its]: readonly [string, string],
 ): string {
-  return name === USER_CLIENT ? yours : its
+  return name === USER_CLIENT_NAME ? yours : its
 }
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codePart(formatRequest(i.request)).text,
-    done: (i) => p`${clientPart(i.client)}: ${codePart(formatRequest(i.request))}`,
+    label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}: ${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
   },
   stall: {
     label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'resumes'}`,
@@ -32,14 +32,14 @@ export const clientInputTexts = {
     label: (i) => `${i.client}: cancel`,
     done: (i) => p`${clientPart(i.client)}: cancel a request`,
     caption: (i) =>
-      p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT ? 'stop' : 'stops'} waiting:`} the request is canceled.`,
+      p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT_NAME ? 'stop' : 'stops'} waiting:`} the request is canceled.`,
   },
   'restore-files': {
     label: (i) => `snapshot restore ${i.path}`,
-    done: (i) => p`${clientPart(i.client)}: ${codePart(`snapshot restore ${i.path}`)}`,
+    done: (i) => p`${clientPart(i.client)}: ${codeTextPart(`snapshot restore ${i.path}`)}`,
   },
   'write-db': {
     label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
-    done: (i) => p`${clientPart(i.client)}: ${codePart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
+    done: (i) => p`${clientPart(i.client)}: ${codeTextPart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

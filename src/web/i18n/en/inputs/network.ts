@@ -1,8 +1,8 @@
 import { findIsolatedMember } from '../../../../model/input/isolated-member.ts'
-import { b, asCaptionData, memberPart, p, formatPermille } from '../../text-part.ts'
+import { b, asCaptionData, memberTextPart, p, formatPermille } from '../../text-part.ts'
 import { formatLocalizedDuration, memberListParts } from '../phrases.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
-import { abbreviateSides } from '../../captions/caption-data.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
+import { abbreviatePartitionSides } from '../../captions/caption-data.ts'
 /** Timeline label shared by the inputs that degrade the network. */
 const NETWORK_LABEL = () => 'network'
 
@@ -10,13 +10,13 @@ export const networkInputTexts = {
   partition: {
     label: ({ groups }) => {
       const alone = findIsolatedMember(groups)
-      return alone === null ? `cut ${abbreviateSides(groups)}` : `isolate ${alone}`
+      return alone === null ? `cut ${abbreviatePartitionSides(groups)}` : `isolate ${alone}`
     },
     done: ({ groups }) => {
       const alone = findIsolatedMember(groups)
       return alone === null
-        ? p`partition ${abbreviateSides(groups)}`
-        : p`${memberPart(asCaptionData(alone))} isolated`
+        ? p`partition ${abbreviatePartitionSides(groups)}`
+        : p`${memberTextPart(asCaptionData(alone))} isolated`
     },
   },
   heal: {
@@ -25,11 +25,11 @@ export const networkInputTexts = {
   },
   cut: {
     label: (i) => `cut ${i.from}→${i.to}`,
-    done: (i) => p`cut ${memberPart(i.from)} → ${memberPart(i.to)}`,
+    done: (i) => p`cut ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   'restore-link': {
     label: () => 'heal',
-    done: (i) => p`restored ${memberPart(i.from)} → ${memberPart(i.to)}`,
+    done: (i) => p`restored ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   drop: {
     label: () => 'drop',
@@ -61,12 +61,12 @@ export const networkInputTexts = {
   latency: {
     label: NETWORK_LABEL,
     done: (i) =>
-      p`${memberPart(i.from)} – ${memberPart(i.to)} slowed to ${formatLocalizedDuration(i.micros)}`,
+      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} slowed to ${formatLocalizedDuration(i.micros)}`,
     caption: (i) =>
-      p`${b`The link between ${memberPart(i.from)} and ${memberPart(i.to)} is slow:`} ${formatLocalizedDuration(i.micros)} one way.`,
+      p`${b`The link between ${memberTextPart(i.from)} and ${memberTextPart(i.to)} is slow:`} ${formatLocalizedDuration(i.micros)} one way.`,
   },
   jitter: {
     label: NETWORK_LABEL,
     done: (i) => p`jitter ${formatLocalizedDuration(i.micros)}`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

@@ -1,12 +1,12 @@
-import { b, memberPart, p } from '../../text-part.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { b, memberTextPart, p } from '../../text-part.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 
 export const raftInputTexts = {
   campaign: {
     label: (i) => `campaign ${i.member}`,
-    done: (i) => p`${memberPart(i.member)} told to campaign`,
+    done: (i) => p`${memberTextPart(i.member)} told to campaign`,
     caption: (i) =>
-      p`${b`${memberPart(i.member)} is told to campaign`}: it acts as if its election timer had fired.`,
+      p`${b`${memberTextPart(i.member)} is told to campaign`}: it acts as if its election timer had fired.`,
   },
   'long-timers': {
     label: () => 'long timers',
@@ -14,9 +14,9 @@ export const raftInputTexts = {
   },
   transfer: {
     label: (i) => `transfer to ${i.member}`,
-    done: (i) => p`transfer to ${memberPart(i.member)}`,
+    done: (i) => p`transfer to ${memberTextPart(i.member)}`,
     caption: (i) =>
-      p`${b`Leadership will transfer to ${memberPart(i.member)}`}, once it has the leader’s entire log.`,
+      p`${b`Leadership will transfer to ${memberTextPart(i.member)}`}, once it has the leader’s entire log.`,
   },
   reconfigure: {
     label: (i) => `voters ${i.voters.join(' ')}`,
@@ -26,4 +26,4 @@ export const raftInputTexts = {
     label: () => 'leave joint',
     done: () => p`leave joint`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

@@ -1,20 +1,27 @@
 import { isKeyRequest, isStreamingRequest } from '../../../../model/input/client-request.ts'
 import type { WriteOutcome } from '../../../../model/claims/claim.ts'
-import { b, codePart, memberPart, p, type CaptionData, type EventCaptionTable } from '../../text-part.ts'
+import {
+  b,
+  codeTextPart,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type EventCaptionTable,
+} from '../../text-part.ts'
 import { clientPart, clientPossessive } from '../phrases.ts'
-import { INTERRUPTED, formatClientCommand } from '../../captions/caption-data.ts'
+import { INTERRUPTED_ERROR_TEXT, formatClientCommand } from '../../captions/caption-data.ts'
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientPart(e.client)}向 ${memberPart(e.to)} 发出请求：`}${codePart(formatClientCommand(e.what))}。`,
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发出请求：`}${codeTextPart(formatClientCommand(e.what))}。`,
   'client-done': (e) => {
-    const request = codePart(formatClientCommand(e.what))
+    const request = codeTextPart(formatClientCommand(e.what))
     switch (e.status) {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${clientPart(e.client)}的 ${request} 结束了`}：${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${clientPart(e.client)}收到回复：`}${request} 执行成功。`
         return e.what.verb === 'get'
-          ? p`${b`${clientPart(e.client)}收到 ${request} 的回复：`}${e.value === null ? '没有这个键' : codePart(e.value)}，当时是修订号 ${e.revision}。`
+          ? p`${b`${clientPart(e.client)}收到 ${request} 的回复：`}${e.value === null ? '没有这个键' : codeTextPart(e.value)}，当时是修订号 ${e.revision}。`
           : p`${b`${clientPart(e.client)}收到回复：`}${request} 执行成功，修订号 ${e.revision}。`
       case 'timeout':
         return p`${b`${clientPart(e.client)}不等 ${request} 了：`}到时间还没有回复，结果未知。`
@@ -23,34 +30,34 @@ export const clientCaptions = {
       case 'unavailable':
         return p`${b`${clientPart(e.client)}一个成员也连不上`}：${request}。`
       case 'error':
-        if (e.text === INTERRUPTED) return null
+        if (e.text === INTERRUPTED_ERROR_TEXT) return null
         return p`${b`${clientPart(e.client)}的 ${request} 出错了`}：${e.text}`
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */
   'client-heard': (e) => {
     if (e.what.verb === 'lease-keep-alive')
-      return p`${b`${clientPart(e.client)}续了租约 ${codePart(e.what.id)}`}：重新从头计时。`
+      return p`${b`${clientPart(e.client)}续了租约 ${codeTextPart(e.what.id)}`}：重新从头计时。`
     return e.text === ''
-      ? p`${b`${clientPart(e.client)}的监听开着`}：${codePart(formatClientCommand(e.what))}。`
-      : p`${b`${clientPart(e.client)}收到了改动通知`}：${codePart(formatClientCommand(e.what))}。`
+      ? p`${b`${clientPart(e.client)}的监听开着`}：${codeTextPart(formatClientCommand(e.what))}。`
+      : p`${b`${clientPart(e.client)}收到了改动通知`}：${codeTextPart(formatClientCommand(e.what))}。`
   },
   'client-retry': (e) => {
-    const request = codePart(formatClientCommand(e.what))
+    const request = codeTextPart(formatClientCommand(e.what))
     const who = clientPart(e.client)
     if (e.to === null) return p`${b`${who}一个成员也连不上`}：${request}，每秒再试一次。`
     if (e.noLeader)
-      return p`${b`${who}再问一次 ${memberPart(e.to)}`}：${request}。它找不到领导者，刚才没法往下转。`
+      return p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它找不到领导者，刚才没法往下转。`
     return e.to === e.from
-      ? p`${b`${who}再问一次 ${memberPart(e.to)}`}：${request}。它又在运行了。`
-      : p`${b`${who}改问 ${memberPart(e.to)}`}：${request}。它和 ${memberPart(e.from)} 的连接断了。`
+      ? p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它又在运行了。`
+      : p`${b`${who}改问 ${memberTextPart(e.to)}`}：${request}。它和 ${memberTextPart(e.from)} 的连接断了。`
   },
   /** Caption for a proposal that Raft dropped. */
   'proposal-dropped': (e) => {
-    const head = b`${memberPart(e.member)} 丢下了${clientPossessive(e.client)}写入：`
+    const head = b`${memberTextPart(e.member)} 丢下了${clientPossessive(e.client)}写入：`
     switch (e.why) {
       case 'handover':
-        return p`${head}它正在把领导权移交给 ${e.to === null ? '别人' : memberPart(e.to)}，这时不接受写入。`
+        return p`${head}它正在把领导权移交给 ${e.to === null ? '别人' : memberTextPart(e.to)}，这时不接受写入。`
       case 'no-leader':
         return p`${head}它不知道谁在领导，没法往下转。`
       case 'removed':
@@ -62,19 +69,21 @@ export const clientCaptions = {
       case 'appended':
         return null
       case 'forwarded':
-        return p`${b`${memberPart(e.member)} 把写入转给${e.lead === null ? '领导者' : p` ${memberPart(e.lead)}`}`}：只有领导者能往日志里追加。`
+        return p`${b`${memberTextPart(e.member)} 把写入转给${e.lead === null ? '领导者' : p` ${memberTextPart(e.lead)}`}`}：只有领导者能往日志里追加。`
       case 'waiting':
-        return p`${b`${memberPart(e.member)} 不知道谁在领导：`}写入只好等着。`
+        return p`${b`${memberTextPart(e.member)} 不知道谁在领导：`}写入只好等着。`
     }
   },
   'read-index': (e) =>
     e.stage === 'confirmed'
-      ? p`${b`${memberPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者以为自己还在领导，谁也没问' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己还在领导' : '过半成员刚刚确认，领导者还在领导（read index）'}。`
+      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者以为自己还在领导，谁也没问' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己还在领导' : '过半成员刚刚确认，领导者还在领导（read index）'}。`
       : null,
 } satisfies EventCaptionTable
 
 /** Two-line label for the eventual outcome of a write that got no response. The why-card has the full explanation. */
-export const writeOutcomeLabel: (outcome: CaptionData<WriteOutcome>) => readonly [string, string] = (f) => {
+export const writeOutcomeLabel: (outcome: BrandedCaptionData<WriteOutcome>) => readonly [string, string] = (
+  f,
+) => {
   if (f.outcome === 'committed')
     return ['其实提交了，', f.revision === 0 ? '没有改动键' : `修订号 ${f.revision}`]
   return ['已作废，输给', `${f.leader === null ? '' : `${f.leader} 的`}任期 ${f.leaderTerm}`]

@@ -1,20 +1,31 @@
-import type { EntryStatus } from '../../../../model/claims/claim.ts'
-import { b, memberPart, p, type CaptionData, type TextPart, type FactTemplate } from '../../text-part.ts'
+import type { EntryReplicationStatus } from '../../../../model/claims/claim.ts'
+import {
+  b,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type StateClaimTemplate,
+} from '../../text-part.ts'
 import { memberListParts, termPart } from '../phrases.ts'
 
 /** Describes whether a log entry is committed, on how many disks it is stored and what it still needs. */
-export const entryStatusCaption: FactTemplate<EntryStatus> = formatEntryStatus
+export const entryStatusCaption: StateClaimTemplate<EntryReplicationStatus> = formatEntryStatus
 
-function formatDiskCount({ holders, voters, joint }: CaptionData<EntryStatus>): readonly TextPart[] {
+function formatDiskCount({
+  holders,
+  voters,
+  joint,
+}: BrandedCaptionData<EntryReplicationStatus>): readonly RichTextPart[] {
   return joint === null
     ? p`${voters} 块磁盘里有 ${holders.length} 块存着它`
     : p`新配置 ${joint.now.voters} 块磁盘里有 ${joint.now.held} 块存着它，旧配置 ${joint.old.voters} 块里有 ${joint.old.held} 块`
 }
 
-function formatEntryStatus(s: CaptionData<EntryStatus>): readonly TextPart[] {
+function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): readonly RichTextPart[] {
   const disks = formatDiskCount(s)
-  const leader = s.leader === null ? p`` : memberPart(s.leader)
-  const other = s.other?.leader == null ? p`另一个领导者` : memberPart(s.other.leader)
+  const leader = s.leader === null ? p`` : memberTextPart(s.leader)
+  const other = s.other?.leader == null ? p`另一个领导者` : memberTextPart(s.other.leader)
   const otherTerm = s.other === null ? p`` : termPart(s.other.term)
   switch (s.fate) {
     case 'committed':

@@ -1,12 +1,19 @@
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
-import { b, memberPart, p, type CaptionData, type TextPart, type EventCaptionTable } from '../../text-part.ts'
+import {
+  b,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type EventCaptionTable,
+} from '../../text-part.ts'
 import { memberListParts } from '../phrases.ts'
 
 export const membershipCaptions = {
   /** An added voter counts toward the quorum immediately, even before it has started. */
   configured: (e) => {
     const after = p`${e.voters} 个投票成员，法定人数 ${e.quorum}`
-    const subject = memberPart(e.subject)
+    const subject = memberTextPart(e.subject)
     switch (e.change) {
       case 'added':
         return p`${b`${subject} 现在是成员了`}：${after}。一加进来就算数，还没启动也算。`
@@ -27,7 +34,7 @@ export const membershipCaptions = {
       : p`${b`又只有一个配置：`}${memberListParts(e.voters)}。`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
   'member-refused': (e) =>
-    p`${b`${memberPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberPart(e.subject)}：`}${formatReason(e)}。`,
+    p`${b`${memberTextPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}：`}${formatReason(e)}。`,
 } satisfies EventCaptionTable
 
 export const MEMBER_CHANGE_VERBS = {
@@ -38,7 +45,7 @@ export const MEMBER_CHANGE_VERBS = {
   'member-list': '列出',
 } as const
 
-function formatReason(e: CaptionData<TraceEventOf<'member-refused'>>): readonly TextPart[] {
+function formatReason(e: BrandedCaptionData<TraceEventOf<'member-refused'>>): readonly RichTextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`它还不知道有哪些投票成员`

@@ -1,26 +1,36 @@
-import { b, memberPart, p, type CaptionData, type TextPart, type EventCaptionTable } from '../../text-part.ts'
+import {
+  b,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type EventCaptionTable,
+} from '../../text-part.ts'
 import { memberListParts } from '../phrases.ts'
 
 export const networkCaptions = {
   partitioned: (e) => p`${b`网络分区：`}${formatPartitionSides(e.groups)}。`,
   healed: () => p`${b`网络恢复：`}所有链路都通了。`,
-  'link-cut': (e) => p`${b`从 ${memberPart(e.from)} 到 ${memberPart(e.to)} 的链路断了`}，只断这一个方向。`,
+  'link-cut': (e) =>
+    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断了`}，只断这一个方向。`,
   'link-restored': (e) =>
     e.stillPartitioned
-      ? p`${b`从 ${memberPart(e.from)} 到 ${memberPart(e.to)} 的链路接好了`}，可它们中间还隔着网络分区。`
-      : p`${b`从 ${memberPart(e.from)} 到 ${memberPart(e.to)} 又通了。`}`,
+      ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路接好了`}，可它们中间还隔着网络分区。`
+      : p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 又通了。`}`,
   /**
    * Only messages dropped by the user or sent from another cluster get a caption. Other losses are evident on the
    * stage.
    */
   dropped: (e) =>
     e.why === 'reader'
-      ? p`${b`${memberPart(e.from)} 发给 ${memberPart(e.to)} 的一条消息丢了`}（${e.type}）。`
+      ? p`${b`${memberTextPart(e.from)} 发给 ${memberTextPart(e.to)} 的一条消息丢了`}（${e.type}）。`
       : e.why === 'stranger'
-        ? p`${b`${memberPart(e.to)} 不理会 ${memberPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
+        ? p`${b`${memberTextPart(e.to)} 不理会 ${memberTextPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
         : null,
 } satisfies EventCaptionTable
 
-function formatPartitionSides(groups: CaptionData<readonly (readonly string[])[]>): readonly TextPart[] {
+function formatPartitionSides(
+  groups: BrandedCaptionData<readonly (readonly string[])[]>,
+): readonly RichTextPart[] {
   return groups.flatMap((group, i) => p`${i === 0 ? '' : '，'}${memberListParts(group)} 在一边`)
 }

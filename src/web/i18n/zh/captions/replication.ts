@@ -1,11 +1,11 @@
 import type { EntrySummary, TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
-  codePart,
-  memberPart,
+  codeTextPart,
+  memberTextPart,
   p,
-  type CaptionData,
-  type TextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
   type EventCaptionTemplate,
   type EventCaptionTable,
 } from '../../text-part.ts'
@@ -17,21 +17,21 @@ import {
   termPart,
   termListParts,
 } from '../phrases.ts'
-import { truncatedEntryTerms, followersThatStored } from '../../captions/caption-data.ts'
+import { truncatedEntryTerms, followersThatStoredEntry } from '../../captions/caption-data.ts'
 
 export const replicationCaptions = {
   /** Only the leader's own appends get a caption. Followers' copies are visible in the log. */
   appended: (e) =>
     e.own && e.entries.length > 0
-      ? p`${b`${memberPart(e.member)} 追加条目 ${entryRangeParts(e.first, e.last, e.term)}`}（${termPart(e.term)}）：${summarizeEntries(e.entries)}。`
+      ? p`${b`${memberTextPart(e.member)} 追加条目 ${entryRangeParts(e.first, e.last, e.term)}`}（${termPart(e.term)}）：${summarizeEntries(e.entries)}。`
       : null,
   truncated: (e) =>
-    p`${b`${memberPart(e.member)} 截掉${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}`}${formatLostWrite(e.entries)}：${termPart(e.newTerm)}的领导者在那里记的是别的。${formatWereCommitted(e.entries)}`,
+    p`${b`${memberTextPart(e.member)} 截掉${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}`}${formatLostWrite(e.entries)}：${termPart(e.newTerm)}的领导者在那里记的是别的。${formatWereCommitted(e.entries)}`,
   'append-refused': (e) =>
-    p`${b`${memberPart(e.member)} 不收 ${memberPart(e.leader)} 发来的条目：`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 是${termPart(e.ownTerm)}的，不是${termPart(e.prev.term)}的`}；它建议退到 ${e.hint.index} 再试。`,
+    p`${b`${memberTextPart(e.member)} 不收 ${memberTextPart(e.leader)} 发来的条目：`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 是${termPart(e.ownTerm)}的，不是${termPart(e.prev.term)}的`}；它建议退到 ${e.hint.index} 再试。`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */
   progress: (e) => {
-    const [leader, peer] = [memberPart(e.member), memberPart(e.peer)]
+    const [leader, peer] = [memberTextPart(e.member), memberTextPart(e.peer)]
     if (e.before === null || e.before === e.state) return null
     switch (e.state) {
       case 'StateReplicate':
@@ -45,12 +45,14 @@ export const replicationCaptions = {
   /** Only the leader's commit gets a caption. Followers learn of it from the next message. */
   committed: (e) =>
     e.leads
-      ? p`${b`条目 ${formatCommittedRange(e)} 已提交：`}${memberPart(e.member)} 得知过半的成员都存下了。`
+      ? p`${b`条目 ${formatCommittedRange(e)} 已提交：`}${memberTextPart(e.member)} 得知过半的成员都存下了。`
       : null,
 } satisfies EventCaptionTable
 
 /** Formats a range of truncated entries, such as `19 to 22`, with each end tagged with its own term. */
-export function formatTruncatedRange(e: CaptionData<TraceEventOf<'truncated'>>): readonly TextPart[] {
+export function formatTruncatedRange(
+  e: BrandedCaptionData<TraceEventOf<'truncated'>>,
+): readonly RichTextPart[] {
   return entryRangeParts(e.from, e.last, e.oldTerm, truncatedEntryTerms(e).at(-1))
 }
 
@@ -58,22 +60,24 @@ export function formatTruncatedRange(e: CaptionData<TraceEventOf<'truncated'>>):
  * Formats a range of committed entries, such as `19 to 22`. The ends can differ in term, since a leader also commits
  * earlier leaders' entries.
  */
-export function formatCommittedRange(e: CaptionData<TraceEventOf<'committed'>>): readonly TextPart[] {
-  const termOf = (index: number): CaptionData<number> =>
+export function formatCommittedRange(
+  e: BrandedCaptionData<TraceEventOf<'committed'>>,
+): readonly RichTextPart[] {
+  const termOf = (index: number): BrandedCaptionData<number> =>
     e.runs.findLast((run) => run.index <= index)?.term ?? e.term
   return entryRangeParts(e.from, e.to, termOf(e.from), termOf(e.to))
 }
 
-function formatWereCommitted(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
   if (were === 0) return p`截掉的本来就没有提交。`
   return p`${b`${were === entries.length ? '截掉的已经提交过' : '截掉的里面有已经提交过的'}：`}承诺没有兑现。`
 }
 
-function formatLostWrite(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first, second] = entries.filter(({ asked }) => asked !== undefined)
   if (first?.asked === undefined) return []
-  const whose = p`${clientPossessive(first.asked.client)}${codePart(formatEntryLabel(first))}`
+  const whose = p`${clientPossessive(first.asked.client)}${codeTextPart(formatEntryLabel(first))}`
   return second === undefined ? p`（${whose}）` : p`（其中有 ${whose}）`
 }
 
@@ -81,11 +85,11 @@ function formatLostWrite(entries: CaptionData<readonly EntrySummary[]>): readonl
 export const shortCommitCaption: EventCaptionTemplate<'committed'> = (e) =>
   e.stored.length < 2
     ? null
-    : p`${b`${memberListParts(followersThatStored(e))} 也存下了条目 ${formatCommittedRange(e)}。`}一共 ${e.voters} 台，已有 ${e.stored.length} 台，所以提交了。`
+    : p`${b`${memberListParts(followersThatStoredEntry(e))} 也存下了条目 ${formatCommittedRange(e)}。`}一共 ${e.voters} 台，已有 ${e.stored.length} 台，所以提交了。`
 
-function summarizeEntries(entries: CaptionData<readonly EntrySummary[]>): readonly TextPart[] {
+function summarizeEntries(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first] = entries
   if (first === undefined) return []
-  const label = codePart(formatEntryLabel(first))
+  const label = codeTextPart(formatEntryLabel(first))
   return entries.length === 1 ? [label] : p`${label} … (${entries.length})`
 }

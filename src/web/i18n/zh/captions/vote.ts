@@ -2,10 +2,10 @@ import type { VoteRejectReason } from '../../../../model/pb/raft-state.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
-  memberPart,
+  memberTextPart,
   p,
-  type CaptionData,
-  type TextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
   type EventCaptionTemplate,
 } from '../../text-part.ts'
 import { logPointParts, termPart } from '../phrases.ts'
@@ -13,19 +13,19 @@ import { logPointParts, termPart } from '../phrases.ts'
 export const voteCaption: EventCaptionTemplate<'vote'> = (e) =>
   e.granted
     ? e.pre
-      ? p`${b`${memberPart(e.member)} 愿意在${termPart(e.term)}投给 ${memberPart(e.candidate)}`}（预投票）。`
-      : p`${b`${memberPart(e.member)} 在${termPart(e.term)}投给 ${memberPart(e.candidate)}`}。`
-    : p`${b`${memberPart(e.member)} ${e.pre ? '不会投给' : '不投给'} ${memberPart(e.candidate)}：`}${formatReason(e)}。`
+      ? p`${b`${memberTextPart(e.member)} 愿意在${termPart(e.term)}投给 ${memberTextPart(e.candidate)}`}（预投票）。`
+      : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}投给 ${memberTextPart(e.candidate)}`}。`
+    : p`${b`${memberTextPart(e.member)} ${e.pre ? '不会投给' : '不投给'} ${memberTextPart(e.candidate)}：`}${formatReason(e)}。`
 
-function formatReason(e: CaptionData<TraceEventOf<'vote'>>): readonly TextPart[] {
+function formatReason(e: BrandedCaptionData<TraceEventOf<'vote'>>): readonly RichTextPart[] {
   const reason: VoteRejectReason = e.reason ?? 'lower-term'
   switch (reason) {
     case 'stale-log':
-      return p`它自己的最后一个条目（${logPointParts(e.own)}）比 ${memberPart(e.candidate)} 的（${logPointParts(e.theirs)}）新`
+      return p`它自己的最后一个条目（${logPointParts(e.own)}）比 ${memberTextPart(e.candidate)} 的（${logPointParts(e.theirs)}）新`
     case 'already-voted':
       return e.votedFor === null
         ? p`它在${termPart(e.term)}的那一票已经投了`
-        : p`它在${termPart(e.term)}已经投给了 ${memberPart(e.votedFor)}`
+        : p`它在${termPart(e.term)}已经投给了 ${memberTextPart(e.votedFor)}`
     case 'has-leader':
       return e.leads ? p`${termPart(e.term)}的领导者就是它自己` : p`它在${termPart(e.term)}已经跟着一个领导者`
     case 'lower-term':

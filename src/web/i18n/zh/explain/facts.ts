@@ -1,5 +1,5 @@
-import type { ClaimOf } from '../../../../model/claims/claim.ts'
-import { b, memberPart, p, type FactTemplate } from '../../text-part.ts'
+import type { ClaimOfKind } from '../../../../model/claims/claim.ts'
+import { b, memberTextPart, p, type StateClaimTemplate } from '../../text-part.ts'
 import {
   clientPart,
   formatLocalizedDuration,
@@ -9,44 +9,45 @@ import {
 } from '../phrases.ts'
 
 /** Lists the leader's matchIndex values and the index that a majority has reached. */
-export const matchIndexFact: FactTemplate<ClaimOf<'reached'>> = (f) =>
-  p`据 ${memberPart(f.leader)} 所知，各个日志到了 ${f.logs.join('、')}：第 ${f.position} 高的是 ${f.to}。`
+export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
+  p`据 ${memberTextPart(f.leader)} 所知，各个日志到了 ${f.logs.join('、')}：第 ${f.position} 高的是 ${f.to}。`
 
-export const timerRestartedFact: FactTemplate<ClaimOf<'timer-restarted'>> = (f) =>
-  p`不过请求带来了更高的任期，所以 ${memberPart(f.member)} 还是重置了选举定时器。`
+export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
+  p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举定时器。`
 
-export const uncommittedEntriesFact: FactTemplate<ClaimOf<'left-open'>> = (f) =>
+export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'left-open'>> = (f) =>
   p`它的条目 ${entryRangeParts(f.from, f.to, f.term)} 还没有提交：去留由下一个领导者决定。`
 
-export const clientWaitFact: FactTemplate<ClaimOf<'waited'>> = (f) =>
-  p`${clientPart(f.client)}问了 ${memberPart(f.to)}，等了 ${formatLocalizedDuration(f.micros)}。`
+export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
+  p`${clientPart(f.client)}问了 ${memberTextPart(f.to)}，等了 ${formatLocalizedDuration(f.micros)}。`
 
-export const runningVotersFact: FactTemplate<ClaimOf<'running'>> = (f) =>
+export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
   p`${f.voters} 个里有 ${f.running} 个在运行。`
 
-export const transferProgressFact: FactTemplate<ClaimOf<'handover'>> = (f) =>
-  p`${f.last} 个条目里，${memberPart(f.to)} 现在有了 ${f.match} 个。`
+export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
+  p`${f.last} 个条目里，${memberTextPart(f.to)} 现在有了 ${f.match} 个。`
 
-export const readAppliedIndexFact: FactTemplate<ClaimOf<'read-waits'>> = (f) => p`它应用到了 ${f.applied}。`
+export const readAppliedIndexFact: StateClaimTemplate<ClaimOfKind<'read-waits'>> = (f) =>
+  p`它应用到了 ${f.applied}。`
 
-export const blockedOnDiskFact: FactTemplate<ClaimOf<'loop-stuck'>> = (f) =>
-  p`${memberPart(f.member)} 正在等磁盘。不管等多久，这期间它的定时器都不走。`
+export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'loop-stuck'>> = (f) =>
+  p`${memberTextPart(f.member)} 正在等磁盘。不管等多久，这期间它的定时器都不走。`
 
-export const deposedLeaderFact: FactTemplate<ClaimOf<'replaced'>> = (f) =>
-  p`可是${termPart(f.term)}的领导者已经是 ${memberPart(f.by)} 了。${memberPart(f.member)} 还以为自己是领导者，发给 ${memberPart(f.by)} 的续约它看不到。`
+export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f) =>
+  p`可是${termPart(f.term)}的领导者已经是 ${memberTextPart(f.by)} 了。${memberTextPart(f.member)} 还以为自己是领导者，发给 ${memberTextPart(f.by)} 的续约它看不到。`
 
-export const clockSkewFact: FactTemplate<ClaimOf<'own-clock'>> = (f) =>
-  p`${memberPart(f.member)} 按自己的时钟计时，而它的时钟速度是正常的 ${f.percent}%。`
+export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'own-clock'>> = (f) =>
+  p`${memberTextPart(f.member)} 按自己的时钟计时，而它的时钟速度是正常的 ${f.percent}%。`
 
-export const forwardedProposalFact: FactTemplate<ClaimOf<'passed-on'>> = (f) =>
+export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'passed-on'>> = (f) =>
   f.to === null
-    ? p`${memberPart(f.member)} 不知道谁是领导者，没法转发，就一直留着它。`
+    ? p`${memberTextPart(f.member)} 不知道谁是领导者，没法转发，就一直留着它。`
     : f.lost
-      ? p`${memberPart(f.member)} 把它转发给了 ${memberPart(f.to)}。那条消息丢了，也不会有人重发。`
-      : p`${memberPart(f.member)} 认为领导者是 ${memberPart(f.to)}，所以它得先转到那里。`
+      ? p`${memberTextPart(f.member)} 把它转发给了 ${memberTextPart(f.to)}。那条消息丢了，也不会有人重发。`
+      : p`${memberTextPart(f.member)} 认为领导者是 ${memberTextPart(f.to)}，所以它得先转到那里。`
 
 /** States whether a write was in no log, uncommitted or committed when its client stopped waiting. */
-export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
+export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => {
   switch (f.status) {
     case 'nowhere':
       return p`那一刻，哪份日志里都没有这次写入。`
@@ -58,20 +59,20 @@ export const writeStatusFact: FactTemplate<ClaimOf<'write'>> = (f) => {
 }
 
 /** Explains why a write was dropped before it reached any log. */
-export const droppedWriteFact: FactTemplate<ClaimOf<'dropped-write'>> = (f) => {
+export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> = (f) => {
   switch (f.why) {
     case 'handover':
-      return p`是 ${memberPart(f.member)} 丢下的：当时它正在把领导权移交给 ${f.to === null ? '别人' : memberPart(f.to)}。`
+      return p`是 ${memberTextPart(f.member)} 丢下的：当时它正在把领导权移交给 ${f.to === null ? '别人' : memberTextPart(f.to)}。`
     case 'no-leader':
-      return p`是 ${memberPart(f.member)} 丢下的：它不知道谁在领导，没法往下转。`
+      return p`是 ${memberTextPart(f.member)} 丢下的：它不知道谁在领导，没法往下转。`
     case 'removed':
-      return p`是 ${memberPart(f.member)} 丢下的：它那时已经不是成员了。`
+      return p`是 ${memberTextPart(f.member)} 丢下的：它那时已经不是成员了。`
   }
 }
 
 /** States the eventual outcome of a write that got no response: committed or truncated. */
-export const writeOutcomeFact: FactTemplate<ClaimOf<'came'>> = (f) => {
-  const leader = f.leader === null ? p`另一个领导者` : memberPart(f.leader)
+export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'came'>> = (f) => {
+  const leader = f.leader === null ? p`另一个领导者` : memberTextPart(f.leader)
   if (f.outcome === 'committed')
     return f.revision === 0
       ? p`${b`后来：`}还是提交了，哪个键也没改。`

@@ -1,21 +1,28 @@
 import { classifyFatalError } from '../../../../model/events/fatal-error.ts'
-import { b, codePart, memberPart, p, type CaptionData, type TextPart } from '../../text-part.ts'
+import {
+  b,
+  codeTextPart,
+  memberTextPart,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+} from '../../text-part.ts'
 import { clientPart, memberListParts } from '../phrases.ts'
-import type { ClaimOf } from '../../../../model/claims/claim.ts'
+import type { ClaimOfKind } from '../../../../model/claims/claim.ts'
 import { formatClientCommand } from '../../captions/caption-data.ts'
 import { MEMBER_CHANGE_VERBS } from '../captions/membership.ts'
-import type { ExplanationTable } from '../../explain/explanation-template.ts'
+import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'
 
 export const memberAndClientExplanations = {
   crashed: {
-    question: (e) => p`${memberPart(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
+    question: (e) => p`${memberTextPart(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
     answer: (e) =>
-      p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${memberPart(e.member)} 也没有向谁确认过它们。`,
+      p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${memberTextPart(e.member)} 也没有向谁确认过它们。`,
   },
   stopped: {
-    question: (e) => p`${memberPart(e.member)} 为什么自己停了？`,
+    question: (e) => p`${memberTextPart(e.member)} 为什么自己停了？`,
     answer: (e) => {
-      const it = memberPart(e.member)
+      const it = memberTextPart(e.member)
       if (e.why === 'removed') return p`${it} 应用了移除它的那个条目，知道自己不再是成员。`
       switch (classifyFatalError(e.text)) {
         case 'acked-entries-kept':
@@ -36,11 +43,11 @@ export const memberAndClientExplanations = {
   },
   proposed: {
     question: () => p`写入为什么还没有回复？`,
-    answer: (e) => p`${memberPart(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
+    answer: (e) => p`${memberTextPart(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
   },
   'client-done': {
     question: (e) => {
-      const request = codePart(formatClientCommand(e.what))
+      const request = codeTextPart(formatClientCommand(e.what))
       return e.status === 'unavailable' || e.status === 'error'
         ? p`${request} 为什么没成？`
         : p`${request} 为什么没有回复？`
@@ -61,7 +68,7 @@ export const memberAndClientExplanations = {
   },
   configured: {
     question: (e) => {
-      const subject = memberPart(e.subject)
+      const subject = memberTextPart(e.subject)
       switch (e.change) {
         case 'added':
           return p`${subject} 为什么一加进来就算数？`
@@ -76,7 +83,7 @@ export const memberAndClientExplanations = {
       }
     },
     answer: (e) =>
-      p`${memberPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
+      p`${memberTextPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
   },
   joint: {
     question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
@@ -87,27 +94,27 @@ export const memberAndClientExplanations = {
   },
   'member-refused': {
     question: (e) =>
-      p`${memberPart(e.member)} 为什么拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberPart(e.subject)}？`,
+      p`${memberTextPart(e.member)} 为什么拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}？`,
     answer: (e) =>
       p`${rejectionReason(e)}${e.index === 0 ? '什么也没提议，所以什么也没变。' : p`这次变更已经在日志里（条目 ${e.index}），每个成员应用到它，都一样会拒绝。`}`,
   },
-} satisfies ExplanationTable
+} satisfies WhyCardTemplatesByKind
 
-type RejectedMemberChange = CaptionData<ClaimOf<'member-refused'>>
+type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-refused'>>
 
-function rejectionReason(e: RejectedMemberChange): readonly TextPart[] {
-  const subject = memberPart(e.subject)
+function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
+  const subject = memberTextPart(e.subject)
   const learner = e.what.verb === 'member-add' && e.what.learner
   switch (e.reason) {
     case 'not-enough-started':
-      if (e.voters === 0) return p`${memberPart(e.member)} 还不知道有哪些投票成员，谁也不移除。`
+      if (e.voters === 0) return p`${memberTextPart(e.member)} 还不知道有哪些投票成员，谁也不移除。`
       return e.after === 0
         ? p`它是最后一个投票成员：没有它就没有集群了。`
         : p`改完剩下 ${e.after} 个投票成员，法定人数 ${e.quorum}，启动过的却只有 ${e.started} 个：${b`${e.started} < ${e.quorum}`}。`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
-        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
+        ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
+        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
     case 'learner-not-ready':
       return p`已知它的日志到 ${e.match}，领导者的到 ${e.last}：${b`${e.percent}% < 90%`}。`
     case 'not-a-learner':

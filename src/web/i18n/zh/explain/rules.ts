@@ -1,7 +1,7 @@
-import type { CitedRule } from '../../../../model/claims/why-card.ts'
-import type { RuleText } from '../../explain/explanation-template.ts'
+import type { WhyCardRuleId } from '../../../../model/claims/why-card.ts'
+import type { WhyCardRuleText } from '../../explain/explanation-template.ts'
 
-export const CITED_RULE_TEXTS: Readonly<Record<CitedRule, RuleText>> = {
+export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> = {
   'one-vote': {
     rule: '每个任期只有一票，先到先得，而且只投给日志不比自己旧的。回复发出之前票已经落盘，所以重启也不会投两次。',
   },

@@ -1,10 +1,10 @@
 import type {
-  ConditionSyntax,
-  OperandSyntax,
-  PatternMatch,
-  SubjectSyntax,
+  StoryConditionAst,
+  ConditionOperandAst,
+  ConditionPatternMatch,
+  ConditionSubjectAst,
 } from '../../../../model/story/condition-syntax.ts'
-import { fillPattern } from '../../../../model/story/pattern.ts'
+import { fillConditionPattern } from '../../../../model/story/pattern.ts'
 import { METRIC_NAMES } from './metric-names.ts'
 
 /** Translations by English pattern. Uppercase words are slots, which are filled in order. */
@@ -63,7 +63,7 @@ const CLUSTER_CONDITIONS: Patterns = {
 const SUBJECTS = { somebody: '有成员', nobody: '没有成员', everybody: '每个成员', leader: '领导者' }
 
 /** Translates a story condition into Chinese. */
-export function translateCondition(syntax: ConditionSyntax): string {
+export function translateCondition(syntax: StoryConditionAst): string {
   switch (syntax.kind) {
     case 'and':
       return syntax.parts.map(translateCondition).join('，并且')
@@ -80,13 +80,13 @@ export function translateCondition(syntax: ConditionSyntax): string {
   }
 }
 
-function translateSubject(subject: SubjectSyntax): string {
+function translateSubject(subject: ConditionSubjectAst): string {
   if (subject.kind === 'count') return `${subject.count} 个成员`
   if (subject.kind === 'names') return `${subject.isOnly ? '只有 ' : ''}${subject.names.join('、')}`
   return SUBJECTS[subject.kind]
 }
 
-function translateOperand(operand: OperandSyntax): string {
+function translateOperand(operand: ConditionOperandAst): string {
   switch (operand.kind) {
     case 'literal':
       return operand.text
@@ -99,8 +99,8 @@ function translateOperand(operand: OperandSyntax): string {
   }
 }
 
-function fill(patterns: Patterns, { pattern, slots }: PatternMatch): string {
-  return fillPattern(patterns[pattern] ?? pattern, slots)
+function fill(patterns: Patterns, { pattern, slots }: ConditionPatternMatch): string {
+  return fillConditionPattern(patterns[pattern] ?? pattern, slots)
 }
 
 /** Inserts a space between Chinese characters and adjacent Latin letters or digits. */

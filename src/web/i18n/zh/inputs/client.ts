@@ -1,13 +1,13 @@
-import { formatRequest } from '../../../../model/input/command-text.ts'
-import { b, codePart, p } from '../../text-part.ts'
+import { formatRequestAsEtcdctl } from '../../../../model/input/command-text.ts'
+import { b, codeTextPart, p } from '../../text-part.ts'
 import { clientPart } from '../phrases.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codePart(formatRequest(i.request)).text,
-    done: (i) => p`${clientPart(i.client)}：${codePart(formatRequest(i.request))}`,
+    label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}：${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
   },
   stall: {
     label: (i) => `${i.client} ${i.stalled ? '卡住' : '继续'}`,
@@ -24,10 +24,10 @@ export const clientInputTexts = {
   },
   'restore-files': {
     label: (i) => `snapshot restore ${i.path}`,
-    done: (i) => p`${clientPart(i.client)}：${codePart(`snapshot restore ${i.path}`)}`,
+    done: (i) => p`${clientPart(i.client)}：${codeTextPart(`snapshot restore ${i.path}`)}`,
   },
   'write-db': {
     label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
-    done: (i) => p`${clientPart(i.client)}：${codePart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
+    done: (i) => p`${clientPart(i.client)}：${codeTextPart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

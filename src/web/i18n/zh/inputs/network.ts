@@ -1,8 +1,8 @@
 import { findIsolatedMember } from '../../../../model/input/isolated-member.ts'
-import { b, asCaptionData, memberPart, p, formatPermille } from '../../text-part.ts'
+import { b, asCaptionData, memberTextPart, p, formatPermille } from '../../text-part.ts'
 import { formatLocalizedDuration } from '../phrases.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
-import { abbreviateSides } from '../../captions/caption-data.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
+import { abbreviatePartitionSides } from '../../captions/caption-data.ts'
 /** Timeline label shared by the inputs that degrade the network. */
 const NETWORK_LABEL = () => '网络'
 
@@ -10,13 +10,13 @@ export const networkInputTexts = {
   partition: {
     label: ({ groups }) => {
       const alone = findIsolatedMember(groups)
-      return alone === null ? `断 ${abbreviateSides(groups)}` : `隔离 ${alone}`
+      return alone === null ? `断 ${abbreviatePartitionSides(groups)}` : `隔离 ${alone}`
     },
     done: ({ groups }) => {
       const alone = findIsolatedMember(groups)
       return alone === null
-        ? p`网络分区 ${abbreviateSides(groups)}`
-        : p`隔离 ${memberPart(asCaptionData(alone))}`
+        ? p`网络分区 ${abbreviatePartitionSides(groups)}`
+        : p`隔离 ${memberTextPart(asCaptionData(alone))}`
     },
   },
   heal: {
@@ -25,11 +25,11 @@ export const networkInputTexts = {
   },
   cut: {
     label: (i) => `断 ${i.from}→${i.to}`,
-    done: (i) => p`断开 ${memberPart(i.from)} → ${memberPart(i.to)}`,
+    done: (i) => p`断开 ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   'restore-link': {
     label: () => '恢复网络',
-    done: (i) => p`接通 ${memberPart(i.from)} → ${memberPart(i.to)}`,
+    done: (i) => p`接通 ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   drop: {
     label: () => '丢弃',
@@ -37,7 +37,7 @@ export const networkInputTexts = {
   },
   'drop-next': {
     label: () => '丢弃',
-    done: (i) => p`会丢弃 ${memberPart(i.from)} 发给 ${memberPart(i.to)} 的下一条 ${i.type}`,
+    done: (i) => p`会丢弃 ${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type}`,
   },
   duplicate: {
     label: () => '重复',
@@ -46,7 +46,7 @@ export const networkInputTexts = {
   },
   'duplicate-next': {
     label: () => '重复',
-    done: (i) => p`${memberPart(i.from)} 发给 ${memberPart(i.to)} 的下一条 ${i.type} 会送到两次`,
+    done: (i) => p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会送到两次`,
   },
   delay: {
     label: () => '延迟',
@@ -61,12 +61,12 @@ export const networkInputTexts = {
   latency: {
     label: NETWORK_LABEL,
     done: (i) =>
-      p`${memberPart(i.from)} – ${memberPart(i.to)} 变慢，单程 ${formatLocalizedDuration(i.micros)}`,
+      p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} 变慢，单程 ${formatLocalizedDuration(i.micros)}`,
     caption: (i) =>
-      p`${b`${memberPart(i.from)} 和 ${memberPart(i.to)} 之间的链路变慢了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
+      p`${b`${memberTextPart(i.from)} 和 ${memberTextPart(i.to)} 之间的链路变慢了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
   },
   jitter: {
     label: NETWORK_LABEL,
     done: (i) => p`抖动 ${formatLocalizedDuration(i.micros)}`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

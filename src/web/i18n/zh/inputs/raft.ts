@@ -1,11 +1,11 @@
-import { b, memberPart, p } from '../../text-part.ts'
-import type { InputTextsByKind } from '../../inputs/input-texts.ts'
+import { b, memberTextPart, p } from '../../text-part.ts'
+import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 
 export const raftInputTexts = {
   campaign: {
     label: (i) => `${i.member} 参选`,
-    done: (i) => p`${memberPart(i.member)} 参选`,
-    caption: (i) => p`${b`${memberPart(i.member)} 应要求参选`}：就当它的选举定时器到期了。`,
+    done: (i) => p`${memberTextPart(i.member)} 参选`,
+    caption: (i) => p`${b`${memberTextPart(i.member)} 应要求参选`}：就当它的选举定时器到期了。`,
   },
   'long-timers': {
     label: () => '定时器偏长',
@@ -13,9 +13,9 @@ export const raftInputTexts = {
   },
   transfer: {
     label: (i) => `移交给 ${i.member}`,
-    done: (i) => p`移交给 ${memberPart(i.member)}`,
+    done: (i) => p`移交给 ${memberTextPart(i.member)}`,
     caption: (i) =>
-      p`${b`领导者要把领导权移交给 ${memberPart(i.member)}`}，等 ${memberPart(i.member)} 的日志补齐就交。`,
+      p`${b`领导者要把领导权移交给 ${memberTextPart(i.member)}`}，等 ${memberTextPart(i.member)} 的日志补齐就交。`,
   },
   reconfigure: {
     label: (i) => `投票成员 ${i.voters.join(' ')}`,
@@ -25,4 +25,4 @@ export const raftInputTexts = {
     label: () => '离开联合配置',
     done: () => p`离开联合配置`,
   },
-} satisfies Partial<InputTextsByKind>
+} satisfies Partial<UserActionTextsByKind>

@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
-import { useApp, useMode } from '../../../session/session-context.tsx'
+import { useApp, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useT } from '../../../i18n/use-t.ts'
 import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
 import { requestConsoleFocus } from '../../kit/console-focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
-import { CommandBlock } from './CommandBlock.tsx'
+import { ConsoleCommandBlock } from './ConsoleCommandBlock.tsx'
 import { ConsolePrompt } from './ConsolePrompt.tsx'
-import { useConsoleInput } from './use-console-input.ts'
+import { useSubmitConsoleInput } from './use-console-input.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
 const CONSOLE_QUERY = { about: 'console' } as const
@@ -33,7 +33,7 @@ export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
     response === null || typeof response === 'string' ? null : response.view.console,
   )
   const locked = useApp(({ view: { embed } }) => embed?.lock === 'act' || embed?.lock === 'all')
-  const type = useConsoleInput(response)
+  const type = useSubmitConsoleInput(response)
   const [cleared, setCleared] = useState(clearedTo)
   const [chosen, setChosen] = useState<number | null>(null)
   const shown = consoleView ?? EMPTY_CONSOLE
@@ -87,12 +87,12 @@ function Transcript({
   readonly type: ((text: string) => void) | null
 }) {
   const t = useT('console')
-  const scrubbing = useMode(selectPlaybackMode) === 'scrubbing'
+  const scrubbing = useUiModeSelector(selectPlaybackMode) === 'scrubbing'
   return (
     <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
       <ol className={styles.lines}>
         {lines.map((line) => (
-          <CommandBlock
+          <ConsoleCommandBlock
             key={line.number}
             line={line}
             isSelected={line.number === chosen}

@@ -7,10 +7,15 @@ import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/terminal-keys.ts
 import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
-import { applyCompletion } from './tab-completion.ts'
+import { applyTabCompletion } from './tab-completion.ts'
 import styles from './ConsolePanel.module.css'
-import { mentionsEndpoints, EndpointList, insertEndpoint, completionLabel } from './EndpointList.tsx'
-import { getHistoryEntry, addToHistory } from './command-history.ts'
+import {
+  mentionsEndpoints,
+  EndpointList,
+  insertEndpointAtCaret,
+  tabCompletionLabel,
+} from './EndpointList.tsx'
+import { getCommandHistoryEntry, addToCommandHistory } from './command-history.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command, except
@@ -51,13 +56,13 @@ export function ConsolePrompt({
     // Handle `clear` here, because the screen belongs to the page and not to the simulated shell.
     const lines = text.split('\n').filter((line) => line.trim() !== 'clear')
     if (lines.length < text.split('\n').length) clear()
-    for (const line of lines) addToHistory(line)
+    for (const line of lines) addToCommandHistory(line)
     const typed = lines.join('\n')
     if (typed.trim() !== '') type(typed)
   }
   const browseHistory = (step: number): void => {
     const at = Math.max(0, historyOffset + step)
-    const line = at === 0 ? '' : getHistoryEntry(at)
+    const line = at === 0 ? '' : getCommandHistoryEntry(at)
     if (line === null) return
     setHistoryOffset(at)
     write(line)
@@ -66,7 +71,7 @@ export function ConsolePrompt({
     const caret = field.current?.selectionStart ?? draft.length
     const response = await session.queryPanel({ about: 'completion', text: draft, caret })
     if (!response.ok) return
-    const { line, at, choices: left } = applyCompletion(draft, caret, response.value.view.completion)
+    const { line, at, choices: left } = applyTabCompletion(draft, caret, response.value.view.completion)
     setDraft(line)
     setChoices(left)
     requestAnimationFrame(() => field.current?.setSelectionRange(at, at))
@@ -78,7 +83,7 @@ export function ConsolePrompt({
     field.current?.focus()
   }
   const writeEndpoint = (address: string): void => {
-    const { line, at } = insertEndpoint(draft, field.current?.selectionStart ?? draft.length, address)
+    const { line, at } = insertEndpointAtCaret(draft, field.current?.selectionStart ?? draft.length, address)
     write(line)
     field.current?.focus()
     requestAnimationFrame(() => field.current?.setSelectionRange(at, at))
@@ -146,7 +151,7 @@ export function ConsolePrompt({
           {choices.length === 0 && <span role="status">{t('noCompletion')}</span>}
           {choices.map((word) => (
             <button key={word} type="button" className={styles.choice} onClick={() => choose(word)}>
-              {completionLabel(word, endpoints)}
+              {tabCompletionLabel(word, endpoints)}
             </button>
           ))}
         </div>

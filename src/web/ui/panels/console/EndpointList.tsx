@@ -32,7 +32,7 @@ export function EndpointList({
 }
 
 /** Returns the label of a tab completion. An endpoint address is prefixed with its member's name. */
-export function completionLabel(word: string, endpoints: readonly Endpoint[]): string {
+export function tabCompletionLabel(word: string, endpoints: readonly Endpoint[]): string {
   const known = endpoints.find(({ address }) => address === word)
   return known === undefined ? word : formatEndpoint(known)
 }
@@ -56,7 +56,7 @@ export function mentionsEndpoints({ lines, endpoints }: ConsoleView, draft: stri
  * Inserts an address into the draft at the caret, adding `--endpoints=` unless the caret is already in that flag's
  * value.
  */
-export function insertEndpoint(
+export function insertEndpointAtCaret(
   draft: string,
   caret: number,
   address: string,

@@ -4,7 +4,7 @@ import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/protoc
 import { comparePos } from '../../../../model/position.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
-import type { ConsoleT } from './console-texts.ts'
+import type { ConsoleTranslator } from './console-texts.ts'
 
 /**
  * Lists the steps that a console command's request took through the cluster. Clicking a step seeks to it. Steps after
@@ -56,7 +56,7 @@ function formatElapsed({ pos }: RequestLifecycleStep, first: RequestLifecycleSte
   return ms < 1000 ? `+${ms.toFixed(1)} ms` : `+${(ms / 1000).toFixed(3)} s`
 }
 
-function lifecycleStepText(t: ConsoleT, { stage, at, other, index }: RequestLifecycleStep): string {
+function lifecycleStepText(t: ConsoleTranslator, { stage, at, other, index }: RequestLifecycleStep): string {
   switch (stage) {
     case 'sent':
     case 'lost':

@@ -1,3 +1,3 @@
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 
-export type ConsoleT = CatalogTranslator<'console'>
+export type ConsoleTranslator = CatalogTranslator<'console'>

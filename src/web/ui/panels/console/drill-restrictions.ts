@@ -1,5 +1,5 @@
 import { OPERATOR_VERBS } from '../../../../model/input/operator-inputs.ts'
-import { INPUT_VERBS } from '../../../../model/input/input-line.ts'
+import { LAB_INPUT_VERBS } from '../../../../model/input/input-line.ts'
 
 /**
  * Returns the first lab-script verb in the input that an on-call operator could not perform in a drill, or null if all
@@ -8,7 +8,8 @@ import { INPUT_VERBS } from '../../../../model/input/input-line.ts'
 export function findForbiddenDrillVerb(typed: string): string | null {
   const verbs = typed.split('\n').map((line) => line.trim().split(/\s+/, 1)[0] ?? '')
   return (
-    verbs.find((verb) => verb === 'set' || (INPUT_VERBS.includes(verb) && !OPERATOR_VERBS.includes(verb))) ??
-    null
+    verbs.find(
+      (verb) => verb === 'set' || (LAB_INPUT_VERBS.includes(verb) && !OPERATOR_VERBS.includes(verb)),
+    ) ?? null
   )
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
-import { mentionsEndpoints, insertEndpoint, completionLabel } from './EndpointList.tsx'
+import { mentionsEndpoints, insertEndpointAtCaret, tabCompletionLabel } from './EndpointList.tsx'
 
 const endpoints = [
   { member: 'n1', address: '127.0.0.1:2379' },
@@ -10,19 +10,20 @@ const endpoints = [
 const consoleView: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints }
 
 test("inserts an address with the --endpoints flag, or alone if the caret is in the flag's value", () => {
-  const insert = (draft: string, caret = draft.length): string => insertEndpoint(draft, caret, 'h:1').line
+  const insert = (draft: string, caret = draft.length): string =>
+    insertEndpointAtCaret(draft, caret, 'h:1').line
   expect(insert('')).toBe('etcdctl --endpoints=h:1 ')
   expect(insert('get a')).toBe('get a --endpoints=h:1 ')
   expect(insert('get a ')).toBe('get a --endpoints=h:1 ')
   expect(insert('get a --endpoints=')).toBe('get a --endpoints=h:1')
   expect(insert('get a --endpoints ')).toBe('get a --endpoints h:1')
   expect(insert('get a --endpoints=x:2,')).toBe('get a --endpoints=x:2,h:1')
-  expect(insertEndpoint('get  a', 4, 'h:1')).toEqual({ line: 'get --endpoints=h:1  a', at: 20 })
+  expect(insertEndpointAtCaret('get  a', 4, 'h:1')).toEqual({ line: 'get --endpoints=h:1  a', at: 20 })
 })
 
 test('a completion that is an address is labeled with its member', () => {
-  expect(completionLabel('127.0.0.1:22379', endpoints)).toBe('n2 = 127.0.0.1:22379')
-  expect(completionLabel('--endpoints=', endpoints)).toBe('--endpoints=')
+  expect(tabCompletionLabel('127.0.0.1:22379', endpoints)).toBe('n2 = 127.0.0.1:22379')
+  expect(tabCompletionLabel('--endpoints=', endpoints)).toBe('--endpoints=')
 })
 
 test('endpoints count as mentioned once an address is printed or --endpoints is typed', () => {

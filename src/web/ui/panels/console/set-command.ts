@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import { applyAssignment, validateConfig } from '../../../../model/recording/settings.ts'
+import { applyKeyValueSetting, validateClusterConfig } from '../../../../model/recording/settings.ts'
 
 /** Matches the settings that can change while the cluster is running. */
 const LIVE_SETTING_PATTERN = /^(lossPermille|jitterMs|fsyncMs|latencyMs)=/
@@ -20,10 +20,11 @@ export function recordingFromSetLines(
   let recording: Recording = { version, seed, config, inputs: [] }
   for (const assignment of assignments) {
     const [, newSeed] = /^seed=(\d{1,15})$/.exec(assignment) ?? []
-    const next = newSeed === undefined ? applyAssignment(recording.config, assignment) : ok(recording.config)
+    const next =
+      newSeed === undefined ? applyKeyValueSetting(recording.config, assignment) : ok(recording.config)
     if (!next.ok) return next
     recording = { ...recording, seed: Number(newSeed ?? recording.seed), config: next.value }
   }
-  const error = validateConfig(recording.config)
+  const error = validateClusterConfig(recording.config)
   return error === null ? ok(recording) : err(error)
 }

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 
-import { applyCompletion } from './tab-completion.ts'
-import { getHistoryEntry, addToHistory } from './command-history.ts'
+import { applyTabCompletion } from './tab-completion.ts'
+import { getCommandHistoryEntry, addToCommandHistory } from './command-history.ts'
 
 test('a single completion is inserted in full, followed by a space unless it expects a value', () => {
-  expect(applyCompletion('pu', 2, { from: 0, words: ['put'] })).toEqual({
+  expect(applyTabCompletion('pu', 2, { from: 0, words: ['put'] })).toEqual({
     line: 'put ',
     at: 4,
     choices: null,
   })
-  expect(applyCompletion('get --li', 8, { from: 4, words: ['--limit='] })).toEqual({
+  expect(applyTabCompletion('get --li', 8, { from: 4, words: ['--limit='] })).toEqual({
     line: 'get --limit=',
     at: 12,
     choices: null,
@@ -17,7 +17,7 @@ test('a single completion is inserted in full, followed by a space unless it exp
 })
 
 test('several completions insert their common prefix, even in the middle of a line', () => {
-  expect(applyCompletion('get co x', 6, { from: 4, words: ['colour', 'colonel'] })).toEqual({
+  expect(applyTabCompletion('get co x', 6, { from: 4, words: ['colour', 'colonel'] })).toEqual({
     line: 'get colo x',
     at: 8,
     choices: ['colour', 'colonel'],
@@ -25,14 +25,18 @@ test('several completions insert their common prefix, even in the middle of a li
 })
 
 test('no completions leave the line unchanged and return an empty list of choices', () => {
-  expect(applyCompletion('zz', 2, { from: 0, words: [] })).toEqual({ line: 'zz', at: 2, choices: [] })
+  expect(applyTabCompletion('zz', 2, { from: 0, words: [] })).toEqual({ line: 'zz', at: 2, choices: [] })
 })
 
 test('history recalls lines newest first and skips consecutive duplicates', () => {
-  for (const line of ['put a 1', 'put a 1', '  ', 'get a']) addToHistory(line)
-  expect([getHistoryEntry(1), getHistoryEntry(2), getHistoryEntry(3)]).toEqual(['get a', 'put a 1', null])
-  addToHistory('put a 1')
-  expect([getHistoryEntry(1), getHistoryEntry(2), getHistoryEntry(3)]).toEqual([
+  for (const line of ['put a 1', 'put a 1', '  ', 'get a']) addToCommandHistory(line)
+  expect([getCommandHistoryEntry(1), getCommandHistoryEntry(2), getCommandHistoryEntry(3)]).toEqual([
+    'get a',
+    'put a 1',
+    null,
+  ])
+  addToCommandHistory('put a 1')
+  expect([getCommandHistoryEntry(1), getCommandHistoryEntry(2), getCommandHistoryEntry(3)]).toEqual([
     'put a 1',
     'get a',
     'put a 1',

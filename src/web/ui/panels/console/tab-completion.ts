@@ -1,6 +1,6 @@
-import type { CompletionView } from '../../../../model/protocol/view/console.ts'
+import type { TabCompletions } from '../../../../model/protocol/view/console.ts'
 
-export interface CompletionResult {
+export interface TabCompletionResult {
   readonly line: string
   /** Caret position after the completion. */
   readonly at: number
@@ -9,11 +9,11 @@ export interface CompletionResult {
 }
 
 /** Applies tab completion to a line: inserts the candidates' common prefix, or the whole word if there is only one. */
-export function applyCompletion(
+export function applyTabCompletion(
   text: string,
   caret: number,
-  { from, words }: CompletionView,
-): CompletionResult {
+  { from, words }: TabCompletions,
+): TabCompletionResult {
   const [only] = words
   if (only === undefined) return { line: text, at: caret, choices: [] }
   const shared = words.reduce(commonPrefix)

@@ -23,7 +23,7 @@ const PENDING_SPEED_FACTOR = 20
  * A paused run plays until all commands finish and then pauses again. Streaming commands such as `watch` keep it
  * playing.
  */
-export function useConsoleInput(
+export function useSubmitConsoleInput(
   response: PanelQueryResult<{ readonly about: 'console' }> | string | null,
 ): (text: string) => void {
   const t = useT('console')

@@ -2,25 +2,29 @@ import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { WalRecordItem } from '../../../../model/protocol/view/bytes.ts'
-import type { DiskFilesView, DiskQuery, DiskSelection } from '../../../../model/protocol/view/disk.ts'
+import type { WalStripRecord } from '../../../../model/protocol/view/bytes.ts'
+import type {
+  DiskFilesView,
+  DiskPanelQuery,
+  DiskPanelSelection,
+} from '../../../../model/protocol/view/disk.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { clampScale, scaleToFit } from '../../bytes/strip-geometry.ts'
+import { clampWalStripScale, walStripScaleToFit } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
-import { useHighlights } from '../../kit/use-highlights.ts'
+import { useCaptionHighlights } from '../../kit/use-highlights.ts'
 import { useElementSize } from '../../kit/use-size.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { WalCutSteps } from './WalCutSteps.tsx'
 import { DataDirDownload } from './DataDirDownload.tsx'
-import { DiskSettings } from './DiskSettings.tsx'
+import { DiskSettingSliders } from './DiskSettingSliders.tsx'
 import { FatalErrorBanner } from './FatalErrorBanner.tsx'
 import styles from './DiskPanel.module.css'
-import { DiskFaults } from './DiskFaults.tsx'
+import { DiskFaultButtons } from './DiskFaultButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { FileTree } from './FileTree.tsx'
 import { PowerLossPreview } from './PowerLossPreview.tsx'
-import { WalReplay } from './WalReplay.tsx'
+import { WalReplayStepper } from './WalReplayStepper.tsx'
 import { pickDisplayedMember } from './displayed-member.ts'
 import { WalStrips } from './WalStrips.tsx'
 
@@ -32,7 +36,7 @@ export function DiskPanel() {
   const t = useT('disk')
   const world = useApp(({ moment }) => moment?.world ?? null)
   const selection = useApp(({ view }) => view.selection)
-  const highlights = useHighlights()
+  const highlights = useCaptionHighlights()
   const name = world === null ? null : pickDisplayedMember(world, selection, highlights?.members[0])
   const member = world?.members.find((one) => one.name === name)
   return (
@@ -60,9 +64,9 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
   const [segments, setSegments] = useState(INITIAL_SEGMENTS)
   const [userScale, setUserScale] = useState<number | null>(null)
   const [longest, setLongest] = useState(1)
-  const [scrolled, setScrolled] = useState<DiskQuery['scrolled']>([])
+  const [scrolled, setScrolled] = useState<DiskPanelQuery['scrolled']>([])
   const { ref, size } = useElementSize<HTMLDivElement>()
-  const scale = clampScale(userScale ?? scaleToFit(longest, size.width), longest)
+  const scale = clampWalStripScale(userScale ?? walStripScaleToFit(longest, size.width), longest)
   const response = usePanelQuery({
     about: 'disk',
     member: member.name,
@@ -77,7 +81,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
   const disk = response === null || typeof response === 'string' ? null : response.view.disk
   const widest = disk === null ? longest : Math.max(1, ...disk.strips.map(({ bytes }) => bytes))
   if (widest !== longest) setLongest(widest)
-  const choose = (path: string, item: WalRecordItem | null): void =>
+  const choose = (path: string, item: WalStripRecord | null): void =>
     session.select({ kind: 'file', member: member.name, path, offset: item?.offset ?? null })
   /** Records the byte offset from which to load a scrolled strip. With null, the strip follows the end of its file. */
   const scroll = (path: string, from: number | null): void =>
@@ -116,11 +120,11 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
             </div>
             <PowerLossPreview member={member.name} />
             <div className={styles.controls}>
-              <DiskSettings disk={disk} member={member.name} />
-              <DiskFaults disk={disk} member={member} />
+              <DiskSettingSliders disk={disk} member={member.name} />
+              <DiskFaultButtons disk={disk} member={member} />
             </div>
             <div className={styles.replay}>
-              <WalReplay member={member.name} />
+              <WalReplayStepper member={member.name} />
             </div>
             <div className={styles.tree}>
               <FileTree
@@ -169,7 +173,7 @@ function MemberPicker({ world, shown }: { readonly world: World; readonly shown:
 }
 
 /** Converts the page's selection to a file or entry on this member's disk, or null if it is elsewhere. */
-function toDiskSelection(selection: AppSelection | null, member: string): DiskSelection | null {
+function toDiskSelection(selection: AppSelection | null, member: string): DiskPanelSelection | null {
   if (selection?.kind === 'file' && selection.member === member)
     return { path: selection.path, offset: selection.offset }
   if (selection?.kind === 'entry' && selection.member === member)

@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/protocol/view/disk.ts'
-import { RecordHexDump } from '../../bytes/RecordHexDump.tsx'
+import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { formatThousands, type DiskT } from './disk-texts.ts'
+import { formatThousands, type DiskPanelTranslator } from './disk-texts.ts'
 import styles from './DiskSelectionDetails.module.css'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
@@ -15,7 +15,7 @@ export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView })
     case 'record':
       return (
         <div className={styles.slot}>
-          <RecordHexDump card={card.record} />
+          <WalRecordHexDump card={card.record} />
         </div>
       )
     case 'snap':
@@ -75,7 +75,7 @@ function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDe
   return <DetailsCard path={path} title={t('dbTitle')} rows={rows} />
 }
 
-function indexText({ consistentIndex: index, applied }: DbFileDetails, t: DiskT): string {
+function indexText({ consistentIndex: index, applied }: DbFileDetails, t: DiskPanelTranslator): string {
   return applied === null ? t('dbIndexDown', { index }) : t('dbIndex', { index, applied })
 }
 

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import type { DiskFilesView, FileView } from '../../../../model/protocol/view/disk.ts'
+import type { DiskFilesView, DiskFileInfo } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { parseSegmentFirstIndex, formatThousands, describeFileRole, formatFileSize } from './disk-texts.ts'
@@ -80,7 +80,7 @@ export function FileTree({ disk, selectedPath, onSelect, onShowOlder }: FileTree
 }
 
 interface FileRowProps {
-  readonly file: FileView
+  readonly file: DiskFileInfo
   readonly isSelected: boolean
   readonly isTabStop: boolean
   readonly onSelect: () => void

@@ -1,9 +1,9 @@
 import { Zap } from 'lucide-react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import type { PowerLossView, StartupOutcome } from '../../../../model/protocol/view/disk.ts'
+import type { PowerLossPrediction, StartupOutcome } from '../../../../model/protocol/view/disk.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
-import type { DiskT } from './disk-texts.ts'
+import type { DiskPanelTranslator } from './disk-texts.ts'
 import styles from './DiskPanel.module.css'
 
 /** Shows what would happen if the member lost power now. The engine simulates this on a copy of the run. */
@@ -18,7 +18,7 @@ export function PowerLossPreview({ member }: { readonly member: string }) {
       <Zap size={18} strokeWidth={1.8} aria-hidden />
       <p>
         <strong>{head}</strong>
-        {describeStartup(power.start, t)}
+        {describeStartupOutcome(power.start, t)}
         {power.start.kind === 'dies' && <code> {power.start.text}</code>}
         {power.start.kind === 'runs' && describeDataLoss(power, member, t)}
       </p>
@@ -26,7 +26,7 @@ export function PowerLossPreview({ member }: { readonly member: string }) {
   )
 }
 
-export function describeStartup(start: StartupOutcome, t: DiskT): string {
+export function describeStartupOutcome(start: StartupOutcome, t: DiskPanelTranslator): string {
   if (start.kind === 'dies') return t('dies')
   if (start.fresh) return t('fresh')
   const first = start.segments[0] ?? 0
@@ -39,7 +39,7 @@ export function describeStartup(start: StartupOutcome, t: DiskT): string {
 }
 
 /** Describes what a power loss would destroy, as a series of self-contained sentences. */
-function describeDataLoss(power: PowerLossView, member: string, t: DiskT): string {
+function describeDataLoss(power: PowerLossPrediction, member: string, t: DiskPanelTranslator): string {
   if (!power.running) return ''
   const { lost, lostRecords, ackedIndex, firstLostAckedIndex, committed } = power
   const out: string[] = []

@@ -2,11 +2,11 @@ import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { WalRecordItem, WalStripView } from '../../../../model/protocol/view/bytes.ts'
-import type { DiskFilesView, FileRole } from '../../../../model/protocol/view/disk.ts'
+import type { WalStripRecord, WalStripView } from '../../../../model/protocol/view/bytes.ts'
+import type { DiskFilesView, DataDirFileRole } from '../../../../model/protocol/view/disk.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { baseName, WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
-import { nextZoomLevel, ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
+import { fileNameOfPath, WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
+import { nextZoomLevel, WAL_STRIP_ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { parseSegmentFirstIndex } from './disk-texts.ts'
@@ -20,7 +20,7 @@ interface WalStripsProps {
   /** Sets the zoom level in pixels per byte. Pass null to fit the width. */
   readonly onScale: (scale: number | null) => void
   readonly selection: AppSelection | null
-  readonly onSelect: (path: string, item: WalRecordItem) => void
+  readonly onSelect: (path: string, item: WalStripRecord) => void
   readonly onLoadFrom: (path: string, from: number | null) => void
 }
 
@@ -47,7 +47,7 @@ export function WalStrips({ disk, member, scale, onScale, selection, onSelect, o
           type="button"
           className={controls.quiet}
           aria-label={b('zoomOut')}
-          disabled={scale <= ZOOM_LEVELS[0]}
+          disabled={scale <= WAL_STRIP_ZOOM_LEVELS[0]}
           onClick={() => onScale(nextZoomLevel(scale, -1))}
         >
           −
@@ -56,7 +56,7 @@ export function WalStrips({ disk, member, scale, onScale, selection, onSelect, o
           type="button"
           className={controls.quiet}
           aria-label={b('zoomIn')}
-          disabled={scale >= (ZOOM_LEVELS.at(-1) ?? scale)}
+          disabled={scale >= (WAL_STRIP_ZOOM_LEVELS.at(-1) ?? scale)}
           onClick={() => onScale(nextZoomLevel(scale, 1))}
         >
           +
@@ -109,17 +109,17 @@ function StripHead({
   explained,
 }: {
   readonly strip: WalStripView
-  readonly why: FileRole | null
+  readonly why: DataDirFileRole | null
   readonly explained: boolean
 }) {
   const t = useT('disk')
   const { broken, seq } = strip
-  const first = parseSegmentFirstIndex(baseName(strip.path))
+  const first = parseSegmentFirstIndex(fileNameOfPath(strip.path))
   const willBePurged = why?.kind === 'released' && why.willBePurged
   return (
     <p className={styles.head} data-going={willBePurged || undefined}>
       <code>
-        <HexFileName name={baseName(strip.path)} />
+        <HexFileName name={fileNameOfPath(strip.path)} />
       </code>{' '}
       <span>
         {explained ? (

@@ -1,11 +1,11 @@
 import { format } from 'd3'
 
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import type { FileView, FileRole } from '../../../../model/protocol/view/disk.ts'
+import type { DiskFileInfo, DataDirFileRole } from '../../../../model/protocol/view/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
 
-export type DiskT = CatalogTranslator<'disk'>
+export type DiskPanelTranslator = CatalogTranslator<'disk'>
 
 /** Formats a number with comma separators (`64,000,000`), regardless of the browser's locale. */
 export const formatThousands = format(',')
@@ -16,12 +16,12 @@ export function parseSegmentFirstIndex(name: string): number | null {
   return named === undefined ? null : Math.max(1, Number.parseInt(named, 16))
 }
 
-export function formatFileSize({ bytes, size }: FileView, t: DiskT): string {
+export function formatFileSize({ bytes, size }: DiskFileInfo, t: DiskPanelTranslator): string {
   if (bytes === size) return t('bytes', { bytes: formatThousands(bytes) })
   return t('bytesOf', { bytes: formatThousands(bytes), size: formatThousands(size) })
 }
 
-export function describeFileRole(why: FileRole, t: DiskT): string {
+export function describeFileRole(why: DataDirFileRole, t: DiskPanelTranslator): string {
   switch (why.kind) {
     case 'needed':
       return why.since === 0 ? t('needed') : t('neededSince', { since: why.since })

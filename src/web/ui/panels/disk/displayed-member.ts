@@ -26,6 +26,6 @@ export function pickDisplayedMember(
 }
 
 /** Returns whether the embed's `lock` setting forbids user actions. */
-export function useActionsLocked(): boolean {
+export function useEmbedActionsLocked(): boolean {
   return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
 }

@@ -4,16 +4,16 @@ import { useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Session } from '../../../session/session.ts'
-import type { OutageSettings, Outage } from '../../../../model/claims/outage.ts'
+import type { FailoverSettings, FailoverSample } from '../../../../model/claims/outage.ts'
 import { layoutBeeswarm } from '../../../scene/beeswarm.ts'
-import { termLineCss } from '../../kit/term-colors.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
 import { useElementSize } from '../../kit/use-size.ts'
 import styles from './FailoverDistribution.module.css'
 import { MEASURED_FAILOVER_SECONDS } from './measured-failovers.ts'
-import { OUTAGE_RUN_COUNT, useOutages } from './use-outages.ts'
+import { FAILOVER_SAMPLE_COUNT, useFailoverSamples } from './use-failover-samples.ts'
 
 /** etcd's default settings, with the round-trip time of the page's default network. */
-const DEFAULT_SETTINGS: OutageSettings = { electionMs: 1000, roundTripMs: 30, preVote: true }
+const DEFAULT_SETTINGS: FailoverSettings = { electionMs: 1000, roundTripMs: 30, preVote: true }
 const ELECTION_MS = [500, 750, 1000, 1500, 2000, 3000, 5000]
 const ROUND_TRIP_MS = [2, 10, 30, 60, 100, 200, 300]
 
@@ -29,14 +29,16 @@ const EDGE = 14
  * Plots the time to elect a new leader after the same crash on 100 seeds, since one run is only an example. Changing a
  * setting adds a second row for comparison.
  */
-export function FailoverDistribution() {
+export function FailoverTimePlot() {
   const t = useT('failoverChart')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [settings, setSettings] = useState(DEFAULT_SETTINGS)
   const [hoverText, setHoverText] = useState('')
   const isChanged = JSON.stringify(settings) !== JSON.stringify(DEFAULT_SETTINGS)
-  const baseline = useOutages(DEFAULT_SETTINGS)
-  const changed = useOutages(isChanged && baseline.length > 0.9 * OUTAGE_RUN_COUNT ? settings : null)
+  const baseline = useFailoverSamples(DEFAULT_SETTINGS)
+  const changed = useFailoverSamples(
+    isChanged && baseline.length > 0.9 * FAILOVER_SAMPLE_COUNT ? settings : null,
+  )
   const maxSeconds = Math.max(2.8, ...[...baseline, ...changed].map(({ micros }) => micros / 1_000_000 + 0.2))
   const x = scaleLinear([0, maxSeconds], [EDGE, size.width - EDGE])
   const height = 2 * ROW_HEIGHT + 24
@@ -45,8 +47,8 @@ export function FailoverDistribution() {
       <h2>{t('title')}</h2>
       <p>
         {t('legend')} {t('real')}{' '}
-        {baseline.length === OUTAGE_RUN_COUNT &&
-          t('range', { n: OUTAGE_RUN_COUNT, ...outageRange(baseline) })}
+        {baseline.length === FAILOVER_SAMPLE_COUNT &&
+          t('range', { n: FAILOVER_SAMPLE_COUNT, ...outageRange(baseline) })}
       </p>
       <div className={styles.sliders}>
         <SettingSlider
@@ -156,8 +158,8 @@ function Row({
 }: {
   /** Row label, or null when there is only one row. */
   readonly name: 'A' | 'B' | null
-  readonly settings: OutageSettings
-  readonly outages: readonly Outage[]
+  readonly settings: FailoverSettings
+  readonly outages: readonly FailoverSample[]
   readonly x: (seconds: number) => number
   readonly y: number
   /** Called with the description of the hovered or focused dot, or '' when there is none. */
@@ -198,7 +200,7 @@ function Row({
             cx={spots[i]?.x}
             cy={spots[i]?.y}
             r={RADIUS - 0.5}
-            fill={termLineCss(2 + rounds)}
+            fill={termLineCssColor(2 + rounds)}
             role="button"
             tabIndex={i === 0 ? 0 : -1}
             aria-label={text}
@@ -259,13 +261,13 @@ function Row({
 }
 
 /** Returns the shortest and longest outage, formatted in seconds. */
-function outageRange(outages: readonly Outage[]): { readonly least: string; readonly most: string } {
+function outageRange(outages: readonly FailoverSample[]): { readonly least: string; readonly most: string } {
   const seconds = outages.map(({ micros }) => micros / 1_000_000)
   return { least: Math.min(...seconds).toFixed(2), most: Math.max(...seconds).toFixed(2) }
 }
 
 /** Loads one seed's run into the session at the time of the crash, and plays it. */
-async function playOutage(session: Session, { recording, crashed }: Outage): Promise<void> {
+async function playOutage(session: Session, { recording, crashed }: FailoverSample): Promise<void> {
   await session.load(recording, crashed)
   session.play()
 }

@@ -3,18 +3,18 @@ import { useContext, useId } from 'react'
 
 import { getStoryTitle, useGuide } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { getCaptionAt } from '../../../session/machines/story-state.ts'
-import { useApp, useStory } from '../../../session/session-context.tsx'
+import { getStoryCaptionAt } from '../../../session/machines/story-state.ts'
+import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { GuideSection, Guide } from '../../../../model/story/guide.ts'
 import {
-  sourceToPageName,
+  storyRefToPageName,
   BUG_CATALOG_PAGE,
-  pageNameToSource,
+  pageNameToStoryRef,
   storyKey,
-  type StorySource,
+  type StoryUrlRef,
 } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
-import { GuideOverrideContext } from '../../kit/guide-override.ts'
+import { GuidePanelOverrideContext } from '../../kit/guide-override.ts'
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { useRetainedState } from '../../kit/use-retained-state.ts'
 import styles from './GuidePanel.module.css'
@@ -26,7 +26,7 @@ const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
 )
 const FailoverDistribution = lazyComponent(
-  async () => (await import('./FailoverDistribution.tsx')).FailoverDistribution,
+  async () => (await import('./FailoverDistribution.tsx')).FailoverTimePlot,
 )
 
 const COLLAPSED_STORY_COUNT = 3
@@ -39,10 +39,10 @@ export function GuidePanel() {
   const t = useT('guide')
   const guide = useGuide(t.lang)
   const [query, setQuery] = useRetainedState('guide search', '')
-  const showsDistribution = useStory(
-    ({ context }) => getCaptionAt(context.story, context)?.sideView.view === 'runs',
+  const showsDistribution = useStorySelector(
+    ({ context }) => getStoryCaptionAt(context.story, context)?.sideView.view === 'runs',
   )
-  const front = useContext(GuideOverrideContext)
+  const front = useContext(GuidePanelOverrideContext)
   if (showsDistribution) return <FailoverDistribution />
   if (front !== null) return front
   return (
@@ -96,15 +96,15 @@ function StartRow({ guide }: { readonly guide: Guide }) {
   const t = useT('guide')
   const open = useOpenStory()
   const { last: saved, seen } = useStoryProgress()
-  const last = saved !== null && guide.cards.has(sourceToPageName(saved.source)) ? saved : null
+  const last = saved !== null && guide.cards.has(storyRefToPageName(saved.source)) ? saved : null
   // De-emphasize the button during the tour, so that a new user sees only one primary action.
   const isInTour = useApp(({ view }) => view.tour !== null)
   const lessons = guide.groups[0]?.links ?? []
   const nextLesson =
-    lessons.find(({ name }) => !seen.includes(storyKey(pageNameToSource(name)))) ?? lessons[0]
+    lessons.find(({ name }) => !seen.includes(storyKey(pageNameToStoryRef(name)))) ?? lessons[0]
   if (nextLesson === undefined) return null
-  const source: StorySource = last?.source ?? pageNameToSource(nextLesson.name)
-  const minutes = lessons.find(({ name }) => name === sourceToPageName(source))?.annotation
+  const source: StoryUrlRef = last?.source ?? pageNameToStoryRef(nextLesson.name)
+  const minutes = lessons.find(({ name }) => name === storyRefToPageName(source))?.annotation
   const isNew = last === null && seen.length === 0
   return (
     <section className={styles.start}>
@@ -149,7 +149,7 @@ function StorySection({
           ) : (
             <StoryRow
               key={name}
-              source={pageNameToSource(name)}
+              source={pageNameToStoryRef(name)}
               beside={annotation}
               guide={guide}
               seen={seen}

@@ -7,8 +7,8 @@ import { useGlossary, useGuide, type Glossary } from '../../../i18n/story-texts.
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Guide } from '../../../../model/story/guide.ts'
-import { BUG_CATALOG_PAGE, pageNameToSource } from '../../../../model/story/source.ts'
-import { GLOSSARY_TERMS, type TermId } from '../../../../model/story/terms.ts'
+import { BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../../../model/story/source.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../../model/story/terms.ts'
 import controls from '../../kit/controls.module.css'
 import { setPendingInspectText } from '../../kit/inspect-handoff.ts'
 import { RichText } from '../../kit/RichText.tsx'
@@ -33,7 +33,7 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
   const n =
     knownErrors.length + terms.length + cards.length + Number(inspect === 'text' && knownErrors.length === 0)
   const rows = cards.map((card) => {
-    const source = pageNameToSource(card.name)
+    const source = pageNameToStoryRef(card.name)
     const beside = t(source.kind === 'exercise' ? 'yourTurn' : source.kind)
     return card.links === null || card.name === BUG_CATALOG_PAGE ? (
       <StoryRow key={card.name} source={source} guide={guide} seen={seen} beside={beside} />
@@ -84,7 +84,7 @@ function InspectTextLink({ text }: { readonly text: string }) {
 }
 
 /** A glossary term with its definition and a link to the story that demonstrates it. */
-function TermRow({ id, texts }: { readonly id: TermId; readonly texts: Glossary }) {
+function TermRow({ id, texts }: { readonly id: GlossaryTermId; readonly texts: Glossary }) {
   const t = useT()
   const open = useOpenStory()
   const demo = GLOSSARY_TERMS[id]

@@ -10,8 +10,8 @@ import {
   CLUSTER_FORM_SETTINGS,
   parseClusterForm,
   recordingToClusterForm,
-  MAX_SEED,
-  type ClusterForm,
+  MAX_RANDOM_SEED,
+  type NewClusterFormValues,
   type ClusterFormError,
 } from './cluster-form.ts'
 import styles from './NewClusterButton.module.css'
@@ -45,7 +45,8 @@ function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
-  const update = (change: Partial<ClusterForm>): void => setForm((before) => ({ ...before, ...change }))
+  const update = (change: Partial<NewClusterFormValues>): void =>
+    setForm((before) => ({ ...before, ...change }))
   return (
     <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
       <form
@@ -92,7 +93,7 @@ function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
           label={t('seed')}
           hint={t('seedHint')}
           unit=""
-          range={[0, MAX_SEED]}
+          range={[0, MAX_RANDOM_SEED]}
           value={form.seed}
           onChange={(seed) => update({ seed })}
         />

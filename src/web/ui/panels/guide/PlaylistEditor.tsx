@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { Guide } from '../../../../model/story/guide.ts'
-import { pageNameToSource } from '../../../../model/story/source.ts'
+import { pageNameToStoryRef } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { copyText } from '../../kit/copy-text.ts'
 import { Dialog } from '../../kit/Dialog.tsx'
@@ -32,7 +32,9 @@ export function PlaylistEditor({
   const link = `${location.href.split('#', 1)[0] ?? ''}#playlist=${list}`
   const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
   const isOffered = (name: string): boolean =>
-    !names.includes(name) && guide.cards.get(name)?.links === null && pageNameToSource(name).kind !== 'drill'
+    !names.includes(name) &&
+    guide.cards.get(name)?.links === null &&
+    pageNameToStoryRef(name).kind !== 'drill'
   const play = (): void => {
     onClose()
     session.openStory({ kind: 'scene', id: '', list })

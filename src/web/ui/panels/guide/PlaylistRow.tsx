@@ -3,7 +3,7 @@ import { useId, useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { GuidePageInfo, Guide } from '../../../../model/story/guide.ts'
-import { pageNameToSource } from '../../../../model/story/source.ts'
+import { pageNameToStoryRef } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { setPresentationMode } from '../../kit/presentation-mode.ts'
@@ -39,7 +39,7 @@ export function PlaylistRow({ card, guide }: { readonly card: GuidePageInfo; rea
         </a>
       </li>
     )
-  const play = (page: string): void => session.openStory({ ...pageNameToSource(page), list: card.name })
+  const play = (page: string): void => session.openStory({ ...pageNameToStoryRef(page), list: card.name })
   return (
     <li>
       <div className={styles.playlist}>

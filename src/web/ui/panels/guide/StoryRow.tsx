@@ -3,10 +3,10 @@ import { useId, useState } from 'react'
 
 import { getStoryTitle } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { useSession, useStory } from '../../../session/session-context.tsx'
+import { useSession, useStorySelector } from '../../../session/session-context.tsx'
 import { loadGuideProgress } from '../../../session/store/progress.ts'
 import type { Guide } from '../../../../model/story/guide.ts'
-import { isBugCatalog, storyKey, type StorySource } from '../../../../model/story/source.ts'
+import { isBugCatalog, storyKey, type StoryUrlRef } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './GuidePanel.module.css'
 import { StoryStepList } from './StoryStepList.tsx'
@@ -18,14 +18,16 @@ export function StoryRow({
   seen,
   beside,
 }: {
-  readonly source: StorySource
+  readonly source: StoryUrlRef
   readonly guide: Guide
   readonly seen: readonly string[]
   readonly beside: string
 }) {
   const t = useT('guide')
   const open = useOpenStory()
-  const currentStory = useStory(({ context }) => (context.source === null ? '' : storyKey(context.source)))
+  const currentStory = useStorySelector(({ context }) =>
+    context.source === null ? '' : storyKey(context.source),
+  )
   const name = storyKey(source)
   const isSeen = seen.includes(name)
   const [isExpanded, setExpanded] = useState(false)
@@ -71,14 +73,16 @@ export function StoryRow({
   )
 }
 
-export function useOpenStory(): (source: StorySource, step: number) => void {
+export function useOpenStory(): (source: StoryUrlRef, step: number) => void {
   const session = useSession()
   return (source, step) => session.openStory(source, step)
 }
 
 /** Returns the user's saved story progress, re-reading it whenever the story step changes. */
 export function useStoryProgress(): ReturnType<typeof loadGuideProgress> {
-  useStory(({ value, context: { step, source } }) => `${source?.id ?? ''} ${step} ${value === 'solved'}`)
+  useStorySelector(
+    ({ value, context: { step, source } }) => `${source?.id ?? ''} ${step} ${value === 'solved'}`,
+  )
   return loadGuideProgress()
 }
 

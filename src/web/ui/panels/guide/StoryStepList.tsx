@@ -4,8 +4,8 @@ import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import { loadPage } from '../../../../model/story/load-guide.ts'
-import type { StorySource } from '../../../../model/story/source.ts'
+import { loadStoryMarkdown } from '../../../../model/story/load-guide.ts'
+import type { StoryUrlRef } from '../../../../model/story/source.ts'
 import styles from './GuidePanel.module.css'
 
 /**
@@ -16,7 +16,7 @@ export function StoryStepList({
   source: { kind, id },
   open,
 }: {
-  readonly source: StorySource
+  readonly source: StoryUrlRef
   readonly open: (step: number) => void
 }) {
   const t = useT('guide')
@@ -26,7 +26,7 @@ export function StoryStepList({
   useEffect(() => {
     let isMounted = true
     const play = async (): Promise<readonly string[]> => {
-      const found = await loadPage({ kind, id }, lang)
+      const found = await loadStoryMarkdown({ kind, id }, lang)
       const played = found.ok
         ? await session.queryGuide({ about: 'story', text: found.value.text, seed: 1 })
         : null

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
 
 import { assert } from '../../../../base/assert.ts'
-import { resolveRunFromHash, parseHash } from '../../../api/url-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../../../api/url-state.ts'
 import { DEFAULT_RECORDING } from '../../../../model/recording/default-recordings.ts'
 import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
 import { parseClusterForm, recordingToClusterForm } from './cluster-form.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import { EMPTY_SHARE_STATE, formatUrlHash } from '../../../session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../session/store/share-state.ts'
 import { runToUrlFields } from '../../../session/store/run-url-fields.ts'
 
 const FORM = { ...recordingToClusterForm(DEFAULT_RECORDING), release: DEFAULT_RELEASE }
 const hashFor = (recording: Recording): string =>
-  formatUrlHash({ ...EMPTY_SHARE_STATE, ...runToUrlFields(recording) })
+  formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...runToUrlFields(recording) })
 
 test('the URL of a new cluster opens the same run', () => {
   const parsed = parseClusterForm({ ...FORM, members: '7', seed: '40', workload: '0', electionMs: '2000' })
   assert(parsed.ok, 'these settings go together')
   expect(hashFor(parsed.value)).toContain('set.electionMs=2000')
-  const { state, warnings, errors } = parseHash(hashFor(parsed.value))
+  const { state, warnings, errors } = parseUrlHash(hashFor(parsed.value))
   expect([warnings, errors]).toEqual([[], []])
-  expect(resolveRunFromHash(state).recording).toEqual(parsed.value)
+  expect(resolveRunFromUrlHash(state).recording).toEqual(parsed.value)
   expect(parsed.value.config).toMatchObject({ workload: 0, electionMs: 2000, heartbeatMs: 100 })
   expect(parsed.value.config.initialCluster).toHaveLength(7)
 })
@@ -28,7 +28,7 @@ test('a new cluster runs the chosen patch release, also when opened from its URL
   const parsed = parseClusterForm({ ...FORM, release: '3.5.12' })
   assert(parsed.ok, 'these settings go together')
   expect(parsed.value.config.release).toBe('3.5.12')
-  expect(resolveRunFromHash(parseHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
+  expect(resolveRunFromUrlHash(parseUrlHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
 })
 
 test('default settings are omitted from the URL', () => {

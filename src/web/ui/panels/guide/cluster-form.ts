@@ -1,8 +1,12 @@
 import { ok, err, type Result } from '../../../../base/result.ts'
-import { defaultPageConfig, type ClusterConfig } from '../../../../model/recording/config.ts'
+import { defaultAppClusterConfig, type ClusterConfig } from '../../../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../../../model/recording/recording.ts'
-import type { Release } from '../../../../model/releases/releases.ts'
-import { applySetting, settingRange, validateConfig } from '../../../../model/recording/settings.ts'
+import type { EtcdRelease } from '../../../../model/releases/releases.ts'
+import {
+  applyClusterSetting,
+  settingRange,
+  validateClusterConfig,
+} from '../../../../model/recording/settings.ts'
 
 /** The numeric settings that the new-cluster form offers. The others can be set only in the URL. */
 export const CLUSTER_FORM_SETTINGS = [
@@ -15,8 +19,8 @@ export const CLUSTER_FORM_SETTINGS = [
 export type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
 
 /** Raw field values of the new-cluster form. */
-export type ClusterForm = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {
-  readonly release: Release
+export type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {
+  readonly release: EtcdRelease
 }
 
 /** A validation error of the new-cluster form. */
@@ -31,7 +35,7 @@ export type ClusterFormError =
   | { readonly why: 'too-short'; readonly min: number }
 
 /** Prefills the new-cluster form from a recording's settings. */
-export function recordingToClusterForm({ config, seed }: Recording): ClusterForm {
+export function recordingToClusterForm({ config, seed }: Recording): NewClusterFormValues {
   const chosen = Object.fromEntries(CLUSTER_FORM_SETTINGS.map((key) => [key, String(config[key])])) as Record<
     ClusterFormSetting,
     string
@@ -45,20 +49,21 @@ export function recordingToClusterForm({ config, seed }: Recording): ClusterForm
 }
 
 /** Builds the run that the New cluster form describes. */
-export function parseClusterForm(form: ClusterForm): Result<Recording, ClusterFormError> {
+export function parseClusterForm(form: NewClusterFormValues): Result<Recording, ClusterFormError> {
   const members = Number(form.members)
   const { release } = form
-  let config: ClusterConfig = defaultPageConfig(members, release)
+  let config: ClusterConfig = defaultAppClusterConfig(members, release)
   for (const field of CLUSTER_FORM_SETTINGS) {
-    const next = applySetting(config, field, form[field])
+    const next = applyClusterSetting(config, field, form[field])
     const [min, max] = settingRange(field)
     if (!next.ok) return err({ why: 'not-integer', field, min, max })
     config = next.value
   }
-  if (!/^\d{1,9}$/.test(form.seed)) return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_SEED })
+  if (!/^\d{1,9}$/.test(form.seed))
+    return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_RANDOM_SEED })
   // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
-  if (validateConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
+  if (validateClusterConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
   return ok({ version: RECORDING_VERSION, seed: Number(form.seed), config, inputs: [] })
 }
 
-export const MAX_SEED = 999_999_999
+export const MAX_RANDOM_SEED = 999_999_999

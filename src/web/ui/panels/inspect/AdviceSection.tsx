@@ -29,7 +29,7 @@ export function AdviceSection({
       {summary !== head && <h3>{summary}</h3>}
       {details !== '' && <p>{details}</p>}
       {startsServers && children === undefined && <p>{t('ownFlags')}</p>}
-      {children ?? blocks.map((text, i) => <ShellCommands key={text} text={text} quiet={i > 0} />)}
+      {children ?? blocks.map((text, i) => <CopyableShellCommands key={text} text={text} quiet={i > 0} />)}
     </section>
   )
 }
@@ -37,7 +37,13 @@ export function AdviceSection({
 /**
  * Shows shell commands verbatim, with a copy button. `quiet` de-emphasizes the button when there are several blocks.
  */
-export function ShellCommands({ text, quiet = false }: { readonly text: string; readonly quiet?: boolean }) {
+export function CopyableShellCommands({
+  text,
+  quiet = false,
+}: {
+  readonly text: string
+  readonly quiet?: boolean
+}) {
   return (
     <div className={styles.commands}>
       <pre tabIndex={0}>

@@ -3,26 +3,26 @@ import { Play } from 'lucide-react'
 import {
   adviceForWarning,
   adviceForBackup,
-  formatVerdictDetails,
-  formatVerdictHeadline,
-  findWarningNeedingPlan,
-  formatSpaceHeadline,
+  formatBootVerdictDetails,
+  formatBootVerdictHeadline,
+  findWarningNeedingRecovery,
+  formatDbSpaceHeadline,
 } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type {
   InspectedMember,
-  OpenedFilesView,
-  BootVerdictView,
+  InspectedFilesReport,
+  BootVerdictSummary,
 } from '../../../../model/protocol/view/inspect.ts'
 import { MINOR_VERSIONS } from '../../../../model/releases/releases.ts'
 import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
-import { ConsistencyChecks } from './ConsistencyChecks.tsx'
+import { ConsistencyCheckList } from './ConsistencyCheckList.tsx'
 import { MemberFilesTable } from './MemberFilesTable.tsx'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { DataDirRunControls } from './DataDirRunControls.tsx'
-import { MemberSummary } from './MemberSummary.tsx'
+import { InspectedMemberSummary } from './InspectedMemberSummary.tsx'
 import { RecoverySteps } from './RecoverySteps.tsx'
 import { DryRunStatus } from './DryRunStatus.tsx'
 import { ReleaseCompatibility } from './ReleaseCompatibility.tsx'
@@ -38,22 +38,22 @@ export function BootVerdictPage({
   member,
 }: {
   readonly inspector: InspectSession
-  readonly opened: OpenedFilesView
+  readonly opened: InspectedFilesReport
   readonly member: InspectedMember
 }) {
   const t = useT('inspect')
   const runner = useDataDirRunner(inspector, opened)
   const { verdict, problem, backup } = opened
   const releaseIndex = verdict === null ? 0 : MINOR_VERSIONS.indexOf(verdict.release)
-  const head = formatVerdictHeadline(opened, t)
-  const planned = findWarningNeedingPlan(verdict?.warnings ?? [])
+  const head = formatBootVerdictHeadline(opened, t)
+  const planned = findWarningNeedingRecovery(verdict?.warnings ?? [])
   return (
     <>
       <article aria-label={t('verdictPage')}>
         {problem === null ? (
           <>
             <h2 className={styles.verdict}>{head}</h2>
-            {formatVerdictDetails(opened, t).map((text) => (
+            {formatBootVerdictDetails(opened, t).map((text) => (
               <p key={text} className={styles.behind}>
                 {text}
               </p>
@@ -102,8 +102,8 @@ export function BootVerdictPage({
         )}
       </article>
       {runner !== null && <DataDirRunControls inspector={inspector} opened={opened} lab={runner} />}
-      <MemberSummary member={member} />
-      <ConsistencyChecks checks={member.checks} />
+      <InspectedMemberSummary member={member} />
+      <ConsistencyCheckList checks={member.checks} />
       <ClusterMembers member={member} />
       <MemberFilesTable member={member} />
     </>
@@ -117,7 +117,7 @@ function MainButton({
   runner,
 }: {
   readonly inspector: InspectSession
-  readonly verdict: BootVerdictView
+  readonly verdict: BootVerdictSummary
   readonly runner: DataDirRunner
 }) {
   const t = useT('inspect')
@@ -162,7 +162,7 @@ function DbSizeSummary({
   ).data
   return response?.ok === true ? (
     <p className={styles.behind}>
-      {t('dbIs', { size: response.value.space.size, eaten: formatSpaceHeadline(response.value.space, t) })}{' '}
+      {t('dbIs', { size: response.value.space.size, eaten: formatDbSpaceHeadline(response.value.space, t) })}{' '}
       <button type="button" className={controls.link} onClick={() => inspector.navigate({ page: 'space' })}>
         {t('spacePage')}
       </button>

@@ -1,6 +1,6 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import type { OpenedFilesView } from '../../../../model/protocol/view/inspect.ts'
+import type { InspectedFilesReport } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
@@ -16,7 +16,7 @@ export function DataDirRunControls({
   lab,
 }: {
   readonly inspector: InspectSession
-  readonly opened: OpenedFilesView
+  readonly opened: InspectedFilesReport
   readonly lab: DataDirRunner
 }) {
   const t = useT('inspect')

@@ -5,7 +5,7 @@ import { useApp } from '../../../session/session-context.tsx'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import type { InspectTranslator } from './inspect-texts.ts'
-import { type DryRun, getDryRunProgress, type DryRunProgress } from './dry-run.ts'
+import { type DataDirDryRun, getDryRunProgress, type DryRunProgress } from './dry-run.ts'
 
 /**
  * Status of a simulated start, upgrade or recovery of the opened data dirs: its progress, its outcome and the next
@@ -46,7 +46,7 @@ export function DryRunStatus({
 
 function formatDryRunStatus(
   progress: DryRunProgress,
-  { to, recovers }: DryRun,
+  { to, recovers }: DataDirDryRun,
   t: InspectTranslator,
 ): string {
   const { stage, name, members, running, done } = progress

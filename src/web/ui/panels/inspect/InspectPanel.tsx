@@ -3,19 +3,19 @@ import { useEffect, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { OpenedFilesView } from '../../../../model/protocol/view/inspect.ts'
+import type { InspectedFilesReport } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import { takePendingInspectText } from '../../kit/inspect-handoff.ts'
 import { Tab } from '../../kit/Tab.tsx'
 import { MemberComparison } from './MemberComparison.tsx'
 import styles from './InspectPanel.module.css'
 import { InspectHeader, OpenDocumentsNav } from './InspectHeader.tsx'
-import { type InspectSession, getInspectSession, type InspectLocation } from './inspect-session.ts'
-import { KeyHistory } from './KeyHistory.tsx'
+import { type InspectSession, getInspectSession, type InspectNavigationState } from './inspect-session.ts'
+import { InspectKeyHistory } from './InspectKeyHistory.tsx'
 import { InspectEmptyState } from './InspectEmptyState.tsx'
-import { TextDiagnosis } from './TextDiagnosis.tsx'
+import { PastedTextReport } from './PastedTextReport.tsx'
 import { WalRecordBrowser } from './WalRecordBrowser.tsx'
-import { SpaceUsage } from './SpaceUsage.tsx'
+import { DbSpaceUsagePage } from './DbSpaceUsagePage.tsx'
 import { BootVerdictPage } from './BootVerdictPage.tsx'
 
 export { openDroppedFiles } from './open-dropped-files.ts'
@@ -65,7 +65,7 @@ export function InspectPanel() {
         </div>
       )}
       {current?.content.kind === 'text' && (
-        <TextDiagnosis inspector={inspector} diagnosis={current.content.reading} />
+        <PastedTextReport inspector={inspector} diagnosis={current.content.reading} />
       )}
       {current?.content.kind === 'files' && (
         <OpenedFiles inspector={inspector} place={current.location} opened={current.content.opened} />
@@ -97,8 +97,8 @@ function OpenedFiles({
   opened,
 }: {
   readonly inspector: InspectSession
-  readonly place: InspectLocation
-  readonly opened: OpenedFilesView
+  readonly place: InspectNavigationState
+  readonly opened: InspectedFilesReport
 }) {
   const t = useT('inspect')
   const member = opened.members[memberIndex]
@@ -162,7 +162,7 @@ function OpenedFiles({
           />
         )}
         {page === 'keys' && (
-          <KeyHistory
+          <InspectKeyHistory
             key={`${memberIndex} ${key}`}
             inspector={inspector}
             memberIndex={memberIndex}
@@ -172,7 +172,7 @@ function OpenedFiles({
           />
         )}
         {page === 'space' && (
-          <SpaceUsage
+          <DbSpaceUsagePage
             inspector={inspector}
             memberIndex={memberIndex}
             member={member}

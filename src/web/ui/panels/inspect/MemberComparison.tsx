@@ -1,6 +1,6 @@
 import { useT } from '../../../i18n/use-t.ts'
-import type { DataDirComparisonView, InspectedMember } from '../../../../model/protocol/view/inspect.ts'
-import { termLineCss } from '../../kit/term-colors.ts'
+import type { DataDirComparisonResult, InspectedMember } from '../../../../model/protocol/view/inspect.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectTranslator } from './inspect-texts.ts'
 
@@ -10,7 +10,7 @@ export function MemberComparison({
   compared,
 }: {
   readonly members: readonly InspectedMember[]
-  readonly compared: DataDirComparisonView
+  readonly compared: DataDirComparisonResult
 }) {
   const t = useT('inspect')
   const { oneCluster, ahead, divergent, hashesDiffer } = compared
@@ -63,7 +63,7 @@ export function MemberComparison({
   )
 }
 
-function quorumText({ quorumHolds, quorum, voters }: DataDirComparisonView, t: InspectTranslator): string {
+function quorumText({ quorumHolds, quorum, voters }: DataDirComparisonResult, t: InspectTranslator): string {
   return quorumHolds === null
     ? t('quorumAbsent', { quorum, voters })
     : t('quorumHolds', { index: quorumHolds, quorum, voters })
@@ -81,7 +81,7 @@ function Row({ member, isAhead }: { readonly member: InspectedMember; readonly i
           t('none')
         ) : (
           <>
-            <i className={styles.term} style={{ background: termLineCss(wal.lastTerm) }} />
+            <i className={styles.term} style={{ background: termLineCssColor(wal.lastTerm) }} />
             {t('entryAt', { index: wal.lastIndex, term: wal.lastTerm })}
           </>
         )}

@@ -1,5 +1,5 @@
 import { useT } from '../../../i18n/use-t.ts'
-import type { InspectedMember, SnapView } from '../../../../model/protocol/view/inspect.ts'
+import type { InspectedMember, SnapFileSummary } from '../../../../model/protocol/view/inspect.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectTranslator } from './inspect-texts.ts'
 
@@ -51,7 +51,7 @@ export function MemberFilesTable({ member }: { readonly member: InspectedMember 
   )
 }
 
-function describeSnapFile(snap: SnapView, t: InspectTranslator): string {
+function describeSnapFile(snap: SnapFileSummary, t: InspectTranslator): string {
   if (snap.error !== null) return snap.error
   return snap.inWal ? t('snapHolds', snap) : `${t('snapHolds', snap)} (${t('snapUnnamed')})`
 }

@@ -1,14 +1,14 @@
 import { Play } from 'lucide-react'
 
-import { formatRecoveryCommands, summarizeRecoveryPlan } from '../../../i18n/inspect-report.ts'
+import { formatRecoveryCommands, describeRecoveryPlan } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { groupStepsByMachine, usesMarkCompacted } from '../../../../model/data-dirs/recovery-plan.ts'
+import { groupRecoveryStepsByMachine, usesMarkCompacted } from '../../../../model/data-dirs/recovery-plan.ts'
 import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { DryRunStatus } from './DryRunStatus.tsx'
-import { ShellCommands, CopyButton } from './AdviceSection.tsx'
+import { CopyableShellCommands, CopyButton } from './AdviceSection.tsx'
 
 /**
  * Shows the recovery plan for a cluster that cannot recover on its own: the commands for each machine, tested in the
@@ -24,7 +24,7 @@ export function RecoverySteps({ inspector }: { readonly inspector: InspectSessio
   const { plan, trial } = recovery
   return (
     <section aria-label={t('planSteps')}>
-      {summarizeRecoveryPlan(recovery, t).map((text) => (
+      {describeRecoveryPlan(recovery, t).map((text) => (
         <p key={text}>{text}</p>
       ))}
       <p className={styles.labRow}>
@@ -45,14 +45,14 @@ export function RecoverySteps({ inspector }: { readonly inspector: InspectSessio
       </p>
       <DryRunStatus inspector={inspector} hasCommands />
       <p>{t('ownFlags')}</p>
-      {groupStepsByMachine(plan).map(({ on, steps }, machineIndex) => (
+      {groupRecoveryStepsByMachine(plan).map(({ on, steps }, machineIndex) => (
         <section key={machineIndex}>
           <h4 className={styles.machine}>{t('onMachine', { name: on })}</h4>
           <ol className={styles.points}>
             {steps.map(({ action, member, command }, i) => (
               <li key={i}>
                 {t(`does-${action}`, { member })}
-                <ShellCommands text={command} quiet />
+                <CopyableShellCommands text={command} quiet />
               </li>
             ))}
           </ol>

@@ -2,10 +2,10 @@ import { Check, Minus, Play, X } from 'lucide-react'
 
 import { formatReleaseBootResult } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import type { BootVerdictView, WalView } from '../../../../model/protocol/view/inspect.ts'
+import type { BootVerdictSummary, InspectedWalSummary } from '../../../../model/protocol/view/inspect.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../../../model/releases/releases.ts'
 import controls from '../../kit/controls.module.css'
-import { termLineCss } from '../../kit/term-colors.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
 import type { DataDirRunner } from './use-data-dir-runner.ts'
 import styles from './ReleaseCompatibility.module.css'
 
@@ -20,8 +20,8 @@ export function ReleaseCompatibility({
   runner,
 }: {
   readonly releases: readonly MinorVersion[]
-  readonly verdict: BootVerdictView
-  readonly wal: WalView | null
+  readonly verdict: BootVerdictSummary
+  readonly wal: InspectedWalSummary | null
   readonly runner: DataDirRunner | null
 }) {
   const t = useT('inspect')
@@ -58,7 +58,7 @@ function TryReleaseButton({
   runner,
 }: {
   readonly release: MinorVersion
-  readonly verdict: BootVerdictView
+  readonly verdict: BootVerdictSummary
   readonly runner: DataDirRunner
 }) {
   const t = useT('inspect')
@@ -85,7 +85,13 @@ function TryReleaseButton({
 const WIDTH = 1000
 
 /** A bar of the log from its first entry to its last, colored by term up to the entry at which the release fails. */
-function LogReplayBar({ wal, entryIndex }: { readonly wal: WalView; readonly entryIndex: number | null }) {
+function LogReplayBar({
+  wal,
+  entryIndex,
+}: {
+  readonly wal: InspectedWalSummary
+  readonly entryIndex: number | null
+}) {
   const { firstIndex, lastIndex, terms, entries } = wal
   if (entries === 0) return null
   const x = (index: number): number => ((index - firstIndex) / (lastIndex - firstIndex + 1)) * WIDTH
@@ -97,7 +103,7 @@ function LogReplayBar({ wal, entryIndex }: { readonly wal: WalView; readonly ent
         const to = Math.min(end, x(terms[i + 1]?.from ?? lastIndex + 1))
         const start = Math.max(0, x(from))
         return to <= start ? null : (
-          <rect key={term} x={start} width={to - start} height={8} style={{ fill: termLineCss(term) }} />
+          <rect key={term} x={start} width={to - start} height={8} style={{ fill: termLineCssColor(term) }} />
         )
       })}
       {entryIndex !== null && (

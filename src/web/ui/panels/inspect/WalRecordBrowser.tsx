@@ -1,15 +1,15 @@
 import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import type { InspectedMember, RecordFilter } from '../../../../model/protocol/view/inspect.ts'
-import { RecordHexDump } from '../../bytes/RecordHexDump.tsx'
+import type { InspectedMember, WalRecordFilter } from '../../../../model/protocol/view/inspect.ts'
+import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import { RecordTable } from './RecordTable.tsx'
+import { WalRecordTable } from './WalRecordTable.tsx'
 
-const NO_FILTER: RecordFilter = { kind: '', text: '', term: null }
+const NO_FILTER: WalRecordFilter = { kind: '', text: '', term: null }
 
 /** Lists the WAL records of an inspected member, with filters and a hex dump of the selected record. */
 export function WalRecordBrowser({
@@ -32,7 +32,7 @@ export function WalRecordBrowser({
   return (
     <div className={styles.records}>
       <Filters member={member} filter={filter} onFilter={setFilter} />
-      <RecordTable
+      <WalRecordTable
         key={JSON.stringify(filter)}
         inspector={inspector}
         memberIndex={memberIndex}
@@ -43,7 +43,7 @@ export function WalRecordBrowser({
       />
       {card?.ok === true && (
         <div className={styles.hexCard}>
-          <RecordHexDump card={card.value.card} />
+          <WalRecordHexDump card={card.value.card} />
         </div>
       )}
     </div>
@@ -58,8 +58,8 @@ function Filters({
   onFilter,
 }: {
   readonly member: InspectedMember
-  readonly filter: RecordFilter
-  readonly onFilter: (filter: RecordFilter) => void
+  readonly filter: WalRecordFilter
+  readonly onFilter: (filter: WalRecordFilter) => void
 }) {
   const t = useT('inspect')
   const kinds = member.wal?.kinds ?? []

@@ -4,13 +4,13 @@ import {
   compareReleases,
   type MinorVersion,
   minorVersionOf,
-  type Release,
+  type EtcdRelease,
 } from '../../../../model/releases/releases.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../model/events/trace.ts'
 import type { DisplayedMoment } from '../../../session/store/app-state.ts'
 
 /** A simulated start, upgrade or recovery of the user's data dirs. */
-export interface DryRun {
+export interface DataDirDryRun {
   /** Target version of a rolling upgrade, or null for no upgrade. */
   readonly to: MinorVersion | null
   /** Whether the run executes a recovery plan. */
@@ -28,7 +28,7 @@ export interface DryRunProgress {
   /** The member's fatal error message, or ''. */
   readonly fatalError: string
   /** The release of the failed member, or else the oldest release that is running. */
-  readonly release: Release | null
+  readonly release: EtcdRelease | null
   /** Member counts: in the cluster, running, and running the target release. */
   readonly members: number
   readonly running: number
@@ -37,10 +37,10 @@ export interface DryRunProgress {
 
 export function getDryRunProgress(
   { pos, world, events }: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>,
-  { to, until }: DryRun,
+  { to, until }: DataDirDryRun,
 ): DryRunProgress {
   const { memberships, leader, leaderHasQuorum } = world.cluster
-  const releaseOf = (member: Name): Release | null =>
+  const releaseOf = (member: Name): EtcdRelease | null =>
     memberships.find(({ name }) => name === member)?.release ?? null
   const isDown = (member: Name): boolean =>
     world.members.some(({ name, status }) => name === member && status === 'down')

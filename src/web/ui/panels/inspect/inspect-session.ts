@@ -1,21 +1,21 @@
 import { err, type Result } from '../../../../base/result.ts'
-import type { Diagnosis } from '../../../../model/diagnose/diagnosis.ts'
-import { type DiagnosisError, diagnoseText } from '../../../../model/diagnose/diagnose-text.ts'
+import type { PastedTextDiagnosis } from '../../../../model/diagnose/diagnosis.ts'
+import { type DiagnosisError, diagnosePastedText } from '../../../../model/diagnose/diagnose-text.ts'
 import type { Session } from '../../../session/session.ts'
 import type {
   InspectQuery,
-  InspectViewOf,
-  OpenedFilesView,
-  PrivateFile,
+  InspectResponseOf,
+  InspectedFilesReport,
+  UserOpenedFile,
   DataDirRunOptions,
-  RecoveryTrial,
+  RecoverySimulationResult,
 } from '../../../../model/protocol/view/inspect.ts'
 import { minorVersionOf } from '../../../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../../../model/position.ts'
 import { recordingToJson } from '../../../../model/recording/recording-json.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { InspectWorkerClient } from './inspect-worker-client.ts'
-import type { DryRun } from './dry-run.ts'
+import type { DataDirDryRun } from './dry-run.ts'
 
 /** Simulated time shown before a dry run's first action, so that the user sees the cluster's initial state. */
 const LEAD_IN_MICROS: SimMicros = 300_000
@@ -29,14 +29,14 @@ export interface InspectDocument {
   readonly title: string
   readonly content:
     | { readonly kind: 'reading'; readonly bytes: number }
-    | { readonly kind: 'files'; readonly opened: OpenedFilesView }
+    | { readonly kind: 'files'; readonly opened: InspectedFilesReport }
     /** Pasted text instead of files. It is diagnosed in the page and sent nowhere. */
-    | { readonly kind: 'text'; readonly reading: Diagnosis }
-  readonly location: InspectLocation
+    | { readonly kind: 'text'; readonly reading: PastedTextDiagnosis }
+  readonly location: InspectNavigationState
 }
 
 /** The user's navigation state within a document of the Inspect panel. */
-export interface InspectLocation {
+export interface InspectNavigationState {
   readonly page: 'verdict' | 'records' | 'keys' | 'space' | 'compare'
   /** Index of the displayed member among the document's members. */
   readonly memberIndex: number
@@ -44,7 +44,7 @@ export interface InspectLocation {
   readonly key: string
 }
 
-const INITIAL_LOCATION: InspectLocation = { page: 'verdict', memberIndex: 0, key: '' }
+const INITIAL_LOCATION: InspectNavigationState = { page: 'verdict', memberIndex: 0, key: '' }
 
 export interface InspectorState {
   readonly documents: readonly InspectDocument[]
@@ -74,7 +74,7 @@ export class InspectSession {
   /** The `dataDirs` config value of the run that was created from the user's files, or null if there is no such run. */
   private playedDataDirs: string | null = null
   /** The last dry run, and the id of the document that it was started from. */
-  private lastDryRun: { readonly documentId: number; readonly dryRun: DryRun } | null = null
+  private lastDryRun: { readonly documentId: number; readonly dryRun: DataDirDryRun } | null = null
   readonly session: Session
 
   constructor(session: Session) {
@@ -86,7 +86,7 @@ export class InspectSession {
     return () => void this.listeners.delete(listener)
   }
 
-  async open(files: readonly PrivateFile[]): Promise<void> {
+  async open(files: readonly UserOpenedFile[]): Promise<void> {
     if (files.length === 0) return this.fail({ kind: 'nothing', reason: '' })
     const saved = await readSavedRun(files)
     if (saved !== null) return this.play(saved)
@@ -112,7 +112,7 @@ export class InspectSession {
 
   /** Diagnoses pasted text and opens it as a document, or reports that it is not recognized. */
   openText(text: string, title = titleFromText(text)): void {
-    const reading = diagnoseText(text)
+    const reading = diagnosePastedText(text)
     if (!reading.ok) return this.fail({ kind: reading.error, reason: '' })
     this.setDraft('')
     this.add(title, { kind: 'text', reading: reading.value })
@@ -147,13 +147,13 @@ export class InspectSession {
   }
 
   /** Navigates within the displayed document. */
-  navigate(location: Partial<InspectLocation>): void {
+  navigate(location: Partial<InspectNavigationState>): void {
     const { current } = this.state
     if (current !== null) this.updateDocument(current.id, { location: { ...current.location, ...location } })
   }
 
   /** Sends a query to the worker of the displayed document. */
-  query<Q extends InspectQuery>(request: Q): Promise<Result<InspectViewOf<Q>>> {
+  query<Q extends InspectQuery>(request: Q): Promise<Result<InspectResponseOf<Q>>> {
     const worker = this.workers.get(this.state.current?.id ?? 0)
     return worker === undefined ? Promise.resolve(err('Nothing is open.')) : worker.query(request)
   }
@@ -171,8 +171,8 @@ export class InspectSession {
 
   /** Plays a dry run on the opened data dirs in real time, starting shortly before its first action. */
   async playDryRun(
-    { config, inputs }: Pick<RecoveryTrial, 'config' | 'inputs'>,
-    dryRun: Pick<DryRun, 'to' | 'recovers'>,
+    { config, inputs }: Pick<RecoverySimulationResult, 'config' | 'inputs'>,
+    dryRun: Pick<DataDirDryRun, 'to' | 'recovers'>,
   ): Promise<void> {
     this.lastDryRun = {
       documentId: this.state.current?.id ?? 0,
@@ -186,7 +186,7 @@ export class InspectSession {
   }
 
   /** Returns the dry run that the session is showing, or null if the run is not based on the displayed document. */
-  currentDryRun(): DryRun | null {
+  currentDryRun(): DataDirDryRun | null {
     const { lastDryRun, state } = this
     return this.isRunningOpenedFiles() && lastDryRun?.documentId === state.current?.id
       ? (lastDryRun?.dryRun ?? null)
@@ -265,7 +265,7 @@ function titleFromText(text: string): string {
 }
 
 /** Parses a single `.json` file as a saved run, or returns null. The session validates the contents. */
-async function readSavedRun(files: readonly PrivateFile[]): Promise<unknown> {
+async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> {
   const [file] = files
   if (files.length !== 1 || file?.path.endsWith('.json') !== true) return null
   const blob = file.blob as Blob
@@ -278,7 +278,7 @@ async function readSavedRun(files: readonly PrivateFile[]): Promise<unknown> {
 }
 
 /** Returns the text of a single log or terminal capture (`.txt`, `.log`, `.out`), or null for other files. */
-async function readTextFile(files: readonly PrivateFile[]): Promise<string | null> {
+async function readTextFile(files: readonly UserOpenedFile[]): Promise<string | null> {
   const [file] = files
   if (files.length !== 1 || file === undefined || !/\.(txt|log|out)$/.test(file.path)) return null
   return (file.blob as Blob).slice(-MAX_TEXT_BYTES).text()
@@ -304,7 +304,7 @@ export function getInspectSession(session: Session): InspectSession {
 }
 
 /** Derives a title for a set of files: their common directory, or else the first three file names. */
-function titleFromFiles(files: readonly PrivateFile[]): string {
+function titleFromFiles(files: readonly UserOpenedFile[]): string {
   const first = files[0]?.path ?? ''
   const top = first.split('/')[0] ?? ''
   return files.length > 1 && first.includes('/') && files.every(({ path }) => path.startsWith(`${top}/`))

@@ -1,19 +1,23 @@
 import { err, type Result } from '../../../../base/result.ts'
-import type { WorkerMessage, WorkerRequest } from '../../../../model/protocol/messages.ts'
-import type { InspectQuery, InspectView, InspectViewOf } from '../../../../model/protocol/view/inspect.ts'
+import type { MessageFromWorker, WorkerRequest } from '../../../../model/protocol/messages.ts'
+import type {
+  InspectQuery,
+  InspectResponse,
+  InspectResponseOf,
+} from '../../../../model/protocol/view/inspect.ts'
 import { formatUserError } from '../../../../model/recording/user-error-text.ts'
 
 /** Client for the worker that parses one set of inspected files. The worker lives as long as the files are open. */
 export class InspectWorkerClient {
   private requests = 0
-  private readonly pending = new Map<number, (response: Result<InspectView>) => void>()
+  private readonly pending = new Map<number, (response: Result<InspectResponse>) => void>()
 
   /** `onCrash` is called with the error message if the worker fails. */
   constructor(
     private readonly worker: Worker,
     private readonly onCrash: (reason: string) => void,
   ) {
-    worker.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<MessageFromWorker>) => {
       if (data.kind === 'crashed') this.handleCrash(data.claim)
       else if (data.kind === 'refused') this.settle(data.request, err(formatUserError(data.error)))
       else if (data.kind === 'done' && data.response.kind === 'inspect')
@@ -25,10 +29,10 @@ export class InspectWorkerClient {
     })
   }
 
-  query<Q extends InspectQuery>(query: Q): Promise<Result<InspectViewOf<Q>>> {
+  query<Q extends InspectQuery>(query: Q): Promise<Result<InspectResponseOf<Q>>> {
     const request = ++this.requests
     return new Promise((resolve) => {
-      this.pending.set(request, (response) => resolve(response as Result<InspectViewOf<Q>>))
+      this.pending.set(request, (response) => resolve(response as Result<InspectResponseOf<Q>>))
       this.worker.postMessage({ kind: 'inspect', request, query } satisfies WorkerRequest)
     })
   }
@@ -45,7 +49,7 @@ export class InspectWorkerClient {
     this.onCrash(reason)
   }
 
-  private settle(request: number, response: Result<InspectView>): void {
+  private settle(request: number, response: Result<InspectResponse>): void {
     const settle = this.pending.get(request)
     this.pending.delete(request)
     settle?.(response)

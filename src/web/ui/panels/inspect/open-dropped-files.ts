@@ -1,8 +1,8 @@
 import type { Session } from '../../../session/session.ts'
-import { type DroppedItem, collectDroppedFiles } from './collect-files.ts'
+import { type DroppedFileItem, collectDroppedFiles } from './collect-files.ts'
 import { getInspectSession } from './inspect-session.ts'
 
 /** Opens files that were dropped anywhere on the page in the Inspect panel. */
-export async function openDroppedFiles(session: Session, entries: readonly DroppedItem[]): Promise<void> {
+export async function openDroppedFiles(session: Session, entries: readonly DroppedFileItem[]): Promise<void> {
   await getInspectSession(session).open(await collectDroppedFiles(entries))
 }

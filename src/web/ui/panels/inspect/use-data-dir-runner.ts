@@ -2,7 +2,7 @@ import { quorumSize } from '../../../../base/quorum.ts'
 import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import type { OpenedFilesView, DataDirRunOptions } from '../../../../model/protocol/view/inspect.ts'
+import type { InspectedFilesReport, DataDirRunOptions } from '../../../../model/protocol/view/inspect.ts'
 import type { InspectSession } from './inspect-session.ts'
 
 /** Controls for running the opened data dirs in the simulator. */
@@ -15,7 +15,10 @@ export interface DataDirRunner {
 }
 
 /** Returns the controls for running the opened data dirs, or null if none of them has a WAL. */
-export function useDataDirRunner(inspector: InspectSession, opened: OpenedFilesView): DataDirRunner | null {
+export function useDataDirRunner(
+  inspector: InspectSession,
+  opened: InspectedFilesReport,
+): DataDirRunner | null {
   const t = useT('inspect')
   const [soloMember, setSoloMember] = useState(() => defaultSoloMember(opened))
   const [busy, setBusy] = useState(false)
@@ -34,7 +37,7 @@ export function useDataDirRunner(inspector: InspectSession, opened: OpenedFilesV
 /**
  * Returns the default choice: null (all members) if they form a quorum, or else the member with the most advanced log.
  */
-function defaultSoloMember({ members, compared }: OpenedFilesView): number | null {
+function defaultSoloMember({ members, compared }: InspectedFilesReport): number | null {
   const withLog = members.filter(({ wal }) => wal !== null)
   if (withLog.length >= quorumSize(countVoters(members))) return null
   const ahead = members.findIndex(({ dir, wal }) => wal !== null && compared?.ahead.includes(dir) === true)
@@ -43,6 +46,6 @@ function defaultSoloMember({ members, compared }: OpenedFilesView): number | nul
 }
 
 /** Returns the cluster's voter count: the largest that any inspected member reports. */
-export function countVoters(members: OpenedFilesView['members']): number {
+export function countVoters(members: InspectedFilesReport['members']): number {
   return Math.max(0, ...members.map((member) => member.members.filter(({ isLearner }) => !isLearner).length))
 }

@@ -7,8 +7,8 @@ import type { BoltFileView } from '../../../../model/protocol/view/pages.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { TreeIndexTable } from './TreeIndexTable.tsx'
 import styles from './BoltPagesView.module.css'
-import { PageGrid } from './PageGrid.tsx'
-import { PageTree } from './PageTree.tsx'
+import { BoltPageGrid } from './BoltPageGrid.tsx'
+import { BoltPageTree } from './BoltPageTree.tsx'
 
 /** Number of treeIndex rows fetched per query. */
 const INDEX_ROWS = 60
@@ -51,8 +51,8 @@ export function BoltPagesView({
         ) : (
           <>
             <Sizes file={file} />
-            <PageGrid file={file} />
-            <PageTree tree={file.tree} pointed={pointed} read={read} onRead={onRead} />
+            <BoltPageGrid file={file} />
+            <BoltPageTree tree={file.tree} pointed={pointed} read={read} onRead={onRead} />
           </>
         )}
       </div>

@@ -8,9 +8,9 @@ import { useElementSize } from '../../kit/use-size.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { WatchList } from './WatchList.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKey } from '../key-text.ts'
+import { formatKeyForDisplay } from '../key-text.ts'
 import { LeaseList } from './LeaseList.tsx'
-import { countColumns } from './revision-axis.ts'
+import { revisionColumnsThatFit } from './revision-axis.ts'
 import { KeyTimeline } from './KeyTimeline.tsx'
 import { RevisionZoomBar, type RevisionZoom } from './RevisionZoomBar.tsx'
 import { computeKeyTimelineWidths } from './timeline-widths.ts'
@@ -38,7 +38,7 @@ export function KeyHistoryTab({ member, prefix, read, onRead, onPages }: ViewPro
     prefix,
     first: rows.first,
     rows: rows.count,
-    columns: countColumns(widths.lanes),
+    columns: revisionColumnsThatFit(widths.lanes),
     per: zoom.per,
     from: zoom.from,
     read,
@@ -61,7 +61,7 @@ export function KeyHistoryTab({ member, prefix, read, onRead, onPages }: ViewPro
           <RevisionZoomBar space={space} zoom={zoom} onZoom={setZoom} />
           {space.keys === 0 ? (
             <p className={styles.empty}>
-              {prefix === '' ? t('empty') : t('noMatch', { prefix: formatKey(prefix) })}
+              {prefix === '' ? t('empty') : t('noMatch', { prefix: formatKeyForDisplay(prefix) })}
             </p>
           ) : (
             <KeyTimeline

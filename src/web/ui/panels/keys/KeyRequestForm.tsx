@@ -2,12 +2,12 @@ import { useState, type ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { USER_CLIENT } from '../../../../model/input/client-name.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import controls from '../../kit/controls.module.css'
-import { formatKey } from '../key-text.ts'
+import { formatKeyForDisplay } from '../key-text.ts'
 import styles from './KeyRequestForm.module.css'
-import { LastResponse } from './LastResponse.tsx'
+import { LastClientResponse } from './LastClientResponse.tsx'
 import {
   EMPTY_REQUEST_DRAFT,
   draftToRequest,
@@ -15,7 +15,7 @@ import {
   REQUEST_FORM_VERBS,
 } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
-import { TxnFields } from './TxnFields.tsx'
+import { TxnFormFields } from './TxnFormFields.tsx'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {
@@ -28,9 +28,9 @@ export function KeyRequestForm({ member, read }: { readonly member: string; read
   // Prefill the key field whenever another key is selected.
   if (selected !== prefilledKey) {
     setPrefilledKey(selected)
-    if (selected !== null) setDraft({ ...draft, key: formatKey(selected) })
+    if (selected !== null) setDraft({ ...draft, key: formatKeyForDisplay(selected) })
   }
-  if (locked) return <LastResponse />
+  if (locked) return <LastClientResponse />
   const set = (change: Partial<RequestDraft>): void => {
     setDraft({ ...draft, ...change })
     session.setFormOpen(true)
@@ -67,15 +67,15 @@ export function KeyRequestForm({ member, read }: { readonly member: string; read
           {t('send')}
         </button>
       </form>
-      <LastResponse />
+      <LastClientResponse />
     </>
   )
 
   function send(what: ClientRequest): void {
     session.setFormOpen(false)
     // Reset the form for the next request.
-    setDraft({ ...draft, key: selected === null ? '' : formatKey(selected), value: '' })
-    void session.act({ kind: 'client', client: USER_CLIENT, request: what, to: [member] })
+    setDraft({ ...draft, key: selected === null ? '' : formatKeyForDisplay(selected), value: '' })
+    void session.act({ kind: 'client', client: USER_CLIENT_NAME, request: what, to: [member] })
   }
 }
 
@@ -132,7 +132,7 @@ function Fields({
         {prefix}
       </>
     ),
-    txn: <TxnFields draft={draft} set={set} />,
+    txn: <TxnFormFields draft={draft} set={set} />,
     'lease-grant': number(t('ttl'), '60'),
     'lease-revoke': (
       <TextField label={t('leaseLabel')} value={draft.lease} onChange={(text) => set({ lease: text })} />

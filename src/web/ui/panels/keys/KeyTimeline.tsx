@@ -7,16 +7,16 @@ import { useMediaQuery } from '../../kit/use-media.ts'
 import { useElementSize } from '../../kit/use-size.ts'
 import controls from '../../kit/controls.module.css'
 import { RevisionRuler } from './RevisionRuler.tsx'
-import { displayWidth, formatKey } from '../key-text.ts'
+import { textWidthInColumns, formatKeyForDisplay } from '../key-text.ts'
 import { KeyTimelineLegend } from './KeyTimelineLegend.tsx'
 import { KeyTimelineRow } from './KeyTimelineRow.tsx'
-import { RevisionLines } from './RevisionLines.tsx'
+import { RevisionMarkerLines } from './RevisionMarkerLines.tsx'
 import { SelectedKeyDetails } from './SelectedKeyDetails.tsx'
 import { createRevisionAxis, revisionCenterX } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
 
-export const LANE_HEIGHT = 32
+export const KEY_TIMELINE_ROW_HEIGHT = 32
 const LANE_HEIGHT_TOUCH = 44
 
 /** A virtualized table of key histories, with one row per key along a revision axis. */
@@ -41,12 +41,15 @@ export function KeyTimeline({
 }) {
   const t = useT('keys')
   const session = useSession()
-  const lane = useMediaQuery('(pointer: coarse)') ? LANE_HEIGHT_TOUCH : LANE_HEIGHT
+  const lane = useMediaQuery('(pointer: coarse)') ? LANE_HEIGHT_TOUCH : KEY_TIMELINE_ROW_HEIGHT
   const { ref, size } = useElementSize<HTMLDivElement>()
   const top = useRef(0)
   const axis = createRevisionAxis(space.columns, widths.lanes)
   const { keys, first, rows } = space
-  const longest = rows.reduce((max, { key }) => Math.max(max, displayWidth(formatKey(key))), 1)
+  const longest = rows.reduce(
+    (max, { key }) => Math.max(max, textWidthInColumns(formatKeyForDisplay(key))),
+    1,
+  )
   useLayoutEffect(() => onKeyColumns(longest), [longest, onKeyColumns])
   const requestVisibleRows = (): void => {
     const begin = Math.max(0, Math.floor(top.current / lane) - 4)
@@ -122,7 +125,7 @@ export function KeyTimeline({
             </div>
           </div>
         </div>
-        <RevisionLines
+        <RevisionMarkerLines
           axis={axis}
           space={space}
           left={widths.key}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import type { TermId } from '../../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../../model/story/terms.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
@@ -34,7 +34,7 @@ function LegendItem({
   filled = false,
   children,
 }: {
-  readonly about: TermId
+  readonly about: GlossaryTermId
   readonly d: string
   readonly filled?: boolean
   readonly children: ReactNode

@@ -2,14 +2,14 @@ import { type KeyboardEvent, type PointerEvent, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { KeyLane, KeyMark, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import type { KeyHistoryLane, KeyChangeMark, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import brackets from '../../kit/brackets.module.css'
 import { toLocalPoint } from '../../kit/local-point.ts'
-import { termLineCss } from '../../kit/term-colors.ts'
-import { formatKey, keyMarkLabel, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
-import { clampToAxis, revisionCenterX, type RevisionAxis, revisionRightX } from './revision-axis.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
+import { formatKeyForDisplay, keyVersionLabel, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
+import { clampToRevisionAxis, revisionCenterX, type RevisionAxis, revisionRightX } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
-import type { KeysT } from './keys-texts.ts'
+import type { KeysPanelTranslator } from './keys-texts.ts'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
 
 const CHAR_WIDTH = 8.5
@@ -30,7 +30,7 @@ export function KeyTimelineRow({
   isTabStop,
   onRead,
 }: {
-  readonly lane: KeyLane
+  readonly lane: KeyHistoryLane
   readonly rank: number
   readonly height: number
   readonly widths: KeyTimelineWidths
@@ -46,7 +46,7 @@ export function KeyTimelineRow({
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === lane.key)
   const highlighted = useApp(({ view }) => toEntry(view.hover) ?? toEntry(view.selection))
   const [active, setActive] = useState<number | null>(null)
-  const name = formatKey(lane.key)
+  const name = formatKeyForDisplay(lane.key)
   const at = active !== null && active < lane.marks.length ? active : lane.marks.length - 1
   const id = (i: number): string => `key-mark-${rank}-${i}`
   const choose = (i: number): void => {
@@ -120,10 +120,10 @@ export function KeyTimelineRow({
 
   function nearest(event: PointerEvent | React.MouseEvent): number {
     const { x } = toLocalPoint(event, event.currentTarget)
-    const gap = (mark: KeyMark): number => Math.abs((mark.column + 0.5) * axis.step - x)
+    const gap = (mark: KeyChangeMark): number => Math.abs((mark.column + 0.5) * axis.step - x)
     let best = -1
     for (const [i, mark] of lane.marks.entries())
-      if (gap(mark) < 15 && (best < 0 || gap(mark) < gap(lane.marks[best] as KeyMark))) best = i
+      if (gap(mark) < 15 && (best < 0 || gap(mark) < gap(lane.marks[best] as KeyChangeMark))) best = i
     return best
   }
 
@@ -154,7 +154,7 @@ function toEntry(one: { readonly kind: string } | null): EntryAt | null {
   return one?.kind === 'entry' ? (one as unknown as EntryAt) : null
 }
 
-function isHighlighted(mark: KeyMark, highlighted: EntryAt | null): boolean {
+function isHighlighted(mark: KeyChangeMark, highlighted: EntryAt | null): boolean {
   return (
     highlighted !== null &&
     mark.kind !== 'fold' &&
@@ -168,7 +168,7 @@ function Generation({
   axis,
   space,
 }: {
-  readonly generation: KeyLane['generations'][number]
+  readonly generation: KeyHistoryLane['generations'][number]
   readonly axis: RevisionAxis
   readonly space: KeySpaceView
 }) {
@@ -201,13 +201,13 @@ function Mark({
   linked,
 }: {
   readonly id: string
-  readonly mark: KeyMark
+  readonly mark: KeyChangeMark
   readonly x: number
   readonly label: string
   readonly chosen: boolean
   readonly linked: boolean
 }) {
-  const text = keyMarkLabel(mark)
+  const text = keyVersionLabel(mark)
   return (
     <span
       id={id}
@@ -218,7 +218,7 @@ function Mark({
       data-glyph=""
       data-long={text.length > 2 || undefined}
       className={styles[mark.kind]}
-      style={{ left: x, ['--term' as string]: termLineCss(mark.term) }}
+      style={{ left: x, ['--term' as string]: termLineCssColor(mark.term) }}
     >
       {text}
       {mark.kind === 'delete' && (
@@ -239,21 +239,21 @@ function Ruler({
   mark,
   axis,
 }: {
-  readonly lane: KeyLane
-  readonly mark: KeyMark | undefined
+  readonly lane: KeyHistoryLane
+  readonly mark: KeyChangeMark | undefined
   readonly axis: RevisionAxis
 }) {
   const shown = mark?.kind === 'put' ? mark : lane.read
   if (shown === null) return null
   const [from, to] = [
-    clampToAxis(axis, revisionCenterX(axis, shown.create)),
-    clampToAxis(axis, revisionCenterX(axis, shown.mod)),
+    clampToRevisionAxis(axis, revisionCenterX(axis, shown.create)),
+    clampToRevisionAxis(axis, revisionCenterX(axis, shown.mod)),
   ]
   if (axis.x(shown.mod) < 0) return null
   return <span className={styles.ruler} style={{ left: from, width: Math.max(1, to - from) }} />
 }
 
-function ReadCell({ lane, width }: { readonly lane: KeyLane; readonly width: number }) {
+function ReadCell({ lane, width }: { readonly lane: KeyHistoryLane; readonly width: number }) {
   const t = useT('keys')
   const { read } = lane
   if (read === null) {
@@ -273,7 +273,7 @@ function ReadCell({ lane, width }: { readonly lane: KeyLane; readonly width: num
   )
 }
 
-function markAriaLabel(t: KeysT, key: string, mark: KeyMark): string {
+function markAriaLabel(t: KeysPanelTranslator, key: string, mark: KeyChangeMark): string {
   switch (mark.kind) {
     case 'put':
       return t('put', {

@@ -2,7 +2,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView, LeaseView } from '../../../../model/protocol/view/keys.ts'
 import { abbreviateLeaseId } from '../../../i18n/text-part.ts'
 import styles from './KeysPanel.module.css'
-import { formatKey, truncateMiddle } from '../key-text.ts'
+import { formatKeyForDisplay, truncateMiddle } from '../key-text.ts'
 
 const RADIUS = 11.5
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS
@@ -29,7 +29,7 @@ export function LeaseList({ space, at }: { readonly space: KeySpaceView; readonl
           </span>
           <span className={styles.mono}>
             {t('leaseKeys', {
-              keys: lease.keys.slice(0, 3).map((key) => truncateMiddle(formatKey(key), 16)),
+              keys: lease.keys.slice(0, 3).map((key) => truncateMiddle(formatKeyForDisplay(key), 16)),
               more: lease.keyCount - Math.min(3, lease.keys.length),
             })}
           </span>

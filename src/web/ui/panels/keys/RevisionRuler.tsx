@@ -1,8 +1,8 @@
 import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import { toLocalPoint } from '../../kit/local-point.ts'
-import { termLineCss } from '../../kit/term-colors.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
 import {
-  clampToAxis,
+  clampToRevisionAxis,
   type RevisionAxis,
   revisionAtX,
   revisionRightX,
@@ -25,7 +25,7 @@ export function RevisionRuler({
 }) {
   const { revision, compactRevision, columns, read } = space
   const { step, width } = axis
-  const end = clampToAxis(axis, revisionRightX(axis, revision))
+  const end = clampToRevisionAxis(axis, revisionRightX(axis, revision))
   return (
     <svg
       className={styles.axis}
@@ -69,7 +69,7 @@ export function RevisionRuler({
             y={24}
             width={Math.max(0.5, to - x - 1)}
             height={3}
-            fill={termLineCss(term)}
+            fill={termLineCssColor(term)}
           />
         )
       })}

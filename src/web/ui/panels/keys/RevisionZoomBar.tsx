@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './KeysPanel.module.css'
-import { nextRevisionsPerColumn } from './revision-axis.ts'
+import { nextRevisionZoomLevel } from './revision-axis.ts'
 
 /**
  * Zoom state of the key timeline. `per` is revisions per column (0 fits all). `from` is the first visible revision
@@ -45,7 +45,7 @@ export function RevisionZoomBar({
         className={controls.quiet}
         aria-label={t('zoomOut')}
         disabled={all}
-        onClick={() => zoomAroundCenter(nextRevisionsPerColumn(per, 1))}
+        onClick={() => zoomAroundCenter(nextRevisionZoomLevel(per, 1))}
       >
         <Minus size={16} aria-hidden />
       </button>
@@ -54,7 +54,7 @@ export function RevisionZoomBar({
         className={controls.quiet}
         aria-label={t('zoomIn')}
         disabled={per === 1}
-        onClick={() => zoomAroundCenter(nextRevisionsPerColumn(per, -1))}
+        onClick={() => zoomAroundCenter(nextRevisionZoomLevel(per, -1))}
       >
         <Plus size={16} aria-hidden />
       </button>

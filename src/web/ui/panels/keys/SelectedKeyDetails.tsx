@@ -1,10 +1,10 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { KeyLane, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import type { KeyHistoryLane, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKey, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
+import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
 
 /**
  * Shows the selected key at the read line: its value, create_revision, mod_revision and version, and a link to the log
@@ -16,7 +16,7 @@ export function SelectedKeyDetails({
   space,
 }: {
   readonly member: string
-  readonly lane: KeyLane
+  readonly lane: KeyHistoryLane
   readonly space: KeySpaceView
 }) {
   const t = useT('keys')
@@ -32,7 +32,7 @@ export function SelectedKeyDetails({
   return (
     <p className={styles.detail}>
       <b className={styles.mono}>
-        {truncateMiddle(formatKey(lane.key), 40)}
+        {truncateMiddle(formatKeyForDisplay(lane.key), 40)}
         {shown !== null && ` = ${truncateMiddle(bytesToDisplayText(shown.value), 40)}`}
       </b>
       {shown !== null && (

@@ -1,9 +1,9 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { IndexGeneration, TreeIndexView } from '../../../../model/protocol/view/pages.ts'
+import type { KeyIndexGeneration, TreeIndexView } from '../../../../model/protocol/view/pages.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { formatKey, truncateMiddle } from '../key-text.ts'
+import { formatKeyForDisplay, truncateMiddle } from '../key-text.ts'
 import styles from './BoltPagesView.module.css'
 
 /**
@@ -79,7 +79,7 @@ function KeyRow({
   const session = useSession()
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === row.key)
   const { key, generations, more } = row
-  const name = formatKey(key)
+  const name = formatKeyForDisplay(key)
   const found = generations
     .flatMap(({ revisions }) => revisions)
     .findLast(({ main }) => read === 0 || main <= read)
@@ -110,7 +110,7 @@ function Generation({
   found,
   onRead,
 }: {
-  readonly generation: IndexGeneration
+  readonly generation: KeyIndexGeneration
   readonly found: number
   readonly onRead: (revision: number) => void
 }) {

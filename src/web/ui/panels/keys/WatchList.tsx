@@ -2,7 +2,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView, WatcherView } from '../../../../model/protocol/view/keys.ts'
 import styles from './KeysPanel.module.css'
 import { truncateMiddle } from '../key-text.ts'
-import type { KeysT } from './keys-texts.ts'
+import type { KeysPanelTranslator } from './keys-texts.ts'
 
 /** Lists the watches on a member, with each one's next revision, the number of events it received, and how it ended. */
 export function WatchList({ space }: { readonly space: KeySpaceView }) {
@@ -38,7 +38,7 @@ function spanText({ what, member }: WatcherView): string {
   return `${what.key}${span}${from} @${member}`
 }
 
-function stateText(t: KeysT, watcher: WatcherView, revision: number): string {
+function stateText(t: KeysPanelTranslator, watcher: WatcherView, revision: number): string {
   const { state, next, synced, compactRevision, text } = watcher
   if (state !== 'waiting') {
     if (compactRevision > 0) return t('cancelled', { text: t('overtaken') })

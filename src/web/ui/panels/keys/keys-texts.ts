@@ -1,3 +1,3 @@
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 
-export type KeysT = CatalogTranslator<'keys'>
+export type KeysPanelTranslator = CatalogTranslator<'keys'>

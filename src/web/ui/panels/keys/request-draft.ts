@@ -1,4 +1,9 @@
-import type { ClientRequest, KeySpan, TxnCompare, TxnOp } from '../../../../model/input/client-request.ts'
+import type {
+  ClientRequest,
+  KeyRangeOption,
+  TxnCompare,
+  TxnOp,
+} from '../../../../model/input/client-request.ts'
 
 /** Raw field values of the request form in the Keys panel. */
 export interface RequestDraft {
@@ -65,7 +70,7 @@ export const EMPTY_REQUEST_DRAFT: RequestDraft = {
  */
 export function draftToRequest(draft: RequestDraft, read: number): ClientRequest | null {
   const { verb, key, value, lease } = draft
-  const span: { span?: KeySpan } = draft.prefix ? { span: { kind: 'prefix' } } : {}
+  const span: { span?: KeyRangeOption } = draft.prefix ? { span: { kind: 'prefix' } } : {}
   const number = draft.number.trim() === '' ? null : parseInteger(draft.number)
   switch (verb) {
     case 'put':

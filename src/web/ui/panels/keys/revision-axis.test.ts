@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 
 import {
   createRevisionAxis,
-  countColumns,
+  revisionColumnsThatFit,
   revisionAtX,
   revisionRightX,
-  layOutFlags,
+  layoutRevisionAxisLabels,
   revisionTicks,
-  nextRevisionsPerColumn,
+  nextRevisionZoomLevel,
 } from './revision-axis.ts'
 
 const axis = fc.record({
@@ -20,7 +20,7 @@ const axis = fc.record({
 test("dragging the read line to a revision's right edge selects that revision", () => {
   fc.assert(
     fc.property(axis, fc.nat(5000), ({ from, per, width }, ahead) => {
-      const it = createRevisionAxis({ from, per, count: countColumns(width), terms: [] }, width)
+      const it = createRevisionAxis({ from, per, count: revisionColumnsThatFit(width), terms: [] }, width)
       expect(revisionAtX(it, revisionRightX(it, from + ahead))).toBe(from + ahead)
       expect(it.x(from)).toBe(0)
     }),
@@ -30,8 +30,8 @@ test("dragging the read line to a revision's right edge selects that revision", 
 test('tick labels never overlap', () => {
   fc.assert(
     fc.property(axis, ({ from, per, width }) => {
-      const it = createRevisionAxis({ from, per, count: countColumns(width), terms: [] }, width)
-      const ticks = revisionTicks(it, from + per * countColumns(width))
+      const it = createRevisionAxis({ from, per, count: revisionColumnsThatFit(width), terms: [] }, width)
+      const ticks = revisionTicks(it, from + per * revisionColumnsThatFit(width))
       expect(ticks.length).toBeGreaterThan(0)
       for (const [i, tick] of ticks.slice(1).entries())
         expect(it.x(tick) - it.x(ticks[i]!)).toBeGreaterThan(String(tick).length * 6.6)
@@ -43,7 +43,7 @@ test('flags keep their order, do not overlap, and stay in bounds when they fit',
   const flag = fc.record({ x: fc.integer({ min: 0, max: 500 }), width: fc.integer({ min: 20, max: 110 }) })
   fc.assert(
     fc.property(fc.array(flag, { minLength: 1, maxLength: 4 }), (flags) => {
-      const lefts = layOutFlags(flags, 500)
+      const lefts = layoutRevisionAxisLabels(flags, 500)
       const boxes = flags
         .map(({ x, width }, i) => ({ x, left: lefts[i]!, right: lefts[i]! + width }))
         .sort((a, b) => a.left - b.left)
@@ -59,10 +59,10 @@ test('flags keep their order, do not overlap, and stay in bounds when they fit',
 
 test('zooming moves between fixed levels and stops at both ends', () => {
   expect([
-    nextRevisionsPerColumn(1, 1),
-    nextRevisionsPerColumn(3, 1),
-    nextRevisionsPerColumn(3, -1),
-    nextRevisionsPerColumn(1, -1),
-    nextRevisionsPerColumn(100_000, 1),
+    nextRevisionZoomLevel(1, 1),
+    nextRevisionZoomLevel(3, 1),
+    nextRevisionZoomLevel(3, -1),
+    nextRevisionZoomLevel(1, -1),
+    nextRevisionZoomLevel(100_000, 1),
   ]).toEqual([2, 5, 2, 1, 100_000])
 })

@@ -1,15 +1,15 @@
 import { scaleLinear, type ScaleLinear } from 'd3'
 
-import type { RevisionColumns } from '../../../../model/protocol/view/keys.ts'
+import type { RevisionColumnScale } from '../../../../model/protocol/view/keys.ts'
 
 /** Minimum column width in pixels, enough for a mark with its version number. */
-export const MIN_COLUMN_WIDTH = 26
+export const MIN_REVISION_COLUMN_WIDTH = 26
 /** Width in pixels of the space for future revisions, to the right of the latest one. */
-export const FUTURE_MARGIN_WIDTH = 14
+export const FUTURE_REVISIONS_MARGIN_PX = 14
 
 /** Maps revisions to x coordinates in a strip that is `width` pixels wide. */
 export interface RevisionAxis {
-  readonly columns: RevisionColumns
+  readonly columns: RevisionColumnScale
   /** Width of one column, in pixels. */
   readonly step: number
   readonly width: number
@@ -17,13 +17,13 @@ export interface RevisionAxis {
   readonly x: ScaleLinear<number, number>
 }
 
-export function countColumns(width: number): number {
-  return Math.max(1, Math.floor((width - FUTURE_MARGIN_WIDTH) / MIN_COLUMN_WIDTH))
+export function revisionColumnsThatFit(width: number): number {
+  return Math.max(1, Math.floor((width - FUTURE_REVISIONS_MARGIN_PX) / MIN_REVISION_COLUMN_WIDTH))
 }
 
-export function createRevisionAxis(columns: RevisionColumns, width: number): RevisionAxis {
+export function createRevisionAxis(columns: RevisionColumnScale, width: number): RevisionAxis {
   const { from, per, count } = columns
-  const step = Math.max(4, (width - FUTURE_MARGIN_WIDTH) / count)
+  const step = Math.max(4, (width - FUTURE_REVISIONS_MARGIN_PX) / count)
   return { columns, width, step, x: scaleLinear([from, from + per * count], [0, step * count]) }
 }
 
@@ -44,7 +44,7 @@ export function revisionAtX({ x }: RevisionAxis, at: number): number {
   return Math.round(x.invert(at)) - 1
 }
 
-export function clampToAxis({ width }: RevisionAxis, x: number): number {
+export function clampToRevisionAxis({ width }: RevisionAxis, x: number): number {
   return Math.min(width, Math.max(0, x))
 }
 
@@ -56,7 +56,7 @@ export function revisionTicks({ x }: RevisionAxis, newest: number): readonly num
   return x.ticks(end / (room * Math.SQRT2)).filter((at) => Number.isInteger(at) && at <= newest)
 }
 
-export interface AxisFlag {
+export interface RevisionAxisLabel {
   readonly x: number
   readonly width: number
 }
@@ -65,7 +65,11 @@ export interface AxisFlag {
  * Returns the left edge of each flag, placing each as close to its line as possible without overlapping, reordering or
  * leaving the strip.
  */
-export function layOutFlags(flags: readonly AxisFlag[], strip: number, gap = 4): readonly number[] {
+export function layoutRevisionAxisLabels(
+  flags: readonly RevisionAxisLabel[],
+  strip: number,
+  gap = 4,
+): readonly number[] {
   const order = flags.map((_, i) => i).sort((a, b) => (flags[a]?.x ?? 0) - (flags[b]?.x ?? 0) || a - b)
   const lefts: number[] = flags.map(({ x, width }) => x - width / 2)
   let edge = 0
@@ -84,7 +88,7 @@ export function layOutFlags(flags: readonly AxisFlag[], strip: number, gap = 4):
 /** Zoom levels, in revisions per column. */
 const ZOOM_LEVELS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000]
 
-export function nextRevisionsPerColumn(per: number, by: 1 | -1): number {
+export function nextRevisionZoomLevel(per: number, by: 1 | -1): number {
   if (by > 0) return ZOOM_LEVELS.find((level) => level > per) ?? per
   return ZOOM_LEVELS.findLast((level) => level < per) ?? 1
 }

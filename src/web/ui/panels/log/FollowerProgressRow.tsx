@@ -2,7 +2,7 @@ import { memo } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
-import type { MemberView, ProgressView } from '../../../../model/protocol/view/world.ts'
+import type { MemberView, PeerProgressView } from '../../../../model/protocol/view/world.ts'
 import { useWhyCard } from '../../kit/why-context.tsx'
 import styles from './FollowerProgressRow.module.css'
 
@@ -55,12 +55,12 @@ export function FollowerProgressRow({
   /**
    * Formats the in-flight appends and their limit as `2/512`, prefixed with "paused" if the leader has stopped sending.
    */
-  function formatInflight(peerProgress: ProgressView): string {
+  function formatInflight(peerProgress: PeerProgressView): string {
     const inflightText = peerProgress.inflight > 0 ? `${peerProgress.inflight}/${maxInflight}` : ''
     return peerProgress.paused ? `${t('panel.progressPaused')} ${inflightText}`.trim() : inflightText
   }
 
-  function ariaLabel(peerProgress: ProgressView): string {
+  function ariaLabel(peerProgress: PeerProgressView): string {
     const state = t(STATE[peerProgress.state])
     const paused = peerProgress.paused ? `, ${t('panel.progressPaused')}` : ''
     const inflightText =

@@ -2,17 +2,17 @@ import { memo, type Ref } from 'react'
 
 import { fromBinaryString } from '../../../../base/binary-string.ts'
 import { decodeUtf8 } from '../../../../base/bytes.ts'
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
-import { isEntryHighlighted, isMemberDimmed, type Highlights } from '../../../scene/highlights.ts'
+import { isEntryHighlighted, isMemberDimmed, type CaptionHighlights } from '../../../scene/highlights.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { entryKey } from '../../../session/store/entry-store.ts'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
 import brackets from '../../kit/brackets.module.css'
 import { RoleIcon } from '../../kit/RoleIcon.tsx'
-import { termLineCss, termColorStyle } from '../../kit/term-colors.ts'
+import { termLineCssColor, termColorStyle } from '../../kit/term-colors.ts'
 import { formatLogCell, type LogCellText } from './cell-text.ts'
 import styles from './LogPanel.module.css'
 import {
@@ -20,8 +20,8 @@ import {
   rowToLogIndex,
   logIndexToRow,
   type LogCellState,
-  type EntryLookup,
-  type LogLayout,
+  type LogTableEntryLookup,
+  type LogTableLayout,
 } from './log-layout.ts'
 import { LOG_ROW_HEIGHT } from './use-log-scroll.ts'
 
@@ -50,7 +50,7 @@ export const LogColumnHeader = memo(function LogColumnHeader({
       <span className={styles.headName}>
         <RoleIcon state={member} />
         <b>{member.name}</b>
-        <span className={styles.headTerm} style={{ color: termLineCss(member.term) }}>
+        <span className={styles.headTerm} style={{ color: termLineCssColor(member.term) }}>
           t{member.term}
         </span>
       </span>
@@ -70,13 +70,13 @@ function roleKey(member: MemberView) {
 
 interface ColumnProps {
   readonly member: MemberView
-  readonly entries: EntryLookup
-  readonly layout: LogLayout
+  readonly entries: LogTableEntryLookup
+  readonly layout: LogTableLayout
   readonly from: number
   readonly to: number
   readonly truncations: readonly TraceEventOf<'truncated'>[]
   readonly onFold: () => void
-  readonly highlights: Highlights | null
+  readonly highlights: CaptionHighlights | null
   /** Number of characters that fit in a cell. */
   readonly maxChars: number
   /** JSON array of the keys that have more than one value in the visible rows. */
@@ -85,7 +85,7 @@ interface ColumnProps {
 }
 
 /** One member's column in the log table, rendering only the rows in [from, to). */
-export const LogColumn = memo(function LogColumn({
+export const MemberLogColumn = memo(function MemberLogColumn({
   member,
   entries,
   layout,
@@ -113,8 +113,8 @@ export const LogColumn = memo(function LogColumn({
       {rows.map((row) => {
         const index = rowToLogIndex(layout, row)
         if (index === 0) return <CollapsedCell key="fold" member={member} layout={layout} onFold={onFold} />
-        const term = termAt(member, index)
-        const written = entries.get(entryKey(index, term), member.name)?.key ?? ''
+        const term = termAtIndex(member, index)
+        const written = entries.get(entryIndexTermKey(index, term), member.name)?.key ?? ''
         return term === 0 ? (
           <span key={index} className={styles.absent} style={{ top: row * LOG_ROW_HEIGHT }}>
             {index < member.firstIndex && index <= member.last.index ? t('panel.compacted') : '–'}
@@ -127,7 +127,7 @@ export const LogColumn = memo(function LogColumn({
             term={term}
             top={row * LOG_ROW_HEIGHT}
             {...formatLogCell(
-              entries.get(entryKey(index, term), member.name),
+              entries.get(entryIndexTermKey(index, term), member.name),
               maxChars,
               t.lang,
               entries.onlyKey,
@@ -257,8 +257,8 @@ function TruncatedEntries({
   maxChars,
 }: {
   readonly event: TraceEventOf<'truncated'>
-  readonly entries: EntryLookup
-  readonly layout: LogLayout
+  readonly entries: LogTableEntryLookup
+  readonly layout: LogTableLayout
   readonly from: number
   readonly to: number
   readonly maxChars: number
@@ -290,7 +290,7 @@ function TruncatedEntries({
             {
               formatLogCell(
                 event.entries.find((one) => one.index === index) ??
-                  entries.get(entryKey(index, term), event.member),
+                  entries.get(entryIndexTermKey(index, term), event.member),
                 maxChars,
                 lang,
                 entries.onlyKey,

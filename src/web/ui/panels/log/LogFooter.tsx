@@ -3,23 +3,29 @@ import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/protocol/view/world.ts'
-import { entryKey } from '../../../session/store/entry-store.ts'
-import type { EntryStatus } from '../../../../model/claims/claim.ts'
-import { tallyEntryHolders } from '../../../../model/explain/voter-tallies.ts'
-import { getEntryStatus } from '../../../../model/explain/entry-status.ts'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
+import type { EntryReplicationStatus } from '../../../../model/claims/claim.ts'
+import { tallyVotersWithEntry } from '../../../../model/explain/voter-tallies.ts'
+import { getEntryReplicationStatus } from '../../../../model/explain/entry-status.ts'
 import { RichText } from '../../kit/RichText.tsx'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import { termColorStyle } from '../../kit/term-colors.ts'
 import { useWhyCard } from '../../kit/why-context.tsx'
 import controls from '../../kit/controls.module.css'
 import styles from './LogPanel.module.css'
-import type { EntryLookup } from './log-layout.ts'
-import { getLanguage } from '../../../i18n/translator.ts'
+import type { LogTableEntryLookup } from './log-layout.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Footer of the log table: the selected entry's status and the voters that have it, or else the legend. */
-export function LogFooter({ world, entries }: { readonly world: World; readonly entries: EntryLookup }) {
+export function LogFooter({
+  world,
+  entries,
+}: {
+  readonly world: World
+  readonly entries: LogTableEntryLookup
+}) {
   const selected = useApp(({ view }) => (view.selection?.kind === 'entry' ? view.selection : null))
-  const state = selected === null ? null : getEntryStatus(world, selected.index, selected.term)
+  const state = selected === null ? null : getEntryReplicationStatus(world, selected.index, selected.term)
   return selected === null || state === null ? (
     <Legend term={world.cluster.term} />
   ) : (
@@ -34,14 +40,14 @@ function SelectedEntry({
   entries,
 }: {
   readonly member: string
-  readonly state: EntryStatus
+  readonly state: EntryReplicationStatus
   readonly world: World
-  readonly entries: EntryLookup
+  readonly entries: LogTableEntryLookup
 }) {
   const t = useT()
   const why = useWhyCard()
-  const entry = entries.get(entryKey(state.index, state.term), member)
-  const bars = tallyEntryHolders(state, world)
+  const entry = entries.get(entryIndexTermKey(state.index, state.term), member)
+  const bars = tallyVotersWithEntry(state, world)
   return (
     <div className={styles.foot}>
       <div className={styles.footText}>
@@ -52,7 +58,7 @@ function SelectedEntry({
           </code>
         </p>
         <p>
-          <RichText parts={getLanguage(t.lang).facts.entry(asCaptionData(state))} />{' '}
+          <RichText parts={getLanguagePack(t.lang).facts.entry(asCaptionData(state))} />{' '}
           <button
             type="button"
             className={controls.link}

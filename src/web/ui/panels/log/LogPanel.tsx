@@ -7,18 +7,18 @@ import type { TraceEventOf } from '../../../../model/events/trace.ts'
 import { isMemberDimmed } from '../../../scene/highlights.ts'
 import controls from '../../kit/controls.module.css'
 import { useElementSize } from '../../kit/use-size.ts'
-import { useHighlights } from '../../kit/use-highlights.ts'
-import { maxCellChars, findRewrittenKeys } from './cell-text.ts'
-import { CommitLine, ReplicationColumn, IndexColumn } from './LogRuler.tsx'
+import { useCaptionHighlights } from '../../kit/use-highlights.ts'
+import { maxLogCellChars, findKeysWithMultipleValues } from './cell-text.ts'
+import { CommitIndexLine, ReplicaCountColumn, LogIndexColumn } from './LogRuler.tsx'
 import { LogFooter } from './LogFooter.tsx'
-import { LogColumn, LogColumnHeader } from './LogColumn.tsx'
+import { MemberLogColumn, LogColumnHeader } from './LogColumn.tsx'
 import styles from './LogPanel.module.css'
 import {
   memberEntryAt,
   rowToLogIndex,
-  computeLogLayout,
-  type EntryLookup,
-  type LogLayout,
+  computeLogTableLayout,
+  type LogTableEntryLookup,
+  type LogTableLayout,
 } from './log-layout.ts'
 import { FollowerProgressRow } from './FollowerProgressRow.tsx'
 import { useLogKeyboard } from './use-log-keyboard.ts'
@@ -55,7 +55,7 @@ function EmptyLog() {
   )
 }
 
-function LogTable({ world, entries }: { readonly world: World; readonly entries: EntryLookup }) {
+function LogTable({ world, entries }: { readonly world: World; readonly entries: LogTableEntryLookup }) {
   const t = useT()
   const [opened, setOpened] = useState(false)
   const truncations = useApp(recentTruncations)
@@ -64,19 +64,19 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
   const { ref, visible, follows, onScroll, scrollToNewest } = useLogScroll(layout)
   const onKeyDown = useLogKeyboard(ref, world, layout)
   const { ref: column, size } = useElementSize<HTMLDivElement>()
-  const maxChars = maxCellChars(size.width, String(world.cluster.term).length)
+  const maxChars = maxLogCellChars(size.width, String(world.cluster.term).length)
   const visibleIndexes = Array.from({ length: visible.to - visible.from }, (_, i) =>
     rowToLogIndex(layout, visible.from + i),
   )
   // Passed as a string, so that an equal list does not re-render the memoized columns.
   const rewritten = JSON.stringify(
-    findRewrittenKeys(
+    findKeysWithMultipleValues(
       world.members.flatMap((one) =>
         visibleIndexes.flatMap((index) => memberEntryAt(one, index, entries) ?? []),
       ),
     ),
   )
-  const highlights = useHighlights()
+  const highlights = useCaptionHighlights()
   const leader = displayedLeader(world)
   const columns = String(world.members.length)
   const fold = useCallback(() => setOpened((is) => !is), [])
@@ -104,9 +104,9 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
             {t('panel.heldBy')}
           </div>
           <div className={styles.body} style={{ height: layout.rows * LOG_ROW_HEIGHT + FLAG_PADDING }}>
-            <IndexColumn layout={layout} visible={visible} opened={opened} onFold={fold} />
+            <LogIndexColumn layout={layout} visible={visible} opened={opened} onFold={fold} />
             {world.members.map((member, i) => (
-              <LogColumn
+              <MemberLogColumn
                 key={member.name}
                 ref={i === 0 ? column : null}
                 maxChars={maxChars}
@@ -121,8 +121,8 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
                 highlights={highlights}
               />
             ))}
-            <ReplicationColumn world={world} layout={layout} visible={visible} />
-            <CommitLine members={world.members} layout={layout} />
+            <ReplicaCountColumn world={world} layout={layout} visible={visible} />
+            <CommitIndexLine members={world.members} layout={layout} />
           </div>
           {leader !== null && <FollowerProgressRow leader={leader} members={world.members} />}
         </div>
@@ -138,8 +138,13 @@ function LogTable({ world, entries }: { readonly world: World; readonly entries:
 }
 
 /** Returns a log layout with a stable identity, so that columns of unchanged members do not re-render. */
-function useLogLayout(world: World, entries: EntryLookup, opened: boolean, truncatedFrom: number): LogLayout {
-  const { collapsed, collapsible, firstIndex, lastIndex, rows } = computeLogLayout(
+function useLogLayout(
+  world: World,
+  entries: LogTableEntryLookup,
+  opened: boolean,
+  truncatedFrom: number,
+): LogTableLayout {
+  const { collapsed, collapsible, firstIndex, lastIndex, rows } = computeLogTableLayout(
     world,
     entries,
     opened,

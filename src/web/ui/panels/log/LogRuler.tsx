@@ -1,20 +1,20 @@
 import { memo } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import styles from './LogPanel.module.css'
-import { commitLinePath, rowToLogIndex, logIndexToRow, type LogLayout } from './log-layout.ts'
+import { commitLinePath, rowToLogIndex, logIndexToRow, type LogTableLayout } from './log-layout.ts'
 import { LOG_ROW_HEIGHT } from './use-log-scroll.ts'
 
 interface Rows {
-  readonly layout: LogLayout
+  readonly layout: LogTableLayout
   readonly visible: { readonly from: number; readonly to: number }
 }
 
 /** The index column of the log table, with the button that expands or collapses the first entries. */
-export function IndexColumn({
+export function LogIndexColumn({
   layout,
   visible,
   opened,
@@ -71,7 +71,7 @@ export function IndexColumn({
  * Shows how many voters have durably stored the highest-term entry at each index: one pip per voter, with a notch at
  * the quorum.
  */
-export function ReplicationColumn({ world, layout, visible }: Rows & { readonly world: World }) {
+export function ReplicaCountColumn({ world, layout, visible }: Rows & { readonly world: World }) {
   const t = useT()
   const voterSets = clusterVoterSets(world).map(({ names, quorum }) => ({
     quorum,
@@ -84,10 +84,10 @@ export function ReplicationColumn({ world, layout, visible }: Rows & { readonly 
       {rows.flatMap((row) => {
         const index = rowToLogIndex(layout, row)
         if (index === 0) return []
-        const term = Math.max(...all.map((member) => termAt(member, index)))
+        const term = Math.max(...all.map((member) => termAtIndex(member, index)))
         return voterSets.map(({ voters, quorum }, i) => {
           const held = voters.filter(
-            (member) => termAt(member, index) === term && member.durable >= index,
+            (member) => termAtIndex(member, index) === term && member.durable >= index,
           ).length
           return (
             <ReplicationPips
@@ -152,12 +152,12 @@ const ReplicationPips = memo(function ReplicationPips({
 })
 
 /** Draws each member's commit index as a line across the columns, with a flag in the gutter at the highest one. */
-export function CommitLine({
+export function CommitIndexLine({
   members,
   layout,
 }: {
   readonly members: readonly MemberView[]
-  readonly layout: LogLayout
+  readonly layout: LogTableLayout
 }) {
   const t = useT()
   const commits = members.map((member) => member.commit)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { abbreviateKeyValue, formatLogCell, findRewrittenKeys } from './cell-text.ts'
+import { abbreviateKeyValue, formatLogCell, findKeysWithMultipleValues } from './cell-text.ts'
 
 test.each([
   ['a', '1', 7, 'a=1'],
@@ -44,7 +44,7 @@ test('a cell shows the full key when its value does not distinguish visible cell
     put('count', '2'),
     put('color', 'red'),
   ]
-  const rewritten = findRewrittenKeys(visible)
+  const rewritten = findKeysWithMultipleValues(visible)
   const shown = visible.map((one) => formatLogCell(one, 6, 'en', null, rewritten.includes(one.key)).shown)
   expect(shown).toEqual(['bread', 'bread', 'cou…=1', 'cou…=2', 'c…=red'])
 })

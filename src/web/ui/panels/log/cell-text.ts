@@ -31,7 +31,7 @@ export function formatLogCell(
 }
 
 /** Returns the keys that these entries set to more than one value. */
-export function findRewrittenKeys(entries: readonly EntryView[]): readonly string[] {
+export function findKeysWithMultipleValues(entries: readonly EntryView[]): readonly string[] {
   const values = new Map(entries.map(({ key, value }) => [key, value]))
   return [...new Set(entries.filter(({ key, value }) => values.get(key) !== value).map(({ key }) => key))]
 }
@@ -80,7 +80,7 @@ const DIGIT_WIDTH = 6
  * Returns how many characters fit in a log cell, given the column width and the digits in the term. Returns Infinity
  * before the column is measured.
  */
-export function maxCellChars(columnWidth: number, digits: number): number {
+export function maxLogCellChars(columnWidth: number, digits: number): number {
   if (columnWidth === 0) return Infinity
   const width = columnWidth < WIDE_COLUMN_MIN_WIDTH ? 'narrow' : 'wide'
   const room = columnWidth - CELL_CHROME_WIDTH[width] - (width === 'wide' ? DIGIT_WIDTH * (digits - 1) : 0)

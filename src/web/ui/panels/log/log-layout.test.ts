@@ -5,19 +5,19 @@ import {
   logCellState,
   commitLinePath,
   rowToLogIndex,
-  computeLogLayout,
+  computeLogTableLayout,
   logIndexToRow,
-  visibleRows,
+  visibleLogRowRange,
 } from './log-layout.ts'
 import { fixtureEntries, fixtureWorld } from './log-fixtures.ts'
 
 test('the bootstrap entries collapse into one row once a client entry follows them', () => {
-  const layout = computeLogLayout(fixtureWorld(), fixtureEntries(), false)
+  const layout = computeLogTableLayout(fixtureWorld(), fixtureEntries(), false)
   expect(layout).toMatchObject({ collapsed: 12, lastIndex: 22, rows: 11 })
   expect(rowToLogIndex(layout, 0)).toBe(0)
   expect(rowToLogIndex(layout, 1)).toBe(13)
   expect(logIndexToRow(layout, 22)).toBe(10)
-  expect(computeLogLayout(fixtureWorld(), fixtureEntries(), true).rows).toBe(22)
+  expect(computeLogTableLayout(fixtureWorld(), fixtureEntries(), true).rows).toBe(22)
 })
 
 test('entries that differ between members or are not committed everywhere are never collapsed', () => {
@@ -27,7 +27,7 @@ test('entries that differ between members or are not committed everywhere are ne
     members: world.members.map((member) => (member.name === 'n3' ? { ...member, ...over } : member)),
   })
   const folded = (of: World, truncatedFrom?: number): number =>
-    computeLogLayout(of, fixtureEntries(), false, truncatedFrom).collapsed
+    computeLogTableLayout(of, fixtureEntries(), false, truncatedFrom).collapsed
   expect(folded(with3({ commit: 9 }))).toBe(9)
   const other = [
     { index: 1, term: 1 },
@@ -43,10 +43,10 @@ test('entries that differ between members or are not committed everywhere are ne
 
 test('a log of 100,000 entries renders fewer than 30 rows', () => {
   const layout = { collapsed: 12, collapsible: 12, firstIndex: 1, lastIndex: 100_012, rows: 100_001 }
-  const rows = visibleRows(layout, 1_500_000, 400, 30)
+  const rows = visibleLogRowRange(layout, 1_500_000, 400, 30)
   expect(rows.to - rows.from).toBeLessThan(30)
   expect(rows.from).toBeLessThanOrEqual(50_000)
-  expect(visibleRows(layout, 3_000_030 - 400, 400, 30).to).toBe(100_001)
+  expect(visibleLogRowRange(layout, 3_000_030 - 400, 400, 30).to).toBe(100_001)
 })
 
 test('the commit line steps between members with different commit indexes', () => {
@@ -70,6 +70,6 @@ test("entries that every member has compacted collapse, even while a new member'
   const compacted = world.members.map((member) => ({ ...member, firstIndex: 16 }))
   const [first] = compacted
   const added = { ...first!, name: 'n9', firstIndex: 1, last: { index: 0, term: 0 }, runs: [] }
-  const layout = computeLogLayout({ ...world, members: [...compacted, added] }, fixtureEntries(), false)
+  const layout = computeLogTableLayout({ ...world, members: [...compacted, added] }, fixtureEntries(), false)
   expect(layout).toMatchObject({ collapsed: 15, firstIndex: 16 })
 })

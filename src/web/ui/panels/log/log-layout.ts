@@ -1,10 +1,10 @@
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import type { EntryView, MemberView, World } from '../../../../model/protocol/view/world.ts'
 import type { EntryKind } from '../../../../model/events/trace.ts'
-import { entryKey } from '../../../session/store/entry-store.ts'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
 
-/** Looks up log entries by `entryKey`. */
-export interface EntryLookup {
+/** Looks up log entries by `entryIndexTermKey`. */
+export interface LogTableEntryLookup {
   get(key: string, member?: string): EntryView | undefined
   /** The key that all writes use, if they all use the same one. */
   readonly onlyKey?: string | null
@@ -14,7 +14,7 @@ export interface EntryLookup {
  * Row layout of the log table. If `collapsed` > 0, row 0 is the collapsed prefix. After it comes one row per index,
  * ascending.
  */
-export interface LogLayout {
+export interface LogTableLayout {
   /** Last index of the collapsed prefix, which starts at index 1. 0 if nothing is collapsed. */
   readonly collapsed: number
   /** Last index that can be collapsed, whether or not the user has expanded the prefix. */
@@ -37,12 +37,12 @@ const BOOTSTRAP_KINDS: ReadonlySet<EntryKind> = new Set<EntryKind>([
  * Computes the rows of the log table. Only entries that are committed and identical on all members with a log are
  * collapsed. Entries from `truncatedFrom` on, which are being truncated, stay visible.
  */
-export function computeLogLayout(
+export function computeLogTableLayout(
   world: World,
-  entries: EntryLookup,
+  entries: LogTableEntryLookup,
   isExpanded: boolean,
   truncatedFrom = Infinity,
-): LogLayout {
+): LogTableLayout {
   const lastIndex = Math.max(0, ...world.members.map((member) => member.last.index))
   // Ignore members with an empty log, which would otherwise keep compacted entries visible.
   const withLog = world.members.filter((member) => member.last.index > 0)
@@ -62,12 +62,12 @@ export function computeLogLayout(
   }
 }
 
-export function logIndexToRow(layout: LogLayout, index: number): number {
+export function logIndexToRow(layout: LogTableLayout, index: number): number {
   return layout.collapsed === 0 ? index - 1 : Math.max(0, index - layout.collapsed)
 }
 
 /** Returns the log index shown in a row, or 0 for the collapsed prefix. */
-export function rowToLogIndex(layout: LogLayout, row: number): number {
+export function rowToLogIndex(layout: LogTableLayout, row: number): number {
   return layout.collapsed === 0 ? row + 1 : row === 0 ? 0 : layout.collapsed + row
 }
 
@@ -75,7 +75,7 @@ export function rowToLogIndex(layout: LogLayout, row: number): number {
  * Returns the last index of the bootstrap entries to collapse. While the log has nothing else, only the initial conf
  * changes collapse.
  */
-function lastBootstrapIndex(world: World, entries: EntryLookup, lastIndex: number): number {
+function lastBootstrapIndex(world: World, entries: LogTableEntryLookup, lastIndex: number): number {
   const longest = world.members.find((member) => member.last.index === lastIndex)
   if (longest === undefined) return 0
   let members = 0
@@ -96,7 +96,9 @@ function lastAgreedIndex(withLog: readonly MemberView[]): number {
   // Logs can only diverge at an index where one of them starts a new term.
   const starts = members.flatMap(({ runs }) => runs.map(({ index }) => index))
   const divergent = starts.filter((index) => {
-    const terms = members.filter(({ firstIndex }) => firstIndex <= index).map((one) => termAt(one, index))
+    const terms = members
+      .filter(({ firstIndex }) => firstIndex <= index)
+      .map((one) => termAtIndex(one, index))
     return new Set(terms).size > 1
   })
   return Math.min(committed, ...divergent.map((index) => index - 1))
@@ -105,10 +107,10 @@ function lastAgreedIndex(withLog: readonly MemberView[]): number {
 export function memberEntryAt(
   member: MemberView,
   index: number,
-  entries: EntryLookup,
+  entries: LogTableEntryLookup,
 ): EntryView | undefined {
   for (const run of [...member.runs].reverse()) {
-    if (run.index <= index) return entries.get(entryKey(index, run.term), member.name)
+    if (run.index <= index) return entries.get(entryIndexTermKey(index, run.term), member.name)
   }
   return undefined
 }
@@ -125,8 +127,8 @@ export function logCellState(
 }
 
 /** Returns the range of rows to render in a viewport of `height` pixels, with a few extra above and below. */
-export function visibleRows(
-  layout: LogLayout,
+export function visibleLogRowRange(
+  layout: LogTableLayout,
   scrollTop: number,
   height: number,
   rowHeight: number,
@@ -140,7 +142,11 @@ export function visibleRows(
  * Returns the SVG path of the commit line, with x in columns and y in pixels. It steps between columns to show each
  * member's commit index.
  */
-export function commitLinePath(commits: readonly number[], layout: LogLayout, rowHeight: number): string {
+export function commitLinePath(
+  commits: readonly number[],
+  layout: LogTableLayout,
+  rowHeight: number,
+): string {
   return commits
     .map((commit, column) => {
       const y =

@@ -1,9 +1,9 @@
 import type { KeyboardEvent, RefObject } from 'react'
 
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/protocol/view/world.ts'
-import { logIndexToRow, type LogLayout } from './log-layout.ts'
+import { logIndexToRow, type LogTableLayout } from './log-layout.ts'
 import { LOG_ROW_HEIGHT, getScrollOffset, setScrollOffset } from './use-log-scroll.ts'
 
 const MOVES: Readonly<Record<string, readonly [columns: number, rows: number]>> = {
@@ -20,7 +20,7 @@ const MOVES: Readonly<Record<string, readonly [columns: number, rows: number]>> 
 export function useLogKeyboard(
   ref: RefObject<HTMLDivElement | null>,
   world: World,
-  layout: LogLayout,
+  layout: LogTableLayout,
 ): (event: KeyboardEvent) => void {
   const session = useSession()
   return (event) => {
@@ -38,7 +38,7 @@ export function useLogKeyboard(
     if (member === undefined) return
     const wanted = from === null ? member.last.index : from.index + move[1]
     const index = Math.max(layout.collapsed + 1, Math.min(member.last.index, wanted))
-    const term = termAt(member, index)
+    const term = termAtIndex(member, index)
     if (term === 0) return
     session.select({ kind: 'entry', member: member.name, index, term })
     const box = ref.current

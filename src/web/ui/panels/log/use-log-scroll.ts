@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
-import { visibleRows, type LogLayout } from './log-layout.ts'
+import { visibleLogRowRange, type LogTableLayout } from './log-layout.ts'
 
 export const LOG_ROW_HEIGHT = 30
 
@@ -19,7 +19,7 @@ export interface LogScroll {
  * The container uses `column-reverse`, so `scrollTop` is 0 at the bottom and negative above. A new row therefore needs
  * no scripted scroll and forces no layout.
  */
-export function useLogScroll(layout: LogLayout): LogScroll {
+export function useLogScroll(layout: LogTableLayout): LogScroll {
   const ref = useRef<HTMLDivElement>(null)
   const [view, setView] = useState({ top: 0, height: 600 })
   const [follows, setFollows] = useState(true)
@@ -50,7 +50,7 @@ export function useLogScroll(layout: LogLayout): LogScroll {
   const top = follows ? layout.rows * LOG_ROW_HEIGHT - view.height : view.top
   return {
     ref,
-    visible: visibleRows(layout, Math.max(0, top), view.height, LOG_ROW_HEIGHT),
+    visible: visibleLogRowRange(layout, Math.max(0, top), view.height, LOG_ROW_HEIGHT),
     follows,
     onScroll: () => {
       const box = ref.current

@@ -14,8 +14,8 @@ import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { unusedMemberNames } from './member-change-preview.ts'
-import { useActionsLocked } from './use-member-request.ts'
-import { memberPips } from './voter-pips.ts'
+import { useMemberActionsLocked } from './use-member-request.ts'
+import { quorumBarVotersByName } from './voter-pips.ts'
 
 /** Number of new member names offered as future voters. */
 const NEW_VOTER_CHOICES = 2
@@ -43,7 +43,7 @@ export function JointConsensusForm({ world }: { readonly world: World }) {
 function VoterPicker({ world }: { readonly world: World }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useActionsLocked()
+  const locked = useMemberActionsLocked()
   const [changed, setChanged] = useState<ReadonlySet<Name>>(new Set())
   const [explicit, setExplicit] = useState(true)
   const { memberships, leader } = world.cluster
@@ -104,7 +104,7 @@ function VoterPicker({ world }: { readonly world: World }) {
 function ActiveJointConfig({ world, autoLeave }: { readonly world: World; readonly autoLeave: boolean }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useActionsLocked()
+  const locked = useMemberActionsLocked()
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leader != null)
   const { joint } = world.cluster
   const [incoming, outgoing] = clusterVoterSets(world)
@@ -146,7 +146,7 @@ export function JointQuorumBars({
   const bar = (of: VoterSet, label: string) => (
     <p className={styles.voterSet}>
       <QuorumBar
-        pips={memberPips(world, of.names)}
+        pips={quorumBarVotersByName(world, of.names)}
         quorum={of.quorum}
         term={world.cluster.term}
         label={label}

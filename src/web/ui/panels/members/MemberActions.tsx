@@ -5,9 +5,9 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView, MembershipView, World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import { PeerUrlForm } from './PeerUrlForm.tsx'
-import { LearnerBar } from './LearnerBar.tsx'
+import { LearnerProgressBar } from './LearnerProgressBar.tsx'
 import styles from './MembersPanel.module.css'
-import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
+import { focusMemberRow, useSendMembershipRequest, useMemberActionsLocked } from './use-member-request.ts'
 
 interface ActionsProps {
   readonly member: MemberView
@@ -17,7 +17,7 @@ interface ActionsProps {
 
 /** The action row under a member. It shows the next step for a joining member, and all actions for the selected one. */
 export function MemberActions({ member, world, selected }: ActionsProps) {
-  const locked = useActionsLocked()
+  const locked = useMemberActionsLocked()
   const view = world.cluster.memberships.find(({ name }) => name === member.name)
   if (view === undefined) return null
   if (view.membership === 'removed') {
@@ -28,7 +28,7 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
   return (
     <tr className={styles.actions}>
       <td colSpan={11}>
-        {learner && <LearnerBar member={member} world={world} />}
+        {learner && <LearnerProgressBar member={member} world={world} />}
         {!locked && <Buttons member={member} world={world} view={view} selected={selected} />}
       </td>
     </tr>
@@ -39,7 +39,7 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
 function ReAddActions({ member }: { readonly member: MemberView }) {
   const m = useT('members')
   const session = useSession()
-  const sendRequest = useMemberRequest()
+  const sendRequest = useSendMembershipRequest()
   const { name } = member
   const recorded = useApp(({ run }) => run.recording?.config.initialCluster)
   const peerURLs = recorded?.find((one) => one.name === name)?.peerURLs ?? [
@@ -70,7 +70,7 @@ function Buttons({ member, world, view, selected }: ActionsProps & { readonly vi
   const t = useT()
   const m = useT('members')
   const session = useSession()
-  const sendRequest = useMemberRequest()
+  const sendRequest = useSendMembershipRequest()
   const [isEditingUrls, setEditingUrls] = useState(false)
   const { name, id } = member
   const { leader } = world.cluster

@@ -4,13 +4,13 @@ import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
-import { endOfInstant, type SimMicros } from '../../../../model/position.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
-import { QuorumBar, type VoterMarker } from '../../kit/QuorumBar.tsx'
+import { QuorumBar, type QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { previewMemberChanges, suggestNewMember, type MemberChangePreview } from './member-change-preview.ts'
-import { focusMemberRow, useMemberRequest, useActionsLocked } from './use-member-request.ts'
-import { voterPips } from './voter-pips.ts'
+import { focusMemberRow, useSendMembershipRequest, useMemberActionsLocked } from './use-member-request.ts'
+import { quorumBarVoters } from './voter-pips.ts'
 
 /**
  * Compares the current quorum with the quorum after adding a member first or removing one first, each with a button to
@@ -87,8 +87,8 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
     return m('runs', { up, voters, needed })
   }
 
-  function previewPips(): readonly VoterMarker[] {
-    const pips = voterPips(world)
+  function previewPips(): readonly QuorumBarVoter[] {
+    const pips = quorumBarVoters(world)
     if (kind === 'add') return [...pips, { name: next.name, state: 'missing' }]
     return pips.filter(({ name }) => name !== preview.member)
   }
@@ -97,8 +97,8 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
 function PreviewButtons({ preview, world, next }: PreviewProps) {
   const m = useT('members')
   const session = useSession()
-  const sendRequest = useMemberRequest()
-  const locked = useActionsLocked()
+  const sendRequest = useSendMembershipRequest()
+  const locked = useMemberActionsLocked()
   const leaving = world.members.find(({ name }) => name === preview.member)
   if (locked || preview.kind === 'now') return null
   if (preview.kind === 'remove') {
@@ -127,7 +127,7 @@ function PreviewButtons({ preview, world, next }: PreviewProps) {
         <button
           type="button"
           className={controls.button}
-          onClick={() => void session.seek(endOfInstant(countsFrom))}
+          onClick={() => void session.seek(posAtEndOfInstant(countsFrom))}
         >
           {m('goOnUntil', { at: formatSeconds(countsFrom) })}
         </button>

@@ -3,7 +3,10 @@ import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
-import { failureTolerance, largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
+import {
+  remainingFailureTolerance,
+  largestConnectedGroup,
+} from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
@@ -15,8 +18,8 @@ import { MemberChangePreviews } from './MemberChangePreviews.tsx'
 import { serverLogUpTo } from './server-lines.ts'
 import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
 import { RollingUpgradeSteps } from './RollingUpgradeSteps.tsx'
-import { useActionsLocked } from './use-member-request.ts'
-import { voterPips } from './voter-pips.ts'
+import { useMemberActionsLocked } from './use-member-request.ts'
+import { quorumBarVoters } from './voter-pips.ts'
 
 /**
  * The "Members" panel: lists the cluster's members, previews how each membership change affects the quorum, and applies
@@ -94,12 +97,12 @@ function QuorumSummary({ world }: { readonly world: World }) {
   const { cluster } = world
   const { voters, quorum } = cluster
   if (cluster.joint !== null) return null
-  const spare = failureTolerance(world)
+  const spare = remainingFailureTolerance(world)
   const up = largestConnectedGroup(clusterVoterSets(world)[0].names, world).length
   return (
     <div className={styles.summary}>
       <QuorumBar
-        pips={voterPips(world)}
+        pips={quorumBarVoters(world)}
         quorum={quorum}
         term={cluster.term}
         label={m('quorum', { voters, quorum })}
@@ -145,7 +148,7 @@ function StrictSwitch() {
   const session = useSession()
   const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
   const pos = useApp(({ moment }) => moment?.pos ?? null)
-  const locked = useActionsLocked()
+  const locked = useMemberActionsLocked()
   const change = (): void => {
     const recording = session.recording()
     const config = { ...recording.config, strictReconfigCheck: !strict }

@@ -7,7 +7,7 @@ import { planRollingUpgrade } from '../../../../model/protocol/view/next-upgrade
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './RollingUpgradeSteps.module.css'
-import { useActionsLocked } from './use-member-request.ts'
+import { useMemberActionsLocked } from './use-member-request.ts'
 
 /**
  * Guides a rolling upgrade to the next etcd version, one member at a time with the leader last. Renders nothing if all
@@ -16,7 +16,7 @@ import { useActionsLocked } from './use-member-request.ts'
 export function RollingUpgradeSteps({ world }: { readonly world: World }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useActionsLocked()
+  const locked = useMemberActionsLocked()
   const upgrade = planRollingUpgrade(world)
   if (upgrade === null) return null
   const { to, order, done, isClusterVersionReady, canProceed } = upgrade

@@ -5,7 +5,7 @@ import type { Name } from '../../../../model/input/input.ts'
 import { formatLogFields } from '../../../../model/events/log-fields.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
 import controls from '../../kit/controls.module.css'
-import { createIdReplacer, type ServerLogLine } from './server-lines.ts'
+import { createMemberIdReplacer, type ServerLogLineEvent } from './server-lines.ts'
 import styles from './ServerLog.module.css'
 
 const MAX_LINES = 300
@@ -19,14 +19,14 @@ export function ServerLog({
 }: {
   readonly members: readonly MemberView[]
   /** Log lines, oldest first. Only the most recent ones are rendered. */
-  readonly lines: readonly ServerLogLine[]
+  readonly lines: readonly ServerLogLineEvent[]
   /** The member whose log is shown, or null for all members. */
   readonly member: Name | null
   readonly names: boolean
 }) {
   const m = useT('members')
   if (lines.length === 0) return <p className={styles.none}>{m('noLines')}</p>
-  const replaceIds = names ? createIdReplacer(members) : null
+  const replaceIds = names ? createMemberIdReplacer(members) : null
   return (
     <ol
       className={styles.lines}
@@ -84,7 +84,7 @@ function Line({
   showsMember,
   replaceIds,
 }: {
-  readonly line: ServerLogLine
+  readonly line: ServerLogLineEvent
   readonly showsMember: boolean
   readonly replaceIds: ((text: string) => string) | null
 }) {

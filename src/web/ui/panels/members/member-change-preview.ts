@@ -1,6 +1,6 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
-import { connectionsNeededToAdd, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
+import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
@@ -70,7 +70,7 @@ export function previewMemberChanges(
   })
   const addRejected =
     strict &&
-    (n - missing.length < connectionsNeededToAdd(etcd, n) ||
+    (n - missing.length < connectionsNeededToAddMember(etcd, n) ||
       (started < quorumSize(n + 1) && !(started === 1 && n === 1)))
   // Prefer a voter that is not running, then one that is running but unreachable (partitioned or paused).
   const unavailable =

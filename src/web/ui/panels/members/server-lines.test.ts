@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
-import { serverLogUpTo, createIdReplacer } from './server-lines.ts'
+import { serverLogUpTo, createMemberIdReplacer } from './server-lines.ts'
 
 const line = (id: number, at: number, member: string): EventLogEntry => ({
   id,
@@ -25,7 +25,7 @@ it('member IDs in hex and decimal are replaced by names, and other text is uncha
     { id: '9e737febb6b99eee', name: 'n2' },
     { id: '0628170c800dbcee', name: 'n3' },
   ]
-  const named = createIdReplacer(members)
+  const named = createMemberIdReplacer(members)
   expect(named('628170c800dbcee became follower at term 1')).toBe('n3 became follower at term 1')
   expect(
     named('9e737febb6b99eee switched to configuration voters=(443629905751424238 11417610130673999598)'),

@@ -4,16 +4,16 @@ import type { Name } from '../../../../model/input/input.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
-export type ServerLogLine = TraceEventOf<'log-line'>
+export type ServerLogLineEvent = TraceEventOf<'log-line'>
 
 /** Returns the server log lines up to `pos`, oldest first, for one member or (with null) for all. */
 export function serverLogUpTo(
   eventLog: readonly EventLogEntry[],
   pos: Pos,
   member: Name | null,
-): readonly ServerLogLine[] {
+): readonly ServerLogLineEvent[] {
   return eventLog.filter(
-    (event): event is ServerLogLine =>
+    (event): event is ServerLogLineEvent =>
       event.kind === 'log-line' &&
       (member === null || event.member === member) &&
       comparePos(event, pos) <= 0,
@@ -24,7 +24,7 @@ export function serverLogUpTo(
  * Returns a function that replaces member IDs in a log line with names. etcd prints IDs in hex, and in decimal inside
  * configurations.
  */
-export function createIdReplacer(
+export function createMemberIdReplacer(
   members: readonly Pick<MemberView, 'id' | 'name'>[],
 ): (text: string) => string {
   const names = new Map<string, Name>()

@@ -1,22 +1,22 @@
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { USER_CLIENT } from '../../../../model/input/client-name.ts'
-import type { MemberRequest } from '../../../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import type { MembershipRequest } from '../../../../model/input/client-request.ts'
 
 /**
  * Returns a function that sends a membership request from the user to the leader, or else to another running member.
  */
-export function useMemberRequest(): (request: MemberRequest) => void {
+export function useSendMembershipRequest(): (request: MembershipRequest) => void {
   const session = useSession()
   const to = useApp(({ moment }) => {
     return moment?.world.cluster.contactMember ?? moment?.world.members[0]?.name ?? null
   })
   return (request) => {
-    if (to !== null) void session.act({ kind: 'client', client: USER_CLIENT, request, to: [to] })
+    if (to !== null) void session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   }
 }
 
 /** Returns whether the embed's `lock` setting forbids user actions. */
-export function useActionsLocked(): boolean {
+export function useMemberActionsLocked(): boolean {
   return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
 }
 

@@ -1,21 +1,21 @@
 import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
-import type { VoterMarker } from '../../kit/QuorumBar.tsx'
+import type { QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 
 /**
  * Returns a quorum bar pip for each voter: in the largest connected group, running outside it, down, or never started.
  */
-export function voterPips(world: World): readonly VoterMarker[] {
+export function quorumBarVoters(world: World): readonly QuorumBarVoter[] {
   const { memberships } = world.cluster
-  return memberPips(
+  return quorumBarVotersByName(
     world,
     memberships.filter(({ membership }) => membership === 'voter').map(({ name }) => name),
   )
 }
 
 /** Returns a quorum bar pip for each named member. Names that are not members yet count as never started. */
-export function memberPips(world: World, names: readonly Name[]): readonly VoterMarker[] {
+export function quorumBarVotersByName(world: World, names: readonly Name[]): readonly QuorumBarVoter[] {
   const counted = largestConnectedGroup(names, world)
   return names.map((name) => {
     const member = world.members.find((one) => one.name === name)

@@ -1,12 +1,12 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { formatList, formatLocalizedDuration } from '../../../i18n/format.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { Alert } from '../../../../model/metrics/alerts.ts'
-import { endOfInstant, type SimMicros } from '../../../../model/position.ts'
+import type { PrometheusAlert } from '../../../../model/metrics/alerts.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import { groupAlerts, type AlertGroup } from './alert-groups.ts'
 import styles from './MetricsPanel.module.css'
-import { formatCompactNumber, type MetricsT } from './value-text.ts'
+import { formatCompactNumber, type MetricsTranslator } from './value-text.ts'
 
 /** Lists the firing and pending alerts, each with an explanation. */
 export function AlertList({
@@ -14,7 +14,7 @@ export function AlertList({
   now,
   formatTime,
 }: {
-  readonly alerts: readonly Alert[]
+  readonly alerts: readonly PrometheusAlert[]
   readonly now: SimMicros
   readonly formatTime: (at: SimMicros) => string
 }) {
@@ -68,7 +68,7 @@ function AlertRow({
           className={controls.link}
           onClick={() => {
             session.pause()
-            void session.seek(endOfInstant(firesAt))
+            void session.seek(posAtEndOfInstant(firesAt))
           }}
         >
           {m('goOn', { at: formatTime(firesAt) })}
@@ -79,7 +79,10 @@ function AlertRow({
 }
 
 /** Describes an alert in one sentence, using the values from this run. */
-export function describeAlert({ name, members, value, method, peer }: AlertGroup, m: MetricsT): string {
+export function describeAlert(
+  { name, members, value, method, peer }: AlertGroup,
+  m: MetricsTranslator,
+): string {
   const isTime = ['etcdGRPCRequestsSlow', 'etcdMemberCommunicationSlow', 'etcdHighFsyncDurations'].includes(
     name,
   )

@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 
 import type { SimMicros } from '../../../../model/position.ts'
-import { timeAtFraction, timeTicks, type ChartTimeRange } from './chart-geometry.ts'
+import { chartTimeAtFraction, chartTimeTicks, type ChartTimeRange } from './chart-geometry.ts'
 import styles from './MetricsCharts.module.css'
 
 /** The frame that all charts share: a title, the plot, a time axis, and click-to-seek. */
@@ -31,7 +31,7 @@ export function ChartFrame({
 }) {
   const timeAtPointer = (event: MouseEvent<HTMLElement>): SimMicros => {
     const { left, width } = event.currentTarget.getBoundingClientRect()
-    return timeAtFraction(span, (event.clientX - left) / width)
+    return chartTimeAtFraction(span, (event.clientX - left) / width)
   }
   return (
     <figure className={styles.chart}>
@@ -50,7 +50,7 @@ export function ChartFrame({
         {children}
       </div>
       <svg className={styles.ticks} aria-hidden>
-        {timeTicks(span, tickOrigin).map((at) => {
+        {chartTimeTicks(span, tickOrigin).map((at) => {
           const x = span.x(at)
           const anchor = x < 14 ? 'start' : x > 86 ? 'end' : 'middle'
           return (

@@ -1,8 +1,14 @@
-import type { ChartId, ChartData, ChartSeries } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId, ChartData, ChartSeries } from '../../../../model/metrics/charts.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { createYScale, findPeak, seriesPath, type ChartPeak, type ChartTimeRange } from './chart-geometry.ts'
+import {
+  createYScale,
+  findChartPeak,
+  chartSeriesSvgPath,
+  type ChartPeak,
+  type ChartTimeRange,
+} from './chart-geometry.ts'
 import styles from './MetricsCharts.module.css'
-import { formatSeriesNames, formatChartValue, type MetricsT } from './value-text.ts'
+import { formatSeriesNames, formatChartValue, type MetricsTranslator } from './value-text.ts'
 
 /** Minimum y-axis range of each chart, so that the small values of an idle cluster do not fill it. */
 const MIN_Y_RANGE: Readonly<Record<LineChartId, number>> = {
@@ -14,7 +20,7 @@ const MIN_Y_RANGE: Readonly<Record<LineChartId, number>> = {
   size: 1,
 }
 
-export type LineChartId = Exclude<ChartId, 'leader'>
+export type LineChartId = Exclude<MetricsChartId, 'leader'>
 
 /** Plots the series of all members in one color, and labels the peak or the value under the pointer. */
 export function LineChart({
@@ -31,14 +37,14 @@ export function LineChart({
   const m = useT('metrics')
   const lines = charts.lines[id]
   const y = createYScale(lines, MIN_Y_RANGE[id])
-  const peak = findPeak(lines, column) ?? { column: 0, value: 0, lines: [] }
+  const peak = findChartPeak(lines, column) ?? { column: 0, value: 0, lines: [] }
   const x = Math.max(0, span.x(charts.ends[peak.column] ?? 0))
   return (
     <>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden>
         <path d="M0 100H100" className={styles.base} />
         {lines.map((line) => (
-          <path key={`${line.member} ${line.peer}`} d={seriesPath(line, charts.ends, span.x, y)} />
+          <path key={`${line.member} ${line.peer}`} d={chartSeriesSvgPath(line, charts.ends, span.x, y)} />
         ))}
       </svg>
       <span
@@ -55,14 +61,18 @@ export function LineChart({
 export function formatPeakLabel(
   { lines, value }: Pick<ChartPeak, 'lines' | 'value'>,
   id: LineChartId,
-  m: MetricsT,
+  m: MetricsTranslator,
 ): string {
   const text = formatChartValue(id, value, m.lang)
   return lines.length === 0 || lines[0]?.member === null ? text : `${formatSeriesNames(lines, m)}: ${text}`
 }
 
 /** Returns the text alternative of a line chart: the last value of each series. */
-export function describeLineChart(lines: readonly ChartSeries[], id: LineChartId, m: MetricsT): string {
+export function describeLineChart(
+  lines: readonly ChartSeries[],
+  id: LineChartId,
+  m: MetricsTranslator,
+): string {
   const last = lines.flatMap((line) => {
     const value = line.values.findLast((one) => one !== null) ?? null
     return value === null ? [] : [formatPeakLabel({ lines: [line], value }, id, m)]

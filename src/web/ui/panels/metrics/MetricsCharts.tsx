@@ -2,15 +2,28 @@ import { useRef, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { ChartId, ChartData as ChartsView, ChartData } from '../../../../model/metrics/charts.ts'
-import { endOfInstant, type SimMicros } from '../../../../model/position.ts'
-import { usePlayhead } from '../../kit/use-playhead.ts'
+import type { MetricsChartId, ChartData as ChartsView, ChartData } from '../../../../model/metrics/charts.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts'
+import { usePlayheadEffect } from '../../kit/use-playhead-effect.ts'
 import { ChartFrame } from './ChartFrame.tsx'
-import { columnAtTime, createTimeRange, toConstantIntervals, type ChartTimeRange } from './chart-geometry.ts'
+import {
+  chartColumnAtTime,
+  createChartTimeRange,
+  seriesToConstantIntervals,
+  type ChartTimeRange,
+} from './chart-geometry.ts'
 import styles from './MetricsCharts.module.css'
 import { LineChart, describeLineChart } from './LineChart.tsx'
 
-const DEFAULT_CHARTS: readonly ChartId[] = ['leader', 'writes', 'failed', 'puts', 'fsync', 'sends', 'size']
+const DEFAULT_CHARTS: readonly MetricsChartId[] = [
+  'leader',
+  'writes',
+  'failed',
+  'puts',
+  'fsync',
+  'sends',
+  'size',
+]
 
 /** The dashboard charts of the run, with a shared time range and playhead. */
 export function MetricsCharts({
@@ -26,21 +39,21 @@ export function MetricsCharts({
   readonly to: SimMicros
   readonly formatTime: (at: SimMicros) => string
   /** If given, only these charts are shown, side by side. */
-  readonly only?: readonly ChartId[]
+  readonly only?: readonly MetricsChartId[]
 }) {
   const m = useT('metrics')
   const session = useSession()
   const grid = useRef<HTMLDivElement>(null)
   const [hoveredAt, setHoveredAt] = useState<SimMicros | null>(null)
-  const span = createTimeRange(0, to)
-  usePlayhead((at) => grid.current?.style.setProperty('--at', `${at}`))
-  const column = hoveredAt === null ? null : columnAtTime(charts.ends, hoveredAt)
+  const span = createChartTimeRange(0, to)
+  usePlayheadEffect((at) => grid.current?.style.setProperty('--at', `${at}`))
+  const column = hoveredAt === null ? null : chartColumnAtTime(charts.ends, hoveredAt)
   // Seeking backward is not allowed during a drill.
   const covered = useApp(({ view }) => view.drill?.covered === true)
   const seek = (at: SimMicros): void => {
     if (covered) return
     session.pause()
-    void session.seek(endOfInstant(Math.min(at, to)))
+    void session.seek(posAtEndOfInstant(Math.min(at, to)))
   }
   return (
     <div
@@ -87,7 +100,7 @@ function LeaderRows({ charts, span }: { readonly charts: ChartData; readonly spa
   return charts.lines.leader.map((line) => (
     <div key={line.member} className={styles.row}>
       <b>{line.member}</b>
-      {toConstantIntervals(line, charts.ends, span).map(({ from, to, value }) => (
+      {seriesToConstantIntervals(line, charts.ends, span).map(({ from, to, value }) => (
         <i key={from} data-knows={value} style={{ left: `${from}%`, width: `${to - from}%` }} />
       ))}
     </div>

@@ -1,9 +1,9 @@
-import type { Alert } from '../../../../model/metrics/alerts.ts'
+import type { PrometheusAlert } from '../../../../model/metrics/alerts.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
 /** An alert merged across all members that it applies to. `value` is the highest of their values. */
-export interface AlertGroup extends Omit<Alert, 'member'> {
+export interface AlertGroup extends Omit<PrometheusAlert, 'member'> {
   readonly members: readonly Name[]
 }
 
@@ -11,7 +11,7 @@ export interface AlertGroup extends Omit<Alert, 'member'> {
  * Merges alerts across members and sorts them: firing critical, firing warnings, then pending by time. Of a rule with
  * two thresholds, only the more urgent alert is kept.
  */
-export function groupAlerts(alerts: readonly Alert[], now: SimMicros): readonly AlertGroup[] {
+export function groupAlerts(alerts: readonly PrometheusAlert[], now: SimMicros): readonly AlertGroup[] {
   const groups = new Map<string, AlertGroup>()
   for (const { member, ...alert } of alerts) {
     const { name, severity, method, peer } = alert

@@ -20,24 +20,24 @@ const TICK_STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 900].map((seconds) => seco
 const MAX_TICKS = 3
 
 /** Returns round times for the axis ticks, aligned to a clock that shows a whole minute at `tickOrigin`. */
-export function timeTicks({ from, to }: ChartTimeRange, tickOrigin: SimMicros): readonly SimMicros[] {
+export function chartTimeTicks({ from, to }: ChartTimeRange, tickOrigin: SimMicros): readonly SimMicros[] {
   const step = TICK_STEPS.find((one) => (to - from) / one <= MAX_TICKS) ?? 1_200_000_000
   const first = tickOrigin + Math.ceil((from - tickOrigin) / step) * step
   return range(first, to + 1, step)
 }
 
-export function createTimeRange(from: SimMicros, seenTo: SimMicros): ChartTimeRange {
+export function createChartTimeRange(from: SimMicros, seenTo: SimMicros): ChartTimeRange {
   const to = Math.max(seenTo, from + MIN_RANGE_MICROS)
   return { from, to, x: scaleLinear([from, to], [0, FULL]) }
 }
 
 /** Returns the time at a fraction (0 to 1) of the chart's width. */
-export function timeAtFraction({ from, to }: ChartTimeRange, fraction: number): SimMicros {
+export function chartTimeAtFraction({ from, to }: ChartTimeRange, fraction: number): SimMicros {
   return Math.round(from + (to - from) * Math.min(1, Math.max(0, fraction)))
 }
 
 /** Returns the index of the chart column (sample interval) that contains a time. */
-export function columnAtTime(ends: ChartData['ends'], at: SimMicros): number {
+export function chartColumnAtTime(ends: ChartData['ends'], at: SimMicros): number {
   const index = ends.findIndex((end) => end >= at)
   return index < 0 ? ends.length - 1 : index
 }
@@ -49,7 +49,7 @@ export function createYScale(lines: readonly ChartSeries[], minRange: number): (
 }
 
 /** Returns the SVG path of a series, with gaps where samples are missing. */
-export function seriesPath(
+export function chartSeriesSvgPath(
   { values }: ChartSeries,
   ends: ChartData['ends'],
   x: ChartTimeRange['x'],
@@ -71,7 +71,7 @@ export interface ChartPeak {
 }
 
 /** Finds the highest value in one column or, with null, in all columns. Returns null if there are no values. */
-export function findPeak(lines: readonly ChartSeries[], only: number | null): ChartPeak | null {
+export function findChartPeak(lines: readonly ChartSeries[], only: number | null): ChartPeak | null {
   let [column, value] = [-1, -1]
   for (const { values } of lines)
     for (const [i, one] of values.entries())
@@ -84,18 +84,18 @@ export function findPeak(lines: readonly ChartSeries[], only: number | null): Ch
 }
 
 /** An interval with a constant value. `from` and `to` are in percent of the chart's width. */
-export interface ConstantInterval {
+export interface ConstantValueInterval {
   readonly from: number
   readonly to: number
   readonly value: number
 }
 
-export function toConstantIntervals(
+export function seriesToConstantIntervals(
   { values }: ChartSeries,
   ends: ChartData['ends'],
   { from, x }: ChartTimeRange,
-): readonly ConstantInterval[] {
-  const intervals: ConstantInterval[] = []
+): readonly ConstantValueInterval[] {
+  const intervals: ConstantValueInterval[] = []
   for (const [i, value] of values.entries()) {
     if (value === null) continue
     const [begin, end] = [x(ends[i - 1] ?? from), x(ends[i] ?? from)]

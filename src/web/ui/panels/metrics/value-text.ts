@@ -4,9 +4,9 @@ import { format } from 'd3'
 import { humanBytes } from '../../../../base/human-bytes.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { formatList, formatLocalizedDuration } from '../../../i18n/format.ts'
-import type { ChartId, ChartSeries } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId, ChartSeries } from '../../../../model/metrics/charts.ts'
 
-export type MetricsT = CatalogTranslator<'metrics'>
+export type MetricsTranslator = CatalogTranslator<'metrics'>
 
 const formatTwoDigits = format('.2~r')
 
@@ -15,7 +15,7 @@ export function formatCompactNumber(value: number): string {
   return value >= 100 ? String(Math.round(value)) : formatTwoDigits(value)
 }
 
-export function formatChartValue(id: ChartId, value: number, lang: Lang): string {
+export function formatChartValue(id: MetricsChartId, value: number, lang: Lang): string {
   if (id === 'size') return humanBytes(value)
   return id === 'puts' || id === 'fsync'
     ? formatLocalizedDuration(value * 1_000_000, lang)
@@ -23,7 +23,7 @@ export function formatChartValue(id: ChartId, value: number, lang: Lang): string
 }
 
 /** Formats the names of chart series, such as `n1 and n3` or `n1 to n2`. A long list is truncated. */
-export function formatSeriesNames(lines: readonly ChartSeries[], m: MetricsT): string {
+export function formatSeriesNames(lines: readonly ChartSeries[], m: MetricsTranslator): string {
   const maxNames = lines[0]?.peer === undefined ? 3 : 1
   const names = lines
     .slice(0, maxNames)

@@ -1,7 +1,7 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { formatKey } from '../key-text.ts'
+import { formatKeyForDisplay } from '../key-text.ts'
 import own from './DataFile.module.css'
-import { FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
+import { FigureHeading, usePanelQueryData, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 /** Number of rows drawn from the end of each leaf. */
@@ -13,7 +13,7 @@ const ROWS = 4
 export function BTreeFigure({ member: { name } }: FigureProps) {
   const t = useT('storyFigure')
   const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
-  const file = usePanelView(query)?.pages.file
+  const file = usePanelQueryData(query)?.pages.file
   const tree = file == null || typeof file === 'string' ? null : file.tree
   const leaves = tree?.shown ?? []
   const branch = tree?.branches.at(-1)
@@ -58,7 +58,7 @@ export function BTreeFigure({ member: { name } }: FigureProps) {
             {count > ROWS && <li>⋮</li>}
             {rows.slice(-ROWS).map(({ main, sub, tombstone, key }) => (
               <li key={`${main} ${sub}`}>
-                <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b> <code>{formatKey(key)}</code>
+                <b>{`${main}_${sub}${tombstone ? ' t' : ''}`}</b> <code>{formatKeyForDisplay(key)}</code>
               </li>
             ))}
           </ol>

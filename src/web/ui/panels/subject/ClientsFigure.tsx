@@ -1,9 +1,9 @@
 import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import type { RequestView, World } from '../../../../model/protocol/view/world.ts'
-import { BACKGROUND_CLIENT } from '../../../../model/input/client-name.ts'
+import type { ClientRequestView, World } from '../../../../model/protocol/view/world.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import { getStoryMoment } from '../../../session/machines/story-state.ts'
-import { useStory } from '../../../session/session-context.tsx'
+import { useStorySelector } from '../../../session/session-context.tsx'
 import { FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
@@ -40,7 +40,7 @@ export function ClientsFigure({ world }: FigureProps) {
 
 /** Lists the requests that completed since the previous story step, and those still pending. */
 export function RecentResponses({ world }: { readonly world: World }) {
-  const since = useStory(({ context }) =>
+  const since = useStorySelector(({ context }) =>
     context.story === null ? 0 : (getStoryMoment(context).from?.at ?? 0),
   )
   const recent = clientRequests(world)
@@ -54,11 +54,11 @@ export function RecentResponses({ world }: { readonly world: World }) {
   return listed.length === 0 ? null : <RequestList listed={listed} world={world} />
 }
 
-type NamedRequest = RequestView & { readonly client: string }
+type NamedRequest = ClientRequestView & { readonly client: string }
 
 function clientRequests({ clients }: World): readonly NamedRequest[] {
   return clients
-    .filter(({ name }) => name !== BACKGROUND_CLIENT)
+    .filter(({ name }) => name !== WORKLOAD_CLIENT_NAME)
     .flatMap(({ name, requests }) => requests.map((one) => ({ ...one, client: name })))
 }
 
@@ -100,7 +100,7 @@ function RequestList({ listed, world }: { readonly listed: readonly NamedRequest
  * Returns the last lines of etcdctl's output, without a new member's `ETCD_` variables. For a txn, returns only whether
  * it succeeded.
  */
-function outputLines({ text, what }: RequestView): readonly string[] {
+function outputLines({ text, what }: ClientRequestView): readonly string[] {
   const lines = text.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('ETCD_'))
   return what.verb === 'txn' ? lines.slice(0, 1) : lines.slice(-MAX_OUTPUT_LINES)
 }

@@ -1,7 +1,7 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import own from './DataFile.module.css'
-import { FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
+import { FigureHeading, usePanelQueryData, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 const MAX_PAGES = 96
@@ -10,8 +10,10 @@ const MAX_PAGES = 96
 export function DbPagesFigure({ member: { name } }: FigureProps) {
   const t = useT('storyFigure')
   const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
-  const file = usePanelView(query)?.pages.file
-  const status = usePanelView({ about: 'members' })?.members.members.find((one) => one.name === name)?.status
+  const file = usePanelQueryData(query)?.pages.file
+  const status = usePanelQueryData({ about: 'members' })?.members.members.find(
+    (one) => one.name === name,
+  )?.status
   const quota = useApp(({ run }) => run.recording?.config.quotaBytes ?? Infinity)
   if (file == null || typeof file === 'string')
     return (

@@ -2,14 +2,14 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'
-import { entryKey } from '../../../session/store/entry-store.ts'
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import { shortEntryLabel } from './LogFigures.tsx'
-import { isVoterOrLearner, FigureHeading, usePanelView, type FigureProps } from './figure-parts.tsx'
+import { isVoterOrLearner, FigureHeading, usePanelQueryData, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 function useDisk(member: string, segments: number): DiskFilesView | undefined {
-  return usePanelView({
+  return usePanelQueryData({
     about: 'disk',
     member,
     segments,
@@ -109,7 +109,7 @@ function DurabilityRow({ member }: { readonly member: MemberView }) {
     { length: SCANNED_ENTRIES },
     (_, i) => member.last.index - SCANNED_ENTRIES + 1 + i,
   )
-    .flatMap((index) => entries.get(entryKey(index, termAt(member, index)), member.name) ?? [])
+    .flatMap((index) => entries.get(entryIndexTermKey(index, termAtIndex(member, index)), member.name) ?? [])
     .filter(({ asked }) => asked !== undefined)
   const writeChips = (isOnDisk: boolean) =>
     writes

@@ -1,7 +1,7 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'
-import { formatKey, bytesToDisplayText } from '../key-text.ts'
+import { formatKeyForDisplay, bytesToDisplayText } from '../key-text.ts'
 import {
   isVoterOrLearner,
   FigureHeading,
@@ -9,7 +9,7 @@ import {
   useKeySpace,
   type FigureProps,
 } from './figure-parts.tsx'
-import { toRevisionRows } from './revision-rows.ts'
+import { toRevisionFigureRows } from './revision-rows.ts'
 import styles from './StoryFigure.module.css'
 
 /** Shows the most recently written keys, with each member's value for them. */
@@ -71,9 +71,9 @@ const MAX_CHANGES = 4
 export function KeyHistoryFigure({ member, args: [key = ''] }: FigureProps) {
   const t = useT('storyFigure')
   const space = useKeySpace(member.name, 400, key)
-  const all = (space == null ? [] : toRevisionRows(space))
+  const all = (space == null ? [] : toRevisionFigureRows(space))
     .flatMap(({ changes }) => changes)
-    .filter((one) => formatKey(one.key) === key)
+    .filter((one) => formatKeyForDisplay(one.key) === key)
   const changes = all.slice(-MAX_CHANGES)
   return (
     <>
@@ -134,7 +134,7 @@ function MemberLeases({ name }: { readonly name: string }) {
         const left = expiry === null ? null : Math.max(0, (expiry - at) / 1_000_000)
         return (
           <dd key={id}>
-            <span>{t('leaseOf', { ttl, keys: keys.map(formatKey).join(', ') || '–' })}</span>
+            <span>{t('leaseOf', { ttl, keys: keys.map(formatKeyForDisplay).join(', ') || '–' })}</span>
             {left === null ? <i>{t('notCounting')}</i> : <b>{left.toFixed(1)}</b>}
             {left !== null && <u style={{ width: `${Math.min(100, (100 * left) / ttl)}%` }} />}
           </dd>

@@ -3,12 +3,12 @@ import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { EntryView, MemberView } from '../../../../model/protocol/view/world.ts'
 import { isEntryHighlighted } from '../../../scene/highlights.ts'
-import { useApp, useStory } from '../../../session/session-context.tsx'
-import { entryKey } from '../../../session/store/entry-store.ts'
-import { termAt } from '../../../../model/explain/term-at.ts'
+import { useApp, useStorySelector } from '../../../session/session-context.tsx'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
 import controls from '../../kit/controls.module.css'
 import { termColorStyle } from '../../kit/term-colors.ts'
-import { useHighlights } from '../../kit/use-highlights.ts'
+import { useCaptionHighlights } from '../../kit/use-highlights.ts'
 import { previousCaptionTime, findTruncatedEntries } from '../../kit/truncated-entries.ts'
 import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
@@ -19,8 +19,8 @@ const MAX_ROWS = 6
 export function LogsFigure({ world }: FigureProps) {
   const t = useT('storyFigure')
   const [entries, events = []] = useApp(({ run, moment }) => [run.entries, moment?.events])
-  const since = useStory(({ context }) => previousCaptionTime(context))
-  const highlights = useHighlights()
+  const since = useStorySelector(({ context }) => previousCaptionTime(context))
+  const highlights = useCaptionHighlights()
   const members = world.members.filter(isVoterOrLearner)
   const lastIndex = Math.max(0, ...members.map(({ last }) => last.index))
   // Scan past the end of the longest log, because truncated entries may have been there.
@@ -29,7 +29,9 @@ export function LogsFigure({ world }: FigureProps) {
       index,
       held: [
         ...members.flatMap((one) =>
-          index > one.last.index ? [] : (entries.get(entryKey(index, termAt(one, index)), one.name) ?? []),
+          index > one.last.index
+            ? []
+            : (entries.get(entryIndexTermKey(index, termAtIndex(one, index)), one.name) ?? []),
         ),
         ...findTruncatedEntries(events, since, index).values(),
       ],
@@ -76,9 +78,9 @@ export function LogsFigure({ world }: FigureProps) {
   const cell = (member: MemberView, index: number) => {
     if (index < member.firstIndex) return <small className={controls.snapshot}>{t('snapshot')}</small>
     if (index > member.last.index) return null
-    const term = termAt(member, index)
+    const term = termAtIndex(member, index)
     const state = index <= member.commit ? 'committed' : index <= member.durable ? 'durable' : 'buffered'
-    const entry = entries.get(entryKey(index, term), member.name)
+    const entry = entries.get(entryIndexTermKey(index, term), member.name)
     return chip(entry, term, state, isEntryHighlighted(highlights, member, { index, term }))
   }
   return (

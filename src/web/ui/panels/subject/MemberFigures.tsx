@@ -6,7 +6,7 @@ import { clusterVoterSets, type VoterSet } from '../../../../model/protocol/view
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
-import { getLanguage } from '../../../i18n/translator.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /**
  * Shows the cluster's members and its quorum size. If members have different configurations, shows each one with the
@@ -30,7 +30,7 @@ export function MembershipFigure({ world }: FigureProps) {
           <section key={list}>
             <FigureHeading>
               {t('listOf', {
-                names: users.map(({ name }) => name).join(getLanguage(t.lang).locale.listSeparator),
+                names: users.map(({ name }) => name).join(getLanguagePack(t.lang).locale.listSeparator),
               })}
             </FigureHeading>
             <VoterLists halves={users[0]?.voterSets ?? []} world={world} />

@@ -2,11 +2,11 @@ import { formatEntryLabel } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'
-import { entryKey } from '../../../session/store/entry-store.ts'
-import { termAt } from '../../../../model/explain/term-at.ts'
-import { formatKey, bytesToDisplayText } from '../key-text.ts'
+import { entryIndexTermKey } from '../../../session/store/entry-store.ts'
+import { termAtIndex } from '../../../../model/explain/term-at-index.ts'
+import { formatKeyForDisplay, bytesToDisplayText } from '../key-text.ts'
 import { FigureHeading, MemberDownNote, useKeySpace, type FigureProps } from './figure-parts.tsx'
-import { toRevisionRows, type KeyChange, type RevisionRow } from './revision-rows.ts'
+import { toRevisionFigureRows, type KeyChange, type RevisionFigureRow } from './revision-rows.ts'
 import styles from './StoryFigure.module.css'
 
 /** Number of most recent revisions to show. */
@@ -16,7 +16,7 @@ const ROWS = 5
 export function RevisionRowsFigure({ member, world }: FigureProps) {
   const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS + 1)
-  const rows = space == null ? [] : toRevisionRows(space)
+  const rows = space == null ? [] : toRevisionFigureRows(space)
   return (
     <>
       <FigureHeading aside={space == null ? '' : `${t('revision')} ${space.revision}`}>
@@ -33,7 +33,7 @@ export function RevisionRowsFigure({ member, world }: FigureProps) {
  * Returns the index of the row to highlight: the one that the last request read if it asked for an old revision, or
  * else the newest.
  */
-function highlightedRowIndex(rows: readonly RevisionRow[], { clients }: World): number {
+function highlightedRowIndex(rows: readonly RevisionFigureRow[], { clients }: World): number {
   const last = clients
     .flatMap(({ requests }) => requests)
     .toSorted((a, b) => a.sentAt - b.sentAt)
@@ -50,7 +50,7 @@ function RowList({
   rows,
   highlighted,
 }: {
-  readonly rows: readonly RevisionRow[]
+  readonly rows: readonly RevisionFigureRow[]
   readonly highlighted: number
 }) {
   const t = useT('storyFigure')
@@ -74,8 +74,8 @@ function ChangeList({ changes }: { readonly changes: readonly KeyChange[] }) {
   const t = useT('storyFigure')
   const labels = changes.map((one) =>
     one.kind === 'put'
-      ? `${formatKey(one.key)}=${bytesToDisplayText(one.value)}`
-      : `${formatKey(one.key)} ${t('deleted')}`,
+      ? `${formatKeyForDisplay(one.key)}=${bytesToDisplayText(one.value)}`
+      : `${formatKeyForDisplay(one.key)} ${t('deleted')}`,
   )
   return <code>{labels.join(', ')}</code>
 }
@@ -89,7 +89,7 @@ export function TreeIndexFigure({ member, world }: FigureProps) {
   const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS)
   if (space === null) return <MemberDownNote member={member} />
-  const rows = space === undefined ? [] : toRevisionRows(space)
+  const rows = space === undefined ? [] : toRevisionFigureRows(space)
   const pointers = rows
     .flatMap(({ revision, changes }, row) => changes.map(({ key }) => ({ key, revision, row })))
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : a.row - b.row))
@@ -108,7 +108,7 @@ export function TreeIndexFigure({ member, world }: FigureProps) {
             data-last={pointers[i + 1]?.key !== key || undefined}
             data-new={row === highlighted || undefined}
           >
-            <code>{pointers[i - 1]?.key === key ? '' : formatKey(key)}</code>
+            <code>{pointers[i - 1]?.key === key ? '' : formatKeyForDisplay(key)}</code>
             <b>{revision}</b>
           </li>
         ))}
@@ -130,15 +130,15 @@ export function TreeIndexFigure({ member, world }: FigureProps) {
 /**
  * Shows three numbers for each of the latest entries: its log index, the revision it created, and its key's version.
  */
-export function EntryNumbersFigure({ member }: FigureProps) {
+export function IndexRevisionVersionFigure({ member }: FigureProps) {
   const t = useT('storyFigure')
   const space = useKeySpace(member.name, ROWS)
   const entries = useApp(({ run }) => run.entries)
   if (space === null) return <MemberDownNote member={member} />
-  const rows = space === undefined ? [] : toRevisionRows(space)
+  const rows = space === undefined ? [] : toRevisionFigureRows(space)
   const indexes = Array.from({ length: ROWS }, (_, i) => member.last.index - ROWS + 1 + i)
   const lines = indexes.flatMap((index) => {
-    const entry = entries.get(entryKey(index, termAt(member, index)), member.name)
+    const entry = entries.get(entryIndexTermKey(index, termAtIndex(member, index)), member.name)
     return entry === undefined
       ? []
       : [{ entry, row: rows.find(({ changes }) => changes[0]?.index === index) }]

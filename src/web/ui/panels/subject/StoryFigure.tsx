@@ -2,12 +2,12 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useState, type ComponentType, type ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { selectHiddenByQuiz } from '../../../session/machines/story-machine.ts'
-import { getCaptionAt } from '../../../session/machines/story-state.ts'
-import { useApp, useWorldWithoutTimers, useStory } from '../../../session/session-context.tsx'
+import { selectAreaHiddenByQuiz } from '../../../session/machines/story-machine.ts'
+import { getStoryCaptionAt } from '../../../session/machines/story-state.ts'
+import { useApp, useWorldWithoutTimers, useStorySelector } from '../../../session/session-context.tsx'
 import type { PanelId } from '../../../session/store/panels.ts'
 import { sideViewToViewState } from '../../../session/store/side-view-state.ts'
-import type { SideView } from '../../../../model/story/side-view.ts'
+import type { StorySideViewSpec } from '../../../../model/story/side-view.ts'
 import { ClientsFigure, RecentResponses } from './ClientsFigure.tsx'
 import { DurabilityFigure, WalFilesFigure } from './DiskFigures.tsx'
 import { KeysFigure, LeasesFigure, KeyHistoryFigure } from './KeyFigures.tsx'
@@ -17,7 +17,7 @@ import { MembershipFigure, ReleasesFigure } from './MemberFigures.tsx'
 import { HighlightedMessages } from './HighlightedMessages.tsx'
 import { DbPagesFigure } from './DbPagesFigure.tsx'
 import type { FigureProps } from './figure-parts.tsx'
-import { TreeIndexFigure, EntryNumbersFigure, RevisionRowsFigure } from './RevisionFigures.tsx'
+import { TreeIndexFigure, IndexRevisionVersionFigure, RevisionRowsFigure } from './RevisionFigures.tsx'
 import styles from './StoryFigure.module.css'
 import { TerminalFigure } from './TerminalFigure.tsx'
 import { BTreeFigure } from './BTreeFigure.tsx'
@@ -37,7 +37,7 @@ export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
   keys: { Component: KeysFigure },
   rows: { Component: RevisionRowsFigure, isPerMember: true },
   index: { Component: TreeIndexFigure, isPerMember: true },
-  numbers: { Component: EntryNumbersFigure, isPerMember: true },
+  numbers: { Component: IndexRevisionVersionFigure, isPerMember: true },
   life: { Component: KeyHistoryFigure, isPerMember: true },
   pages: { Component: DbPagesFigure, isPerMember: true },
   tree: { Component: BTreeFigure, isPerMember: true },
@@ -52,7 +52,7 @@ export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
 }
 
 export interface StoryFigureProps {
-  readonly shown: SideView
+  readonly shown: StorySideViewSpec
   readonly panels: Readonly<Record<PanelId, ComponentType>>
   /**
    * The stage, when there is no room for both. A button in the member row then switches between the figure and the
@@ -65,9 +65,9 @@ export interface StoryFigureProps {
 export function StoryFigure({ shown, panels, children }: StoryFigureProps) {
   const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
-  const caption = useStory(({ context }) => getCaptionAt(context.story, context))
-  const isReady = useStory(({ context }) => context.captionAt !== null)
-  const isCovered = useStory(selectHiddenByQuiz) === 'picture'
+  const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
+  const isReady = useStorySelector(({ context }) => context.captionAt !== null)
+  const isCovered = useStorySelector(selectAreaHiddenByQuiz) === 'picture'
   const [isSessionReady, isPresenting] = useApp(({ status, view }) => [status.kind === 'ready', view.present])
   // The user's choices apply only until the next caption.
   const [override, setOverride] = useState<{ at: typeof caption; member?: string; showsStage?: boolean }>({

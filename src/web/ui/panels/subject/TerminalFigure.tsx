@@ -1,8 +1,8 @@
 import { useT } from '../../../i18n/use-t.ts'
 import { comparePos, START_POS, type Pos } from '../../../../model/position.ts'
-import { getCaptionAt, getStoryMoment } from '../../../session/machines/story-state.ts'
-import { useApp, useStory } from '../../../session/session-context.tsx'
-import type { PlayedLine } from '../../../../model/story/story.ts'
+import { getStoryCaptionAt, getStoryMoment } from '../../../session/machines/story-state.ts'
+import { useApp, useStorySelector } from '../../../session/session-context.tsx'
+import type { PlayedScriptLine } from '../../../../model/story/story.ts'
 import { FigureHeading } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
@@ -13,10 +13,10 @@ const MAX_COMMANDS = 3
  * have no output.
  */
 export function storyCommandsUpTo(
-  lines: readonly PlayedLine[],
+  lines: readonly PlayedScriptLine[],
   before: number,
   now: Pos,
-): readonly PlayedLine[] {
+): readonly PlayedScriptLine[] {
   return lines
     .filter(({ text }) => /^(as \S+ )?etcd(ctl|utl)? /.test(text))
     .filter(({ line, from }) => line < before && comparePos(from, now) <= 0)
@@ -26,9 +26,11 @@ export function storyCommandsUpTo(
 /** Shows the commands that the story has run. The Console panel shows only those typed by the user. */
 export function TerminalFigure() {
   const t = useT('storyFigure')
-  const lines = useStory(({ context }) => (context.story === null ? null : getStoryMoment(context).run.lines))
-  const caption = useStory(({ context }) => getCaptionAt(context.story, context))
-  const isAtStep = useStory((state) => state.matches('here'))
+  const lines = useStorySelector(({ context }) =>
+    context.story === null ? null : getStoryMoment(context).run.lines,
+  )
+  const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
+  const isAtStep = useStorySelector((state) => state.matches('here'))
   const shown = useApp(({ moment }) => moment?.pos ?? START_POS)
   // Use the step's position, because the displayed moment is that of the last change, which may be earlier.
   const now = isAtStep && caption !== null ? caption.pos : shown

@@ -37,7 +37,7 @@ export function MemberDownNote({ member: { name } }: Pick<FigureProps, 'member'>
 }
 
 /** Returns the view for a panel query, or null while it is loading or if the query failed. */
-export function usePanelView<Q extends PanelQuery>(query: Q): PanelResponseOf<Q> | null {
+export function usePanelQueryData<Q extends PanelQuery>(query: Q): PanelResponseOf<Q> | null {
   const response = usePanelQuery(query)
   return response === null || typeof response === 'string' ? null : response.view
 }
@@ -48,7 +48,7 @@ export function usePanelView<Q extends PanelQuery>(query: Q): PanelResponseOf<Q>
  */
 export function useKeySpace(member: string, revisions: number, prefix = ''): KeySpaceView | null | undefined {
   const window = { first: 0, rows: 400, columns: revisions, per: 1, from: null }
-  return usePanelView({ about: 'keys', member, prefix, ...window, read: 0, key: null })?.keys.space
+  return usePanelQueryData({ about: 'keys', member, prefix, ...window, read: 0, key: null })?.keys.space
 }
 
 export function isVoterOrLearner({ isVoter, isLearner }: MemberView): boolean {

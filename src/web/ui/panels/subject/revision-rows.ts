@@ -1,9 +1,9 @@
-import type { KeyMark, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import type { KeyChangeMark, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 
-export type KeyChange = Exclude<KeyMark, { readonly kind: 'fold' }> & { readonly key: string }
+export type KeyChange = Exclude<KeyChangeMark, { readonly kind: 'fold' }> & { readonly key: string }
 
 /** One revision with its changes. An empty list means that the revision was compacted. */
-export interface RevisionRow {
+export interface RevisionFigureRow {
   readonly revision: number
   readonly changes: readonly KeyChange[]
 }
@@ -12,12 +12,12 @@ export interface RevisionRow {
  * Converts a key space view with one revision per column into rows, oldest first. Omits revisions whose keys are not in
  * the view.
  */
-export function toRevisionRows({
+export function toRevisionFigureRows({
   rows,
   columns,
   revision: newest,
   compactRevision,
-}: KeySpaceView): readonly RevisionRow[] {
+}: KeySpaceView): readonly RevisionFigureRow[] {
   const all = rows
     .flatMap(({ key, marks }) => marks.flatMap((mark) => (mark.kind === 'fold' ? [] : [{ ...mark, key }])))
     .sort((a, b) => a.sub - b.sub)

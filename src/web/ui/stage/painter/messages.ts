@@ -4,20 +4,20 @@ import type { Flight } from '../../../../model/protocol/view/world.ts'
 import type { PacingSegment } from '../../../../model/pacing/episode.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import type { Highlights } from '../../../scene/highlights.ts'
-import type { StageTarget } from '../../../scene/selection.ts'
-import type { MovingSceneWorld, StagePlan } from '../../../scene/stage-scene.ts'
+import type { CaptionHighlights } from '../../../scene/highlights.ts'
+import type { SelectableStageItem } from '../../../scene/selection.ts'
+import type { MovingSceneWorld, StageLayoutPlan } from '../../../scene/stage-scene.ts'
 
 /**
  * Everything that the paint worker needs apart from flights and the clock. It changes only with events and user
  * actions.
  */
-export interface PaintedScene extends Required<MovingSceneWorld> {
-  readonly plan: StagePlan
+export interface PaintWorkerScene extends Required<MovingSceneWorld> {
+  readonly plan: StageLayoutPlan
   readonly electionMicros: SimMicros
-  readonly selection: StageTarget | null
-  readonly hover: StageTarget | null
-  readonly light: Highlights | null
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  readonly light: CaptionHighlights | null
   readonly lang: Lang
   readonly ratio: number
   readonly colors: SerializedPalette
@@ -43,7 +43,7 @@ export interface FontSource {
 export interface PaintWorkerRequest {
   readonly canvas?: OffscreenCanvas
   readonly fonts?: readonly FontSource[]
-  readonly scene?: Partial<PaintedScene>
+  readonly scene?: Partial<PaintWorkerScene>
   /** Whether to discard the flights received so far, because they belong to a different history. */
   readonly resetFlights?: boolean
   readonly flights?: readonly Flight[]

@@ -1,13 +1,13 @@
 import type { PlayheadClock } from '../../../session/playback/clock.ts'
 import type { Flight, MemberView } from '../../../../model/protocol/view/world.ts'
 import type { MemberTimerState } from '../../../scene/role-ring.ts'
-import type { FontSource, PaintWorkerResponse, PaintedScene, PaintWorkerRequest } from './messages.ts'
+import type { FontSource, PaintWorkerResponse, PaintWorkerScene, PaintWorkerRequest } from './messages.ts'
 import painterUrl from './painter.ts?worker&url'
 
 /**
  * The main thread's current scene, with complete member views. Only their animated fields are sent to the paint worker.
  */
-export type MainThreadScene = Omit<PaintedScene, 'members'> & { readonly members: readonly MemberView[] }
+export type MainThreadScene = Omit<PaintWorkerScene, 'members'> & { readonly members: readonly MemberView[] }
 
 const CLOCK_SYNC_MS = 300
 
@@ -129,7 +129,7 @@ export class PaintThread {
   }
 
   /** Returns the scene fields that have changed since the last update, or null if there are none. */
-  private sceneChanges(now: MainThreadScene): Partial<PaintedScene> | null {
+  private sceneChanges(now: MainThreadScene): Partial<PaintWorkerScene> | null {
     const changed = (Object.keys(now) as (keyof MainThreadScene)[]).filter(
       (key) => now[key] !== this.sent[key],
     )
@@ -138,7 +138,7 @@ export class PaintThread {
     const same = members?.length === now.members.length && now.members.every((one, i) => one === members[i])
     this.sent = now
     const { members: all, ...deactivate } = now
-    const sceneChanges: Partial<PaintedScene> = Object.fromEntries(
+    const sceneChanges: Partial<PaintWorkerScene> = Object.fromEntries(
       Object.entries(deactivate).filter(([key]) => changed.includes(key as keyof MainThreadScene)),
     )
     return same

@@ -1,7 +1,7 @@
 import { type Lang, pickByLang } from '../../../../base/lang.ts'
 import type { MessageCatalog } from '../../../i18n/catalog.ts'
 import type { Translator } from '../../../i18n/translator.ts'
-import { paintCanvas, resetContextFontCache, type CanvasPalette } from '../paint-canvas.ts'
+import { paintCanvas, resetCanvasContextFontCache, type CanvasPalette } from '../paint-canvas.ts'
 import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
 import { SceneAnimator } from './scene-animator.ts'
 
@@ -84,7 +84,7 @@ function paint(nowMs: number): void {
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width
     canvas.height = height
-    resetContextFontCache(ctx)
+    resetCanvasContextFontCache(ctx)
   }
   if (palette?.of !== colors) {
     palette = { of: colors, use: { ...colors, color: (token) => colors.byToken[token] ?? '' } }

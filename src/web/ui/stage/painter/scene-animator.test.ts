@@ -2,19 +2,24 @@ import { expect, test } from 'vitest'
 
 import { getTranslator } from '../../../i18n/translator.ts'
 import { Playhead } from '../../../session/playback/playhead.ts'
-import type { RequestView } from '../../../../model/protocol/view/world.ts'
-import { defaultConfig } from '../../../../model/recording/config.ts'
-import { buildMovingMarks, planStage } from '../../../scene/stage-scene.ts'
-import { aFlight, aStage, FIXTURE_TIME, healthyWorld } from '../../../../../tests/support/worlds.ts'
-import { sceneTexts } from '../scene-texts.ts'
-import type { PaintedScene } from './messages.ts'
+import type { ClientRequestView } from '../../../../model/protocol/view/world.ts'
+import { defaultClusterConfig } from '../../../../model/recording/config.ts'
+import { buildMovingMarks, planStageLayout } from '../../../scene/stage-scene.ts'
+import {
+  createTestFlight,
+  createTestStageScene,
+  FIXTURE_TIME,
+  createHealthyTestWorld,
+} from '../../../../../tests/support/worlds.ts'
+import { getStageTexts } from '../scene-texts.ts'
+import type { PaintWorkerScene } from './messages.ts'
 import { SceneAnimator } from './scene-animator.ts'
 
-const stage = aStage(healthyWorld(5))
-const plan = planStage(stage)
-const recording = { version: 1, seed: 1, config: defaultConfig(5), inputs: [] } as const
-const flights = [aFlight(1), aFlight(2, { from: 'n1', to: 'n2' })]
-const scene: PaintedScene = {
+const stage = createTestStageScene(createHealthyTestWorld(5))
+const plan = planStageLayout(stage)
+const recording = { version: 1, seed: 1, config: defaultClusterConfig(5), inputs: [] } as const
+const flights = [createTestFlight(1), createTestFlight(2, { from: 'n1', to: 'n2' })]
+const scene: PaintWorkerScene = {
   plan,
   members: stage.world.members,
   clients: stage.world.clients,
@@ -46,7 +51,7 @@ function mainThreadMarks(ms: number): ReturnType<typeof buildMovingMarks> {
   const viewMs = (time: number): number => head.viewMs(time)
   const shown = { world: stage.world, flights, at: head.micros(), electionMicros: 1_000_000, viewMs }
   return buildMovingMarks(
-    { ...shown, selection: null, hover: null, highlights: null, texts: sceneTexts(getTranslator('en')) },
+    { ...shown, selection: null, hover: null, highlights: null, texts: getStageTexts(getTranslator('en')) },
     plan,
   )
 }
@@ -72,7 +77,7 @@ test('the animation stops when the main thread sends no update for too long', ()
 })
 
 test("during fast playback, a request's elapsed time does not run past the next known client change", () => {
-  const put: RequestView = {
+  const put: ClientRequestView = {
     request: 1,
     what: { verb: 'put', key: 'k', value: 'v' },
     to: 'n1',
@@ -88,7 +93,7 @@ test("during fast playback, a request's elapsed time does not run past the next 
     outcome: null,
   }
   const clients = [{ name: 'app', requests: [put] }]
-  const busy = planStage({ ...stage, world: { ...stage.world, clients } })
+  const busy = planStageLayout({ ...stage, world: { ...stage.world, clients } })
   const animator = createAnimator()
   const update = { plan: busy, clients, clientsUntil: FIXTURE_TIME + 300_000 }
   animator.receive({
@@ -111,10 +116,10 @@ test('a paused clock does not advance the playhead', () => {
 
 test('flights of a discarded history are dropped, and old flights are evicted', () => {
   const animator = createAnimator()
-  animator.receive({ resetFlights: true, flights: [aFlight(7)] })
+  animator.receive({ resetFlights: true, flights: [createTestFlight(7)] })
   expect(animator.visibleFlights(FIXTURE_TIME - 3500).map(({ id }) => id)).toEqual([7])
   const old = Array.from({ length: 4000 }, (_, i) =>
-    aFlight(100 + i, { sent: { at: 10, seq: 0 }, arrivesAt: 20 }),
+    createTestFlight(100 + i, { sent: { at: 10, seq: 0 }, arrivesAt: 20 }),
   )
   animator.receive({ flights: old })
   const near = (): readonly number[] => animator.visibleFlights(FIXTURE_TIME - 3500).map(({ id }) => id)

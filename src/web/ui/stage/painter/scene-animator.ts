@@ -3,11 +3,11 @@ import type { PlayheadClock } from '../../../session/playback/clock.ts'
 import { Playhead } from '../../../session/playback/playhead.ts'
 import type { Flight } from '../../../../model/protocol/view/world.ts'
 import type { Mark } from '../../../scene/mark.ts'
-import type { MovingSceneTexts } from '../../../scene/scene-texts.ts'
+import type { StageAnimationTexts } from '../../../scene/scene-texts.ts'
 import { buildMovingMarks } from '../../../scene/stage-scene.ts'
 import { possiblyVisibleFlights } from '../visible-flights.ts'
 import { animationTexts } from '../animation-texts.ts'
-import type { PaintedScene, PaintWorkerRequest } from './messages.ts'
+import type { PaintWorkerScene, PaintWorkerRequest } from './messages.ts'
 
 /**
  * How long the worker keeps animating without an update. After that, the main thread is busy and its playhead has
@@ -21,14 +21,14 @@ const MAX_FLIGHTS = 3000
  * advances in the same way. Invariant: for the same time, both threads draw the same marks.
  */
 export class SceneAnimator {
-  private scene: Partial<PaintedScene> = {}
+  private scene: Partial<PaintWorkerScene> = {}
   private clock: PlayheadClock | null = null
-  private texts: MovingSceneTexts | null = null
+  private texts: StageAnimationTexts | null = null
   private readonly head = new Playhead()
   private readonly flights = new Map<number, Flight>()
-  private readonly getTexts: (lang: PaintedScene['lang']) => Translator
+  private readonly getTexts: (lang: PaintWorkerScene['lang']) => Translator
 
-  constructor(getTexts: (lang: PaintedScene['lang']) => Translator) {
+  constructor(getTexts: (lang: PaintWorkerScene['lang']) => Translator) {
     this.getTexts = getTexts
   }
 
@@ -40,7 +40,7 @@ export class SceneAnimator {
   }
 
   /** Returns the layout, pixel ratio and colors to paint with, or null until the whole scene has been received. */
-  surface(): Pick<PaintedScene, 'plan' | 'ratio' | 'colors'> | null {
+  surface(): Pick<PaintWorkerScene, 'plan' | 'ratio' | 'colors'> | null {
     return isComplete(this.scene) ? this.scene : null
   }
 
@@ -86,7 +86,7 @@ export class SceneAnimator {
     )
   }
 
-  private updateScene(update: Partial<PaintedScene>): void {
+  private updateScene(update: Partial<PaintWorkerScene>): void {
     this.scene = { ...this.scene, ...update }
     const { segments, recording, lang } = this.scene
     if (update.lang !== undefined && lang !== undefined) this.texts = animationTexts(this.getTexts(lang))
@@ -101,6 +101,6 @@ export class SceneAnimator {
   }
 }
 
-function isComplete(scene: Partial<PaintedScene>): scene is PaintedScene {
+function isComplete(scene: Partial<PaintWorkerScene>): scene is PaintWorkerScene {
   return scene.plan !== undefined && scene.members !== undefined && scene.colors !== undefined
 }

@@ -4,13 +4,13 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { START_POS, type SimMicros } from '../../../../model/position.ts'
 import { findRecordingDivergence } from '../../../../model/recording/recording-divergence.ts'
-import type { OldBranch } from '../../../session/store/app-state.ts'
+import type { AbandonedRunBranch } from '../../../session/store/app-state.ts'
 import type { TimelinePointMark } from '../../../scene/timeline/marks.ts'
 import { formatClock } from '../clock-text.ts'
 import { timelineMarkLabel } from '../MarkRow.tsx'
 
-export interface BranchSummary {
-  readonly branch: OldBranch
+export interface AbandonedBranchSummary {
+  readonly branch: AbandonedRunBranch
   /** Simulated time at which the branch diverges from the current run. */
   readonly from: SimMicros
   /** Summary of the branch's first action and last event, or of its unplayed inputs. Null if it has neither. */
@@ -20,7 +20,7 @@ export interface BranchSummary {
 }
 
 /** Returns the run's abandoned branches with their descriptions, newest first. */
-export function useBranchSummaries(): readonly BranchSummary[] {
+export function useAbandonedBranches(): readonly AbandonedBranchSummary[] {
   const t = useT()
   const session = useSession()
   const branches = useApp(({ run }) => run.branches)
@@ -28,12 +28,12 @@ export function useBranchSummaries(): readonly BranchSummary[] {
   return useMemo(() => {
     const joinLabels = ([first, last]: readonly string[]): string | null =>
       first === undefined || last === undefined ? (first ?? null) : t('branches.thenEnd', { first, last })
-    const shown = branches.map((branch): BranchSummary => {
+    const shown = branches.map((branch): AbandonedBranchSummary => {
       const from = (findRecordingDivergence(branch.recording, present ?? session.recording()) ?? START_POS).at
       const ahead = branch.recording.inputs.filter(
         ({ pos }) => pos.at >= from && pos.at > branch.seenTo,
       ).length
-      const seen = joinLabels(branchEventLabels(branch, from, (mark) => timelineMarkLabel(mark, t)))
+      const seen = joinLabels(abandonedBranchLabels(branch, from, (mark) => timelineMarkLabel(mark, t)))
       const description = seen ?? (ahead > 0 ? t('branches.recorded', { n: ahead }) : null)
       const name = t('branches.name', {
         from: formatClock(from),
@@ -47,8 +47,8 @@ export function useBranchSummaries(): readonly BranchSummary[] {
 }
 
 /** Returns the labels of a branch's first action after the fork and of its last mark. */
-export function branchEventLabels(
-  { marks }: Pick<OldBranch, 'marks'>,
+export function abandonedBranchLabels(
+  { marks }: Pick<AbandonedRunBranch, 'marks'>,
   from: SimMicros,
   text: (mark: TimelinePointMark) => string,
 ): readonly string[] {

@@ -1,0 +1,486 @@
+import type { AlertName } from '../../model/metrics/alert-rules.ts'
+import { memberNamesAddedByInput } from '../../model/input/input-parse.ts'
+import { formatInputAsCommand } from '../../model/input/input-text.ts'
+import { formatSimTime } from '../../model/position-text.ts'
+import type { Pos, SimMicros } from '../../model/position.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
+import type { EtcdRelease } from '../../model/releases/releases.ts'
+import type { LabScriptLine } from '../../model/script/lab-script.ts'
+import type { SideBySideRun } from '../../model/story/side-by-side.ts'
+import type { StoryCondition } from '../../model/story/condition.ts'
+import type { CaptionValue } from '../../model/story/caption-value.ts'
+import { ExerciseGoalTracker } from '../../model/story/goals.ts'
+import type { HighlightTarget } from '../../model/story/highlight-target.ts'
+import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import {
+  scheduledExerciseActions,
+  type StoryOutline,
+  type StoryPlaythrough,
+  type CaptionOutline,
+  type PlaythroughItem,
+} from '../../model/story/outline.ts'
+import { StorySyntaxError } from '../../model/story/page.ts'
+import { validateRecordedLineInput, type RecordedInputLine } from '../../model/story/recorded-line.ts'
+import type { ParsedStoryLine } from '../../model/story/script-line.ts'
+import type { PlayedScriptLine } from '../../model/story/story.ts'
+import { LabScriptRunner } from '../script/lab-runner.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import { WorkBudgetExceededError, type StoryWorkBudget } from './budget.ts'
+import { findRunDifferences } from './differences.ts'
+import { storyStepHighlights } from './step-highlights.ts'
+import { playComparisonRun } from './play-comparison.ts'
+import { StoryRunObserver } from './run-observer.ts'
+import { CaptionExpiryTracker } from './caption-validity.ts'
+import { StoryCommandHistory } from './typed-lines.ts'
+import { runUntilAlert } from './run-until-alert.ts'
+import { configFromSetLines, asBackgroundLabLine } from './playthrough-config.ts'
+
+/** Time limit for a `wait until` condition, after which the story fails. */
+const WAIT_TIMEOUT: SimMicros = 60_000_000
+/**
+ * Time after an attempt within which its goal may still be reached. Longer with an alert, whose cause takes time to
+ * clear.
+ */
+const GOAL_GRACE: SimMicros = 3_000_000
+const ALERT_GOAL_GRACE: SimMicros = 45_000_000
+const EXIT_BAD_ARGUMENTS = 128
+
+export interface PlaythroughOptions {
+  readonly seed: number
+  /** etcd release to use if the story sets none. Defaults to the newest. */
+  readonly release?: EtcdRelease
+  /** Settings that override the story's own. */
+  readonly settings?: Readonly<Record<string, string>>
+  readonly budget: StoryWorkBudget
+  /** Number of a line to skip. */
+  readonly skipLine?: number
+  /** A condition to track, only to find the line since which it has been true. */
+  readonly trackCondition?: StoryCondition
+  /** An extra map that also receives each caption's state. */
+  readonly captions?: EvaluatedCaptionsByIndex
+}
+
+/**
+ * The state of each caption played so far, by index in the outline. If the story fails, it holds those before the
+ * error.
+ */
+export type EvaluatedCaptionsByIndex = Map<number, EvaluatedStoryCaption>
+
+export interface EvaluatedStoryCaption {
+  readonly pos: Pos
+  readonly values: Readonly<Record<string, CaptionValue | null>>
+  readonly highlights: readonly HighlightTarget[]
+  readonly checks: readonly string[]
+  readonly beside: SideBySideRun | null
+  readonly previousExpiresAt: Pos | null
+}
+
+export interface PlaythroughResult {
+  readonly recording: Recording
+  readonly lines: readonly PlayedScriptLine[]
+  /** The state of each caption, by its index in the outline. */
+  readonly captions: ReadonlyMap<number, EvaluatedStoryCaption>
+  /** Position at which the route's own part, such as a solution, begins, and the number of inputs before it. */
+  readonly begun: { readonly pos: Pos; readonly inputs: number }
+  /** Position at which the route ends. For a drill, when the alert fires. */
+  readonly ends: Pos
+}
+
+/** Plays one route through a story from the start and verifies every condition. Throws at the first error. */
+export function runStoryPlaythrough(
+  outline: StoryOutline,
+  route: StoryPlaythrough,
+  alert: AlertName | null,
+  options: PlaythroughOptions,
+): PlaythroughResult {
+  return new RoutePlayer(outline, route, alert, options).play()
+}
+
+interface ComparisonConfig {
+  readonly config: ClusterConfig
+  readonly keys: readonly string[]
+}
+
+class RoutePlayer {
+  private readonly steps: readonly PlaythroughItem[]
+  private readonly sets: readonly ParsedStoryLine[]
+  private readonly sim: Simulation
+  private readonly runner: LabScriptRunner
+  private readonly reader: StoryRunObserver
+  private readonly recording: Recording
+  private readonly typed = new StoryCommandHistory()
+  private readonly captions = new Map<number, EvaluatedStoryCaption>()
+  private readonly lines: PlayedScriptLine[] = []
+  private readonly goals: ExerciseGoalTracker
+  private now: StoryEvalContext
+  private since = -1
+  /** Config of the comparison run, once the route has reached a `lab beside` block. */
+  private comparison: ComparisonConfig | null = null
+  /** Scheduled `after` actions that run while the user works, earliest first. */
+  private scheduled: { readonly at: SimMicros; readonly line: LabScriptLine }[] = []
+  /** The condition of the next `wait until`, and whether it has been false since the previous one. */
+  private watched: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
+  private checks: string[] = []
+  /** Conditions waited for or checked since the last caption. */
+  private conditions: StoryCondition[] = []
+  private validity: CaptionExpiryTracker | null = null
+  private stepPos: Pos
+  private begun: PlaythroughResult['begun']
+  /** Member names that recorded lines may use: existing members and those requested to be added. */
+  private readonly named = new Set<string>()
+  private hasBegun: boolean
+  private current = 0
+  private followed: { readonly since: number } | null = null
+
+  constructor(
+    private readonly outline: StoryOutline,
+    private readonly route: StoryPlaythrough,
+    private readonly alert: AlertName | null,
+    private readonly options: PlaythroughOptions,
+  ) {
+    this.steps = route.items
+    this.sets = this.steps.flatMap((step) =>
+      step.kind === 'line' && step.action.kind === 'set' ? [step] : [],
+    )
+    const config = configFromSetLines(
+      this.sets.filter(({ line }) => line !== options.skipLine),
+      options,
+    )
+    this.recording = { version: RECORDING_VERSION, seed: options.seed, config, inputs: [] }
+    const { sim } = RecordingPlayer.start(this.recording)
+    this.sim = sim
+    this.reader = new StoryRunObserver(sim)
+    this.runner = new LabScriptRunner(sim, () => this.afterStep())
+    this.goals = new ExerciseGoalTracker(outline)
+    this.hasBegun = false
+    this.now = this.read()
+    this.stepPos = sim.pos
+    this.begun = { pos: sim.pos, inputs: 0 }
+    while (sim.nextAt() === 0) sim.step()
+    this.within(lineOf(outline, route.items[route.from]), () => this.afterStep())
+  }
+
+  play(): PlaythroughResult {
+    const { steps, route } = this
+    this.watchFrom(0)
+    for (const [i, step] of steps.entries()) {
+      if (i === route.from) this.within(lineOf(this.outline, step), () => this.begin())
+      if (step.kind !== 'said') this.current = step.line
+      if (step.kind === 'said') this.within(this.current, () => this.recordCaption(step.said, i))
+      else if (step.kind === 'beside') {
+        if (i >= route.from) this.within(step.line, () => this.beside(step))
+      } else if (step.line !== this.options.skipLine) this.within(step.line, () => this.line(step, i))
+    }
+    this.within(lineOf(this.outline, steps.at(-1)), () => this.end())
+    const { recording, lines, captions, runner, begun } = this
+    return { recording: { ...recording, inputs: runner.inputs }, lines, captions, begun, ends: this.sim.pos }
+  }
+
+  /** Marks the start of the part of the route that earlier routes have not played. */
+  private begin(): void {
+    const { role } = this.route
+    if (role === 'solution' || role === 'near-miss') {
+      if (this.alert !== null) this.waitForAlert()
+      const [goal] = this.outline.goals
+      if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
+        throw new StorySyntaxError(
+          goal.line,
+          `${quoted(goal.action.condition.text)} is already true at the start`,
+        )
+      this.goals.update(this.now)
+      this.scheduled = scheduledExerciseActions(this.outline).map(({ after, line }) => ({
+        at: this.sim.pos.at + after,
+        line,
+      }))
+    }
+    this.begun = { pos: this.sim.pos, inputs: this.runner.inputs.length }
+    this.hasBegun = true
+  }
+
+  private end(): void {
+    const { role } = this.route
+    const { sim, runner, goals, outline } = this
+    if (role === 'told' && this.alert !== null) this.waitForAlert()
+    if (role !== 'solution' && role !== 'near-miss') return runner.finish()
+    runner.finish()
+    for (let next = this.scheduled[0]; next !== undefined && !goals.areReached; next = this.scheduled[0]) {
+      runner.runUntil(() => goals.areReached, next.at)
+      this.scheduled.shift()
+      runner.runLine(next.line)
+    }
+    const end = sim.pos.at + (this.alert === null ? GOAL_GRACE : ALERT_GOAL_GRACE)
+    runner.runUntil(() => goals.areReached, end)
+    const goal = outline.goals[goals.reached]
+    if (role === 'solution' && goal?.action.kind === 'goal')
+      throw new StorySyntaxError(
+        goal.line,
+        `the solution does not reach ${quoted(goal.action.condition.text)}`,
+      )
+    const [first] = this.steps.slice(this.route.from)
+    if (role === 'near-miss' && goal === undefined)
+      throw new StorySyntaxError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
+  }
+
+  private waitForAlert(): void {
+    if (this.alert === null || runUntilAlert(this.sim, this.alert, () => this.afterStep()) !== null) return
+    throw new StorySyntaxError(1, `the alert ${this.alert} does not fire`)
+  }
+
+  private line(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
+    const { action, text, line } = step
+    while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
+      for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
+    const from = this.sim.pos
+    let printed = ''
+    switch (action.kind) {
+      case 'set':
+        break
+      case 'wait':
+        this.wait(action.condition, line)
+        this.conditions.push(action.condition)
+        this.watchFrom(i + 1)
+        break
+      case 'check':
+        this.conditions.push(action.condition)
+        if (i >= this.route.from) this.check(action.condition, line)
+        return
+      case 'lab':
+        printed = this.lab(action.line, i)
+        break
+      case 'at':
+        return this.recorded(action, step)
+      default:
+        return
+    }
+    this.lines.push({ text, line, printed, from, to: this.sim.pos })
+  }
+
+  private recorded({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
+    const { sim, runner, named } = this
+    if (pos.at < sim.pos.at)
+      throw new StorySyntaxError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
+    runner.runTo(pos)
+    const done = { text, line, printed: '', from: sim.pos }
+    if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
+    for (const { name } of sim.members) named.add(name)
+    const input = validateRecordedLineInput(rawInput, [...named])
+    if (!input.ok) throw new StorySyntaxError(line, input.error)
+    for (const name of memberNamesAddedByInput(input.value, [...named])) named.add(name)
+    this.options.budget.spendLine(sim)
+    const error = runner.act(input.value)
+    if (error !== null && this.options.skipLine === undefined) throw new StorySyntaxError(line, error)
+    this.lines.push({ ...done, text: formatInputAsCommand(input.value), to: sim.pos })
+  }
+
+  private wait(condition: StoryCondition, line: number): void {
+    const { text, past } = condition
+    if (condition.test(this.now) && this.watched?.wasFalse !== true)
+      throw new StorySyntaxError(
+        line,
+        `${quoted(text)} has been true ${this.trueSince(condition)}: there is nothing for this line to wait for`,
+      )
+    if (
+      !this.runner.runUntil(() => condition.test(this.now), this.sim.pos.at + WAIT_TIMEOUT) &&
+      !condition.test(this.now)
+    )
+      throw new StorySyntaxError(
+        line,
+        past === null
+          ? `a minute passed, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
+          : `a minute passed, and ${past}`,
+      )
+    this.checks.push(text)
+  }
+
+  private check(condition: StoryCondition, line: number): void {
+    const { text } = condition
+    if (!condition.test(this.now))
+      throw new StorySyntaxError(
+        line,
+        `${quoted(text)} is not true here: ${condition.describeActual(this.now)}`,
+      )
+    this.checks.push(text)
+  }
+
+  /** Runs a lab-script line and returns its output. */
+  private lab(parsed: LabScriptLine, i: number): string {
+    const { runner, route, options } = this
+    const next = this.steps[i + 1]
+    const waited = next?.kind === 'line' && /^wait until /.test(next.text)
+    const line = waited ? asBackgroundLabLine(parsed) : parsed
+    options.budget.spendLine(this.sim)
+    const started = this.typed.start(line, this.sim.pos.at)
+    const { refused, exit, stderr, stdout } = runner.runLine(line)
+    started.end(exit, stdout, stderr)
+    this.afterStep()
+    // With the `# decides` line skipped, other lines may become invalid, which proves nothing.
+    if (options.skipLine !== undefined) return ''
+    if (refused !== undefined)
+      throw new StorySyntaxError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
+    const { kind } = line.action
+    const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
+    if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
+      throw new StorySyntaxError(parsed.lineNumber, stdout.trim())
+    if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind === 'wait-until'))
+      throw new StorySyntaxError(parsed.lineNumber, stderr.trim())
+    if (kind === 'wait' || kind === 'wait-until') this.watchFrom(i + 1)
+    return stdout + stderr
+  }
+
+  private recordCaption(index: number, i: number): void {
+    const caption = this.outline.captions[index] as CaptionOutline
+    const values = Object.fromEntries([...caption.placeholders].map(([text, read]) => [text, read(this.now)]))
+    const empty = Object.keys(values).find((text) => values[text] === null)
+    if (empty !== undefined && i >= this.route.from)
+      throw new StorySyntaxError(caption.line, `{${empty}} has no value at this point of the run`)
+    const { pos } = this.sim
+    const highlights = storyStepHighlights(this.now, caption)
+    const expiresAt = this.validity === null ? null : (this.validity.expiresAt ?? pos)
+    const moment = {
+      pos,
+      values,
+      highlights,
+      checks: this.checks,
+      beside: this.compareRuns(),
+      previousExpiresAt: expiresAt,
+    }
+    if (i >= this.route.from) {
+      this.captions.set(index, moment)
+      this.options.captions?.set(index, moment)
+    }
+    this.checks = []
+    this.since = this.sim.trace.length - 1
+    this.stepPos = pos
+    this.now = this.read()
+    // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
+    // being tracked.
+    if (this.outline.steps.some((stop) => stop.caption === index) || caption.last !== null) {
+      const places = caption.say.flatMap(({ kind, text }) =>
+        kind === 'place' ? (caption.placeholders.get(text) ?? []) : [],
+      )
+      this.validity = new CaptionExpiryTracker(this.sim, this.now, this.conditions, places)
+    }
+    this.conditions = []
+    this.watchFrom(i + 1)
+  }
+
+  /** Plays the comparison run up to the current position. */
+  private playComparison({ config }: ComparisonConfig): {
+    readonly recording: Recording
+    readonly now: StoryEvalContext
+  } {
+    const recording = { ...this.recording, config, inputs: [...this.runner.inputs] }
+    const options = { until: this.sim.pos, since: this.stepPos, like: this.now, budget: this.options.budget }
+    return { recording, now: playComparisonRun(recording, options) }
+  }
+
+  private compareRuns(): SideBySideRun | null {
+    if (this.comparison === null) return null
+    const { recording, now } = this.playComparison(this.comparison)
+    const [own, other] = [this.now.moment, now.moment]
+    return {
+      recording,
+      keys: this.comparison.keys,
+      differences: findRunDifferences([own, other]),
+      violated: [own.violations.length > 0, other.violations.length > 0],
+    }
+  }
+
+  private beside(step: PlaythroughItem & { readonly kind: 'beside' }): void {
+    const own = step.lines.filter(({ action }) => action.kind === 'set')
+    const isOwn = (set: ParsedStoryLine): boolean => own.some((one) => keyOf(one) === keyOf(set))
+    const config = configFromSetLines(
+      [...this.sets.filter((set) => !isOwn(set)), ...own.filter((set) => !/=$/.test(set.text))],
+      this.options,
+    )
+    this.comparison = { config, keys: own.map(keyOf) }
+    const { now } = this.playComparison(this.comparison)
+    for (const { action, line } of step.lines) {
+      if (action.kind === 'set') continue
+      if (action.kind !== 'check')
+        throw new StorySyntaxError(line, 'a block beside the run has only lines with "set" and "check"')
+      const { text } = action.condition
+      if (!action.condition.test(now))
+        throw new StorySyntaxError(
+          line,
+          `${quoted(text)} is not true in the side-by-side run: ${action.condition.describeActual(now)}`,
+        )
+      this.checks.push(`beside: ${text}`)
+    }
+  }
+
+  /** Starts tracking whether the next `wait until` condition is ever false. */
+  private watchFrom(i: number): void {
+    this.watched = null
+    for (const step of this.steps.slice(i)) {
+      if (step.kind !== 'line') return
+      if (step.action.kind !== 'wait' || step.line === this.options.skipLine) continue
+      const { condition } = step.action
+      this.watched = { condition, wasFalse: !condition.test(this.now) }
+      return
+    }
+  }
+
+  /** Updates the budget, the context and the tracked conditions. Called after every simulation step. */
+  private afterStep(): void {
+    this.options.budget.spend(this.sim)
+    this.now = this.read()
+    this.validity?.update(this.sim, this.now)
+    const { watched } = this
+    if (watched !== null && !watched.wasFalse) watched.wasFalse = !watched.condition.test(this.now)
+    if (this.hasBegun) this.goals.update(this.now)
+    const { trackCondition } = this.options
+    if (trackCondition !== undefined)
+      this.followed = trackCondition.test(this.now) ? (this.followed ?? { since: this.current }) : null
+  }
+
+  private read(): StoryEvalContext {
+    const { typed, since, reader } = this
+    const moment = reader.read(this.sim)
+    return {
+      moment,
+      since,
+      leaderless: reader.leaderless,
+      began: (line) => typed.startedAt(line),
+      typed: (command) => typed.newest(command),
+    }
+  }
+
+  /** Replays the route to find when a condition became true, and returns a phrase such as `since line 4`. */
+  private trueSince(condition: StoryCondition): string {
+    const { outline, route, alert, options } = this
+    if (options.trackCondition !== undefined) return ''
+    const again = new RoutePlayer(outline, route, alert, { ...options, trackCondition: condition })
+    try {
+      again.play()
+    } catch (error) {
+      // Expected: the replay fails at the same point as this run.
+      if (!(error instanceof StorySyntaxError)) throw error
+    }
+    const line = again.followed?.since ?? 0
+    return line === 0 ? 'from the beginning' : `since line ${line}`
+  }
+
+  private within(line: number, act: () => void): void {
+    try {
+      act()
+    } catch (error) {
+      throw error instanceof WorkBudgetExceededError ? new StorySyntaxError(line, error.message) : error
+    }
+  }
+}
+
+function lineOf({ captions }: StoryOutline, step: PlaythroughItem | undefined): number {
+  return (step?.kind === 'said' ? captions[step.said] : step)?.line ?? 1
+}
+
+function keyOf({ text }: ParsedStoryLine): string {
+  return text.replace(/^set\s+/, '').split('=')[0] ?? ''
+}
+
+/** Quotes a condition, with curly quotes if it contains straight ones. */
+function quoted(text: string): string {
+  return text.includes('"') ? `“${text}”` : `"${text}"`
+}

@@ -1,0 +1,29 @@
+import { useT } from '../../i18n/use-t.ts'
+import { useSession } from '../../session/session-context.tsx'
+import type { ClusterConfig } from '../../../model/recording/config.ts'
+import controls from '../kit/controls.module.css'
+
+/** Links to a story in which the disabled safety rule matters, since in most runs it makes no difference. */
+export function SafetyRuleStoryLink({
+  with: kept,
+  without,
+}: {
+  readonly with: ClusterConfig
+  readonly without: ClusterConfig
+}) {
+  const t = useT('compare')
+  const session = useSession()
+  const rule = without.rulesOff.find((one) => !kept.rulesOff.includes(one))
+  if (rule === undefined) return null
+  const play = (): void => {
+    session.openStory({ kind: 'scene', id: `rule-${rule}` })
+  }
+  return (
+    <p>
+      {t('needsStory')}{' '}
+      <button type="button" className={controls.link} onClick={play}>
+        {t('playStory')}
+      </button>
+    </p>
+  )
+}

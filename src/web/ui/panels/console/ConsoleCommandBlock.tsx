@@ -1,0 +1,181 @@
+import { memo, useState } from 'react'
+
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { ConsoleLine } from '../../../../model/protocol/view/console.ts'
+import type { SimMicros } from '../../../../model/position.ts'
+import { formatSimTime, formatPos } from '../../../../model/position-text.ts'
+import { CTRL_C } from '../../../../model/input/terminal-keys.ts'
+import { copyText } from '../../kit/copy-text.ts'
+import controls from '../../kit/controls.module.css'
+import styles from './ConsolePanel.module.css'
+import { RequestLifecycle } from './RequestLifecycle.tsx'
+
+/** Output wider than this many columns may need scrolling, so it is made keyboard-focusable. */
+const WIDE_OUTPUT_COLUMNS = 56
+
+/** One console command with its output. When selected, it also shows the request's lifecycle. */
+export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
+  line,
+  isSelected,
+  onSelect,
+  type,
+}: {
+  readonly line: ConsoleLine
+  readonly isSelected: boolean
+  readonly onSelect: () => void
+  readonly type: ((text: string) => void) | null
+}) {
+  const t = useT('console')
+  const { text, pieces, number, state } = line
+  const open = state !== 'ended' && state !== 'queues'
+  const at = formatPos(line.startedAt ?? line.typedAt)
+  return (
+    <li className={styles.line} data-chosen={isSelected || undefined} data-does={state}>
+      <div className={styles.head}>
+        <Command line={line} isSelected={isSelected} onSelect={onSelect} title={t('typedAt', { at })} />
+        {line.target !== null && <span className={styles.state}>{t('asked', { name: line.target })}</span>}
+        <CommandStatus line={line} />
+        {type !== null && open && (
+          <button
+            type="button"
+            className={styles.small}
+            aria-label={t('stopLine', { line: text })}
+            onClick={() => type(`${CTRL_C}${number}`)}
+          >
+            <PathIcon path="M3 3h8v8h-8z" />
+          </button>
+        )}
+        <CopyButton line={line} />
+      </div>
+      {pieces.length > 0 && (
+        <pre
+          className={styles.output}
+          data-table={isTable(pieces) || undefined}
+          {...(isWide(pieces) && { tabIndex: 0 })}
+        >
+          {pieces.map((piece, i) => (
+            <span key={i} data-to={piece.to}>
+              {piece.to === 'err' && <span className={controls.srOnly}>{t('errors')}: </span>}
+              {piece.text}
+            </span>
+          ))}
+        </pre>
+      )}
+      {isSelected && <RequestLifecycle line={line} />}
+    </li>
+  )
+})
+
+/** The command text. Selecting it pauses and seeks to the step at which its request was sent. */
+function Command({
+  line,
+  isSelected,
+  onSelect,
+  title,
+}: {
+  readonly line: ConsoleLine
+  readonly isSelected: boolean
+  readonly onSelect: () => void
+  readonly title: string
+}) {
+  const t = useT('console')
+  const session = useSession()
+  const { text, sendsRequest, startedAt } = line
+  const shown = (
+    <>
+      <span className={styles.sign} aria-hidden>
+        ${' '}
+      </span>
+      {text}
+    </>
+  )
+  // Seeking backward is not allowed during a drill.
+  const covered = useApp(({ view }) => view.drill?.covered === true)
+  if (!sendsRequest || startedAt === null || covered) return <code className={styles.command}>{shown}</code>
+  return (
+    <button
+      type="button"
+      className={styles.command}
+      aria-pressed={isSelected}
+      aria-label={t('choose', { line: text })}
+      title={title}
+      onClick={() => {
+        onSelect()
+        if (isSelected) return
+        session.pause()
+        // The first request is sent one step after the command starts.
+        void session.seek({ at: startedAt.at, seq: startedAt.seq + 1 })
+      }}
+    >
+      {shown}
+    </button>
+  )
+}
+
+function CommandStatus({ line }: { readonly line: ConsoleLine }) {
+  const t = useT('console')
+  const { state, exit, startedAt } = line
+  if (state === 'ended')
+    return exit === 0 ? null : <span className={styles.state}>{t('exit', { code: exit ?? 0 })}</span>
+  if (state === 'queues' || startedAt === null) return <span className={styles.state}>{t('queues')}</span>
+  return <ElapsedStatus does={state} since={startedAt.at} />
+}
+
+function ElapsedStatus({
+  does,
+  since,
+}: {
+  readonly does: 'waits' | 'listens' | 'reads'
+  readonly since: SimMicros
+}) {
+  const t = useT('console')
+  const hundredths = useApp(({ moment }) =>
+    Math.max(0, Math.floor(((moment?.pos.at ?? since) - since) / 10_000)),
+  )
+  const time = `${(hundredths / 100).toFixed(2)} s`
+  return (
+    <span className={styles.state} data-open aria-live="off" title={t('since', { at: formatSimTime(since) })}>
+      {t(does, { time })}
+    </span>
+  )
+}
+
+function CopyButton({ line }: { readonly line: ConsoleLine }) {
+  const t = useT('console')
+  const session = useSession()
+  const [copied, setCopied] = useState(false)
+  const copy = async (): Promise<void> => {
+    const output = line.pieces.map(({ text }) => text).join('')
+    if (await copyText(`$ ${line.text}\n${output}`)) setCopied(true)
+    else session.showNotice('error', t('notCopied'))
+  }
+  return (
+    <button
+      type="button"
+      className={styles.small}
+      aria-label={t('copyLine', { line: line.text })}
+      onClick={() => void copy()}
+      onBlur={() => setCopied(false)}
+    >
+      <PathIcon path="M5 5h7v7h-7zM9 5v-3h-7v7h3" />
+      {copied && <span role="status">{t('copied')}</span>}
+    </button>
+  )
+}
+
+function PathIcon({ path }: { readonly path: string }) {
+  return (
+    <svg className={styles.icon} viewBox="0 0 14 14" aria-hidden>
+      <path d={path} />
+    </svg>
+  )
+}
+
+function isTable(pieces: ConsoleLine['pieces']): boolean {
+  return pieces.some(({ text }) => /^[+┌]/.test(text))
+}
+
+function isWide(pieces: ConsoleLine['pieces']): boolean {
+  return pieces.some(({ text }) => text.split('\n').some((row) => row.length > WIDE_OUTPUT_COLUMNS))
+}

@@ -1,0 +1,158 @@
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
+import type { MemberView } from '../../../../model/protocol/view/world.ts'
+import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
+import type { Input } from '../../../../model/input/input.ts'
+import controls from '../../kit/controls.module.css'
+import styles from './DiskPanel.module.css'
+import { useEmbedActionsLocked } from './displayed-member.ts'
+
+const SLOW_MICROS = 200_000
+const LENGTH_BYTES = 8
+
+/** Buttons that inject faults into a member's disk and process. */
+export function DiskFaultButtons({
+  disk,
+  member,
+}: {
+  readonly disk: DiskFilesView
+  readonly member: MemberView
+}) {
+  const t = useT('disk')
+  const session = useSession()
+  const othersRun = useApp(({ moment }) =>
+    (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),
+  )
+  const configured = session.recording().config.fsyncMs * 1000
+  if (useEmbedActionsLocked() || member.unstarted) return null
+  const { name } = member
+  const down = member.status === 'down'
+  const slow = disk.fsyncMicros >= SLOW_MICROS && disk.fsyncMicros > configured
+  const flip = flipInput(disk, name)
+  const record = disk.card?.kind === 'record' ? disk.card.record.item.entry : null
+  const act = (input: Input): void => void session.act(input)
+  /** Runs a lab-script line, and shows its error or the success message. */
+  const runLine = async (line: string, successMessage: string | null): Promise<void> => {
+    const { stderr, exit } = await session.runLine(line, false)
+    if (exit !== 0 && stderr !== '') session.showNotice('error', stderr)
+    else if (exit === 0 && successMessage !== null) session.showNotice('info', successMessage)
+  }
+  return (
+    <div className={styles.faults} role="group" aria-label={t('faults')}>
+      {down ? (
+        <FaultButton label={t('restart')} onPress={() => act({ kind: 'restart', member: name })} />
+      ) : (
+        <>
+          <FaultButton label={t('crash')} onPress={() => act({ kind: 'crash', member: name })} />
+          <FaultButton label={t('stop')} onPress={() => act({ kind: 'stop', member: name })} />
+          <FaultButton
+            label={t(disk.tearsNextWrite ? 'tears' : 'tear')}
+            disabled={disk.tearsNextWrite}
+            onPress={() => act({ kind: 'torn-write', member: name })}
+          />
+        </>
+      )}
+      <FaultButton
+        label={record === null ? t('flip') : t('flipOf', { index: record.index })}
+        hint={flip === null ? t('flipHint') : undefined}
+        disabled={flip === null}
+        onPress={() => flip !== null && act(flip)}
+      />
+      <FaultButton
+        label={t(disk.full ? 'notFull' : 'full')}
+        onPress={() => act({ kind: 'disk-full', member: name, full: !disk.full })}
+      />
+      <FaultButton
+        label={t(disk.fsyncLies ? 'honest' : 'lies')}
+        onPress={() => act({ kind: 'fsync-lies', member: name, lies: !disk.fsyncLies })}
+      />
+      <FaultButton
+        label={t(slow ? 'notSlow' : 'slow')}
+        onPress={() => act({ kind: 'slow-disk', member: name, micros: slow ? configured : SLOW_MICROS })}
+      />
+      <FaultButton
+        label={t('copy')}
+        onPress={() => act({ kind: 'copy-dir', member: name, as: nextCopyName(disk.copies) })}
+      />
+      {disk.copies.map((copy) => (
+        <FaultButton
+          key={copy}
+          label={t('putBack', { copy })}
+          disabled={!down}
+          hint={down ? undefined : t('onlyDown')}
+          onPress={() => act({ kind: 'restore-dir', member: name, copy })}
+        />
+      ))}
+      {down ? (
+        <FaultButton
+          label={t('restoreBackup')}
+          disabled={!disk.backup}
+          hint={disk.backup ? undefined : t('noBackup')}
+          onPress={() =>
+            void runLine(`restore ${name} from ${BACKUP_FILE}`, othersRun ? t('othersRun') : null)
+          }
+        />
+      ) : (
+        <FaultButton
+          label={t('saveBackup')}
+          onPress={() =>
+            void runLine(`etcdctl snapshot save ${BACKUP_FILE}`, t('savedBackup', { file: BACKUP_FILE }))
+          }
+        />
+      )}
+      <FaultButton
+        label={t('wipe')}
+        disabled={!down}
+        hint={down ? undefined : t('onlyDown')}
+        onPress={() => act({ kind: 'wipe', member: name })}
+      />
+    </div>
+  )
+}
+
+function FaultButton({
+  label,
+  hint,
+  disabled = false,
+  onPress,
+}: {
+  readonly label: string
+  readonly hint?: string | undefined
+  readonly disabled?: boolean
+  readonly onPress: () => void
+}) {
+  return (
+    <button type="button" className={controls.button} title={hint} disabled={disabled} onClick={onPress}>
+      {label}
+    </button>
+  )
+}
+
+/**
+ * Builds the input that corrupts one byte: the last data byte of the selected record, which leaves its frame intact, or
+ * the middle byte of the selected file.
+ */
+function flipInput({ card, files }: DiskFilesView, member: string): Input | null {
+  if (card === null) return null
+  if (card.kind === 'record') {
+    const { path, item, recordBytes } = card.record
+    return {
+      kind: 'flip-byte',
+      member,
+      file: path,
+      offset: item.offset + LENGTH_BYTES + recordBytes - 1,
+    }
+  }
+  const bytes = files.find(({ path }) => path === card.path)?.bytes ?? 0
+  return bytes === 0 ? null : { kind: 'flip-byte', member, file: card.path, offset: Math.floor(bytes / 2) }
+}
+
+/** Returns the first unused name for a data dir copy: `A`, `B`, and so on. */
+function nextCopyName(copies: readonly string[]): string {
+  for (let i = 0; i < 26; i++) {
+    const name = String.fromCharCode(65 + i)
+    if (!copies.includes(name)) return name
+  }
+  return `Z${copies.length}`
+}

@@ -1,0 +1,35 @@
+import { Check, X } from 'lucide-react'
+
+import { formatConsistencyCheck } from '../../../i18n/inspect-report.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import type { ConsistencyCheckResult } from '../../../../model/protocol/view/inspect.ts'
+import styles from './InspectPanel.module.css'
+
+/** Lists the consistency checks between the WAL, the snapshots and the db, each with its result, file and offset. */
+export function ConsistencyCheckList({ checks }: { readonly checks: readonly ConsistencyCheckResult[] }) {
+  const t = useT('inspect')
+  if (checks.length === 0) return null
+  return (
+    <section aria-label={t('checks')}>
+      <h3 className={styles.subtitle}>{t('checks')}</h3>
+      <ul className={styles.checks}>
+        {checks.map((check, i) => (
+          <li key={i} data-ok={check.ok}>
+            {check.ok ? (
+              <Check size={16} role="img" aria-label={t('fits')} />
+            ) : (
+              <X size={16} role="img" aria-label={t('doesNotFit')} />
+            )}
+            <span>
+              {fileOf(check) !== null && <code>{fileOf(check)}</code>} {formatConsistencyCheck(check, t)}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function fileOf(check: ConsistencyCheckResult): string | null {
+  return 'file' in check ? check.file : 'after' in check ? check.after : null
+}

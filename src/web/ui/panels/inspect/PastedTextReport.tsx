@@ -1,0 +1,151 @@
+import { Crown, Play } from 'lucide-react'
+import { useState } from 'react'
+
+import { describeDiagnosedCluster } from '../../../i18n/diagnosis-summary.ts'
+import { getStoryTitle, useGuide } from '../../../i18n/story-texts.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import {
+  diagnosedMemberName,
+  summarizeDiagnosedCluster,
+  type PastedTextDiagnosis,
+  type KnownErrorMatch,
+} from '../../../../model/diagnose/diagnosis.ts'
+import {
+  type ClusterReproduction,
+  reproduceDiagnosedCluster,
+} from '../../../../model/diagnose/reproduction.ts'
+import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
+import controls from '../../kit/controls.module.css'
+import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
+import { InspectHeader } from './InspectHeader.tsx'
+import type { InspectSession } from './inspect-session.ts'
+import panel from './InspectPanel.module.css'
+import styles from './PastedTextReport.module.css'
+import { CopyableShellCommands } from './AdviceSection.tsx'
+
+/**
+ * Shows the diagnosis of pasted text: the members it reports, then each known error with its meaning and next steps.
+ */
+export function PastedTextReport({
+  inspector,
+  diagnosis,
+}: {
+  readonly inspector: InspectSession
+  readonly diagnosis: PastedTextDiagnosis
+}) {
+  const t = useT('diagnosis')
+  const [first, ...more] = describeDiagnosedCluster(diagnosis, t)
+  const reproduction = reproduceDiagnosedCluster(diagnosis)
+  return (
+    <>
+      <InspectHeader inspector={inspector} note={t('pasteStays')} />
+      <div className={panel.page} tabIndex={0}>
+        {first !== undefined && (
+          <article className={styles.cluster}>
+            <h2 className={panel.verdict}>{first}</h2>
+            {more.map((sentence) => (
+              <p key={sentence}>{sentence}</p>
+            ))}
+            <Members diagnosis={diagnosis} label={first} />
+            {reproduction !== null && <ReproduceButton reproduction={reproduction} />}
+          </article>
+        )}
+        {diagnosis.knownErrors.map((knownError) => (
+          <KnownErrorSection key={knownError.id} knownError={knownError} />
+        ))}
+      </div>
+    </>
+  )
+}
+
+function Members({ diagnosis, label }: { readonly diagnosis: PastedTextDiagnosis; readonly label: string }) {
+  const t = useT('diagnosis')
+  const { members } = diagnosis
+  const { behind, quorum, leader } = summarizeDiagnosedCluster(diagnosis)
+  const term = Math.max(0, ...members.map((member) => member.term ?? 0))
+  const pips = members.flatMap((member, i): QuorumBarVoter[] => {
+    if (member.learner) return []
+    const state = member.responds === false ? 'down' : (behind[i] ?? 0) > 0 ? 'stored' : 'acked'
+    return [{ name: diagnosedMemberName(member), state }]
+  })
+  return (
+    <>
+      {members.length <= 9 && <QuorumBar pips={pips} quorum={quorum} term={term} label={label} />}
+      <ul className={styles.members}>
+        {members.map((member, i) => {
+          const { responds, learner, version, name, endpoint } = member
+          const lag = behind[i] ?? null
+          const silent = endpoint === null && name === null ? t('notStarted') : t('silent')
+          return (
+            <li key={`${member.id} ${endpoint}`} data-silent={responds === false || undefined}>
+              <strong>{diagnosedMemberName(member)}</strong>
+              <code>{name === null ? member.id : endpoint}</code>
+              <span>{version}</span>
+              <span>
+                {member === leader && (
+                  <>
+                    <Crown size={16} aria-hidden /> {t('leader')}
+                  </>
+                )}
+                {learner && t('learner')}
+                {responds === false
+                  ? silent
+                  : member === leader || lag === null
+                    ? ''
+                    : ` ${t('behind', { n: lag })}`}
+              </span>
+            </li>
+          )
+        })}
+      </ul>
+    </>
+  )
+}
+
+function ReproduceButton({ reproduction }: { readonly reproduction: ClusterReproduction }) {
+  const t = useT('diagnosis')
+  const session = useSession()
+  const epoch = useApp(({ run }) => run.epoch)
+  const [startedEpoch, setStartedEpoch] = useState<number | null>(null)
+  const begin = async (): Promise<void> => {
+    await session.load(reproduction.recording, reproduction.at, { isPasted: true })
+    setStartedEpoch(session.store.getState().run.epoch)
+  }
+  return (
+    <>
+      <button type="button" className={`${controls.button} ${controls.solid}`} onClick={() => void begin()}>
+        <Play size={16} aria-hidden /> {t('rehearse')}
+      </button>
+      <div role="status">{startedEpoch === epoch && <p className={panel.rehearsed}>{t('rehearsed')}</p>}</div>
+    </>
+  )
+}
+
+function KnownErrorSection({ knownError: { id, line, times } }: { readonly knownError: KnownErrorMatch }) {
+  const t = useT('diagnosis')
+  const session = useSession()
+  const guide = useGuide(t.lang)
+  const { scene, nextCommands } = KNOWN_ERRORS[id]
+  return (
+    <section className={styles.knownError}>
+      <h3>{t(`says-${id}`)}</h3>
+      <p>
+        <code>{line}</code> {times > 1 && t('times', { n: times })}
+      </p>
+      {scene !== null && guide !== null && (
+        <p>
+          {t('watch')}{' '}
+          <button
+            type="button"
+            className={controls.link}
+            onClick={() => session.openStory({ kind: 'scene', id: scene })}
+          >
+            {getStoryTitle({ kind: 'scene', id: scene }, guide)}
+          </button>
+        </p>
+      )}
+      <CopyableShellCommands text={nextCommands.join('\n')} />
+    </section>
+  )
+}
