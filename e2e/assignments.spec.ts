@@ -167,8 +167,8 @@ test('a hostile link either plays or shows an error, and makes no third-party re
     '<img src="https://evil.example/a" onerror="document.title=1"> [a](javascript:alert(1)) ![b](https://evil.example/b)'
   for (const [text, shown] of [
     [task(markup, 'at 3s\ngoal n1 is down'), '<img src='],
-    [task('Wrong', 'goal the moon is cheese'), 'no condition reads'],
-    [task('Large', `at 1s\n${'# filler\n'.repeat(230_000)}`), 'longer than a story may be'],
+    [task('Wrong', 'goal the moon is cheese'), 'there is no condition'],
+    [task('Large', `at 1s\n${'# filler\n'.repeat(230_000)}`), 'or its text is too long'],
     [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'too much work to simulate'],
   ] as const) {
     await page.goto(`${site}#story=${compressTextForUrl(text)}`)

@@ -340,6 +340,8 @@ Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
   await page.getByRole('button', { name: /^east, leader/ }).click()
   await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
   await expect(page.getByRole('button', { name: /^east, down/ })).toBeVisible()
+  await page.evaluate('etcdscope.load({ recording: { ...etcdscope.recording(), seed: 2, inputs: [] } })')
+  expect(await page.evaluate('history.state.undo')).toEqual([])
   await expect(page).toHaveURL(/#v=1&panel=inspect$/)
 })
 

@@ -51,7 +51,9 @@ export function taggedUnionSchema<T>(
 }
 
 export function listSchema<T>(item: Schema<T>, maxLength: number): Schema<T[]> {
-  return v.pipe(v.array(item, 'is not a list'), v.maxLength(maxLength, `has more than ${maxLength} elements`))
+  // Check the length first: `v.array` visits every element, and a huge sparse array costs an attacker a few bytes.
+  const isShort = (value: unknown): boolean => !Array.isArray(value) || value.length <= maxLength
+  return v.pipe(v.custom(isShort, `has more than ${maxLength} elements`), v.array(item, 'is not a list'))
 }
 
 export function stringSchema(maxLength = 4096): Schema<string> {

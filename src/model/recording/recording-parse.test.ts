@@ -78,6 +78,7 @@ const bad: readonly (readonly [string, unknown, string])[] = [
   ['a number', 5, 'no version'],
   ['an older version', { version: 0 }, 'version 0'],
   ['a later version', { ...FULL, version: 99 }, 'version 99'],
+  ['a huge sparse list', { ...FULL, inputs: new Array(2 ** 32 - 1) }, 'recording.inputs has more than'],
   ['a missing field', changed((copy) => delete copy.seed), 'recording.seed is missing'],
   ['an unknown field', changed((copy) => (copy.colour = 'red')), 'recording.colour'],
   ['a seed that is not a number', changed((copy) => (copy.seed = 'x')), 'recording.seed'],

@@ -273,7 +273,7 @@ function restore(args: readonly string[]): Parsed {
   const [, bump = '0'] = /^--bump-revision=(\d{1,15})$/.exec(more[0] ?? '') ?? []
   return from === 'from' && path !== '' && more.length === (bump === '0' ? 0 : 1)
     ? ok({ kind: 'restore', client: null, member, path, bump: Number(bump) })
-    : err('usage: restore n1 from backup.db')
+    : err(`usage: ${args.join('').includes('->') ? 'restore-link n1 -> n2' : 'restore n1 from backup.db'}`)
 }
 
 function interrupt(args: readonly string[]): Parsed {

@@ -55,6 +55,7 @@ const LINK_KEYS = [
   'page',
   'tour',
   'revealed',
+  'by',
 ]
 
 /** A recording given on the command line, and the position that its link names, if any. */

@@ -71,6 +71,13 @@ test.each([
   expect(api.state()).toEqual(before)
 })
 
+test('a huge sparse array of arguments is rejected without being read', async () => {
+  const args = new Proxy(new Array<unknown>(2 ** 32 - 1), {
+    get: (target, key) => (key === 'length' ? target.length : expect.unreachable(`read ${String(key)}`)),
+  })
+  expect(await send(TRUSTED_ORIGIN, { etcdscope: 1, id: 1, call: 'state', args })).toHaveProperty('error')
+})
+
 test('while private files are open, even a trusted origin gets an error reply', async () => {
   const blockedReason = () => 'private data open'
   const message = { etcdscope: 1, id: 7, call: 'traceHash' }

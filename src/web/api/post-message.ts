@@ -37,9 +37,10 @@ const REQUEST = v.object(
       ),
     ),
     args: v.nullish(
-      v.pipe(
-        v.array(v.unknown(), 'args must be an array.'),
-        v.maxLength(3, 'args may have at most three values.'),
+      // Not `v.array`, which would visit every element of a huge sparse array before its length is checked.
+      v.custom<readonly unknown[]>(
+        (args) => Array.isArray(args) && args.length <= 3,
+        'args must be an array of at most three values.',
       ),
       [],
     ),

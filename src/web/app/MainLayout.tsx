@@ -48,14 +48,17 @@ function useDropAndPaste(): void {
       if (event.defaultPrevented || data === null || !data.types.includes('Files')) return
       event.preventDefault()
       const [file, other] = data.files
-      if (file?.name.endsWith('.md') === true && other === undefined)
-        return void file.text().then((text) => openStory(session, text))
       // Read the items now: they are only valid during the event.
       const entries = [...data.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())
-      session.setView({ panel: 'inspect' })
-      void import('../ui/panels/inspect/InspectPanel.tsx').then(({ openDroppedFiles }) =>
-        openDroppedFiles(session, entries),
-      )
+      const inspect = async (): Promise<void> => {
+        session.setView({ panel: 'inspect' })
+        const { openDroppedFiles } = await import('../ui/panels/inspect/InspectPanel.tsx')
+        await openDroppedFiles(session, entries)
+      }
+      // A story becomes part of the URL, so other Markdown, such as incident notes, must not be taken for one.
+      if (file?.name.endsWith('.md') === true && other === undefined)
+        void file.text().then((text) => (isStory(text) ? openStory(session, text) : inspect()))
+      else void inspect()
     }
     const paste = (event: ClipboardEvent): void => {
       const text = event.clipboardData?.getData('text/plain') ?? ''
@@ -79,5 +82,5 @@ function openStory(session: Session, text: string): void {
 
 /** Returns whether text looks like a story page: it has a title and a `lab` block. */
 function isStory(text: string): boolean {
-  return /^# \S/m.test(text) && /^```lab\b/m.test(text)
+  return /^# \S/m.test(text) && /^(```|~~~)lab\b/m.test(text)
 }

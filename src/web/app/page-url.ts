@@ -79,7 +79,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')
     return ''
   const panel = view.panel === (route.page === 'editor' ? 'guide' : 'log') ? null : view.panel
-  if (run.recording === null || isPrivate(screen.state)) return formatUrlHash({ ...url, panel })
+  if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
   const speed = tour !== null || playback.speed === 'director' ? null : playback.speed
   return formatUrlHash({
     ...url,
@@ -97,7 +97,7 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { story, step, revealedAt, resumes, settings, randomQuestion } = screen.story.context
   if (story === null || randomQuestion !== null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
-  if (isPrivate(screen.state)) return { panel }
+  if (isRunPrivate(screen.state)) return { panel }
   // A step that shows the history of a key selects that key itself.
   const shown = {
     panel,
@@ -125,6 +125,7 @@ function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): P
   }
 }
 
-function isPrivate({ view, run }: AppState): boolean {
-  return view.hasPrivateFiles || view.isRunPasted || run.recording?.config.dataDirs !== undefined
+/** Returns true if the run on screen must stay out of the URL and the history. */
+export function isRunPrivate({ view, run }: AppState): boolean {
+  return view.hasPrivateFiles || view.isRunPrivate || run.recording?.config.dataDirs !== undefined
 }

@@ -8,6 +8,7 @@ import { PLAYGROUND_ROUTE, type Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
 import type { AppState } from '../session/store/app-state.ts'
 import {
+  isRunPrivate,
   screenStateToUrlHash,
   urlHashToDestination,
   type UrlDestination,
@@ -71,7 +72,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     recentUpdates.push(performance.now())
     try {
       history[method](
-        { undo: now.state.run.userActions },
+        { undo: isRunPrivate(now.state) ? [] : now.state.run.userActions },
         '',
         `${location.href.split('#', 1)[0]}${hash && `#${hash}`}`,
       )
@@ -134,7 +135,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.lang,
     view.theme,
     view.motion,
-    ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, view.hasPrivateFiles],
+    ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]

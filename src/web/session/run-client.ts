@@ -10,12 +10,14 @@ import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
+import type { Recording } from '../../model/recording/recording.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
   readonly undo?: readonly UndoPoint[]
-  /** True if the recording was built from text pasted into Inspect. */
-  readonly isPasted?: boolean
+  /** True if the recording comes from files or text opened in Inspect. */
+  readonly isPrivate?: boolean
 }
 
 type PendingResponse = Promise<Result<WorkerResponse, UserError>>
@@ -52,18 +54,20 @@ export class WorkerRunManager {
   async load(
     recording: unknown,
     at: Pos | null,
-    { undo, isPasted = false }: LoadRecordingOptions = {},
+    { undo, isPrivate = false }: LoadRecordingOptions = {},
   ): Promise<void> {
     await this.opening
     const before = this.store.getState()
-    const markPasted = (isRunPasted: boolean): void =>
-      this.store.setState(({ view }) => ({ view: { ...view, isRunPasted } }))
     // Mark it first, so that the router never sees the run unmarked.
-    if (isPasted) markPasted(true)
+    if (isPrivate) this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: true } }))
     const response = this.reportIfError(await this.requestLoad(recording, at, undo))
-    // Changing a setting reloads the run, but its members still have the pasted names.
-    if (before.view.isRunPasted && !isPasted && !hasSameMembers(before, this.store.getState()))
-      markPasted(false)
+    // The selection can name a private key or member, so it must not outlive the run.
+    if (
+      before.view.isRunPrivate &&
+      !isPrivate &&
+      !isVariantOf(before.run.recording, this.store.getState().run.recording)
+    )
+      this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: false, selection: null } }))
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
   }
 
@@ -119,8 +123,17 @@ export class WorkerRunManager {
   }
 }
 
-function hasSameMembers(a: AppState, b: AppState): boolean {
-  const identity = ({ run }: AppState): string =>
-    JSON.stringify([run.recording?.seed, run.recording?.config.initialCluster])
-  return identity(a) === identity(b)
+/** Returns true if `next` is the same run with other settings, or still has one of its custom members. */
+function isVariantOf(previous: Recording | null, next: Recording | null): boolean {
+  if (previous === null || next === null) return false
+  const members = ({ initialCluster }: ClusterConfig): readonly string[] =>
+    initialCluster.map((member) => JSON.stringify(member))
+  const [before, after, defaults] = [
+    members(previous.config),
+    members(next.config),
+    members(defaultClusterConfig(9)),
+  ]
+  const isSameRun =
+    previous.seed === next.seed && JSON.stringify(previous.inputs) === JSON.stringify(next.inputs)
+  return isSameRun || after.some((member) => before.includes(member) && !defaults.includes(member))
 }

@@ -177,8 +177,8 @@ export interface UiViewState {
   readonly shortcuts: boolean
   /** Whether the user's private files are open in Inspect. Nothing may leave the tab while they are. */
   readonly hasPrivateFiles: boolean
-  /** True if the run was built from text pasted into Inspect. It then stays out of the address bar. */
-  readonly isRunPasted: boolean
+  /** True if the run comes from files or text opened in Inspect. It then stays out of the address bar. */
+  readonly isRunPrivate: boolean
 }
 
 export interface TourState {

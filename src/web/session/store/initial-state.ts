@@ -63,5 +63,5 @@ export const DEFAULT_VIEW_STATE: UiViewState = {
   handout: false,
   shortcuts: true,
   hasPrivateFiles: false,
-  isRunPasted: false,
+  isRunPrivate: false,
 }

@@ -109,7 +109,7 @@ function ReproduceButton({ reproduction }: { readonly reproduction: ClusterRepro
   const epoch = useApp(({ run }) => run.epoch)
   const [startedEpoch, setStartedEpoch] = useState<number | null>(null)
   const begin = async (): Promise<void> => {
-    await session.load(reproduction.recording, reproduction.at, { isPasted: true })
+    await session.load(reproduction.recording, reproduction.at, { isPrivate: true })
     setStartedEpoch(session.store.getState().run.epoch)
   }
   return (

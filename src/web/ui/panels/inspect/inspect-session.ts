@@ -211,7 +211,7 @@ export class InspectSession {
 
   /** Loads a run that is based on the user's files, and marks the session as private until another run replaces it. */
   private async play(recording: unknown, at: Pos | null = null): Promise<void> {
-    await this.session.load(recording, at)
+    await this.session.load(recording, at, { isPrivate: true })
     this.playedDataDirs = currentDataDirs(this.session) ?? null
     this.setState({})
     const stop = this.session.store.subscribe(() => {
