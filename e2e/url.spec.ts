@@ -89,7 +89,6 @@ const SEQUENCES = fc.sample(
   {
     seed: FIRST_FUZZ_SEED,
     numRuns: 6 * FUZZ_SCALE,
-    unbiased: true,
   },
 )
 

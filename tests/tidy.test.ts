@@ -119,8 +119,8 @@ test('every folder of the engine has a README', () => {
 })
 
 test.each([
-  ['src/sim/cluster/faults', /satisfies Partial<InputHandlers>/],
-  ['src/sim/cluster/checkers', /: CheckerDefinition = /],
+  ['src/sim/cluster/faults', /satisfies Partial<SimInputHandlers>/],
+  ['src/sim/cluster/checkers', /: InvariantDefinition = /],
 ])('every definition in %s is listed in its index.ts', (folder, one) => {
   const list = read(`${folder}/index.ts`)
   const entries = source

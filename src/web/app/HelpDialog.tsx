@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import { helpTexts as en } from '../i18n/en/help.ts'
+import type { helpTexts as en } from '../i18n/en/help.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
