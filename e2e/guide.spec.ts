@@ -11,7 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
 /** Waits until the current story step has finished playing and its caption is shown. */
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
+const waitForStep = (page: Page) => expect(page.locator('[data-story=atStep]')).toBeVisible()
 
 test('the user’s run survives a reload and a visit to a lesson', async ({ page, site }) => {
   await page.goto(site)

@@ -30,12 +30,12 @@ const SENTINEL: unknown = new Proxy(() => SENTINEL, {
 /** Fields that `clone` deliberately does not copy, grouped by reason. */
 const UNCOPIED_FIELDS: readonly string[] = [
   // Used only within a step, and empty afterward.
-  'Cluster.unreachable',
-  'Cluster.pendingExits',
+  'SimClusterState.unreachable',
+  'SimClusterState.pendingExits',
   // Rebuilt from the cloned members.
-  'Cluster.hosts',
-  'Cluster.byName',
-  'Cluster.byId',
+  'SimClusterState.hosts',
+  'SimClusterState.byName',
+  'SimClusterState.byId',
   // Derived from the config.
   'LeaderIntervalTracker.window',
 ]

@@ -196,7 +196,7 @@ export function* readAllStdin(): Generator<CommandIoRequest, string, CommandIoRe
 /** Thrown into a waiting command when the user presses Ctrl-C. Most commands do not catch it, and exit. */
 export class InterruptedError extends Error {}
 
-/** Ends a command with a message and an exit code, like etcdctl's `ExitWithError`. `runTool` catches it. */
+/** Ends a command with a message and an exit code, like etcdctl's `ExitWithError`. `runCliTool` catches it. */
 export class ExitError extends Error {
   constructor(
     readonly exitCode: number,

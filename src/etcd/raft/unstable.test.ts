@@ -32,7 +32,7 @@ const actions = fc.array(
   { maxLength: 40, size: 'max' },
 )
 
-/** Reference model of `Unstable`: the entries, how many are being written, and the pending snapshot. */
+/** Reference model of `UnstableLog`: the entries, how many are being written, and the pending snapshot. */
 interface Model {
   entries: Entry[]
   offset: number

@@ -100,7 +100,7 @@ test('text output draws the overlapping operations, and JSON output lists them',
     '2 :invoke :read nil',
     '2 :ok :read 3',
   )
-  expect((await check(text)).out).toMatch(/^3 operations, \d+ ms: illegal\nNo order explains/)
+  expect((await check(text)).out).toMatch(/^3 operations, \d+ ms: illegal\nNo linearization explains/)
   const stale = log(
     ...WRITE_1,
     '0 :invoke :write 2',

@@ -6,7 +6,7 @@ import { parseUrlHash, storyRefFromUrlHash, type UrlHashState } from '../../web/
 import { playStory } from '../../sim/story/play-story.ts'
 import { loadTranslations, getLanguagePack } from '../../web/i18n/translator.ts'
 import { buildHexPalettes } from '../prerender/palette.ts'
-import { runMomentPosterContent, storyStepPosterContent } from '../prerender/poster-scene.ts'
+import { uncaptionedPosterContent, storyStepPosterContent } from '../prerender/poster-scene.ts'
 import { START_POS } from '../../model/position.ts'
 import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
@@ -47,7 +47,7 @@ function posterSceneFromHash(
     const [still] = buildStoryStillFrames({ runs, steps: [{ run: 0, pos: state.at ?? START_POS }] })
     return still === undefined
       ? err('this link names no run')
-      : ok({ ...runMomentPosterContent(still, isFullDetail), lang: state.lang ?? 'en' })
+      : ok({ ...uncaptionedPosterContent(still, isFullDetail), lang: state.lang ?? 'en' })
   }
   const page = findStoryMarkdown(readGuide(state.lang ?? 'en'), source)
   if (!page.ok) return page

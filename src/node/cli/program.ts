@@ -9,7 +9,7 @@ export interface CliCommandSpec {
   /** The name and the arguments, in Commander's syntax: `run [recording]`. */
   readonly usage: string
   readonly description: string
-  /** Help texts by flag: `'--seed <n>'`. A flag may be repeated; see `Args.flags`. */
+  /** Help texts by flag: `'--seed <n>'`. A flag may be repeated; see `ParsedArgs.flags`. */
   readonly options: Readonly<Record<string, string>>
   /** Command lines without the program name. */
   readonly examples: readonly [string, ...string[]]

@@ -8,7 +8,7 @@ export interface SafeHtml {
 type Interpolation = string | number | SafeHtml | readonly SafeHtml[]
 
 /**
- * Template tag that builds HTML. Escapes interpolated strings, inserts `Html` values as they are, and concatenates
+ * Template tag that builds HTML. Escapes interpolated strings, inserts `SafeHtml` values as they are, and concatenates
  * arrays.
  */
 export function html(strings: TemplateStringsArray, ...pieces: readonly Interpolation[]): SafeHtml {

@@ -33,7 +33,7 @@ export function storyStepPosterContent(
 }
 
 /** Prepares a poster for a moment of a run outside any story, with no caption or highlights. */
-export function runMomentPosterContent(still: StillFrame, isFullDetail: boolean): PosterContent {
+export function uncaptionedPosterContent(still: StillFrame, isFullDetail: boolean): PosterContent {
   return {
     still,
     highlights: null,

@@ -294,7 +294,7 @@ describe('a member re-added under the same name', () => {
     const sim = settledCluster(3, changes)
     expect(change(sim, { verb: 'member-remove', id: idOf(sim, 'n3') }, 'n1')).toContain('removed')
     expect(inputErrorMessage(sim, { kind: 'client', client: 'c1', request: again, to: ['n1'] })).toBe(
-      'n3 was removed and still runs',
+      'n3 was removed but is still running',
     )
     runSimFor(sim, 6)
     return sim

@@ -2,12 +2,12 @@ import type { HistoryOperation } from './operation.ts'
 
 /** Numbers of remaining operations that involve one value. */
 interface ValueCounts {
-  /** Completed operations that read the value. */
-  looks: number
-  /** Completed operations that reported that the key did not have the value. */
+  /** Number of completed operations that read the value. */
+  reads: number
+  /** Number of completed operations that reported that the key did not have the value. */
   misses: number
-  /** Operations without a response that take effect only if the key has the value. */
-  hopes: number
+  /** Number of operations without a response that take effect only if the key has the value. */
+  pendingReads: number
   writes: number
 }
 
@@ -24,7 +24,7 @@ export class UnlinearizedOperationCounts {
 
   /** Adds an operation to the counts (`by` = 1) or removes it (`by` = -1). */
   count({ end, found, missed, wrote }: HistoryOperation, by: number): void {
-    if (found !== undefined) this.countsFor(found)[end === null ? 'hopes' : 'looks'] += by
+    if (found !== undefined) this.countsFor(found)[end === null ? 'pendingReads' : 'reads'] += by
     if (missed !== undefined && end !== null) this.countsFor(missed).misses += by
     if (wrote !== undefined) this.countsFor(wrote).writes += by
   }
@@ -36,14 +36,14 @@ export class UnlinearizedOperationCounts {
   wouldLoseValue(value: string | null, { end, found }: HistoryOperation): boolean {
     const count = this.counts.get(value)
     const own = end !== null && found === value ? 1 : 0
-    return !this.hasAppends && count !== undefined && count.writes === 0 && count.looks > own
+    return !this.hasAppends && count !== undefined && count.writes === 0 && count.reads > own
   }
 
   /** Returns true if no remaining operation reads or compares the value that this one writes. */
   isUnobserved({ wrote }: HistoryOperation): boolean {
     if (wrote === undefined || this.hasAppends) return false
     const count = this.counts.get(wrote)
-    return count === undefined || count.looks + count.hopes + count.misses === 0
+    return count === undefined || count.reads + count.pendingReads + count.misses === 0
   }
 
   /** Returns true if a remaining operation reported that the key did not have this value. */
@@ -59,7 +59,7 @@ export class UnlinearizedOperationCounts {
   private countsFor(value: string | null): ValueCounts {
     const known = this.counts.get(value)
     if (known !== undefined) return known
-    const count = { looks: 0, misses: 0, hopes: 0, writes: 0 }
+    const count = { reads: 0, misses: 0, pendingReads: 0, writes: 0 }
     this.counts.set(value, count)
     return count
   }

@@ -102,7 +102,7 @@ export class LabScriptRunner {
     return this.runWhile(() => !reached(), deadline)
   }
 
-  /** Steps up to and including `pos`, as `Player` does. Never moves backward. */
+  /** Steps up to and including `pos`, as `RecordingPlayer` does. Never moves backward. */
   runTo(pos: Pos): void {
     this.runWhile(() => comparePos(this.nextPos(), pos) <= 0, pos.at)
     this.sim.advanceTo(pos.at)

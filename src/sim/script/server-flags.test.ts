@@ -249,7 +249,7 @@ etcdctl put b 1`)
 it.each([
   ['--election-timeout=false', /parse error/],
   ['--enable-pprof=T', /does nothing here/],
-  ['--listen-peer-urls=http://127.0.0.1:9999', /nobody finds the member/],
+  ['--listen-peer-urls=http://127.0.0.1:9999', /the member is unreachable/],
   ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
 ])('%s does not start a member', (flag, expected) => {
   expect(playLabScript(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(

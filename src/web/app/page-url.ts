@@ -104,7 +104,7 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
     selection: view.showsSideView && view.selection?.kind === 'key' ? null : view.selection,
   }
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
-  if (screen.story.matches('away')) return { ...changed, step: step + 1 }
+  if (screen.story.matches('diverged')) return { ...changed, step: step + 1 }
   if (story.task === null || !(screen.story.hasTag('attempting') || revealedAt !== null)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
   const isAttempt =

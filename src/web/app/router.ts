@@ -130,7 +130,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
 /** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */
 function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknown[] {
   const { route, view, run, playback, moment }: AppState = state
-  const isResting = !isPlaying && (route.page !== 'story' || !story.matches('coming'))
+  const isResting = !isPlaying && (route.page !== 'story' || !story.matches('playing'))
   return [
     view.lang,
     view.theme,
@@ -187,7 +187,7 @@ async function apply(
   if (run === 'story') await waitForStoryLoaded(story)
   if (!isCurrent()) return
   // The story has just loaded its own run, but the URL has the user's changed copy of it.
-  const hasDiverged = hasRun && story.getSnapshot().matches('here')
+  const hasDiverged = hasRun && story.getSnapshot().matches('atStep')
   if (hasDiverged) story.send({ type: 'DIVERGE' })
   if (hasDiverged || (run === 'user' && !isFirst)) await load()
   else await session.loaded()

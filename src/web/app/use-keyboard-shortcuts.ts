@@ -74,14 +74,19 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     const { story } = session
     const now = story.getSnapshot()
     if (lock === 'seek' || lock === 'all') return null
-    if (now.matches('closed') || now.matches('staging') || now.hasTag('attempting') || now.matches('lifted'))
+    if (
+      now.matches('closed') ||
+      now.matches('loading') ||
+      now.hasTag('attempting') ||
+      now.matches('revealed')
+    )
       return null
     const press = (key: string) => (): void =>
       document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
     const next = press('ArrowRight')
     if (event.key === 'Escape') return () => session.navigate(PLAYGROUND_ROUTE)
     if (event.key === 'PageDown') return next
-    if (now.matches('away')) return null
+    if (now.matches('diverged')) return null
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next
     if (event.key === 'ArrowLeft' || event.key === 'PageUp') return press('ArrowLeft')
     if (/^[1-9]$/.test(event.key) && isAwaitingQuizAnswer(now))

@@ -63,7 +63,7 @@ export function findHighlightedEntries(
   })
 }
 
-/** A message due within this many microseconds already overlaps its receiver. */
+/** A message due within this many microseconds overlaps its receiver, so a caption does not highlight it. */
 const ARRIVING_MICROS = 500
 
 /**

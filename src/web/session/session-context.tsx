@@ -51,3 +51,8 @@ export function useUiModeSelector<T>(selector: (snapshot: UiModesSnapshot) => T)
 export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T): T {
   return useSelector(useSession().story, selector)
 }
+
+/** Returns true if the embed's `lock` forbids changing the run. */
+export function useActionsLocked(): boolean {
+  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
+}

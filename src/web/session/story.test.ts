@@ -33,15 +33,15 @@ async function openStory(source: StoryUrlRef): Promise<Session> {
   open.push(session)
   await createPublicApi(session).ready()
   session.story.send({ type: 'OPEN', source })
-  await (source.kind === 'exercise' ? waitForState(session, 'trying') : waitForStep(session))
+  await (source.kind === 'exercise' ? waitForState(session, 'attempting') : waitForStep(session))
   return session
 }
 
-const waitForState = (session: Session, state: 'trying' | 'solved') =>
+const waitForState = (session: Session, state: 'attempting' | 'solved') =>
   waitFor(session.story, (now) => now.matches(state), { timeout: 30_000 })
 
 const waitForStep = (session: Session) =>
-  waitFor(session.story, (now) => now.matches('here'), { timeout: 30_000 })
+  waitFor(session.story, (now) => now.matches('atStep'), { timeout: 30_000 })
 const now = (session: Session) => session.story.getSnapshot()
 
 /** Asserts that the session displays exactly the moment that the current caption describes. */
@@ -90,7 +90,7 @@ test('a user action leaves the story, Next restores the step, and closing the st
   const session = await openStory({ kind: 'scene', id: 'leader-dies' })
   const shown = session.traceHash()
   await session.act({ kind: 'crash', member: 'n5' })
-  await waitFor(session.story, (state) => state.matches('away'), { timeout: 30_000 })
+  await waitFor(session.story, (state) => state.matches('diverged'), { timeout: 30_000 })
   session.story.send({ type: 'NEXT' })
   await waitForStep(session)
   expect(session.traceHash()).toBe(shown)
@@ -107,7 +107,7 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
   await session.act({ kind: 'crash', member: 'n1' })
   await session.act({ kind: 'crash', member: 'n2' })
   await on(1)
-  expect(now(session).matches('trying')).toBe(true)
+  expect(now(session).matches('attempting')).toBe(true)
   await session.act({
     kind: 'client',
     client: USER_CLIENT_NAME,
@@ -125,10 +125,10 @@ test('an exercise is solved when its goal is reached, its link grades as solved,
   })
 
   await session.undo()
-  await waitForState(session, 'trying')
+  await waitForState(session, 'attempting')
   expect(now(session).context.solved).toBeNull()
   session.story.send({ type: 'AGAIN' })
-  await waitForState(session, 'trying')
+  await waitForState(session, 'attempting')
   expect(session.traceHash()).toBe(start)
 })
 
@@ -139,9 +139,9 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
     expect(now(session).context.hints).toBe(hints)
   }
   session.story.send({ type: 'SET', key: 'checkQuorum', value: 'false' })
-  expect(now(session).matches('trying')).toBe(true)
+  expect(now(session).matches('attempting')).toBe(true)
   session.story.send({ type: 'SET', key: 'preVote', value: 'true' })
-  await waitForState(session, 'trying')
+  await waitForState(session, 'attempting')
   expect(session.recording().config).toMatchObject({ preVote: true, checkQuorum: true })
   await session.act({ kind: 'heal' })
   await session.seek(posAtEndOfInstant(session.playhead() + 3_000_000))
@@ -186,7 +186,7 @@ test('switching language keeps the step and the run', async () => {
   const { context } = await waitFor(session.story, (state) => state.context.story?.lang === 'zh', {
     timeout: 30_000,
   })
-  expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'here'])
+  expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'atStep'])
 })
 
 test('a playlist opens its first story, and a mistyped name gets a suggestion', async () => {
@@ -202,7 +202,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
     '# Wait\n\n~~~lab\nwait until everybody is up\nafter 1s crash n3\ngoal n3 is down\n~~~\n\nWait.'
   const session = await openStory({ kind: 'scene', id: 'one-server' })
   session.story.send({ type: 'OPEN', source: { kind: 'story', id: compressTextForUrl(task) } })
-  await waitForState(session, 'trying')
+  await waitForState(session, 'attempting')
   await session.seek(posAtEndOfInstant(session.playhead() + 2_000_000))
   const later = async (): Promise<boolean> => {
     await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
@@ -218,11 +218,11 @@ test('steps before an assignment are narrated first, and the assignment uses the
   const source = { kind: 'story', id: compressTextForUrl(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })
-  await waitFor(session.story, (state) => state.matches('away'), { timeout: 30_000 })
+  await waitFor(session.story, (state) => state.matches('diverged'), { timeout: 30_000 })
   session.story.send({ type: 'GO', step: 98 })
   expect(now(session).context.story?.beforeTask).toBe(true)
   session.story.send({ type: 'OPEN', source, step: Infinity })
-  await waitForState(session, 'trying')
+  await waitForState(session, 'attempting')
   await session.act({ kind: 'crash', member: 'n5' })
   await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
   expect((await waitForState(session, 'solved')).context.setupDiffers).toBe(false)

@@ -24,9 +24,9 @@ async function startAtSecondStep(how: StoryAdvanceResult) {
     { clock },
   ).start()
   story.send({ type: 'OPEN', source: SCENE.source })
-  await waitFor(story, (now) => now.matches('here'))
+  await waitFor(story, (now) => now.matches('atStep'))
   story.send({ type: 'NEXT' })
-  await waitFor(story, (now) => now.matches('here'))
+  await waitFor(story, (now) => now.matches('atStep'))
   return { story, clock, step: () => story.getSnapshot().context.step }
 }
 

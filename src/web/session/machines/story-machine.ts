@@ -100,19 +100,19 @@ const REVEAL_DELAY_MS = 3000
 /** Navigation transitions shared by the states in which a story is being narrated. */
 const NAVIGATION_TRANSITIONS = {
   BACK: [
-    { guard: 'wasAnswered', target: 'arriving', actions: 'undoAnswer' },
-    { guard: 'hasBefore', target: 'arriving', actions: 'back' },
-    { guard: 'hasSuspendedLesson', target: 'arriving', actions: 'resumeLesson' },
+    { guard: 'wasAnswered', target: 'seeking', actions: 'undoAnswer' },
+    { guard: 'hasBefore', target: 'seeking', actions: 'back' },
+    { guard: 'hasSuspendedLesson', target: 'seeking', actions: 'resumeLesson' },
   ],
-  GO: { guard: 'hasStep', target: 'arriving', actions: 'goToStep' },
-  LESSON: { guard: 'hasSuspendedLesson', target: 'arriving', actions: 'resumeLesson' },
+  GO: { guard: 'hasStep', target: 'seeking', actions: 'goToStep' },
+  LESSON: { guard: 'hasSuspendedLesson', target: 'seeking', actions: 'resumeLesson' },
 } as const
 
 /** Transitions shared by the states in which the user works on an assignment. */
 const ASSIGNMENT_TRANSITIONS = {
-  AGAIN: { target: 'arriving', actions: 'restart' },
-  SET: { guard: 'isFree', target: 'staging', actions: 'set' },
-  REVEAL: { guard: 'isDrill', target: 'lifted', actions: 'reveal' },
+  AGAIN: { target: 'seeking', actions: 'restart' },
+  SET: { guard: 'isFree', target: 'loading', actions: 'set' },
+  REVEAL: { guard: 'isDrill', target: 'revealed', actions: 'reveal' },
 } as const
 
 /**
@@ -228,25 +228,25 @@ export const storyMachine = setup({
   context: CLOSED_STORY_CONTEXT,
   initial: 'closed',
   on: {
-    OPEN: { target: '.staging', actions: 'open' },
+    OPEN: { target: '.loading', actions: 'open' },
     LEAVE: { target: '.closed', actions: 'close' },
     TRANSLATE: { actions: 'translate' },
   },
   states: {
     closed: {},
     /** The worker is simulating the story's page. */
-    staging: {
+    loading: {
       invoke: {
         src: 'load',
         input: ({ context }) => toStoryLoadRequest(context),
         onDone: [
           {
             guard: ({ context, event }) => context.resumes && event.output.story.task !== null,
-            target: 'trying',
+            target: 'attempting',
             actions: assign(({ event }) => event.output),
           },
           {
-            target: 'arriving',
+            target: 'seeking',
             actions: assign(({ context: { step, furthest }, event: { output } }) => {
               const last = output.story.task === null ? output.story.steps.length - 1 : 0
               return {
@@ -264,14 +264,14 @@ export const storyMachine = setup({
     /** Loading failed. If an adjustable setting was rejected, it can be set again. */
     failed: { on: { SET: ASSIGNMENT_TRANSITIONS.SET } },
     /** Seeking to the current step's moment. */
-    arriving: {
+    seeking: {
       invoke: {
         src: 'seek',
         input: ({ context }) => getStoryMoment(context),
-        onDone: [{ guard: 'isTask', target: 'trying', actions: 'play' }, { target: 'here' }],
+        onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'atStep' }],
       },
     },
-    here: {
+    atStep: {
       tags: 'narrating',
       entry: 'showCaption',
       exit: 'settle',
@@ -281,12 +281,12 @@ export const storyMachine = setup({
         ...NAVIGATION_TRANSITIONS,
         NEXT: [
           { guard: 'isFresh', actions: 'settle' },
-          { guard: 'hasNext', target: 'coming', actions: 'advance' },
+          { guard: 'hasNext', target: 'playing', actions: 'advance' },
         ],
         REPLAY: { guard: 'canReplay', target: 'rewinding' },
-        ANSWER: { guard: 'hasAnswer', target: 'coming', actions: 'choose' },
-        ANOTHER: { guard: 'hasAnother', target: 'staging', actions: 'askAnother' },
-        DIVERGE: 'away',
+        ANSWER: { guard: 'hasAnswer', target: 'playing', actions: 'choose' },
+        ANOTHER: { guard: 'hasAnother', target: 'loading', actions: 'askAnother' },
+        DIVERGE: 'diverged',
       },
     },
     /** Seeking back to where playback of the step or answer starts. */
@@ -297,35 +297,35 @@ export const storyMachine = setup({
           const stop = getStoryMoment(context)
           return { ...stop, pos: stop.from ?? stop.pos }
         },
-        onDone: 'coming',
+        onDone: 'playing',
       },
     },
     /** Playing toward the current step's moment. */
-    coming: {
+    playing: {
       invoke: {
         src: 'playTo',
         input: ({ context }) => getStoryMoment(context),
         onDone: [
           {
             guard: ({ event }) => event.output !== 'left',
-            target: 'here',
+            target: 'atStep',
             actions: assign({ fresh: ({ event }) => event.output === 'played' }),
           },
-          { target: 'away' },
+          { target: 'diverged' },
         ],
       },
-      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'arriving' },
+      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking' },
     },
     /** The user is exploring freely, and the story waits at its step. */
-    away: {
+    diverged: {
       on: {
-        NEXT: 'arriving',
-        GO: { guard: 'isStep', target: 'arriving', actions: 'goToStep' },
+        NEXT: 'seeking',
+        GO: { guard: 'isStep', target: 'seeking', actions: 'goToStep' },
         LESSON: NAVIGATION_TRANSITIONS.LESSON,
       },
     },
     /** The user is working on an assignment. */
-    trying: {
+    attempting: {
       tags: 'attempting',
       invoke: { src: 'checkGoal', input: ({ context }) => toLoadedStory(context) },
       on: {
@@ -337,18 +337,18 @@ export const storyMachine = setup({
         HINT: { guard: 'hasHint', actions: 'hint' },
       },
     },
-    /** The goal has been reached. Undoing the solution returns to `trying`. */
+    /** The goal has been reached. Undoing the solution returns to `attempting`. */
     solved: {
       tags: 'attempting',
       invoke: { src: 'checkGoal', input: ({ context }) => toLoadedStory(context) },
       after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.REVEAL },
       on: {
         ...ASSIGNMENT_TRANSITIONS,
-        GOAL_CHECKED: { guard: 'isUnsolved', target: 'trying', actions: 'recordGoal' },
+        GOAL_CHECKED: { guard: 'isUnsolved', target: 'attempting', actions: 'recordGoal' },
       },
     },
     /** The drill has ended and the cluster is revealed, so it can be inspected and replayed. */
-    lifted: { on: { AGAIN: ASSIGNMENT_TRANSITIONS.AGAIN } },
+    revealed: { on: { AGAIN: ASSIGNMENT_TRANSITIONS.AGAIN } },
   },
 })
 
@@ -357,7 +357,7 @@ export type StoryMachineState = SnapshotFrom<typeof storyMachine>
 
 /** Returns whether a story is being simulated or is seeking to its step, so its caption is not shown yet. */
 export function isStoryLoading(snapshot: StoryMachineState): boolean {
-  return snapshot.matches('staging') || snapshot.matches('arriving')
+  return snapshot.matches('loading') || snapshot.matches('seeking')
 }
 
 /** Resolves once the opened story is displayed or has failed. */
@@ -367,13 +367,13 @@ export function waitForStoryLoaded(story: StoryActor): Promise<StoryMachineState
 
 /** Returns whether a story provides the captions. False during an assignment and while the user explores freely. */
 export function isStoryNarrating(snapshot: StoryMachineState): boolean {
-  return getStoryMode(snapshot.context) === 'story' && !snapshot.matches('away')
+  return getStoryMode(snapshot.context) === 'story' && !snapshot.matches('diverged')
 }
 
 /** Returns whether a quiz question is waiting for an answer. */
 export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
   const stop = getCurrentStoryStep(snapshot.context)
-  return snapshot.matches('here') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
+  return snapshot.matches('atStep') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
 }
 
 /**

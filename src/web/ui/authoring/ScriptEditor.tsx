@@ -142,7 +142,7 @@ async function completionsAt(
 }
 
 /**
- * Status strip of the script editor. Simulates the script once typing pauses and shows the moment of the caret's line.
+ * Status strip of the script editor. Simulates the script once typing pauses and loads the moment of the caret's line onto the stage.
  */
 export function ScriptEditorStrip() {
   const t = useT('authoring')

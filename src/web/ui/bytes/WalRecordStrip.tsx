@@ -12,6 +12,7 @@ import {
   walStripWidth,
   WAL_STRIP_END_PADDING,
 } from './strip-geometry.ts'
+import { pathBaseName } from '../../i18n/captions/caption-data.ts'
 
 export interface WalRecordStripProps {
   readonly strip: WalStripView
@@ -57,7 +58,7 @@ export function WalRecordStrip(props: WalRecordStripProps) {
       role="listbox"
       tabIndex={0}
       aria-label={t('strip', {
-        file: fileNameOfPath(strip.path),
+        file: pathBaseName(strip.path),
         records: strip.records,
         bytes: strip.bytes,
       })}
@@ -140,10 +141,6 @@ export function WalRecordStrip(props: WalRecordStripProps) {
     event.stopPropagation()
     selectItem(items[Math.max(0, Math.min(items.length - 1, to))])
   }
-}
-
-export function fileNameOfPath(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 function containsOffset(item: WalStripItem, offset: number): boolean {

@@ -17,7 +17,7 @@ import {
   type EmbedOptions,
 } from './embed-options.ts'
 import { EmbedPreview } from './EmbedPreview.tsx'
-import { useEmbedContent } from './use-embed-content.ts'
+import { useEmbedDialogSpec } from './use-embed-content.ts'
 import { LANGUAGES, LANGS } from '../../../base/lang.ts'
 
 /**
@@ -34,7 +34,7 @@ export function EmbedDialog({
   const t = useT('embedDialog')
   const page = useT()
   const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
-  const content = useEmbedContent(embedOptions)
+  const content = useEmbedDialogSpec(embedOptions)
   const update = (change: Partial<EmbedOptions>): void =>
     setEmbedOptions((before) => ({ ...before, ...change }))
   const attributes = buildEmbedAttributes(embedOptions, content.startHashes, content.selected)

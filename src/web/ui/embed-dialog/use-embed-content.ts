@@ -41,7 +41,7 @@ export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> 
 /**
  * Returns the current content to embed. Playback is held while the dialog is open, but a story may still be advancing.
  */
-export function useEmbedContent(options: EmbedOptions): EmbedContent {
+export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
   const t = useT('embedDialog')
   const { lang } = t
   const session = useSession()
@@ -133,7 +133,7 @@ export function useEmbedContent(options: EmbedOptions): EmbedContent {
  * questions.
  */
 function hasStoryUrl(now: StoryMachineState): boolean {
-  return !now.matches('away') && now.context.randomQuestion === null
+  return !now.matches('diverged') && now.context.randomQuestion === null
 }
 
 /** Reads color tokens for both themes by briefly switching the document's theme, which is restored before any paint. */

@@ -69,7 +69,7 @@ export function PresentationView({
   /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
   const [areToolsOpen, setToolsOpen] = useState(false)
   const armed = useUiModeSelector(selectArmedTool)
-  const isAway = now.matches('away')
+  const isAway = now.matches('diverged')
   // Play out the fault that the lecturer has injected.
   useEffect(() => {
     if (areToolsOpen && isAway) session.play()
@@ -92,7 +92,7 @@ export function PresentationView({
       : planPresentationSidebar(story, caption)
   const next = (): void => {
     if (areToolsOpen) closeTools()
-    if (now.matches('away')) session.story.send({ type: 'NEXT' })
+    if (now.matches('diverged')) session.story.send({ type: 'NEXT' })
     else if (!isNarrating) narration.next()
     else if (isAtEndOfLastStory(now, guide)) setBlank('end')
     else goToNextStep(session, now, guide)
@@ -182,7 +182,7 @@ export function PresentationView({
           {!isNarrating && <ExerciseInstructions now={now} />}
           {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
           <PlaylistTransition now={now} guide={guide} />
-          {now.matches('away') && <p className={styles.task}>{t('away')}</p>}
+          {now.matches('diverged') && <p className={styles.task}>{t('away')}</p>}
         </section>
       )}
       <Progress now={now} />
@@ -275,7 +275,7 @@ function PlaylistTransition({
   if (
     source === null ||
     guide === null ||
-    !now.matches('here') ||
+    !now.matches('atStep') ||
     computeNextStoryPosition(now.context) !== null
   )
     return null

@@ -39,7 +39,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   )
   const isUntouched =
     useApp(({ run }) => run.userActions.length === 0) &&
-    now.matches('trying') &&
+    now.matches('attempting') &&
     now.context.source?.kind === 'story'
   const hasNotice = useApp(({ notice }) => notice !== null)
   // The simplified layout has no live narration.
@@ -69,7 +69,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
           </p>
           {!failed && !now.hasTag('attempting') && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
-          {now.matches('trying') && (setupDiffers || opened > 0 || stop?.note != null) && (
+          {now.matches('attempting') && (setupDiffers || opened > 0 || stop?.note != null) && (
             <p className={styles.hint} aria-live="polite">
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : stop?.note)}
@@ -164,7 +164,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
         <button
           type="button"
           className={`${controls.button} ${styles.next}`}
-          disabled={!now.matches('trying')}
+          disabled={!now.matches('attempting')}
           onClick={() => session.story.send({ type: 'HINT' })}
         >
           {t(opened === 0 ? 'hint' : 'nextHint')}

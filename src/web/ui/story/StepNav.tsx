@@ -41,7 +41,7 @@ export function StoryStepNav({
     story !== null &&
     story.beforeTask !== true &&
     computeNextStoryPosition(now.context) === null &&
-    !now.matches('away')
+    !now.matches('diverged')
   // Focus Next from the first step on, for keyboard users. Taking the focus would close an open menu.
   useEffect(() => {
     if (!isEmbedded && ready && !isOverlayOpen()) next.current?.focus({ preventScroll: true })
@@ -49,9 +49,9 @@ export function StoryStepNav({
   const label =
     now.matches('failed') || (isEmbedded && isLast)
       ? t('again')
-      : now.matches('coming')
+      : now.matches('playing')
         ? t('showEnd')
-        : now.matches('away')
+        : now.matches('diverged')
           ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
           : !isLast
             ? t('next')

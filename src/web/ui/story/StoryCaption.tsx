@@ -20,11 +20,11 @@ export function StoryCaption({ now }: { readonly now: StoryMachineState }) {
   if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
   const caption = getCurrentStoryCaption(context)
   if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
-  if (now.matches('coming')) return <TransitionCaption context={context} last={caption} />
+  if (now.matches('playing')) return <TransitionCaption context={context} last={caption} />
   const { text, note, format } = caption
   return (
     <>
-      {now.matches('here') && <ChosenAnswer context={context} />}
+      {now.matches('atStep') && <ChosenAnswer context={context} />}
       <CaptionLine
         note={note === null ? null : <GlossaryText parts={note} />}
         plainText={partsToPlainText(text)}

@@ -54,7 +54,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       <div className={styles.content}>
         {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
         {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
-        {now.matches('away') ? children : <StoryCaption now={now} />}
+        {now.matches('diverged') ? children : <StoryCaption now={now} />}
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
       {embed === null && nav}

@@ -1,12 +1,11 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './DiskPanel.module.css'
-import { useEmbedActionsLocked } from './displayed-member.ts'
 
 const SLOW_MICROS = 200_000
 const LENGTH_BYTES = 8
@@ -25,7 +24,7 @@ export function DiskFaultButtons({
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),
   )
   const configured = session.recording().config.fsyncMs * 1000
-  if (useEmbedActionsLocked() || member.unstarted) return null
+  if (useActionsLocked() || member.unstarted) return null
   const { name } = member
   const down = member.status === 'down'
   const slow = disk.fsyncMicros >= SLOW_MICROS && disk.fsyncMicros > configured

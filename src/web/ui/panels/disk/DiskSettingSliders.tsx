@@ -1,12 +1,11 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import type { ClusterConfig } from '../../../../model/recording/config.ts'
 import { formatThousands } from './disk-texts.ts'
 import styles from './DiskSettingSliders.module.css'
-import { useEmbedActionsLocked } from './displayed-member.ts'
 
 const FSYNC_MS = [0, 1, 2, 4, 8, 16, 30, 60, 120, 250, 500, 1000]
 const SEGMENT_BYTES = [1024, 2048, 4096, 8192, 16_384, 65_536, 1_048_576, 64_000_000]
@@ -122,7 +121,7 @@ function StepSlider({ name, hint, values, value, format, onChange }: StepSliderP
         min={0}
         max={steps.length - 1}
         value={index}
-        disabled={useEmbedActionsLocked()}
+        disabled={useActionsLocked()}
         aria-valuetext={format(shown)}
         onChange={({ target }) => setDraft(Number(target.value))}
       />

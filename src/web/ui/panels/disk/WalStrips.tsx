@@ -5,13 +5,14 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { WalStripRecord, WalStripView } from '../../../../model/protocol/view/bytes.ts'
 import type { DiskFilesView, DataDirFileRole } from '../../../../model/protocol/view/disk.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { fileNameOfPath, WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
+import { WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
 import { nextZoomLevel, WAL_STRIP_ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { parseSegmentFirstIndex } from './disk-texts.ts'
 import { HexFileName } from './FileTree.tsx'
 import styles from './WalStrips.module.css'
+import { pathBaseName } from '../../../i18n/captions/caption-data.ts'
 
 interface WalStripsProps {
   readonly disk: DiskFilesView
@@ -114,12 +115,12 @@ function StripHead({
 }) {
   const t = useT('disk')
   const { broken, seq } = strip
-  const first = parseSegmentFirstIndex(fileNameOfPath(strip.path))
+  const first = parseSegmentFirstIndex(pathBaseName(strip.path))
   const willBePurged = why?.kind === 'released' && why.willBePurged
   return (
     <p className={styles.head} data-going={willBePurged || undefined}>
       <code>
-        <HexFileName name={fileNameOfPath(strip.path)} />
+        <HexFileName name={pathBaseName(strip.path)} />
       </code>{' '}
       <span>
         {explained ? (

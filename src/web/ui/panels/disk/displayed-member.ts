@@ -1,4 +1,3 @@
-import { useApp } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
@@ -23,9 +22,4 @@ export function pickDisplayedMember(
     members[0]?.name ??
     null
   )
-}
-
-/** Returns whether the embed's `lock` setting forbids user actions. */
-export function useEmbedActionsLocked(): boolean {
-  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
 }

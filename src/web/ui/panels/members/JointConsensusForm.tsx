@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import {
   createVoterSet,
   clusterVoterSets,
@@ -14,7 +14,6 @@ import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { unusedMemberNames } from './member-change-preview.ts'
-import { useMemberActionsLocked } from './use-member-request.ts'
 import { quorumBarVotersByName } from './voter-pips.ts'
 
 /** Number of new member names offered as future voters. */
@@ -43,7 +42,7 @@ export function JointConsensusForm({ world }: { readonly world: World }) {
 function VoterPicker({ world }: { readonly world: World }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const [changed, setChanged] = useState<ReadonlySet<Name>>(new Set())
   const [explicit, setExplicit] = useState(true)
   const { memberships, leader } = world.cluster
@@ -104,7 +103,7 @@ function VoterPicker({ world }: { readonly world: World }) {
 function ActiveJointConfig({ world, autoLeave }: { readonly world: World; readonly autoLeave: boolean }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leader != null)
   const { joint } = world.cluster
   const [incoming, outgoing] = clusterVoterSets(world)

@@ -1,13 +1,13 @@
 import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { MemberView, MembershipView, World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import { PeerUrlForm } from './PeerUrlForm.tsx'
 import { LearnerProgressBar } from './LearnerProgressBar.tsx'
 import styles from './MembersPanel.module.css'
-import { focusMemberRow, useSendMembershipRequest, useMemberActionsLocked } from './use-member-request.ts'
+import { focusMemberRow, useSendMembershipRequest } from './use-member-request.ts'
 
 interface ActionsProps {
   readonly member: MemberView
@@ -17,7 +17,7 @@ interface ActionsProps {
 
 /** The action row under a member. It shows the next step for a joining member, and all actions for the selected one. */
 export function MemberActions({ member, world, selected }: ActionsProps) {
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const view = world.cluster.memberships.find(({ name }) => name === member.name)
   if (view === undefined) return null
   if (view.membership === 'removed') {

@@ -1,5 +1,5 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
@@ -9,7 +9,7 @@ import controls from '../../kit/controls.module.css'
 import { QuorumBar, type QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { previewMemberChanges, suggestNewMember, type MemberChangePreview } from './member-change-preview.ts'
-import { focusMemberRow, useSendMembershipRequest, useMemberActionsLocked } from './use-member-request.ts'
+import { focusMemberRow, useSendMembershipRequest } from './use-member-request.ts'
 import { quorumBarVoters } from './voter-pips.ts'
 
 /**
@@ -98,7 +98,7 @@ function PreviewButtons({ preview, world, next }: PreviewProps) {
   const m = useT('members')
   const session = useSession()
   const sendRequest = useSendMembershipRequest()
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const leaving = world.members.find(({ name }) => name === preview.member)
   if (locked || preview.kind === 'now') return null
   if (preview.kind === 'remove') {

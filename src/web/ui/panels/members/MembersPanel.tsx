@@ -1,7 +1,7 @@
 import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import {
   remainingFailureTolerance,
@@ -18,7 +18,6 @@ import { MemberChangePreviews } from './MemberChangePreviews.tsx'
 import { serverLogUpTo } from './server-lines.ts'
 import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
 import { RollingUpgradeSteps } from './RollingUpgradeSteps.tsx'
-import { useMemberActionsLocked } from './use-member-request.ts'
 import { quorumBarVoters } from './voter-pips.ts'
 
 /**
@@ -148,7 +147,7 @@ function StrictSwitch() {
   const session = useSession()
   const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
   const pos = useApp(({ moment }) => moment?.pos ?? null)
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const change = (): void => {
     const recording = session.recording()
     const config = { ...recording.config, strictReconfigCheck: !strict }

@@ -2,12 +2,11 @@ import { defaultPatchRelease } from '../../../../model/releases/releases.ts'
 import { Check, Circle } from 'lucide-react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useSession } from '../../../session/session-context.tsx'
+import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import { planRollingUpgrade } from '../../../../model/protocol/view/next-upgrade.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './RollingUpgradeSteps.module.css'
-import { useMemberActionsLocked } from './use-member-request.ts'
 
 /**
  * Guides a rolling upgrade to the next etcd version, one member at a time with the leader last. Renders nothing if all
@@ -16,7 +15,7 @@ import { useMemberActionsLocked } from './use-member-request.ts'
 export function RollingUpgradeSteps({ world }: { readonly world: World }) {
   const m = useT('members')
   const session = useSession()
-  const locked = useMemberActionsLocked()
+  const locked = useActionsLocked()
   const upgrade = planRollingUpgrade(world)
   if (upgrade === null) return null
   const { to, order, done, isClusterVersionReady, canProceed } = upgrade

@@ -15,11 +15,6 @@ export function useSendMembershipRequest(): (request: MembershipRequest) => void
   }
 }
 
-/** Returns whether the embed's `lock` setting forbids user actions. */
-export function useMemberActionsLocked(): boolean {
-  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
-}
-
 /** Moves the focus to a member's row. Used by buttons that disappear once they are clicked. */
 export function focusMemberRow(name: string): void {
   document.getElementById(memberRowId(name))?.focus()

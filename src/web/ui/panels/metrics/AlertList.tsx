@@ -6,7 +6,7 @@ import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts
 import controls from '../../kit/controls.module.css'
 import { groupAlerts, type AlertGroup } from './alert-groups.ts'
 import styles from './MetricsPanel.module.css'
-import { formatCompactNumber, type MetricsTranslator } from './value-text.ts'
+import { formatChartNumber, type MetricsTranslator } from './value-text.ts'
 
 /** Lists the firing and pending alerts, each with an explanation. */
 export function AlertList({
@@ -90,7 +90,7 @@ export function describeAlert(
   return m(`alert-${name}`, {
     who: formatList(members, m.lang),
     n: members.length === 0 ? value : members.length,
-    value: isLong ? formatLocalizedDuration(value * 1_000_000, m.lang) : formatCompactNumber(value),
+    value: isLong ? formatLocalizedDuration(value * 1_000_000, m.lang) : formatChartNumber(value),
     method: method ?? '',
     peer: peer ?? '',
   })

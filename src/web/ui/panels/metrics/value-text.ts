@@ -11,7 +11,7 @@ export type MetricsTranslator = CatalogTranslator<'metrics'>
 const formatTwoDigits = format('.2~r')
 
 /** Formats a number compactly for a chart label: two significant digits, or an integer from 100 up. */
-export function formatCompactNumber(value: number): string {
+export function formatChartNumber(value: number): string {
   return value >= 100 ? String(Math.round(value)) : formatTwoDigits(value)
 }
 
@@ -19,7 +19,7 @@ export function formatChartValue(id: MetricsChartId, value: number, lang: Lang):
   if (id === 'size') return humanBytes(value)
   return id === 'puts' || id === 'fsync'
     ? formatLocalizedDuration(value * 1_000_000, lang)
-    : formatCompactNumber(value)
+    : formatChartNumber(value)
 }
 
 /** Formats the names of chart series, such as `n1 and n3` or `n1 to n2`. A long list is truncated. */
