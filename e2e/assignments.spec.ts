@@ -104,7 +104,7 @@ test('a captioned run opens at the moment the caption was written', async ({ pag
   await page.getByLabel(/^Caption at/).fill('All *three* are back.')
   await page.keyboard.press('Enter')
   const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
-  await expect(viewer.locator('[data-story=atStep]')).toContainText('All *three* are back.', SLOW)
+  await expect(viewer.locator('[data-story=here]')).toContainText('All *three* are back.', SLOW)
   expect(await readTraceHash(viewer)).toBe(await readTraceHash(page))
 
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])

@@ -58,7 +58,7 @@ test('an embed with load="now" starts before it is scrolled into view', async ({
 
 test('the snippet from the Embed dialog shows the same moment in another page', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
-  await expect(page.locator('[data-story=atStep]')).toBeVisible()
+  await expect(page.locator('[data-story=here]')).toBeVisible()
   const caption = (await page.locator('[data-caption]').textContent()) ?? ''
   await page.getByRole('button', { name: 'Embed', exact: true }).click()
   const dialog = page.getByRole('dialog', { name: 'Embed in your page' })

@@ -31,7 +31,7 @@ test('stepping through an embedded lesson keeps the frame’s URL and emits an e
   await page.setViewportSize({ width: 720, height: 480 })
   const hash = '#lesson=the-leader-dies&embed=stage+narration&controls=play&motion=reduced'
   await page.goto(site + hash)
-  const story = page.locator('[data-story=atStep]')
+  const story = page.locator('[data-story=here]')
   await expect(story).toBeVisible()
   await page.evaluate(() => {
     const heard: unknown[] = []

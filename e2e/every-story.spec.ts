@@ -7,7 +7,7 @@ import { expect, sharedPageTest as test } from './shared-page.ts'
 
 /** Steps through every scene and lesson at a projector resolution of 1366 × 768. */
 
-const CURRENT_STEP = '[data-story=atStep]'
+const CURRENT_STEP = '[data-story=here]'
 
 /** Returns the captions and buttons that overflow their strip or contain an unfilled placeholder. */
 function findOverflows(page: Page): Promise<readonly string[]> {

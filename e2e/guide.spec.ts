@@ -11,7 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
 /** Waits until the current story step has finished playing and its caption is shown. */
-const waitForStep = (page: Page) => expect(page.locator('[data-story=atStep]')).toBeVisible()
+const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 
 test('the user’s run survives a reload and a visit to a lesson', async ({ page, site }) => {
   await page.goto(site)
@@ -160,7 +160,7 @@ test('a playlist advances from one scene to the next', async ({ page, site }) =>
   await page.goto(`${site}#panel=guide&motion=reduced`)
   await page.getByRole('button', { name: /^One lecture/ }).click()
   await page
-    .getByRole('region', { name: 'In a row' })
+    .getByRole('region', { name: 'Playlists' })
     .getByRole('button', { name: 'Why a majority?' })
     .click()
   await waitForStep(page)
@@ -174,7 +174,9 @@ test('a playlist advances from one scene to the next', async ({ page, site }) =>
     await page.goto('about:blank')
     await page.goto(`${site}#playlist=five-minutes&motion=reduced`)
     await waitForStep(page)
-    await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-copies&motion=reduced$/)
+    await expect(page.getByRole('banner')).toContainText('Why not two copies?')
+    await next(page).click()
+    await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-copies&/)
   })
 })
 

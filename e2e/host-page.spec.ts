@@ -31,7 +31,7 @@ test('hovering only preloads the embed, and the second click of a double click d
   const [cover, frame] = [page.getByRole('button', { name: 'Try it live' }), page.frameLocator('iframe')]
   const { x = 0, y = 0, width = 0, height = 0 } = (await cover.boundingBox()) ?? {}
   await page.mouse.move(x + width / 2, y + height / 2)
-  await expect(frame.locator('[data-story=atStep]')).toBeAttached()
+  await expect(frame.locator('[data-story=here]')).toBeAttached()
   await page.waitForTimeout(600)
   await expect.soft(cover).toBeVisible({ timeout: 5000 })
   await frame
@@ -109,7 +109,7 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
   )
   await page.goto(docs.url)
   const frame = page.locator('iframe').first().contentFrame()
-  await expect(frame.locator('[data-story=atStep]')).toBeVisible()
+  await expect(frame.locator('[data-story=here]')).toBeVisible()
   // Only the second embed's caption refers to messages.
   await page.locator('etcd-scope').last().scrollIntoViewIfNeeded()
   const messages = page
@@ -131,7 +131,7 @@ test('a cluster without a client is centered', async ({ page }) => {
   )
   await page.goto(docs.url)
   const frame = page.frameLocator('iframe')
-  await expect(frame.locator('[data-story=atStep]')).toBeVisible()
+  await expect(frame.locator('[data-story=here]')).toBeVisible()
   const offsetFromCenter = () =>
     frame.locator('[data-member]').evaluateAll((members) => {
       const boxes = members.map((member) => member.getBoundingClientRect())

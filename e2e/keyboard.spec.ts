@@ -154,7 +154,7 @@ test('a menu works by arrow keys, typeahead and Escape, and its keys trigger no 
   site,
 }) => {
   await page.goto(`${site}#scene=later-term&step=3`)
-  await expect(page.locator('[data-story=atStep]')).toBeVisible()
+  await expect(page.locator('[data-story=here]')).toBeVisible()
   const trigger = page.getByRole('banner').getByRole('heading', { level: 2 }).getByRole('button')
   const menu = page.getByRole('menu')
   const items = menu.getByRole('menuitem')

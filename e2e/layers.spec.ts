@@ -56,8 +56,8 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto(`${site}#scene=two-trees&step=2`)
     // Playback continues even while the stage is hidden.
-    await page.locator('[data-story=atStep] [aria-keyshortcuts=ArrowRight]').tap()
-    await expect(page.locator('[data-story=atStep]')).toContainText('Green gets row 4')
+    await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
+    await expect(page.locator('[data-story=here]')).toContainText('Green gets row 4')
     await expect(page.getByRole('group', { name: 'Story figure' })).toContainText('color=green')
     const small = await page.locator('button:visible').evaluateAll((all) =>
       all

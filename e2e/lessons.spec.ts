@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { expect, test } from './site.ts'
 
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-const waitForStep = (page: Page) => expect(page.locator('[data-story=atStep]')).toBeVisible()
+const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
 for (const parts of ['stage+narration', 'stage+log+narration'])

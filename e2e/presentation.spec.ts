@@ -40,7 +40,7 @@ test.describe('in presentation mode', () => {
       for (const step of [1, 2, 3, 4]) {
         await page.goto('about:blank')
         await page.goto(`${site}#scene=${name}&step=${step}&present=1&motion=reduced`)
-        await expect(page.locator('[data-story=atStep]')).toBeVisible()
+        await expect(page.locator('[data-story=here]')).toBeVisible()
         widths.add((await page.getByTestId('stage').boundingBox())?.width)
       }
       expect(widths.size).toBe(1)
@@ -51,7 +51,7 @@ test.describe('in presentation mode', () => {
     site,
   }) => {
     await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)
-    await expect(page.locator('[data-story=atStep]')).toBeVisible()
+    await expect(page.locator('[data-story=here]')).toBeVisible()
     await page.getByRole('button', { name: 'Present', exact: true }).click()
     await expect(caption(page)).toContainText('for its vote')
     expect(await findSmallText(page)).toEqual([])
@@ -82,7 +82,7 @@ test.describe('in presentation mode', () => {
     page,
     site,
   }) => {
-    const here = page.locator('[data-presentation] [data-story=atStep]')
+    const here = page.locator('[data-presentation] [data-story=here]')
     const coming = page.locator('[data-presentation] [data-story=playing]')
     await page.goto(`${site}#panel=guide`)
     await page

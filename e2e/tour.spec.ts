@@ -79,7 +79,7 @@ test('crashing three servers explains the lost quorum, and E toggles the full vi
 test('the first screen links to the first lesson', async ({ page, site }) => {
   await page.goto(site)
   await page.getByRole('button', { name: 'Lessons' }).click()
-  await expect(page.locator('[data-story=atStep]')).toContainText('One server')
+  await expect(page.locator('[data-story=here]')).toContainText('One server')
   await expect(page).toHaveURL(/#lesson=why-a-majority/)
   await expect(page.getByRole('tab')).toHaveCount(0)
 })

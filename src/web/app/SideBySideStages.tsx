@@ -75,7 +75,7 @@ function RunPane({
 }) {
   const t = useT('sideBySide')
   // The outcome describes the current step, so it is stale while playing toward the next one.
-  const isAtStep = useStorySelector((now) => now.matches('atStep'))
+  const isAtStep = useStorySelector((now) => now.matches('here'))
   return (
     <section className={styles.pane} aria-label={name} inert={isHidden}>
       <h2>

@@ -187,7 +187,7 @@ async function apply(
   if (run === 'story') await waitForStoryLoaded(story)
   if (!isCurrent()) return
   // The story has just loaded its own run, but the URL has the user's changed copy of it.
-  const hasDiverged = hasRun && story.getSnapshot().matches('atStep')
+  const hasDiverged = hasRun && story.getSnapshot().matches('here')
   if (hasDiverged) story.send({ type: 'DIVERGE' })
   if (hasDiverged || (run === 'user' && !isFirst)) await load()
   else await session.loaded()

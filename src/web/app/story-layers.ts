@@ -46,7 +46,7 @@ export function syncStageLayersToStory(session: Session): void {
     const at = captionAt?.step ?? step
     const simpleDetail = view.simplifiesLessons ? simpleDetailOf(now.context, at) : null
     const { explains: introduced, ...layers } = simpleDetail ?? FULL_DETAIL_LEVEL
-    const isCaptionShown = now.matches('atStep') && captionAt?.answer === null
+    const isCaptionShown = now.matches('here') && captionAt?.answer === null
     const explains = !isCaptionShown
       ? undefined
       : simpleDetail === null && story?.task === null

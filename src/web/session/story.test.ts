@@ -41,7 +41,7 @@ const waitForState = (session: Session, state: 'attempting' | 'solved') =>
   waitFor(session.story, (now) => now.matches(state), { timeout: 30_000 })
 
 const waitForStep = (session: Session) =>
-  waitFor(session.story, (now) => now.matches('atStep'), { timeout: 30_000 })
+  waitFor(session.story, (now) => now.matches('here'), { timeout: 30_000 })
 const now = (session: Session) => session.story.getSnapshot()
 
 /** Asserts that the session displays exactly the moment that the current caption describes. */
@@ -186,7 +186,7 @@ test('switching language keeps the step and the run', async () => {
   const { context } = await waitFor(session.story, (state) => state.context.story?.lang === 'zh', {
     timeout: 30_000,
   })
-  expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'atStep'])
+  expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'here'])
 })
 
 test('a playlist opens its first story, and a mistyped name gets a suggestion', async () => {

@@ -24,9 +24,9 @@ async function startAtSecondStep(how: StoryAdvanceResult) {
     { clock },
   ).start()
   story.send({ type: 'OPEN', source: SCENE.source })
-  await waitFor(story, (now) => now.matches('atStep'))
+  await waitFor(story, (now) => now.matches('here'))
   story.send({ type: 'NEXT' })
-  await waitFor(story, (now) => now.matches('atStep'))
+  await waitFor(story, (now) => now.matches('here'))
   return { story, clock, step: () => story.getSnapshot().context.step }
 }
 

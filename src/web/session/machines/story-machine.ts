@@ -268,10 +268,10 @@ export const storyMachine = setup({
       invoke: {
         src: 'seek',
         input: ({ context }) => getStoryMoment(context),
-        onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'atStep' }],
+        onDone: [{ guard: 'isTask', target: 'attempting', actions: 'play' }, { target: 'here' }],
       },
     },
-    atStep: {
+    here: {
       tags: 'narrating',
       entry: 'showCaption',
       exit: 'settle',
@@ -308,7 +308,7 @@ export const storyMachine = setup({
         onDone: [
           {
             guard: ({ event }) => event.output !== 'left',
-            target: 'atStep',
+            target: 'here',
             actions: assign({ fresh: ({ event }) => event.output === 'played' }),
           },
           { target: 'diverged' },
@@ -373,7 +373,7 @@ export function isStoryNarrating(snapshot: StoryMachineState): boolean {
 /** Returns whether a quiz question is waiting for an answer. */
 export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
   const stop = getCurrentStoryStep(snapshot.context)
-  return snapshot.matches('atStep') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
+  return snapshot.matches('here') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
 }
 
 /**

@@ -31,5 +31,5 @@ export function useCaptionHighlights(): CaptionHighlights | null {
 
 /** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */
 export function selectStoryContextIfAtStep(now: StoryMachineState): StoryMachineState['context'] | null {
-  return now.matches('atStep') ? now.context : null
+  return now.matches('here') ? now.context : null
 }

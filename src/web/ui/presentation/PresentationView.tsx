@@ -275,7 +275,7 @@ function PlaylistTransition({
   if (
     source === null ||
     guide === null ||
-    !now.matches('atStep') ||
+    !now.matches('here') ||
     computeNextStoryPosition(now.context) !== null
   )
     return null

@@ -35,7 +35,7 @@ export function CaptionExtras({
   const hasFigure = useApp(({ view }) => isFullDetail(view.detail))
   const { context } = now
   const { source, story, answer, replied, randomQuestion } = context
-  if (source === null || story === null || !now.matches('atStep')) return null
+  if (source === null || story === null || !now.matches('here')) return null
   const isEnd = randomQuestion === null && computeNextStoryPosition(context) === null
   const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
   const exercise = isEnd

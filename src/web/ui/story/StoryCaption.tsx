@@ -24,7 +24,7 @@ export function StoryCaption({ now }: { readonly now: StoryMachineState }) {
   const { text, note, format } = caption
   return (
     <>
-      {now.matches('atStep') && <ChosenAnswer context={context} />}
+      {now.matches('here') && <ChosenAnswer context={context} />}
       <CaptionLine
         note={note === null ? null : <GlossaryText parts={note} />}
         plainText={partsToPlainText(text)}

@@ -52,7 +52,7 @@ export function findPreviousStory(
 
 /** Returns whether the story's last caption has been shown long enough to be seen. */
 function isAtStoryEnd(now: StoryMachineState): boolean {
-  return now.matches('atStep') && !now.context.fresh && computeNextStoryPosition(now.context) === null
+  return now.matches('here') && !now.context.fresh && computeNextStoryPosition(now.context) === null
 }
 
 /** Returns whether the user is at the end of a story and no other story follows. */

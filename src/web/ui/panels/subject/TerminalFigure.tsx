@@ -30,7 +30,7 @@ export function TerminalFigure() {
     context.story === null ? null : getStoryMoment(context).run.lines,
   )
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
-  const isAtStep = useStorySelector((state) => state.matches('atStep'))
+  const isAtStep = useStorySelector((state) => state.matches('here'))
   const shown = useApp(({ moment }) => moment?.pos ?? START_POS)
   // Use the step's position, because the displayed moment is that of the last change, which may be earlier.
   const now = isAtStep && caption !== null ? caption.pos : shown
