@@ -227,7 +227,7 @@ test.describe('on a phone, in Chinese', () => {
   }) => {
     await page.goto(`${site}#exercise=undisturbed`)
     const exercise = page.getByRole('region', { name: '练习' })
-    await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+    await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
     await page.locator('button[data-member=n2]').tap()
     await page
       .getByRole('button', { name: /^(宕机|崩溃)$/ })
@@ -241,7 +241,7 @@ test.describe('on a phone, in Chinese', () => {
   test('playback waits for the second tap of a time-critical action', async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.goto(`${site}#exercise=three-disks`)
-    await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+    await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
     await page.locator('[aria-keyshortcuts=e]').tap()
     await page.getByRole('button', { name: /^你，客户端/ }).tap()
     await page.getByRole('textbox', { name: '键' }).fill('color')
@@ -317,5 +317,5 @@ test('a scene and an exercise with the same id have separate URLs', async ({ pag
   await page.goto(`${site}#scene=two-leaders&motion=reduced`)
   await waitForStep(page)
   await page.evaluate(() => (location.hash = '#exercise=two-leaders'))
-  await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+  await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
 })

@@ -31,7 +31,7 @@ test('a story’s first image and caption appear before the page script loads', 
 
 test('an introductory exercise shows only the tools that it needs', async ({ page, site }) => {
   await page.goto(`${site}#exercise=as-many-as-you-can`)
-  await expect(page.locator('[data-exercise=trying]')).toBeVisible()
+  await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
   await expect(page.getByRole('tab')).toHaveCount(0)
   await expect(page.getByRole('toolbar').getByRole('button')).toHaveText(['Write color red', 'Pause time'])
   for (const name of ['n1', 'n2']) await page.locator(`button[data-member=${name}]`).click()
