@@ -24,7 +24,7 @@ const run = (command, args, cwd = root) =>
 
 const texts = join(root, 'src')
 const untranslated = listFilesRecursively(texts).filter((file) =>
-  /: untranslated\(/.test(readFileSync(join(texts, file), 'utf8')),
+  /: markUntranslated\(/.test(readFileSync(join(texts, file), 'utf8')),
 )
 if (untranslated.length > 0) console.log(`Partly untranslated: src/${untranslated.join(', src/')}`)
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
-import { useApp, useUiModeSelector } from '../../../session/session-context.tsx'
+import { useActionsLocked, useApp, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useT } from '../../../i18n/use-t.ts'
 import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
 import { requestConsoleFocus } from '../../kit/console-focus.ts'
@@ -32,7 +32,7 @@ export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
   const consoleView = useStableView(
     response === null || typeof response === 'string' ? null : response.view.console,
   )
-  const locked = useApp(({ view: { embed } }) => embed?.lock === 'act' || embed?.lock === 'all')
+  const locked = useActionsLocked()
   const type = useSubmitConsoleInput(response)
   const [cleared, setCleared] = useState(clearedTo)
   const [chosen, setChosen] = useState<number | null>(null)

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useActionsLocked, useApp, useSession } from '../../../session/session-context.tsx'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import controls from '../../kit/controls.module.css'
@@ -21,7 +21,7 @@ import { TxnFormFields } from './TxnFormFields.tsx'
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {
   const t = useT('keys')
   const session = useSession()
-  const locked = useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
+  const locked = useActionsLocked()
   const selected = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
   const [prefilledKey, setPrefilledKey] = useState<string | null>(null)
   const [draft, setDraft] = useState<RequestDraft>(EMPTY_REQUEST_DRAFT)
