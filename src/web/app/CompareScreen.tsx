@@ -50,6 +50,21 @@ export function CompareRunsScreen({ change }: { readonly change: ComparisonSetti
       <aside className={styles.panel}>
         <h2>{t('title')}</h2>
         <p>{t('same')}</p>
+        {/* Above everything that arrives from the worker, which would move the buttons from under a finger. */}
+        <div className={styles.actions}>
+          <button
+            type="button"
+            className={controls.button}
+            title={t('keepHint')}
+            disabled={recording === null}
+            onClick={keep}
+          >
+            {t('keep')}
+          </button>
+          <button type="button" className={controls.button} onClick={close}>
+            {t('close')}
+          </button>
+        </div>
         <SettingChangePicker chosen={change} />
         {recording !== null && baseConfig !== null && (
           <SafetyRuleStoryLink with={baseConfig} without={recording.config} />
@@ -60,14 +75,6 @@ export function CompareRunsScreen({ change }: { readonly change: ComparisonSetti
           </p>
         )}
         {runs !== null && <ComparisonStats runs={runs} />}
-        <div className={styles.actions}>
-          <button type="button" className={controls.button} title={t('keepHint')} onClick={keep}>
-            {t('keep')}
-          </button>
-          <button type="button" className={controls.button} onClick={close}>
-            {t('close')}
-          </button>
-        </div>
       </aside>
       <RunPane letter="A" config={baseConfig} change={change}>
         <Notices>
