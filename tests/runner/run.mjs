@@ -9,6 +9,7 @@ import {
   countPlaywrightResults,
   countVitestResults,
   exitCodeForTestCounts,
+  listFailedTests,
   ZERO_TEST_COUNTS,
   sumTestCounts,
 } from './test-counts.mjs'
@@ -51,12 +52,15 @@ mkdirSync(reports, { recursive: true })
 process.env.PATH = join(root, 'node_modules/.bin') + delimiter + process.env.PATH
 
 const rows = []
+const failedTests = []
 for (const stage of SUITES[name] ?? [name]) {
   console.log(`\n=== ${stage}`)
   const started = Date.now()
   rows.push({ stage, counts: await STAGES[stage](), seconds: Math.round((Date.now() - started) / 1000) })
 }
 console.log()
+// CI keeps only the end of the log, so the failures are repeated there.
+for (const test of failedTests) console.log(`FAILED ${test}`)
 for (const { stage, counts, seconds } of rows)
   console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${formatTestSummaryLine(counts)}`)
 const total = sumTestCounts(rows.map(({ counts }) => counts))
@@ -101,6 +105,8 @@ function counted(stage, count, run) {
   rmSync(file, { force: true })
   const succeeded = run(file)
   if (!existsSync(file)) return { ...ZERO_TEST_COUNTS, failed: 1 }
-  const counts = count(JSON.parse(readFileSync(file, 'utf8')))
+  const report = JSON.parse(readFileSync(file, 'utf8'))
+  failedTests.push(...listFailedTests(report))
+  const counts = count(report)
   return { ...counts, failed: Math.max(counts.failed, succeeded ? 0 : 1) }
 }

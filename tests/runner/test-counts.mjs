@@ -30,6 +30,20 @@ export function countPlaywrightResults({ stats: { expected, unexpected, flaky, s
   return { ...ZERO_TEST_COUNTS, passed: expected, failed: unexpected + flaky, skipped }
 }
 
+/** Returns `file › title` for each failed test in a report of Vitest's or Playwright's JSON reporter. */
+export function listFailedTests({ testResults = [], suites = [], specs = [] }) {
+  return [
+    ...testResults.flatMap(({ name, status, assertionResults }) => {
+      const failed = assertionResults.filter((one) => one.status === 'failed')
+      return failed.length === 0 && status === 'failed'
+        ? [name]
+        : failed.map((one) => `${name} › ${one.fullName}`)
+    }),
+    ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `${file} › ${title}`),
+    ...suites.flatMap(listFailedTests),
+  ]
+}
+
 /** @param {readonly Counts[]} all */
 export function sumTestCounts(all) {
   const total = { ...ZERO_TEST_COUNTS }

@@ -5,6 +5,7 @@ import {
   countPlaywrightResults,
   countVitestResults,
   exitCodeForTestCounts,
+  listFailedTests,
   sumTestCounts,
 } from './test-counts.mjs'
 
@@ -36,4 +37,15 @@ test('a file that fails to load, a flaky test and an empty run all fail', () => 
     1,
   )
   expect(exitCodeForTestCounts(sumTestCounts([]), false)).toBe(1)
+})
+
+test('failed tests are listed by name, from both kinds of report', () => {
+  const assertionResults = [
+    { status: 'passed', fullName: 'adds' },
+    { status: 'failed', fullName: 'divides' },
+  ]
+  const testResults = [{ name: 'a.test.ts', status: 'failed', assertionResults }, file('b.test.ts', 'failed')]
+  expect(listFailedTests({ testResults })).toEqual(['a.test.ts › divides', 'b.test.ts'])
+  const specs = [true, false].map((ok) => ({ ok, file: 'c.spec.ts', title: ok ? 'opens' : 'closes' }))
+  expect(listFailedTests({ suites: [{ suites: [{ specs }] }] })).toEqual(['c.spec.ts › closes'])
 })
