@@ -25,7 +25,10 @@ export interface Etcdscope {
   step(n?: number, unit?: StepUnit): Promise<void>
   undo(): Promise<void>
   show(view: ShowView): void
-  /** Moves the playhead to a time such as `12.480s`, or to a landmark such as `next election` or `previous commit`. */
+  /**
+   * Moves the playhead to a time such as `12.480s`, or to a landmark such as `next election` or `previous commit`.
+   * Digits beyond the microsecond are the phase of a hold: `12.4800175s` is halfway through the hold at `12.480017s`.
+   */
   seek(at: string): Promise<void>
   load(source: LoadSource): Promise<void>
   recording(): Recording

@@ -1,4 +1,5 @@
 import type { Name } from '../input/input.ts'
+import type { KeyEvent } from './key-events.ts'
 import type { Pos, SimMicros } from '../position.ts'
 
 export type SlowMotionEpisodeKind =
@@ -40,6 +41,8 @@ export interface PacingSegment {
   /** The position of the next input, or null for the last segment. */
   readonly to: Pos | null
   readonly episodes: readonly SlowMotionEpisode[]
+  /** The key events from the instant of `from` on, in trace order. */
+  readonly keyEvents: readonly KeyEvent[]
   /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
   /** The time up to which this segment's run has been simulated. */

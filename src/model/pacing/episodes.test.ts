@@ -64,6 +64,7 @@ test('the first election takes 4 to 8 seconds of playback', () => {
       from: START_POS,
       to: null,
       episodes: builder.episodes(),
+      keyEvents: builder.keyEvents(),
       leaderIntervals: builder.leaderIntervals(),
       simulatedTo: 6 * SECOND,
     }

@@ -4,6 +4,7 @@ import { ElectionEpisodeTracker } from './election-tracker.ts'
 import { SlowMotionEpisodeList } from './episode-list.ts'
 import type { SlowMotionEpisode } from './episode.ts'
 import type { SimInputKind, Name } from '../input/input.ts'
+import { KeyEventTracker, type KeyEvent } from './key-events.ts'
 import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
@@ -23,14 +24,15 @@ const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
 ])
 
 /**
- * Consumes a run's trace events in order to find its episodes (docs/pacing.md) and the intervals in which a leader
- * hears from a quorum. Clones are independent.
+ * Consumes a run's trace events in order to find its episodes and key events (docs/pacing.md), and the intervals in
+ * which a leader hears from a quorum. Clones are independent.
  */
 export class SlowMotionEpisodeBuilder {
   private list: SlowMotionEpisodeList
   private roots = new EventRootCauseIndex()
   private elections: ElectionEpisodeTracker
   private leaderTracker: LeaderIntervalTracker
+  private keyTracker = new KeyEventTracker()
   private writes = new Map<number, { index: number; until: SimMicros }>()
   /**
    * In-flight messages that are episodes themselves (rejection, leadership transfer, snapshot), mapped to their episode
@@ -54,6 +56,7 @@ export class SlowMotionEpisodeBuilder {
       this.writes.delete(request)
     }
     this.leaderTracker.observe(event)
+    this.keyTracker.observe(event)
     this.elections.observe(event, root)
     this.observeOthers(event, root)
   }
@@ -61,6 +64,10 @@ export class SlowMotionEpisodeBuilder {
   /** Returns the episodes ordered by first event. Open episodes have a null end. */
   episodes(): readonly SlowMotionEpisode[] {
     return this.list.episodes()
+  }
+
+  keyEvents(): readonly KeyEvent[] {
+    return this.keyTracker.keyEvents()
   }
 
   leaderIntervals(): readonly LeaderInterval[] {
@@ -73,6 +80,7 @@ export class SlowMotionEpisodeBuilder {
     copy.roots = this.roots.clone()
     copy.elections = this.elections.clone(copy.list)
     copy.leaderTracker = this.leaderTracker.clone()
+    copy.keyTracker = this.keyTracker.clone()
     copy.writes = new Map(this.writes)
     copy.flights = new Map(this.flights)
     copy.truncations = new Map(this.truncations)

@@ -42,9 +42,17 @@ export function truncateSpeedCurve(
   const before = pieces.filter(({ t0 }) => t0 < until)
   const last = before.at(-1)
   if (last === undefined || last.t1 <= until) return before
-  const s1 =
-    last.s0 === last.s1 ? last.s1 : last.s0 + ((last.s1 - last.s0) * (until - last.t0)) / (last.t1 - last.t0)
-  return [...before.slice(0, -1), { ...last, t1: until, s1 }]
+  return [...before.slice(0, -1), { ...last, t1: until, s1: speedIn(last, until) }]
+}
+
+/** Returns the speed at time `at` within a piece. */
+export function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
+  return piece.s0 === piece.s1 || at >= piece.t1 ? piece.s1 : piece.s0 + slope(piece) * (at - piece.t0)
+}
+
+/** Returns the change in speed per simulated microsecond. */
+export function slope(piece: SpeedCurveSegment): number {
+  return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
 }
 
 function limitRises(plateaus: readonly ConstantSpeedInterval[], anchor: number | null): SpeedCurveSegment[] {

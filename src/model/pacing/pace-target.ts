@@ -2,7 +2,7 @@ import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from './
 import type { SimMicros } from '../position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = SlowMotionEpisodeKind | 'calm' | 'leaderless' | 'after-action'
+export type PacingReason = SlowMotionEpisodeKind | 'calm' | 'leaderless' | 'after-action' | 'holding'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
 export interface ConstantSpeedInterval {
@@ -19,7 +19,7 @@ const SLOWEST = 1 / 2000
 const FASTEST = 1 / 2
 const IDLE_SPEED_WITH_LEADER = 1 / 10
 const IDLE_SPEED_LEADERLESS = 1 / 2
-const IDLE_SPEED_AFTER_ACTION = 1 / 5
+const IDLE_SPEED_AFTER_ACTION = 1 / 3
 const AFTER_ACTION = 2 * SECOND
 /** The playback time allotted to an episode of each kind, in microseconds. */
 const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
@@ -34,6 +34,7 @@ const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   snapshot: 4 * SECOND,
 }
 const FIRST_ELECTION = 7 * SECOND
+const BACKGROUND_WRITE = 1.2 * SECOND
 /**
  * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
  * episodes.
@@ -164,7 +165,7 @@ function budgeted(
   for (const episode of episodes) {
     if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
     let k = ordinals.get(episode.id) ?? 1
-    if (episode.start >= segment.from.at) {
+    if (episode.start >= segment.from.at && !isBackgroundWrite(episode)) {
       k = (counts.get(episode.kind) ?? 0) + 1
       counts.set(episode.kind, k)
       if (episode.start < countUntil) ordinals.set(episode.id, k)
@@ -181,13 +182,19 @@ function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
 }
 
-function slack({ kind, first }: SlowMotionEpisode, k: number): number {
-  if (k > 1) return Infinity
+function isBackgroundWrite({ kind, byUser }: SlowMotionEpisode): boolean {
+  return kind === 'write' && !byUser
+}
+
+function slack(episode: SlowMotionEpisode, k: number): number {
+  const { kind, first } = episode
+  if (k > 1 || isBackgroundWrite(episode)) return Infinity
   if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
 function budget(episode: SlowMotionEpisode, k: number): number {
+  if (isBackgroundWrite(episode)) return BACKGROUND_WRITE
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
   for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6

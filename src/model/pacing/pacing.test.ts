@@ -23,7 +23,7 @@ function episode(
   more: Partial<SlowMotionEpisode> = {},
 ): SlowMotionEpisode {
   const id = ++ids
-  return { kind, start, end, id, root: id, member: 'n1', first: false, byUser: false, ...more }
+  return { kind, start, end, id, root: id, member: 'n1', first: false, byUser: true, ...more }
 }
 
 function segment(episodes: readonly SlowMotionEpisode[], more: Partial<PacingSegment> = {}): PacingSegment {
@@ -31,6 +31,7 @@ function segment(episodes: readonly SlowMotionEpisode[], more: Partial<PacingSeg
     from: START_POS,
     to: null,
     episodes,
+    keyEvents: [],
     leaderIntervals: [{ from: 0, to: null }],
     simulatedTo: 100 * SECOND,
     ...more,
@@ -125,7 +126,7 @@ test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a 
   ]
   const pacing = buildPlaybackPacing(segments, recordingWith(3 * SECOND), 1)
   expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
-  expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 0.2, reason: 'after-action' })
+  expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 1 / 3, reason: 'after-action' })
   expect(pacing.speedAt(8 * SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
   expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'calm' })
 })

@@ -1,7 +1,14 @@
 import { assert } from '../../base/assert.ts'
 import type { PacingSegment } from './episode.ts'
+import { insertHolds, planHolds } from './holds.ts'
 import { exp, ln } from './ln-exp.ts'
-import { truncateSpeedCurve, smoothPlaybackSpeeds, type SpeedCurveSegment } from './pace-slew.ts'
+import {
+  truncateSpeedCurve,
+  smoothPlaybackSpeeds,
+  slope,
+  speedIn,
+  type SpeedCurveSegment,
+} from './pace-slew.ts'
 import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './pace-target.ts'
 import type { SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
@@ -13,7 +20,7 @@ export type { PacingReason } from './pace-target.ts'
  * playback time. It depends only on the recording and its run, never on what the user has watched.
  */
 export interface PlaybackPacing {
-  /** Converts a simulated time to milliseconds of playback since the start of the run. */
+  /** Converts a simulated time, which may be fractional, to milliseconds of playback since the start of the run. */
   viewMs(at: SimMicros): number
   /**
    * Converts playback milliseconds to simulated time. The result may be fractional, because rounding the playhead every
@@ -32,14 +39,19 @@ const LOOK_AHEAD: SimMicros = 1_000_000
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before `simulatedTo`. `tempo` (¼ to 4) is the playback controls' speed multiplier.
+ * With `hasHolds`, playback also holds at key events.
  */
 export function buildPlaybackPacing(
   segments: readonly PacingSegment[],
   recording: Recording,
   tempo: number,
+  hasHolds = false,
 ): PlaybackPacing {
   assert(tempo > 0, 'the tempo is above 0')
-  const pieces = allPieces(segments, recording)
+  return pacingOf(allPieces(segments, recording, hasHolds), tempo)
+}
+
+function pacingOf(pieces: readonly SpeedCurveSegment[], tempo: number): PlaybackPacing {
   const starts = cumulate(pieces)
   return {
     pieces,
@@ -61,9 +73,14 @@ export function buildPlaybackPacing(
   }
 }
 
-function allPieces(segments: readonly PacingSegment[], recording: Recording): readonly SpeedCurveSegment[] {
+function allPieces(
+  segments: readonly PacingSegment[],
+  recording: Recording,
+  hasHolds: boolean,
+): readonly SpeedCurveSegment[] {
   const pieces: SpeedCurveSegment[] = []
   const ordinals: EpisodeOrdinalsByTraceId = new Map()
+  let anchor: number | null = null
   for (const [i, segment] of segments.entries()) {
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
@@ -74,7 +91,12 @@ function allPieces(segments: readonly PacingSegment[], recording: Recording): re
       lastAction(recording, segment.from.at),
       ordinals,
     )
-    pieces.push(...truncateSpeedCurve(smoothPlaybackSpeeds(plateaus, pieces.at(-1)?.s1 ?? null), to))
+    const curve = smoothPlaybackSpeeds(plateaus, anchor)
+    const unheld = pacingOf(curve, 1)
+    const holds = hasHolds ? planHolds(segment.keyEvents, (at) => unheld.viewMs(at)) : []
+    const used = truncateSpeedCurve(curve, to)
+    anchor = used.at(-1)?.s1 ?? null
+    pieces.push(...insertHolds(used, holds))
   }
   return pieces.length > 0 ? pieces : [{ t0: 0, t1: Infinity, s0: 0.5, s1: 0.5, reason: 'leaderless' }]
 }
@@ -111,14 +133,6 @@ function simTimeIn(piece: SpeedCurveSegment, ms: number): SimMicros {
   if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
   const m = slope(piece)
   return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
-}
-
-function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
-  return piece.s0 === piece.s1 ? piece.s0 : piece.s0 + slope(piece) * (Math.min(at, piece.t1) - piece.t0)
-}
-
-function slope(piece: SpeedCurveSegment): number {
-  return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
 }
 
 /** Returns the index of the last of `count` ascending keys that is at most `wanted`, or 0 if there is none. */

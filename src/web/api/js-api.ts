@@ -7,7 +7,7 @@ import type {
   ShowView,
 } from '../../embed/element/api.d.ts'
 import type { StoryUrlRef } from '../../model/story/source.ts'
-import { comparePos } from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
@@ -145,6 +145,12 @@ function seek(session: Session, at: unknown): Promise<void> {
   if (mark !== null && what !== undefined) {
     const direction = mark[1] === 'next' ? 'next' : 'previous'
     return runOrThrow(session, () => session.seekLandmark(direction, what))
+  }
+  // Digits beyond the microsecond are the phase of a hold.
+  const phased = /^(\d+)\.(\d{6})(\d+)s$/.exec(at.trim())
+  if (phased !== null) {
+    const time = Number(`${phased[1]}${phased[2]}.${phased[3]}`)
+    return runOrThrow(session, () => session.seek(posAtEndOfInstant(time)))
   }
   const pos = parsePos(at)
   return pos.ok ? runOrThrow(session, () => session.seek(pos.value)) : reject(pos.error)

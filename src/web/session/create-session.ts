@@ -178,12 +178,14 @@ export function createSession(options: SessionOptions): Session {
 
 function playheadSourceOf(beside: Session): MainRunPlayhead {
   return {
-    playhead: () => beside.playhead(),
     clock: () => beside.clock(),
     viewMs: (at) => beside.viewMs(at),
     atViewMs: (ms) => beside.atViewMs(ms),
     // While the main run is paused, assume the idle speed.
-    speed: () => beside.store.getState().playback.pace.speed || IDLE_SPEED,
+    speed: () => {
+      const { speed, reason } = beside.store.getState().playback.pace
+      return reason === 'holding' ? 0 : speed || IDLE_SPEED
+    },
   }
 }
 

@@ -30,6 +30,8 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 const MAX_STEP_PLAYBACK_MS = 7000
 /** Minimum time in milliseconds allotted to the remainder when playback overruns its budget. */
 const MIN_REMAINING_MS = 900
+/** The states in which a story is at one of its steps or on the way to one. */
+const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
 
 /**
  * Creates the story actor with its side effects: simulating pages in the worker, seeking to steps and playing between
@@ -138,6 +140,7 @@ export function createStoryActor(
       },
     }),
   )
+  actor.subscribe((now) => frames.setNarrated(NARRATED_STATES.some((state) => now.matches(state))))
   syncViewWithStory(actor, store)
   syncStoryLanguage(actor, store, stage)
   return actor

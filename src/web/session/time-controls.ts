@@ -1,12 +1,5 @@
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
-import {
-  comparePos,
-  END_OF_INSTANT_SEQ,
-  posAtEndOfInstant,
-  START_POS,
-  type Pos,
-  type SimMicros,
-} from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
 import type { PlaybackSpeed } from './store/app-state.ts'
 import type { PlayheadClock } from './playback/clock.ts'
@@ -22,8 +15,8 @@ export interface PlayheadMethods {
    * React state.
    */
   playhead(): SimMicros
-  /** Predicts the playhead's simulated time after `ms` of real time at the current pace. */
-  playheadIn(ms: number): SimMicros
+  /** Predicts the playhead's fractional time after `ms` of real time at the current pace. */
+  playheadIn(ms: number): number
   /** Returns a snapshot from which another thread can extrapolate the playhead. */
   clock(): PlayheadClock
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
@@ -47,12 +40,14 @@ export interface PlayheadMethods {
   step(n: number, unit: PlaybackStepUnit): Promise<void>
   /**
    * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
+   * A fraction in `to.at` is the phase of that instant's hold.
    */
   seek(to: Pos): Promise<void>
   /** Pauses playback and moves to the next or previous landmark, such as an election. */
   seekLandmark(direction: 'next' | 'previous', what: JumpToEventKind): Promise<void>
   scrubStart(): void
-  scrub(at: SimMicros): void
+  /** Moves the playhead to a time in simulated microseconds, whose fraction is the phase of a hold. */
+  scrub(at: number): void
   scrubEnd(): void
 }
 
@@ -62,7 +57,10 @@ export function createPlayheadMethods(
   modes: UiModesActor,
 ): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
-  const scrubber = new ScrubSeekQueue((at) => seekPos({ at, seq: END_OF_INSTANT_SEQ }))
+  const scrubber = new ScrubSeekQueue(async (at) => {
+    await seekPos(posAtEndOfInstant(Math.floor(at)))
+    frames.seekPhase(at)
+  })
   return {
     playhead: () => frames.micros(),
     playheadIn: (ms) => frames.microsIn(ms),
@@ -95,8 +93,12 @@ export function createPlayheadMethods(
     },
     seek: async (to) => {
       await run.settled()
-      const pos = comparePos(to, START_POS) === 0 ? posAtEndOfInstant(0) : to
+      const pos =
+        comparePos(to, START_POS) === 0 || !Number.isInteger(to.at)
+          ? posAtEndOfInstant(Math.floor(to.at))
+          : to
       if (!frames.jump(pos)) await seekPos(pos)
+      frames.seekPhase(to.at)
     },
     seekLandmark: async (direction, what) => {
       await run.settled()
@@ -105,9 +107,10 @@ export function createPlayheadMethods(
     },
     scrubStart: () => modes.send({ type: 'SCRUB_START' }),
     scrub: (at) => {
-      const to = Math.max(0, Math.floor(at))
-      if (frames.jump({ at: to, seq: END_OF_INSTANT_SEQ })) scrubber.cancelQueued()
-      else scrubber.seekTo(to)
+      const to = Math.max(0, at)
+      if (!frames.jump(posAtEndOfInstant(Math.floor(to)))) return scrubber.seekTo(to)
+      scrubber.cancelQueued()
+      frames.seekPhase(to)
     },
     scrubEnd: () => modes.send({ type: 'SCRUB_END' }),
   }

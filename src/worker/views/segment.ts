@@ -16,6 +16,7 @@ export function buildPacingSegment(
     from,
     to,
     episodes: episodes.episodes().filter(({ start, end }) => (end ?? start + SECOND) >= since),
+    keyEvents: episodes.keyEvents().filter(({ event }) => event.at >= from.at),
     leaderIntervals: episodes.leaderIntervals().filter((period) => (period.to ?? Infinity) >= since),
     simulatedTo,
   }

@@ -36,6 +36,7 @@ export const timelineTexts = {
   reasonCalm: 'idle',
   reasonLeaderless: 'waiting for a timer',
   reasonAfterAction: 'after your action',
+  reasonHolding: 'holding',
   reasonHeld: 'waiting for you',
   reasonFixed: 'fixed speed',
   reasonPaused: 'paused',

@@ -39,6 +39,7 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   reasonCalm: '暂无事件',
   reasonLeaderless: '等定时器到期',
   reasonAfterAction: '你刚操作过',
+  reasonHolding: '定格',
   reasonHeld: '等你操作',
   reasonFixed: '固定速度',
   reasonPaused: '已暂停',

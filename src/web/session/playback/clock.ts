@@ -6,7 +6,7 @@ import type { PlaybackSpeed } from '../store/app-state.ts'
  * while.
  */
 export interface PlayheadClock {
-  /** Playhead position in simulated microseconds, including the fraction. */
+  /** Playhead position in simulated microseconds, including the fraction, which is the phase of a hold. */
   readonly at: number
   /** Time of the animation frame, in milliseconds since the epoch. */
   readonly frameMs: number
@@ -16,4 +16,11 @@ export interface PlayheadClock {
   readonly tempo: number
   /** End of the simulated time, which the playhead does not pass. */
   readonly limit: SimMicros
+  /** Whether the pacing includes holds at key events (docs/pacing.md). */
+  readonly hasHolds: boolean
+  /**
+   * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.
+   * That instant is drawn in its settled state, and resuming from it skips its hold.
+   */
+  readonly restedAt: SimMicros | null
 }

@@ -24,10 +24,11 @@ import { Playhead } from './playhead.ts'
  */
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
+/** The phase at which a hold is over, though the playhead is still within its instant. */
+const LAST_PHASE = 0.9999
 
 /** The playhead of the main run, which a side-by-side run follows in simulated time. */
 export interface MainRunPlayhead {
-  playhead(): SimMicros
   clock(): PlayheadClock
   viewMs(at: SimMicros): number
   atViewMs(ms: number): SimMicros
@@ -49,6 +50,8 @@ export class FramePlayer {
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
   private ignoresViolations = false
+  private isNarrated = false
+  private restedAt: SimMicros | null = null
 
   constructor(
     private readonly store: StoreApi<AppState>,
@@ -74,17 +77,26 @@ export class FramePlayer {
     return this.head.pos()
   }
 
-  microsIn(ms: number): SimMicros {
+  microsIn(ms: number): number {
     const { speed, tempo, limit } = this.clock()
-    return this.moves() ? Math.floor(this.head.peekAdvance(ms, speed, tempo, limit)) : this.head.micros()
+    return this.moves() ? this.head.peekAdvance(ms, speed, tempo, limit) : this.head.exact()
   }
 
   clock(): PlayheadClock {
     const { playback, run } = this.store.getState()
     if (this.mainPlayhead !== null) {
-      const { frameMs, isAdvancing } = this.mainPlayhead.clock()
+      const { frameMs, isAdvancing, restedAt } = this.mainPlayhead.clock()
       const speed = this.mainPlayhead.speed()
-      return { at: this.head.exact(), frameMs, isAdvancing, speed, tempo: 1, limit: run.simulatedTo }
+      return {
+        at: this.head.exact(),
+        frameMs,
+        isAdvancing,
+        speed,
+        tempo: 1,
+        limit: run.simulatedTo,
+        hasHolds: false,
+        restedAt,
+      }
     }
     return {
       at: this.head.exact(),
@@ -93,6 +105,8 @@ export class FramePlayer {
       speed: playback.speed,
       tempo: this.pacing.tempo,
       limit: run.simulatedTo,
+      hasHolds: this.hasHolds(),
+      restedAt: this.restedAt,
     }
   }
 
@@ -110,14 +124,18 @@ export class FramePlayer {
     this.lastFrameMs = nowMs
     const { playback, run } = this.store.getState()
     if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
-    if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.playhead(), run.simulatedTo)
+    this.updatePacing()
+    if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.clock().at, run.simulatedTo)
     else if (this.moves()) {
+      if (this.head.exact() === this.restedAt && this.restedAt < run.simulatedTo && this.hasHolds())
+        this.head.setTime(this.restedAt + LAST_PHASE)
       this.head.advance(ms, playback.speed, this.pacing.tempo, run.simulatedTo)
       this.publishMoment()
       if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd()
     }
     this.keepAhead()
-    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS) {
+    const isHolding = this.pacing.runningPace().reason === 'holding'
+    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'holding')) {
       this.lastPaceMs = nowMs
       this.pacing.publish()
     }
@@ -125,6 +143,7 @@ export class FramePlayer {
 
   setSpeed(speed: PlaybackSpeed): void {
     this.store.setState(({ playback }) => ({ playback: { ...playback, speed } }))
+    this.updatePacing()
     this.keepAhead()
     this.pacing.publish()
   }
@@ -143,8 +162,22 @@ export class FramePlayer {
     this.ignoresViolations = ignore
   }
 
+  /** Sets whether a story is narrating. A story has its own stops, so playback does not hold at key events. */
+  setNarrated(isNarrated: boolean): void {
+    this.isNarrated = isNarrated
+    this.updatePacing()
+  }
+
+  /** Moves to the fractional time `at` if the playhead is already at the start of that instant. */
+  seekPhase(at: number): void {
+    if (Number.isInteger(at) || this.head.exact() !== Math.floor(at)) return
+    this.head.setTime(at)
+    this.restedAt = null
+  }
+
   /** Publishes the played extent and the pace after a mode change. */
   handleModeChange(): void {
+    this.restedAt = this.restingInstant() ?? this.restedAt
     this.publishPosition()
     this.pacing.publish()
   }
@@ -190,8 +223,8 @@ export class FramePlayer {
   receiveWindow(window: RunResetMessage): void {
     if (window.epoch < this.store.getState().run.epoch && window.reason !== 'load') return
     this.publishPosition()
-    this.head.jump(window.pos)
-    this.head.updatePacing(window.segments, window.recording)
+    this.jumpHead(window.pos)
+    this.head.updatePacing(window.segments, window.recording, this.hasHolds())
     this.ahead.restart(window.pos, false)
     this.store.setState((state) => applyRunReset(state, window))
     this.keepAhead()
@@ -200,19 +233,39 @@ export class FramePlayer {
 
   receiveFrames(report: SimFrameBatch): void {
     this.store.setState((state) => appendSimFrames(state, report))
+    this.updatePacing()
+  }
+
+  private updatePacing(): void {
     const { run } = this.store.getState()
-    this.head.updatePacing(run.segments, run.recording)
+    this.head.updatePacing(run.segments, run.recording, this.hasHolds())
+  }
+
+  private hasHolds(): boolean {
+    const { playback, view } = this.store.getState()
+    return playback.speed === 'director' && !this.isNarrated && view.tour?.endedAtAction !== null
+  }
+
+  private jumpHead(to: Pos): void {
+    this.head.jump(to)
+    this.restedAt = this.restingInstant()
+  }
+
+  /** Returns the playhead's time if it is paused with zero phase, or else null. */
+  private restingInstant(): SimMicros | null {
+    const at = this.head.exact()
+    return Number.isInteger(at) && selectPlaybackMode(this.modes.getSnapshot()) !== 'playing' ? at : null
   }
 
   /** Moves to the main run's playhead, as far as this run has been simulated. */
-  private follow(to: SimMicros, limit: SimMicros): void {
-    const current = this.head.micros()
+  private follow(to: number, limit: SimMicros): void {
+    const current = this.head.exact()
     if (to >= current && to <= limit + MAX_CATCH_UP_MICROS) {
       const next = Math.min(to, limit)
       if (next <= current) return
       this.head.setTime(next)
       this.publishMoment()
-    } else if (!this.jump({ at: to, seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(to)
+    } else if (!this.jump({ at: Math.floor(to), seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(Math.floor(to))
   }
 
   private moves(): boolean {
@@ -221,7 +274,7 @@ export class FramePlayer {
 
   private moveTo(to: Pos): void {
     this.publishPosition()
-    this.head.jump(to)
+    this.jumpHead(to)
     this.store.setState((state) => applyPlayheadPos(state, to))
     this.keepAhead()
     this.pacing.publish()
@@ -238,7 +291,7 @@ export class FramePlayer {
       this.store.setState(after)
       return
     }
-    this.head.jump(violation.pos)
+    this.jumpHead(violation.pos)
     this.store.setState(applyPlayheadPos(before, violation.pos))
     this.modes.send({ type: 'PAUSE' })
   }

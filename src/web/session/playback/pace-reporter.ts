@@ -55,6 +55,7 @@ export class PlaybackSpeedReporter {
     const modes = this.modes.getSnapshot()
     const runningPace = this.runningPace()
     if (selectPlaybackMode(modes) !== 'playing') return { speed: runningPace.speed, reason: 'paused' }
-    return modes.hasTag('held') ? { speed: 0, reason: 'held' } : runningPace
+    if (modes.hasTag('held')) return { speed: 0, reason: 'held' }
+    return runningPace.reason === 'holding' ? { speed: 0, reason: 'holding' } : runningPace
   }
 }

@@ -4,9 +4,12 @@ import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/pos
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'
 
+/** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
+const MIN_PROGRESS = 1e-5
+
 /**
- * The playback position in simulated time. It keeps fractions of a microsecond internally so that slow motion
- * accumulates.
+ * The playback position in simulated time. It keeps fractions of a microsecond, so that slow motion accumulates. During
+ * a hold, the fraction is the presentation phase: the part of the hold that has passed.
  */
 export class Playhead {
   private at = 0
@@ -14,6 +17,7 @@ export class Playhead {
   private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
   private pacedFor: Recording | null = null
+  private hasHolds = false
 
   micros(): SimMicros {
     return Math.floor(this.at)
@@ -43,9 +47,7 @@ export class Playhead {
   /** Advances by `ms` of real time, but not beyond `limit`. */
   advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
     const to = this.peekAdvance(ms, speed, tempo, limit)
-    if (to === this.at) return
-    if (Math.floor(to) !== Math.floor(this.at) || to >= limit) this.seq = END_OF_INSTANT_SEQ
-    this.at = to
+    if (to !== this.at) this.setTime(to)
   }
 
   /** Returns the time that `advance` would move to, without moving. */
@@ -57,19 +59,23 @@ export class Playhead {
     return Math.max(this.at, Math.min(next, limit))
   }
 
+  /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
   pace(speed: PlaybackSpeed, tempo: number): PlaybackPace {
     if (speed !== 'director') return { speed, reason: 'fixed' }
     if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'calm' }
-    const now = this.pacing.speedAt(Math.floor(this.at))
-    return { speed: now.speed * tempo, reason: now.reason }
+    const now = this.pacing.speedAt(this.micros())
+    const moving = now.reason === 'holding' ? this.pacing.speedAt(this.micros() + 1) : now
+    return { speed: moving.speed * tempo, reason: now.reason }
   }
 
   /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
-  updatePacing(segments: readonly PacingSegment[], recording: Recording | null): void {
-    if (recording === null || (segments === this.pacedBy && recording === this.pacedFor)) return
+  updatePacing(segments: readonly PacingSegment[], recording: Recording | null, hasHolds: boolean): void {
+    const isSame = segments === this.pacedBy && recording === this.pacedFor && hasHolds === this.hasHolds
+    if (recording === null || isSame) return
+    this.hasHolds = hasHolds
     this.pacedBy = segments
     this.pacedFor = recording
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(segments, recording, 1)
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(segments, recording, 1, hasHolds)
   }
 
   viewMs(at: SimMicros): number {
@@ -82,6 +88,6 @@ export class Playhead {
 
   /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */
   private pacedTimeAfter(ms: number): number {
-    return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * 0.1)
+    return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * MIN_PROGRESS)
   }
 }

@@ -98,7 +98,7 @@ export interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**
    * Current speed and the reason for it, updated at most 10 times per second. `held` means playback is waiting for the
-   * user.
+   * user, and `holding` that it has stopped briefly at a key event.
    */
   readonly pace: PlaybackPace
 }
@@ -122,6 +122,7 @@ export type PlaybackPaceReason =
   | 'calm'
   | 'leaderless'
   | 'after-action'
+  | 'holding'
   | 'held'
   | 'fixed'
   | 'paused'

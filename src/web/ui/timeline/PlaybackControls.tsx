@@ -136,7 +136,9 @@ export function PlaybackSpeedIndicator() {
           : REASON_KEYS[reason]
   return (
     <div className={styles.pace}>
-      {mode !== 'halted' && <span className={styles.paceSpeed}>{formatPlaybackSpeed(speed)}</span>}
+      {mode !== 'halted' && reason !== 'holding' && (
+        <span className={styles.paceSpeed}>{formatPlaybackSpeed(speed)}</span>
+      )}
       {(speed < 1 || !SLOWDOWN_REASONS.has(reason)) && <span className={styles.paceWhy}>{t(why)}</span>}
     </div>
   )
@@ -171,6 +173,7 @@ const REASON_KEYS = {
   calm: 'timeline.reasonCalm',
   leaderless: 'timeline.reasonLeaderless',
   'after-action': 'timeline.reasonAfterAction',
+  holding: 'timeline.reasonHolding',
   held: 'timeline.reasonHeld',
   fixed: 'timeline.reasonFixed',
   paused: 'timeline.reasonPaused',

@@ -25,7 +25,7 @@ export function useFollowPlayhead(
   const session = useSession()
   const isReducedMotion = useApp(({ view: { motion } }) => motion === 'reduced')
   const update = (): void => {
-    const at = session.playhead()
+    const { at } = session.clock()
     onUpdate(at)
     const moves = !isReducedMotion && session.clock().isAdvancing
     const ahead = moves
@@ -37,8 +37,7 @@ export function useFollowPlayhead(
   useEffect(() => {
     let [last, lastMs, lastClockKey, ends] = [Number.NaN, -Infinity, '', false]
     return subscribeToAnimationFrame((nowMs) => {
-      const at = session.playhead()
-      const { isAdvancing, speed, tempo, limit } = session.clock()
+      const { at, isAdvancing, speed, tempo, limit } = session.clock()
       const now = `${isAdvancing} ${speed} ${tempo} ${session.store.getState().run.epoch}`
       const everyMs = ends ? NEAR_END_INTERVAL_MS : UPDATE_INTERVAL_MS
       if (now === lastClockKey && (isAdvancing ? nowMs - lastMs < everyMs : at === last)) return

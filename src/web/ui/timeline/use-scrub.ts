@@ -41,7 +41,7 @@ export function useTimelineScrub(
     const lock = session.store.getState().view.embed?.lock
     return lock === 'seek' || lock === 'all'
   }
-  const seenTo = (): number => Math.max(session.playhead(), session.store.getState().run.seenTo)
+  const seenTo = (): number => Math.max(session.clock().at, session.store.getState().run.seenTo)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
     const { x, y } = toLocalPoint(event, ref.current)
@@ -73,7 +73,7 @@ export function useTimelineScrub(
     onPointerCancel: end,
     onKeyDown: (event) => {
       if (lockedNow() || event.ctrlKey || event.metaKey || event.altKey) return
-      const now = session.playhead()
+      const now = session.clock().at
       const by = KEY_MS[event.key]
       const target =
         event.key === 'Home'

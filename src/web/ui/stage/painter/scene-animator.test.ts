@@ -41,6 +41,8 @@ const clock = {
   speed: 0.01,
   tempo: 1,
   limit: FIXTURE_TIME + 1000,
+  hasHolds: false,
+  restedAt: null,
 } as const
 
 /** Returns the marks that the main thread would draw `ms` after the clock's frame. */

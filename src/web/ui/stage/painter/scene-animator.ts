@@ -37,6 +37,9 @@ export class SceneAnimator {
     if (resetFlights === true) this.flights.clear()
     for (const flight of flights ?? []) this.flights.set(flight.id, flight)
     if (clock !== undefined) this.clock = clock
+    const { segments, recording } = this.scene
+    if (segments !== undefined && recording !== undefined)
+      this.head.updatePacing(segments, recording, this.clock?.hasHolds ?? false)
   }
 
   /** Returns the layout, pixel ratio and colors to paint with, or null until the whole scene has been received. */
@@ -88,9 +91,8 @@ export class SceneAnimator {
 
   private updateScene(update: Partial<PaintWorkerScene>): void {
     this.scene = { ...this.scene, ...update }
-    const { segments, recording, lang } = this.scene
+    const { lang } = this.scene
     if (update.lang !== undefined && lang !== undefined) this.texts = animationTexts(this.getTexts(lang))
-    if (segments !== undefined && recording !== undefined) this.head.updatePacing(segments, recording)
   }
 
   private evictBefore(at: number): void {

@@ -1,0 +1,176 @@
+import { getCaptionPriority } from '../events/event-display.ts'
+import type { CaptionPriority } from '../events/event-spec.ts'
+import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
+import type { Name } from '../input/input.ts'
+
+/** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
+export interface KeyEvent {
+  readonly event: TraceEvent
+  /** Playback ms to hold at the event's instant while its callout is read. 0 if the event is not a decision. */
+  readonly holdMs: number
+  /** The minimum playback ms between this event and the next key event. The hold is extended to reach it. */
+  readonly readMs: number
+}
+
+/** How an event is timed the first time that its `group` occurs after a user action. */
+interface Timing extends Omit<KeyEvent, 'event'> {
+  readonly group: string
+}
+
+const READ_MS = 2000
+/** The user already knows what they just did, so its caption needs less time. */
+const READ_ACTION_MS = 1200
+const BRIEF_HOLD_MS = 700
+/** After this many events of a group, further ones are not key events, so that a stuck cluster does not stutter. */
+const MAX_OCCURRENCES = 3
+const KEY_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set<CaptionPriority>([
+  'violation',
+  'action',
+  'refusal',
+  'election',
+  'change',
+])
+
+/** Consumes a run's trace events in order to find its key events. Clones are independent. */
+export class KeyEventTracker {
+  private found: KeyEvent[] = []
+  /** The number of events in each group since the last user action. */
+  private counts = new Map<string, number>()
+  private userRequests = new Set<number>()
+  /** The indexes of uncommitted entries that hold a user's write or a membership change. */
+  private watchedEntries = new Set<number>()
+  private campaigns = new Map<Name, { readonly term: number; readonly pre: boolean }>()
+
+  observe(event: TraceEvent): void {
+    if (event.kind === 'input') this.counts.clear()
+    const timing = this.timingOf(event)
+    this.track(event)
+    if (timing === null) return
+    const { group, holdMs, readMs } = timing
+    const count = (this.counts.get(group) ?? 0) + 1
+    this.counts.set(group, count)
+    if (count > MAX_OCCURRENCES) return
+    this.found.push({ event, holdMs: count === 1 ? holdMs : Math.min(holdMs, BRIEF_HOLD_MS), readMs })
+  }
+
+  /** Returns the key events in trace order. */
+  keyEvents(): readonly KeyEvent[] {
+    return this.found
+  }
+
+  clone(): KeyEventTracker {
+    const copy = new KeyEventTracker()
+    copy.found = [...this.found]
+    copy.counts = new Map(this.counts)
+    copy.userRequests = new Set(this.userRequests)
+    copy.watchedEntries = new Set(this.watchedEntries)
+    copy.campaigns = new Map(this.campaigns)
+    return copy
+  }
+
+  private timingOf(event: TraceEvent): Timing | null {
+    switch (event.kind) {
+      case 'vote':
+        if (event.reason === 'stale-log') return decision('stale-log', 3500)
+        return !event.granted && this.isCampaigning(event) ? decision('vote', 1500) : null
+      case 'append-refused':
+        // A new member has an empty log, so its catch-up always starts with a rejection.
+        return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 3500)
+      case 'truncated':
+        return decision(event.kind, 3500)
+      case 'member-refused':
+        return decision(event.kind, 6000)
+      case 'committed':
+        return event.leads &&
+          [...this.watchedEntries].some((index) => index >= event.from && index <= event.to)
+          ? decision(event.kind, 2000)
+          : null
+      case 'input':
+        return caption(event.kind, READ_ACTION_MS)
+      case 'client-sent':
+        return event.byUser ? caption(event.kind, READ_ACTION_MS) : null
+      case 'appended':
+        return event.own && event.entries.some(({ asked }) => this.userRequests.has(asked?.request ?? 0))
+          ? caption(event.kind)
+          : null
+      case 'client-done':
+      case 'proposal-dropped':
+        return this.userRequests.has(event.request) ? caption(event.kind) : null
+      case 'campaign':
+        return caption(`campaign ${event.type}`)
+      case 'election':
+        if (event.result === 'lost') return caption('election lost')
+        // A won pre-vote is captioned by the campaign that it starts. A new leader is never a repeat.
+        return event.pre ? null : caption(`leader ${event.term}`)
+      case 'started':
+        return event.at > 0 ? caption(event.kind, READ_ACTION_MS) : null
+      default: {
+        const priority = getCaptionPriority(event)
+        if (!KEY_PRIORITIES.has(priority)) return null
+        return caption(
+          event.kind,
+          priority === 'action' && event.kind !== 'configured' ? READ_ACTION_MS : READ_MS,
+        )
+      }
+    }
+  }
+
+  private isCampaigning({ candidate, term, pre }: TraceEventOf<'vote'>): boolean {
+    const campaign = this.campaigns.get(candidate)
+    return campaign?.term === term && campaign.pre === pre
+  }
+
+  private track(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'client-sent':
+        if (event.byUser) this.userRequests.add(event.request)
+        return
+      case 'client-done':
+        this.userRequests.delete(event.request)
+        return
+      case 'appended':
+        for (const { index, kind, asked } of event.own ? event.entries : []) {
+          if (kind === 'conf-change' || this.userRequests.has(asked?.request ?? 0))
+            this.watchedEntries.add(index)
+          else this.watchedEntries.delete(index)
+        }
+        return
+      case 'committed':
+        for (const index of this.watchedEntries) if (index <= event.to) this.watchedEntries.delete(index)
+        return
+      case 'campaign':
+        this.campaigns.set(event.member, { term: event.term, pre: event.type === 'pre' })
+        return
+      case 'role':
+        if (event.to === 'leader' || event.to === 'follower') this.campaigns.delete(event.member)
+        return
+      case 'crashed':
+      case 'stopped':
+        this.campaigns.delete(event.member)
+        return
+      default:
+    }
+  }
+}
+
+/** Groups key events by instant, in order. A user action supersedes the earlier events of its instant. */
+export function groupByInstant(
+  keyEvents: readonly KeyEvent[],
+): readonly (readonly [KeyEvent, ...KeyEvent[]])[] {
+  const groups: [KeyEvent, ...KeyEvent[]][] = []
+  for (const key of keyEvents) {
+    const last = groups.at(-1)
+    if (last?.[0].event.at !== key.event.at) groups.push([key])
+    else if (key.event.kind === 'input') groups[groups.length - 1] = [key]
+    else last.push(key)
+  }
+  return groups
+}
+
+function decision(group: string, holdMs: number): Timing {
+  return { group, holdMs, readMs: 0 }
+}
+
+function caption(group: string, readMs = READ_MS): Timing {
+  return { group, holdMs: 0, readMs }
+}
