@@ -30,7 +30,12 @@ export function countPlaywrightResults({ stats: { expected, unexpected, flaky, s
   return { ...ZERO_TEST_COUNTS, passed: expected, failed: unexpected + flaky, skipped }
 }
 
-/** Returns `file › title` for each failed test in a report of Vitest's or Playwright's JSON reporter. */
+/**
+ * Returns `file › title` for each failed test in a report of Vitest's or Playwright's JSON reporter.
+ *
+ * @param {{ testResults?: any[], suites?: any[], specs?: any[] }} report
+ * @returns {string[]}
+ */
 export function listFailedTests({ testResults = [], suites = [], specs = [] }) {
   return [
     ...testResults.flatMap(({ name, status, assertionResults }) => {
