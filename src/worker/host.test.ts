@@ -28,6 +28,7 @@ type RequestBody = WorkerRequest extends infer T
 
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
+  plan: () => import('./plan/planner.ts'),
   panel: () => Promise.resolve(handlePanelQuery),
   checkers: () => Promise.resolve(INVARIANT_CHECKERS),
   inspect: () => Promise.resolve(handleInspectRequest),

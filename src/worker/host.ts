@@ -9,7 +9,7 @@ import {
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
-import type { Input } from '../model/input/input.ts'
+import type { Input, Name } from '../model/input/input.ts'
 import {
   comparePos,
   posAtEndOfInstant,
@@ -22,7 +22,9 @@ import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
-import { UndoHistory, truncateRecording } from './undo-history.ts'
+import { appendInputs, findJoiningMembers, truncateRunAt } from './branching.ts'
+import type * as planner from './plan/planner.ts'
+import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
 import type { handleGuideRequest } from './guide/handle-guide-request.ts'
@@ -52,6 +54,8 @@ export interface WorkerHostOptions {
 export interface LazyWorkerChunks {
   /** Runs lab script and etcdctl. */
   readonly line: typeof lines
+  /** Plans the actions that take several inputs. */
+  readonly plan: typeof planner
   /** Handles panel queries. */
   readonly panel: typeof handlePanelQuery
   /** The invariant checkers for Raft and etcd. */
@@ -66,6 +70,7 @@ export interface LazyWorkerChunks {
 
 type RequestMessage = Exclude<WorkerRequest, { readonly kind: 'watch' }>
 type ReturnMessage = Extract<WorkerRequest, { readonly kind: 'return' }>
+type PlanMessage = Extract<WorkerRequest, { readonly kind: 'plan' }>
 type LineMessage = Extract<WorkerRequest, { readonly kind: 'line' }>
 
 interface ReadAhead {
@@ -120,7 +125,8 @@ export class WorkerHost {
       if (recording.config.dataDirs !== undefined) return 'dirs'
       return at !== null || recording.config.rulesOff.length > 0 ? 'checkers' : null
     }
-    const acts = kind === 'act' || kind === 'undo'
+    if (kind === 'plan' && this.chunks.plan === undefined) return 'plan'
+    const acts = kind === 'act' || kind === 'plan' || kind === 'undo'
     return kind === 'line' || (acts && this.run?.recording.typed !== undefined) ? 'line' : null
   }
 
@@ -179,6 +185,8 @@ export class WorkerHost {
         return this.seek(run, message.to)
       case 'act':
         return this.act(run, undoHistory, message.at, message.input)
+      case 'plan':
+        return this.plan(run, undoHistory, message)
       case 'line':
         return this.line(run, undoHistory, message)
       case 'undo':
@@ -264,28 +272,51 @@ export class WorkerHost {
     if (at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const error = run.peek(at).validate(input)
     if (error !== null) return err(error)
-    this.branch(run, undoHistory, at, input)
+    const { prefix, pos } = truncateRunAt(run, at)
+    const joining = findJoiningMembers(run.recording, undoHistory.acts, pos)
+    undoHistory.recordAction(prefix, pos)
+    appendInputs(run, [{ pos, input }], this.chunks.line)
+    this.resumeJoins(run, joining)
     return this.postWindow('act')
   }
 
-  /** Forks the run at `at` with this input, discarding the inputs that followed. */
-  private branch(run: SeekableRun, undoHistory: UndoHistory, at: Pos, input: Input): void {
-    const { prefix, pos } = this.truncateAt(run, at)
-    const plain = { ...prefix, inputs: [...prefix.inputs, { pos, input }] }
-    undoHistory.recordAction(prefix, pos)
-    run.fork(
-      pos,
-      prefix.typed === undefined ? plain : this.lines.continueRunningCommands(run, prefix, pos, input),
-    )
-    run.advance({ at: pos.at, seq: pos.seq + 1 })
+  /** Plans a goal and records its inputs as one action. The playhead stays, and playback shows them. */
+  private plan(
+    run: SeekableRun,
+    undoHistory: UndoHistory,
+    { at, goal }: PlanMessage,
+  ): Result<WorkerResponse, UserError> {
+    const sim = run.peek(at)
+    if (goal.kind === 'remove-member' && !sim.members.some(({ name }) => name === goal.member))
+      return err({ why: 'no-member', member: goal.member })
+    const joining = findJoiningMembers(run.recording, undoHistory.acts, sim.pos)
+    const plan = defined(this.chunks.plan, 'the planner is loaded').planGoal(sim, goal, joining)
+    if (!plan.ok) return ok({ kind: 'plan', outcome: { kind: 'impossible', obstacle: plan.error } })
+    const { inputs, phases, target } = plan.value
+    if (target.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+    const { prefix, pos } = truncateRunAt(run, at)
+    const changesRun = inputs.length > 0 || prefix.inputs.length < run.recording.inputs.length
+    if (changesRun) {
+      undoHistory.recordAction(prefix, pos)
+      run.fork(
+        pos,
+        prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
+      )
+      appendInputs(run, inputs, this.chunks.line)
+    }
+    // The page needs the pacing of the whole plan to decide how fast to play it.
+    run.moveTo(posAtEndOfInstant(target.at))
+    run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
+    this.postWindow(changesRun ? 'act' : 'seek')
+    return ok({ kind: 'plan', outcome: { kind: 'planned', phases, target } })
   }
 
-  /** Moves to `at` and returns the recording truncated there. */
-  private truncateAt(run: SeekableRun, at: Pos): { readonly prefix: Recording; readonly pos: Pos } {
-    run.moveTo(at)
-    run.sim.advanceTo(at.at)
+  /** Records the start of new members again after it was discarded. Does not move the run. */
+  private resumeJoins(run: SeekableRun, joining: readonly Name[]): void {
+    if (joining.length === 0 || this.chunks.plan === undefined) return
     const { pos } = run.sim
-    return { prefix: truncateRecording(run.recording, run.player.inputsDone, pos), pos }
+    appendInputs(run, this.chunks.plan.planJoins(run.sim.clone(), joining), this.chunks.line)
+    run.moveTo(pos)
   }
 
   private get lines(): LazyWorkerChunks['line'] {
@@ -297,7 +328,7 @@ export class WorkerHost {
     undoHistory: UndoHistory,
     message: LineMessage,
   ): Result<WorkerResponse, UserError> {
-    const { prefix, pos } = this.truncateAt(run, message.at)
+    const { prefix, pos } = truncateRunAt(run, message.at)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, message.line, message)
     if (!outcome.ok) return err({ why: 'words', text: outcome.error })
     const { recording, endedAt, ...output } = outcome.value
@@ -316,12 +347,14 @@ export class WorkerHost {
     at: Pos,
     input: number | null,
   ): Result<WorkerResponse, UserError> {
+    const [before, acts] = [run.recording, undoHistory.acts]
     const undone = undoHistory.undo(run.recording, input, run.reach.at)
     if (undone === null) return err({ why: 'nothing-to-undo' })
     const { recording, pos } = undone
     run.fork(pos, recording)
     if (recording.typed !== undefined)
       run.fork(pos, this.lines.continueRunningCommands(run, recording, pos, null))
+    if (input === null) this.resumeJoins(run, findJoiningMembers(before, acts, pos))
     if (comparePos(at, pos) < 0) run.moveTo(at)
     return this.postWindow('undo')
   }

@@ -14,6 +14,7 @@ const host = new WorkerHost({
   },
   chunks: {
     line: () => import('./run-line.ts'),
+    plan: () => import('./plan/planner.ts'),
     panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanelQuery,
     checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
     inspect: async () => (await import('./inspect/inspect-chunk.ts')).handleInspectRequest,

@@ -341,6 +341,15 @@ export const SIM_INPUT_SPECS = {
     lines: [],
     fuzzWeight: 0,
   },
+  /**
+   * Turns the background workload on or `off`. From then on it writes readable pairs such as `city=oslo`, at the rate of
+   * the `workload` setting or else once per second.
+   */
+  traffic: {
+    fields: { on: keywordFieldSpec('off', false) },
+    lines: ['traffic {on}'],
+    fuzzWeight: 0,
+  },
   /** Suspends a client until turned `off`. It renews no leases and receives no responses. */
   stall: {
     fields: { client: scriptClientFieldSpec, stalled: keywordFieldSpec('off', false) },

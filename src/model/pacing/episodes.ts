@@ -20,6 +20,7 @@ const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
   'campaign',
   'restart',
   'start',
+  'traffic',
   'transfer',
 ])
 

@@ -9,6 +9,7 @@ import type { EventLogEntry } from './view/event-log.ts'
 import type { GuideWorkerQuery, AnyGuideResponse } from './view/guide.ts'
 import type { InspectQuery, InspectResponse } from './view/inspect.ts'
 import type { PanelQuery, PanelResponse } from './view/panel.ts'
+import type { PlanGoal, PlanOutcome } from './view/plan.ts'
 import type { TimelineMark } from './view/timeline-mark.ts'
 import type {
   ClientView,
@@ -53,6 +54,8 @@ export type WorkerRequest =
   | { readonly kind: 'seek'; readonly request: number; readonly to: SeekTarget; readonly grain: SimMicros }
   /** Applies a user action at `at`. Later inputs stay in the old branch, and a new `window` follows. */
   | { readonly kind: 'act'; readonly request: number; readonly at: Pos; readonly input: Input }
+  /** Like `act`, for an action made of several timed inputs. They count as one undo step. */
+  | { readonly kind: 'plan'; readonly request: number; readonly at: Pos; readonly goal: PlanGoal }
   /**
    * Runs one lab script line at `at` to completion in simulated time. With `watch`, it only applies the input and lets
    * the page play it.
@@ -147,6 +150,7 @@ export type WorkerResponse =
       /** The position by which playback has shown the end of the command. */
       readonly seenAt: Pos
     }
+  | { readonly kind: 'plan'; readonly outcome: PlanOutcome }
   | { readonly kind: 'entries'; readonly entries: readonly EntryView[] }
   | { readonly kind: 'events'; readonly events: readonly TraceEvent[] }
   | { readonly kind: 'panel'; readonly view: PanelResponse }

@@ -1,4 +1,5 @@
 import type { AutoCompactionMode } from './auto-compaction.ts'
+import { initialMemberUrls } from './default-members.ts'
 import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
 import type { Name } from '../name.ts'
 import {
@@ -91,7 +92,10 @@ export function defaultClusterConfig(members: number, name: ReleaseName = DEFAUL
   const [release, { defaults }] = [resolveRelease(name), getMinorVersionBehavior(name)]
   return {
     release,
-    initialCluster: Array.from({ length: members }, (_, i) => defaultMember(i)),
+    initialCluster: Array.from({ length: members }, (_, i) => ({
+      name: `n${i + 1}`,
+      ...initialMemberUrls(i + 1),
+    })),
     token: 'etcd-cluster',
     autoStart: true,
     heartbeatMs: 100,
@@ -145,17 +149,4 @@ export function defaultAppClusterConfig(
   release: ReleaseName = DEFAULT_RELEASE,
 ): ClusterConfig {
   return { ...defaultClusterConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
-}
-
-/**
- * Returns the default member at index `i`: `n1` on ports 2379/2380, `n2` on 22379/22380, `n3` on 32379/32380, and so
- * on.
- */
-function defaultMember(i: number): ConfiguredMember {
-  const client = i === 0 ? 2379 : (i + 1) * 10_000 + 2379
-  return {
-    name: `n${i + 1}`,
-    peerURLs: [`http://127.0.0.1:${client + 1}`],
-    clientURLs: [`http://127.0.0.1:${client}`],
-  }
 }

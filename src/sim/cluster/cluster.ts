@@ -28,7 +28,10 @@ export interface SubsystemRngs {
 
 /** Progress of the background workload: the member it targets and the number of requests sent. */
 export interface WorkloadState {
+  /** True while the next put is scheduled. */
   readonly started: boolean
+  /** The value of the latest `traffic` input, or null if there was none and the `workload` setting decides. */
+  readonly traffic: boolean | null
   readonly sent: number
   readonly to: number
 }
@@ -67,7 +70,7 @@ export class SimClusterState {
   tampered = false
   /** Immutable copies of data dirs, by the name the user gave them. */
   copies: ReadonlyMap<string, { readonly member: Name; readonly disk: Disk }> = new Map()
-  workload: WorkloadState = { started: false, sent: 0, to: 0 }
+  workload: WorkloadState = { started: false, traffic: null, sent: 0, to: 0 }
   /** Number of client requests so far. */
   requests = 0
   /** ID of the most recently granted lease, or null if there is none yet. */

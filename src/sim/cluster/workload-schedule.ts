@@ -1,16 +1,15 @@
 import type { SimClusterState } from './cluster.ts'
 
-/**
- * Starts the background workload, if one is configured. Called when a leader is elected; only the first call has an
- * effect.
- */
+/** Starts the background workload if it is on and not running yet. Called when a leader is elected or it is turned on. */
 export function startWorkload(cluster: SimClusterState): void {
-  if (cluster.workload.started || cluster.config.workload === 0) return
+  const { started, traffic } = cluster.workload
+  if (started || !(traffic ?? cluster.config.workload > 0)) return
   cluster.workload = { ...cluster.workload, started: true }
   scheduleWorkload(cluster)
 }
 
 /** Schedules the workload's next put. */
 export function scheduleWorkload(cluster: SimClusterState): void {
-  cluster.schedule(cluster.at + Math.round(1_000_000 / cluster.config.workload), -1, { kind: 'workload' })
+  const perSecond = Math.max(1, cluster.config.workload)
+  cluster.schedule(cluster.at + Math.round(1_000_000 / perSecond), -1, { kind: 'workload' })
 }

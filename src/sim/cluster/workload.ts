@@ -1,3 +1,4 @@
+import { samplePair } from '../../model/input/sample-pairs.ts'
 import { beginClientRequest } from './client-requests.ts'
 import type { SimClusterState } from './cluster.ts'
 import { scheduleWorkload } from './workload-schedule.ts'
@@ -5,19 +6,26 @@ import { scheduleWorkload } from './workload-schedule.ts'
 const WORKLOAD_KEYS = 10
 
 /**
- * Sends one workload put, such as `put k3 13`. Stays with one member until a request to it fails, then moves to the
- * next running one.
+ * Sends one workload put, such as `put k3 13` or, after a `traffic` input, `put city oslo`. Stays with one member
+ * until a request to it fails, then moves to the next running one.
  */
 export function sendNextWorkloadPut(cluster: SimClusterState): void {
-  const { members } = cluster
-  const sent = cluster.workload.sent + 1
+  const { members, workload } = cluster
+  if (workload.traffic === false) {
+    cluster.workload = { ...workload, started: false }
+    return
+  }
+  const sent = workload.sent + 1
   const to = pickTargetIndex(cluster)
-  cluster.workload = { started: true, sent, to }
+  cluster.workload = { ...workload, sent, to }
   const name = members[to]?.name
   scheduleWorkload(cluster)
   if (name === undefined) return
-  const value = String(sent).padEnd(cluster.config.workloadBytes, '.')
-  const what = { verb: 'put', key: `k${sent % WORKLOAD_KEYS}`, value } as const
+  const { key, value } =
+    workload.traffic === null
+      ? { key: `k${sent % WORKLOAD_KEYS}`, value: String(sent) }
+      : samplePair(sent - 1)
+  const what = { verb: 'put', key, value: value.padEnd(cluster.config.workloadBytes, '.') } as const
   beginClientRequest(cluster, cluster.config.workloadClient, what, [name], false)
 }
 

@@ -4,6 +4,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { parseSettingChange } from '../../model/recording/setting-change.ts'
 import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
+import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import type { Pos } from '../../model/position.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
@@ -36,7 +37,6 @@ export interface ParsedUrlHash {
  */
 const PEERS_CONNECTED_POS: Pos = { at: 6_000_000, seq: 0 }
 
-const MAX_MEMBERS = 9
 const EMBED_PARTS: readonly EmbedSettings['parts'][number][] = [
   ...EMBEDDABLE_PANEL_IDS,
   'narration',
@@ -184,7 +184,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   // Informational only: the recording determines which rules are off.
   off: () => null,
   seed: keyParser(integerIn(0, Number.MAX_SAFE_INTEGER), (draft, value) => (draft.seed = value)),
-  members: keyParser(integerIn(1, MAX_MEMBERS), (draft, value) => (draft.members = value)),
+  members: keyParser(integerIn(1, MAX_PLAYGROUND_MEMBERS), (draft, value) => (draft.members = value)),
   speed: keyParser(parseSpeed, (draft, value) => (draft.speed = value)),
   play: keyParser(oneOf(['0', '1']), (draft, value) => (draft.play = value === '1')),
   lang: keyParser(oneOf(LANGS), (draft, value) => (draft.lang = value)),

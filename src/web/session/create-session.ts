@@ -15,6 +15,7 @@ import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
 import { FramePlayer, type MainRunPlayhead } from './playback/frame-player.ts'
 import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticePublisher } from './notice-board.ts'
+import { PlanPlayer } from './plan-player.ts'
 import { watchUserActivity } from './user-activity.ts'
 import { createRunMutationMethods } from './run-controls.ts'
 import { WorkerRunManager } from './run-client.ts'
@@ -66,6 +67,7 @@ export function createSession(options: SessionOptions): Session {
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
+  const plans = new PlanPlayer(store, frames, run, modes, notices)
   const story = createStoryActor(store, frames, run, modes, client)
   const navigation = createPageNavigator(store, story, (next) => {
     const loaded = run.load(next, null)
@@ -80,7 +82,12 @@ export function createSession(options: SessionOptions): Session {
     modes,
     story,
     ...createPlayheadMethods(frames, run, modes),
+    frame: (nowMs) => {
+      plans.beforeFrame(nowMs)
+      frames.frame(nowMs)
+    },
     ...controls,
+    ...plans.methods,
     ...navigation,
     ...createViewStateMethods(store, modes),
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {

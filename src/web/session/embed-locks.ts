@@ -31,6 +31,10 @@ export function withEmbedLocks(session: Session): Session {
     scrub: (at) => (isLocked('seek') ? undefined : session.scrub(at)),
     scrubEnd: () => (isLocked('seek') ? undefined : session.scrubEnd()),
     act: (input) => act(() => session.act(input)),
+    addMember: (options) => act(() => session.addMember(options)),
+    removeMember: (member) => act(() => session.removeMember(member)),
+    showMe: (topic) => act(() => session.showMe(topic)),
+    setTraffic: (on) => act(() => session.setTraffic(on)),
     sendForm: () => act(() => session.sendForm()),
     runLine: (text, watch, typed) =>
       unlessLocked('act', () => session.runLine(text, watch, typed), LOCKED_RESULT),

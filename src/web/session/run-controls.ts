@@ -21,6 +21,8 @@ import type { LoadRecordingOptions, WorkerRunManager } from './run-client.ts'
 export interface RunMutationMethods {
   /** Applies a user input at the playhead. */
   act(input: Input): Promise<void>
+  /** Turns background traffic on or off at the playhead. `selectIsTrafficOn` returns its state. */
+  setTraffic(on: boolean): Promise<void>
   /** Sends the request entered in the client form. */
   sendForm(): Promise<void>
   /**
@@ -65,6 +67,7 @@ export function createRunMutationMethods(
   }
   return {
     act,
+    setTraffic: (on) => act({ kind: 'traffic', on }),
     sendForm: async () => {
       const { view, moment } = store.getState()
       const input = formToInput(view.clientForm, moment?.world)

@@ -9,6 +9,7 @@ import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
+import type { PlannedActionMethods } from './plan-player.ts'
 import type { RunMutationMethods } from './run-controls.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { PlayheadMethods } from './time-controls.ts'
@@ -22,7 +23,8 @@ export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
  * call its methods and read `store` and `modes`, but never write to them directly.
  */
-export interface Session extends PageNavigator, PlayheadMethods, RunMutationMethods, ViewStateMethods {
+export interface Session
+  extends PageNavigator, PlannedActionMethods, PlayheadMethods, RunMutationMethods, ViewStateMethods {
   readonly store: StoreApi<AppState>
   /** The modes state machine. Components read it with `useUiModeSelector`. */
   readonly modes: UiModesActor
@@ -32,6 +34,8 @@ export interface Session extends PageNavigator, PlayheadMethods, RunMutationMeth
    */
   readonly story: StoryActor
 
+  /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
+  frame(nowMs: number): void
   /**
    * Queries the worker for panel data at the displayed moment, or at `at`. The result includes the position it
    * describes.

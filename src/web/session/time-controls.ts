@@ -19,8 +19,6 @@ export interface PlayheadMethods {
   playheadIn(ms: number): number
   /** Returns a snapshot from which another thread can extrapolate the playhead. */
   clock(): PlayheadClock
-  /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
-  frame(nowMs: number): void
   /** Converts simulated time to playback milliseconds since the start of the run, under automatic pacing. */
   viewMs(at: SimMicros): number
   /** Converts playback milliseconds to simulated time. The inverse of `viewMs`. */
@@ -65,7 +63,6 @@ export function createPlayheadMethods(
     playhead: () => frames.micros(),
     playheadIn: (ms) => frames.microsIn(ms),
     clock: () => frames.clock(),
-    frame: (nowMs) => frames.frame(nowMs),
     viewMs: (at) => frames.viewMs(at),
     atViewMs: (ms) => frames.atViewMs(ms),
 

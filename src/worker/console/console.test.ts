@@ -31,6 +31,7 @@ class Page {
     defer: (go) => go(),
     chunks: {
       line: () => Promise.resolve(line),
+      plan: () => import('../plan/planner.ts'),
       panel: () => Promise.resolve(handlePanelQuery),
       checkers: () => Promise.resolve([]),
       inspect: () => Promise.resolve(handleInspectRequest),

@@ -13,6 +13,7 @@ const INPUT_EFFECTS: InputEffectChecks = {
   'fsync-lies': ({ member, lies }, sim) => sim.member(member).disk.ignoresFsync === lies,
   stall: ({ client, stalled }, sim) =>
     sim.clients.some(({ name, deferredTasks }) => name === client && (deferredTasks !== null) === stalled),
+  traffic: ({ on }, sim) => sim.cluster.workload.traffic === on,
   clock: ({ member, percent }, sim) =>
     sim.member(member).tickMicros === Math.round((sim.config.heartbeatMs * 100_000) / percent),
   'long-timers': (_, sim) =>

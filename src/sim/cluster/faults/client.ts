@@ -18,6 +18,7 @@ import { isMachineReusable } from '../members.ts'
 import { newestMemberRelease } from '../newest-release.ts'
 import { findClientRequest } from '../requests.ts'
 import { setClientStalled } from '../stalled-clients.ts'
+import { startWorkload } from '../workload-schedule.ts'
 import {
   validateMemberExists,
   validateMemberLimit,
@@ -42,6 +43,15 @@ export const clientInputHandlers = {
     },
     apply(cluster, { client: name, request, to, timeoutMicros, token }) {
       beginClientRequest(cluster, name, request, to, true, timeoutMicros, token)
+    },
+  },
+
+  /** Turns the background workload on or off. Requests that it has already sent still complete. */
+  traffic: {
+    validate: () => null,
+    apply(cluster, { on }) {
+      cluster.workload = { ...cluster.workload, traffic: on }
+      startWorkload(cluster)
     },
   },
 

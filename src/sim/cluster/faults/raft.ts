@@ -1,7 +1,6 @@
-import type { Name } from '../../../model/input/input.ts'
+import { newMemberPeerUrl } from '../../../model/recording/default-members.ts'
 import { LEAVE_JOINT, buildJointChange } from '../../../etcd/server/membership/joint.ts'
 import { withRaftNode, transferLeadership } from '../../../etcd/server/server.ts'
-import type { SimClusterState } from '../cluster.ts'
 import { countsAsVoter, findLeader } from '../leader.ts'
 import { withMemberServer } from '../member-host.ts'
 import { validateMemberExists, validateNewMemberName, type SimInputHandlers } from './fault.ts'
@@ -101,11 +100,13 @@ export const raftInputHandlers = {
       const leader = findLeader(cluster.members)
       if (leader === null) return
       withMemberServer(cluster, leader, (server, host) => {
+        const taken = server.membership.members.flatMap(({ peerURLs }) => peerURLs)
         const wanted = voters.map((name) => {
           const member = cluster.find(name)
-          return member === undefined || member.membershipStatus === 'removed'
-            ? { name, peerURLs: [defaultPeerUrl(cluster, name)] }
-            : member.id
+          if (member !== undefined && member.membershipStatus !== 'removed') return member.id
+          const url = newMemberPeerUrl(name, taken)
+          taken.push(url)
+          return { name, peerURLs: [url] }
         })
         const change = buildJointChange(server, wanted, explicit, host)
         if (change.ok) withRaftNode(server, (node) => node.proposeConfChange(change.value), host)
@@ -113,11 +114,3 @@ export const raftInputHandlers = {
     },
   },
 } satisfies Partial<SimInputHandlers>
-
-/**
- * Returns a peer URL for a new member: `http://10.0.0.4:2380` for n4, or an address above .100 for an unnumbered name.
- */
-function defaultPeerUrl({ members }: SimClusterState, name: Name): string {
-  const number = /^n([1-9]\d?)$/.exec(name)?.[1] ?? String(members.length + 101 + name.length)
-  return `http://10.0.0.${number}:2380`
-}

@@ -45,6 +45,7 @@ export const TIMELINE_ACTION_ICONS: Readonly<Record<SimInputKind, string>> = {
   'copy-dir': 'M-4-2H2V4H-4ZM-1-2V-5H5V1H2',
   'restore-dir': `${DISK_ICON}M0 2V-1.5M-1.5 0L0-1.5L1.5 0`,
   client: 'M-3-3H1L4 0V3H-3Z',
+  traffic: 'M-4-3L-1 0L-4 3M1-3L4 0L1 3',
   stall: 'M-2-4V4M2-4V4',
   interrupt: 'M-4-4L4 4M4-4L-4 4',
   'restore-files': 'M-3-4H1L3-2V4H-3Z',

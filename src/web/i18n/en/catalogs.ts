@@ -27,6 +27,7 @@ import { members } from './members.ts'
 import { metrics } from './metrics.ts'
 import { newClusterTexts } from './new-cluster.ts'
 import { presentationTexts } from './presentation.ts'
+import { showMeTexts } from './show-me.ts'
 import { sideBySideTexts } from './side-by-side.ts'
 import { storyFigure } from './story-figure.ts'
 import { tourTexts, tourCaptions } from './tour.ts'
@@ -63,6 +64,7 @@ export const catalogs = {
   metrics,
   newCluster: newClusterTexts,
   presentation: presentationTexts,
+  showMe: showMeTexts,
   sideBySide: sideBySideTexts,
   storyFigure,
   tour: tourTexts,

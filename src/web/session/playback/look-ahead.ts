@@ -3,7 +3,7 @@ import type { Pos, SimMicros } from '../../../model/position.ts'
 
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
-const MAX_UNBATCHED_SPEED = 2
+export const MAX_UNBATCHED_SPEED = 2
 
 /**
  * Keeps the worker simulating ahead of the playhead by at least max(1 simulated second, 0.3 s × speed). Each request

@@ -226,4 +226,6 @@ export interface Notice {
   readonly text: string
   /** The structured error behind an English `text`, used to translate it. Null if `text` is already localized. */
   readonly error: UserError | null
+  /** Set if only a new cluster helps, so the notice has a Reset button. */
+  readonly offersReset?: true
 }

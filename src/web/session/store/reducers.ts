@@ -196,7 +196,9 @@ function withSegments(segments: RunState['segments'], more: SimFrameBatch['segme
 function lastAction(before: RunState, window: RunResetMessage): RunState['lastAction'] {
   if (window.reason === 'load' || window.reason === 'undo') return null
   if (window.reason === 'seek') return before.lastAction
-  return window.recording.inputs[window.done - 1] ?? null
+  // The first input of a planned action may still be ahead of the playhead.
+  const index = Math.max(window.done - 1, window.reason === 'act' ? (window.acts.at(-1)?.inputs ?? 0) : 0)
+  return window.recording.inputs[index] ?? null
 }
 
 /**

@@ -19,6 +19,14 @@ export const clientInputTexts = {
     label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
     done: (i) => p`${clientPart(i.client)}: ${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
   },
+  traffic: {
+    label: (i) => `traffic ${i.on ? 'on' : 'off'}`,
+    done: (i) => p`background traffic ${i.on ? 'on' : 'off'}`,
+    caption: (i) =>
+      i.on
+        ? p`${b`Background traffic is on:`} a client keeps writing keys.`
+        : p`${b`Background traffic is off.`}`,
+  },
   stall: {
     label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'resumes'}`,
     done: (i) =>

@@ -9,6 +9,11 @@ export const clientInputTexts = {
     label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
     done: (i) => p`${clientPart(i.client)}：${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
   },
+  traffic: {
+    label: (i) => `${i.on ? '开启' : '关闭'}后台写入`,
+    done: (i) => p`后台写入已${i.on ? '开启' : '关闭'}`,
+    caption: (i) => (i.on ? p`${b`后台写入已开启：`}一个客户端会不断写入。` : p`${b`后台写入已关闭。`}`),
+  },
   stall: {
     label: (i) => `${i.client} ${i.stalled ? '卡住' : '继续'}`,
     done: (i) => p`${clientPart(i.client)}${i.stalled ? '卡住了' : '继续运行'}`,

@@ -1,0 +1,52 @@
+import type { Name } from '../../name.ts'
+import type { Pos, SimMicros } from '../../position.ts'
+
+/** The events that the Show me buttons bring about, in display order. */
+export const SHOW_ME_TOPICS = ['heartbeats', 'election', 'rejected-vote', 'commit'] as const
+
+export type ShowMeTopic = (typeof SHOW_ME_TOPICS)[number]
+
+/** A user action that takes several timed inputs, which the worker plans on a copy of the simulation. */
+export type PlanGoal =
+  | { readonly kind: 'add-member'; readonly learner: boolean; readonly start: boolean }
+  | { readonly kind: 'remove-member'; readonly member: Name }
+  | { readonly kind: 'show'; readonly topic: ShowMeTopic }
+
+/** A part of a plan's playback. It begins where the previous one ends, or at the playhead. */
+export type PlanPhase = { readonly until: SimMicros } &
+  /** Waits until etcd can accept a membership change: for a leader, or for connections to be 5 s old. */
+  (
+    | { readonly kind: 'wait'; readonly reason: 'leader' | 'connections' }
+    /** Repairs the cluster. `members` are restarted or resumed, and `others` lists the remaining kinds of repair. */
+    | { readonly kind: 'repair'; readonly members: readonly Name[]; readonly others: readonly RepairKind[] }
+    /** Cuts `member` off while the leader accepts writes. */
+    | { readonly kind: 'fall-behind'; readonly member: Name }
+    /** Shows the leader's crash. */
+    | { readonly kind: 'crash' }
+    /** Nothing happens but timers running out. */
+    | { readonly kind: 'idle' }
+    /** Leads up to the event that was asked for. */
+    | { readonly kind: 'climax' }
+    /** Shows messages that the automatic pace does not slow down for. */
+    | { readonly kind: 'slow-motion' }
+  )
+
+export type RepairKind = 'network' | 'disks' | 'clocks' | 'alarms' | 'client'
+
+/** Why a goal cannot be reached from the current state. */
+export type PlanObstacle =
+  | { readonly why: 'member-limit' | 'one-voter' | 'vote-check-off' | 'not-found' }
+  /** Too few voters can run to form a majority. `members` cannot start, because their data is lost or damaged. */
+  | { readonly why: 'majority-lost'; readonly members: readonly Name[] }
+  /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */
+  | { readonly why: 'write-rejected'; readonly text: string }
+
+/** The result of planning. A plan's inputs are already part of the run; an obstacle leaves the run unchanged. */
+export type PlanOutcome =
+  | {
+      readonly kind: 'planned'
+      readonly phases: readonly PlanPhase[]
+      /** The position right after the event that was asked for, or after a membership request was sent. */
+      readonly target: Pos
+    }
+  | { readonly kind: 'impossible'; readonly obstacle: PlanObstacle }

@@ -1,0 +1,30 @@
+import { formatList, pluralize } from './phrases.ts'
+
+export const showMeTexts = {
+  title: 'Show me',
+  heartbeats: 'Heartbeats',
+  election: 'An election',
+  'rejected-vote': 'A rejected vote',
+  commit: 'A commit',
+  happening: 'Happening now',
+  reset: 'Reset the cluster',
+  'wait-leader': 'A membership change needs a leader, so the request waits for the election.',
+  'wait-connections':
+    'etcd counts a member as healthy only after it has been connected for 5 seconds, so the request waits until then.',
+  repairing: (p: { repairs: readonly string[] }) => `Repairing the cluster first: ${formatList(p.repairs)}.`,
+  'repair-members': (p: { names: readonly string[] }) => `bringing back ${p.names.join(', ')}`,
+  'repair-network': 'restoring the network',
+  'repair-disks': 'fixing the disks',
+  'repair-clocks': 'correcting the clocks',
+  'repair-alarms': 'clearing the alarms',
+  'repair-client': 'resuming your client',
+  fallBehind: (p: { member: string }) => `First, ${p.member} is cut off and misses two writes.`,
+  'member-limit': (p: { max: number }) =>
+    `The playground has room for ${p.max} members, so remove one before you add another.`,
+  'one-voter': 'This takes at least two voting members, and this cluster has only one.',
+  'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
+  'majority-lost': (p: { members: readonly string[] }) =>
+    `${formatList(p.members)} cannot start from ${pluralize(p.members.length, 'its', 'their')} data, and too few members are left to form a majority.`,
+  'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
+  'not-found': 'This cluster does not get there, even after repairs.',
+} as const

@@ -1,0 +1,28 @@
+import type { showMeTexts as en } from '../en/show-me.ts'
+import type { TranslatedCatalog } from '../catalog.ts'
+
+export const showMeTexts: TranslatedCatalog<typeof en> = {
+  title: '演示',
+  heartbeats: '心跳',
+  election: '选举',
+  'rejected-vote': '拒绝投票',
+  commit: '提交',
+  happening: '正在发生',
+  reset: '重置集群',
+  'wait-leader': '成员变更需要领导者，等选举结束再发送请求。',
+  'wait-connections': '成员连接满 5 秒，etcd 才认为它健康，到时再发送请求。',
+  repairing: (p) => `先修复集群：${p.repairs.join('，')}。`,
+  'repair-members': (p) => `让 ${p.names.join('、')} 恢复运行`,
+  'repair-network': '恢复网络',
+  'repair-disks': '修好磁盘',
+  'repair-clocks': '校准时钟',
+  'repair-alarms': '解除告警',
+  'repair-client': '让你的客户端继续运行',
+  fallBehind: (p) => `先隔离 ${p.member}，让它错过两次写入。`,
+  'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
+  'one-voter': '这至少需要两个投票成员，而这个集群只有一个。',
+  'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
+  'majority-lost': (p) => `${p.members.join('、')} 的数据已无法用来启动，剩下的成员不过半。`,
+  'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,
+  'not-found': '即使修复了集群，也演示不了这一幕。',
+}

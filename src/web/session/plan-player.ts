@@ -1,0 +1,163 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { PlanGoal, PlanPhase, ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import { createCatalogTranslator } from '../i18n/translator.ts'
+import { selectPlaybackMode, type UiModesActor } from './machines/modes.ts'
+import type { NoticePublisher } from './notice-board.ts'
+import { describeObstacle, describePhase } from './plan-texts.ts'
+import type { FramePlayer } from './playback/frame-player.ts'
+import { MAX_UNBATCHED_SPEED } from './playback/look-ahead.ts'
+import type { WorkerRunManager } from './run-client.ts'
+import type { AppState } from './store/app-state.ts'
+
+/** Session methods that record several timed inputs as one undo step. Obstacles are reported as a `notice`. */
+export interface PlannedActionMethods {
+  /**
+   * Sends `member add` and, unless `start` is false, starts the new member once etcd accepts it. If etcd would refuse
+   * only because of an election or connections younger than 5 s, fast-forwards past that first.
+   */
+  addMember(options?: { readonly learner?: boolean; readonly start?: boolean }): Promise<void>
+  /** Sends `member remove` for a running or dead member. Waits like `addMember`. */
+  removeMember(member: Name): Promise<void>
+  /**
+   * Brings about an event, repairing the cluster first if necessary, and plays up to it. With reduced motion, goes to
+   * the event and pauses.
+   */
+  showMe(topic: ShowMeTopic): Promise<void>
+}
+
+/**
+ * The real time that each kind of phase may take, as [least, most] in milliseconds. Within that range it plays at the
+ * automatic pace. A phase with a notice lasts long enough to read it.
+ */
+const PHASE_MS: Readonly<Record<PlanPhase['kind'], readonly [number, number]>> = {
+  wait: [2500, 3000],
+  repair: [3000, 3000],
+  'fall-behind': [3000, 3000],
+  crash: [0, 1200],
+  idle: [0, 1200],
+  climax: [0, 3500],
+  'slow-motion': [5000, 5000],
+}
+/** Fast-forwarding eases out over about this many milliseconds, so that no frame overshoots the end of a phase. */
+const EASE_OUT_MS = 100
+
+/** Requests plans from the worker and paces their playback, phase by phase. */
+export class PlanPlayer {
+  /** The phases still to play, the run that they belong to, and the playhead in the previous frame. */
+  private playing: { phases: readonly PlanPhase[]; readonly epoch: number; at: SimMicros } | null = null
+  /** The current phase's factor on the automatic pace, and the ID of its notice. Null between phases. */
+  private phase: { readonly boost: number; readonly notice: number | undefined } | null = null
+  private lastFrameMs = 0
+
+  constructor(
+    private readonly store: StoreApi<AppState>,
+    private readonly frames: FramePlayer,
+    private readonly run: WorkerRunManager,
+    private readonly modes: UiModesActor,
+    private readonly notices: NoticePublisher,
+  ) {}
+
+  readonly methods: PlannedActionMethods = {
+    addMember: ({ learner = false, start = true } = {}) =>
+      this.perform({ kind: 'add-member', learner, start }),
+    removeMember: (member) => this.perform({ kind: 'remove-member', member }),
+    showMe: (topic) => this.perform({ kind: 'show', topic }),
+  }
+
+  /** Sets the speed for the coming animation frame. A plan ends when the user acts, rewinds or picks a fixed speed. */
+  beforeFrame(nowMs: number): void {
+    const frameMs = nowMs - this.lastFrameMs
+    this.lastFrameMs = nowMs
+    const { playing, frames } = this
+    if (playing === null) return
+    const { run, playback } = this.store.getState()
+    const at = frames.micros()
+    if (run.epoch !== playing.epoch || at < playing.at || playback.speed !== 'director') return this.stop()
+    playing.at = at
+    if ((playing.phases[0]?.until ?? 0) <= at) {
+      this.endPhase()
+      playing.phases = playing.phases.filter(({ until }) => until > at)
+    }
+    const [phase] = playing.phases
+    if (phase === undefined) return this.stop()
+    const fromMs = frames.viewMs(frames.clock().at)
+    const leftMs = frames.viewMs(phase.until) - fromMs
+    this.phase ??= this.beginPhase(phase, leftMs)
+    const spanMs = Math.max(EASE_OUT_MS, frameMs)
+    const boost = Math.min(this.phase.boost, Math.max(1, leftMs / spanMs))
+    frames.setSpeedBoost(Math.min(boost, this.maxUnbatchedBoost(fromMs, boost * spanMs)))
+  }
+
+  private async perform(goal: PlanGoal): Promise<void> {
+    const { store, frames, run, modes } = this
+    const response = run.reportIfError(
+      await run.change(() => ({ kind: 'plan', at: frames.currentPos(), goal })),
+    )
+    if (!response.ok || response.value.kind !== 'plan') return
+    const { outcome } = response.value
+    if (outcome.kind === 'impossible')
+      return this.notices.show('info', describeObstacle(this.texts, outcome.obstacle), goal.kind === 'show')
+    this.stop()
+    store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+    const { phases, target } = outcome
+    if (goal.kind === 'show') {
+      frames.setSpeed('director')
+      modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })
+    }
+    const { playback, run: shown } = store.getState()
+    if (selectPlaybackMode(modes.getSnapshot()) === 'playing' && playback.speed === 'director') {
+      this.playing = { phases, epoch: shown.epoch, at: frames.micros() }
+      return
+    }
+    if (phases.length === 0) return
+    await run.seek({ kind: 'pos', pos: target })
+    const first = phases.find(({ kind }) => kind === 'wait' || kind === 'repair')
+    if (first !== undefined) this.announce(first)
+  }
+
+  private beginPhase(phase: PlanPhase, viewMs: number): NonNullable<PlanPlayer['phase']> {
+    const [least, most] = PHASE_MS[phase.kind]
+    const boost = viewMs > 0 ? viewMs / Math.min(most, Math.max(least, viewMs)) : 1
+    return { boost, notice: this.announce(phase) }
+  }
+
+  private endPhase(): void {
+    const notice = this.phase?.notice
+    if (notice !== undefined && notice === this.store.getState().notice?.id) this.notices.dismiss()
+    this.phase = null
+  }
+
+  private stop(): void {
+    if (this.playing === null) return
+    this.endPhase()
+    this.playing = null
+    this.frames.setSpeedBoost(1)
+  }
+
+  /** Shows the phase's notice, if it has one, and returns its ID. */
+  private announce(phase: PlanPhase): number | undefined {
+    const text = describePhase(this.texts, phase)
+    if (text === null) return undefined
+    this.notices.show('info', text)
+    return this.store.getState().notice?.id
+  }
+
+  /**
+   * Returns the largest boost for a span of playback time at which the worker still sends every step. Beyond it, the
+   * frames that it simulates ahead would be too coarse for the slow motion that follows.
+   */
+  private maxUnbatchedBoost(fromMs: number, spanMs: number): number {
+    const speeds = [0, 0.25, 0.5, 0.75, 1].map((part) => {
+      const ms = fromMs + part * spanMs
+      return (this.frames.atViewMs(ms + 1) - this.frames.atViewMs(ms)) / 1000
+    })
+    return (0.95 * MAX_UNBATCHED_SPEED) / Math.max(...speeds)
+  }
+
+  private get texts() {
+    return createCatalogTranslator('showMe', this.store.getState().view.lang)
+  }
+}

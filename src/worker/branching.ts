@@ -1,0 +1,54 @@
+import type { Name } from '../model/name.ts'
+import { comparePos, type Pos } from '../model/position.ts'
+import type { UndoPoint } from '../model/protocol/messages.ts'
+import type { RecordedInput, Recording } from '../model/recording/recording.ts'
+import { defined } from '../base/assert.ts'
+import type * as runLine from './run-line.ts'
+import type { SeekableRun } from './seekable-run.ts'
+import { truncateRecording } from './undo-history.ts'
+
+/** Moves the run to `at` and returns its recording truncated there. */
+export function truncateRunAt(run: SeekableRun, at: Pos): { readonly prefix: Recording; readonly pos: Pos } {
+  run.moveTo(at)
+  run.sim.advanceTo(at.at)
+  const { pos } = run.sim
+  return { prefix: truncateRecording(run.recording, run.player.inputsDone, pos), pos }
+}
+
+/**
+ * Records inputs in order, discarding whatever followed the first, and leaves the run right after the last. `lines` is
+ * required if the recording has typed lines, whose commands may still be running.
+ */
+export function appendInputs(
+  run: SeekableRun,
+  inputs: readonly RecordedInput[],
+  lines: typeof runLine | undefined,
+): void {
+  for (const { pos: at, input } of inputs) {
+    const { prefix, pos } = truncateRunAt(run, at)
+    run.fork(
+      pos,
+      prefix.typed === undefined
+        ? { ...prefix, inputs: [...prefix.inputs, { pos, input }] }
+        : defined(lines, 'lines are loaded').continueRunningCommands(run, prefix, pos, input),
+    )
+    run.advance({ at: pos.at, seq: pos.seq + 1 })
+  }
+}
+
+/**
+ * Returns the members that a plan is going to start at or after `at`. Such a start is a follow-up within a user action,
+ * so it must survive when another action discards the inputs after `at`.
+ */
+export function findJoiningMembers(
+  { inputs }: Recording,
+  acts: readonly UndoPoint[],
+  at: Pos,
+): readonly Name[] {
+  const firstByUser = acts[0]?.inputs ?? Infinity
+  return inputs.flatMap(({ pos, input }, i) => {
+    if (input.kind !== 'start' || i < firstByUser || comparePos(pos, at) < 0) return []
+    const isOwnAction = acts.some((act) => act.inputs === i && comparePos(act.pos, pos) === 0)
+    return isOwnAction ? [] : [input.member]
+  })
+}

@@ -1,0 +1,112 @@
+import { err, ok } from '../../base/result.ts'
+import type { MembershipRequest } from '../../model/input/client-request.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { PlanGoal } from '../../model/protocol/view/plan.ts'
+import {
+  MAX_PLAYGROUND_MEMBERS,
+  newMemberPeerUrl,
+  nextMemberName,
+} from '../../model/recording/default-members.ts'
+import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { PlanResult, Rehearsal } from './rehearsal.ts'
+
+/** The time after which the user's client has given up on a request. */
+const REQUEST_LIMIT: SimMicros = 5_100_000
+/** Election timeouts to wait for a leader. */
+const ELECTION_ROUNDS = 5
+
+/** Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. */
+export function planAddMember(
+  from: Rehearsal,
+  { learner, start }: Extract<PlanGoal, { readonly kind: 'add-member' }>,
+): PlanResult {
+  awaitMemberChanges(from)
+  if (from.members.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit' })
+  const name = nextMemberName(from.sim.members.map((member) => member.name))
+  const taken = from.sim.members.flatMap(
+    ({ server }) => server?.membership.members.flatMap(({ peerURLs }) => peerURLs) ?? [],
+  )
+  const peerURLs = [newMemberPeerUrl(name, taken)]
+  const { rehearsal, sentAt } = requestChange(from, { verb: 'member-add', name, peerURLs, learner })
+  if (start) startIfAdded(rehearsal, name)
+  return ok(rehearsal.toPlan(sentAt))
+}
+
+/** Plans `member remove`. The member must exist, and may be down. */
+export function planRemoveMember(from: Rehearsal, name: Name): PlanResult {
+  awaitMemberChanges(from)
+  const { rehearsal, sentAt } = requestChange(from, { verb: 'member-remove', id: from.sim.member(name).id })
+  return ok(rehearsal.toPlan(sentAt))
+}
+
+/** Waits for the user's pending `member add` requests for these names, then starts the members that etcd has added. */
+export function finishJoins(rehearsal: Rehearsal, names: readonly Name[]): void {
+  const pending = names.filter((name) =>
+    rehearsal.requests.some(
+      ({ state, what }) => state === 'waiting' && what.verb === 'member-add' && what.name === name,
+    ),
+  )
+  if (pending.length === 0) return
+  awaitMemberChanges(rehearsal)
+  for (const name of pending) startIfAdded(rehearsal, name)
+}
+
+function startIfAdded(rehearsal: Rehearsal, member: Name): void {
+  if (rehearsal.members.some(({ name, unstarted }) => name === member && unstarted))
+    rehearsal.act({ kind: 'start', member })
+}
+
+/** Waits for the user's pending membership changes, because Raft accepts only one at a time. */
+function awaitMemberChanges(rehearsal: Rehearsal): void {
+  const isPending = ({ state, what }: SimRequest): boolean =>
+    state === 'waiting' && what.verb.startsWith('member-')
+  rehearsal.waitUntil(() => !rehearsal.requests.some(isPending), REQUEST_LIMIT)
+}
+
+/**
+ * Sends a membership request now, unless it fails only because an election is under way or connections are younger than
+ * etcd's health interval. In that case it is sent once that has passed.
+ */
+function requestChange(from: Rehearsal, request: MembershipRequest) {
+  const now = tryRequest(from, request)
+  if (now.state === 'ok') return now
+  const later = from.clone()
+  let best = now
+  if (later.sim.leader() === null) {
+    if (!later.waitUntil(() => later.sim.leader() !== null, ELECTION_ROUNDS * later.electionMicros))
+      return now
+    // A new leader ignores membership changes until it has applied an entry of its own term.
+    later.wait(later.electionMicros / 5)
+    later.endPhase({ kind: 'wait', reason: 'leader' })
+    const led = tryRequest(later, request)
+    if (led.state === 'ok') return led
+    if (now.state !== 'error') best = led
+  }
+  const contact = contactMember(later)
+  const healthyTimes = later.voters
+    .map(({ name }) => (name === contact ? 0 : (later.sim.connectionHealthyAt(contact, name) ?? 0)))
+    .filter((at) => at >= later.now)
+  for (const at of [...new Set(healthyTimes)].toSorted((a, b) => a - b)) {
+    later.wait(at + 1 - later.now)
+    const waited = later.clone()
+    waited.endPhase({ kind: 'wait', reason: 'connections' })
+    const attempt = tryRequest(waited, request)
+    if (attempt.state === 'ok') return attempt
+  }
+  return best
+}
+
+/** Sends a request on a copy of `from` and waits for the result. */
+function tryRequest(from: Rehearsal, request: MembershipRequest) {
+  const rehearsal = from.clone()
+  const { at, seq } = rehearsal.sim.pos
+  const state = rehearsal.call(request, contactMember(rehearsal), REQUEST_LIMIT)?.state
+  return { rehearsal, state, sentAt: { at, seq: seq + 1 } }
+}
+
+/** Returns the member that receives membership requests: the leader, or else preferably a running voter. */
+function contactMember({ sim, voters, members }: Rehearsal): Name {
+  const running = [...voters, ...members].find(({ status }) => status === 'running')
+  return (sim.leader() ?? running ?? sim.members[0])?.name ?? ''
+}
