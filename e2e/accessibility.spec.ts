@@ -5,7 +5,7 @@ import { expect, test } from './site.ts'
 for (const theme of ['light', 'dark'])
   for (const lang of ['en', 'zh'])
     test(`axe reports no violations (${theme}, ${lang})`, async ({ page, site }) => {
-      await page.goto(`${site}#v=1&play=0&t=3s&theme=${theme}&lang=${lang}`)
+      await page.goto(`${site}#v=1&play=0&t=3s&panel=log&theme=${theme}&lang=${lang}`)
       await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
       expect(await axeViolations(page)).toEqual([])
       // The remaining screens use the same strings and color tokens, so two of the four combinations cover every theme
@@ -52,5 +52,6 @@ test('with reduced motion, the page starts paused and shows the setting as on', 
   await page.goto(site)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Reduce motion' })).toHaveAttribute('aria-pressed', 'true')
+  await page.getByRole('button', { name: 'More', exact: true }).click()
+  await expect(page.getByRole('menuitemcheckbox', { name: 'Reduce motion' })).toBeChecked()
 })

@@ -11,7 +11,7 @@ import {
   randomAssignment,
 } from '../tests/random-assignments.ts'
 import { expect, test, readTraceHash } from './site.ts'
-import { pressUntilFocused } from './user-actions.ts'
+import { chooseFromMenu, locatePageLink, openPanel } from './user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -22,8 +22,8 @@ const SLOW = { timeout: 30_000 }
 
 async function create(page: Page, what: string): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-  await button(page, 'Create').click()
-  await menuItem(page, what).click()
+  await locatePageLink(page, 'Teach').click()
+  await button(page, what).click()
 }
 
 async function copyLink(page: Page, name: string): Promise<string> {
@@ -115,7 +115,7 @@ test('a captioned run opens at the moment the caption was written', async ({ pag
   await menuItem(viewer, 'Handout').click()
   await expect(viewer.getByRole('dialog')).toContainText('All *three* are back.', SLOW)
   await viewer.keyboard.press('Escape')
-  await viewer.getByRole('button', { name: /^Embed/ }).click()
+  await chooseFromMenu(viewer, 'More', 'Embed')
   const code = viewer.getByRole('dialog').locator('textarea, pre').first()
   await expect(code).toContainText(/story=[^]*<img [^]*All \*three\* are back/, SLOW)
 })
@@ -134,7 +134,7 @@ test('the script editor completes words and marks the line with an error, and th
   await expect(field).toHaveValue('campaign n1\nwait until n1 leads ')
   await expect(status(page)).toContainText('It runs.', SLOW)
   await button(page, 'Close').click()
-  await page.getByRole('tab', { name: 'Console' }).click()
+  await openPanel(page, 'Console')
   await type(page, 'set members=7')
   await expect(page.getByText('Started a new cluster with members=7.')).toBeVisible()
   await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
@@ -206,9 +206,8 @@ async function press(page: Page, target: Locator): Promise<void> {
 }
 
 async function createByKeyboard(page: Page, what: string): Promise<void> {
-  await press(page, button(page, 'Create'))
-  await pressUntilFocused('ArrowDown', menuItem(page, what))
-  await page.keyboard.press('Enter')
+  await press(page, locatePageLink(page, 'Teach'))
+  await press(page, button(page, what))
 }
 
 test('by keyboard: an assignment is created, survives a reload, is solved in a few keystrokes and is graded', async ({

@@ -1,4 +1,5 @@
 import {
+  chooseFromMenu,
   advanceTime,
   crashLeader,
   locatePlaybackControls,
@@ -14,7 +15,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&panel=log`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await test.step('elect a leader and crash it', () => crashLeader(page))
   const crashed = await readTraceHash(page)
@@ -84,7 +85,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Crash', exact: true }).first().tap()
     await advanceTime(page, 3)
     await waitForLeader(page, [first])
-    await page.getByRole('button', { name: 'Undo', exact: true }).tap()
+    await chooseFromMenu(page, 'More actions', 'Undo')
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, leader/)
     await page.getByRole('button', { name: 'Jump to' }).tap()
     await page.getByRole('button', { name: new RegExp(`^Restore: old branch .*crash ${first}`) }).tap()

@@ -1,4 +1,5 @@
 import { serveStaticStoryPages } from './static-pages.ts'
+import { chooseFromMenu } from './user-actions.ts'
 import { serveEmbedHostPage, expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -47,7 +48,7 @@ test('a phone shows one run at a time, with a toggle between them', async ({ pag
 
 test('Compare offers every patch release', async ({ page, site }) => {
   await page.goto(`${site}#v=1&seed=3&members=3&release=3.6.8&t=3s&play=0`)
-  await page.getByRole('button', { name: 'Compare' }).click()
+  await chooseFromMenu(page, 'More', 'Compare')
   await page.getByLabel('any release').selectOption('3.6.9')
   await expect(page.getByRole('region', { name: 'B: etcd 3.6.9' })).toBeVisible()
 })

@@ -23,7 +23,7 @@ const PARTITIONED_RUN: Recording = {
 
 const leaderInTerm = (term: string): RegExp => new RegExp(`, leader, term ${term},`)
 
-for (const { name, use, press, choose } of INPUT_DEVICE_DRIVERS)
+for (const { name, use, press, choose, pick } of INPUT_DEVICE_DRIVERS)
   test.describe(name, () => {
     test.use(use)
 
@@ -32,10 +32,8 @@ for (const { name, use, press, choose } of INPUT_DEVICE_DRIVERS)
       site,
     }) => {
       await page.goto(`${site}#v=1&t=12s&play=0&r=${encodeRecording(PARTITIONED_RUN)}`)
-      if (name === 'by touch') {
-        await press(page.getByRole('button', { name: 'Jump to' }))
-        await press(page.getByRole('button', { name: /^Replay with/ }))
-      } else await press(page.getByRole('button', { name: 'Compare' }))
+      await press(page.getByRole('button', { name: 'More', exact: true }))
+      await pick(page.getByRole('menuitem', { name: 'Compare' }))
       const a = page.getByRole('region', { name: 'A: pre-vote off' })
       const b = page.getByRole('region', { name: 'B: pre-vote on' })
       await expect(a.getByRole('button', { name: leaderInTerm('[3-9]') })).toBeVisible()

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { INPUT_DEVICE_DRIVERS } from './user-actions.ts'
+import { locatePageLink, INPUT_DEVICE_DRIVERS } from './user-actions.ts'
 import { findVisualProblems } from './visual-checks.ts'
 import { findUntranslatedText } from './translation-checks.ts'
 import { openVisualTestPage, applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
@@ -26,7 +26,7 @@ for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
       page,
       site,
     }) => {
-      await page.goto(`${site}#v=1&seed=7&play=0&panel=guide`)
+      await page.goto(`${site}#page=learn`)
       await press(page.getByRole('button', { name: /06:14/ }))
       await expect(alert(page)).toContainText('etcdNoLeader')
       await expect(page).toHaveURL(/#drill=3$/)
@@ -43,7 +43,7 @@ for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
       await expect(page.getByRole('button', { name: /^n2, / })).toBeVisible()
 
       await page.goBack()
-      await expect(page.getByRole('tab', { name: 'Guide' })).toBeVisible()
+      await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
     })
 
     test('a user who gives up can reveal the stage, then retry or leave', async ({ page, site }) => {
@@ -54,7 +54,7 @@ for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
       await press(page.getByRole('button', { name: 'Try it again' }))
       await expect(alert(page)).toContainText('etcdInsufficientMembers')
       await press(page.getByRole('button', { name: 'On call' }))
-      await expect(page.getByRole('tab', { name: 'Guide' })).toBeVisible()
+      await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
     })
   })
 

@@ -1,3 +1,4 @@
+import { chooseFromMenu } from './user-actions.ts'
 import { serveEmbedHostPage, expect, test } from './site.ts'
 
 const PAGE = (site: string): string => `<!doctype html>
@@ -60,7 +61,7 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   await page.goto(`${site}#scene=two-leaders`)
   await expect(page.locator('[data-story=here]')).toBeVisible()
   const caption = (await page.locator('[data-caption]').textContent()) ?? ''
-  await page.getByRole('button', { name: 'Embed', exact: true }).click()
+  await chooseFromMenu(page, 'More', 'Embed')
   const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
   await expect(dialog.frameLocator('iframe').locator('[data-caption]')).toHaveText(caption)
   await dialog.getByRole('checkbox', { name: 'Timeline', exact: true }).check()

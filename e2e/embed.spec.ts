@@ -57,7 +57,7 @@ test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.setViewportSize({ width: 720, height: 480 })
   await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
   await locateMemberButtons(page).first().click()
-  await expect(page.getByRole('button', { name: 'Crash', exact: true })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: /^(Crash|Write|Add member)/ })).toHaveCount(0)
 })
 
 test('on a phone, the link to the full app covers no member, and printing shows the whole stage in the light theme', async ({

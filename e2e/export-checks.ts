@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
 /**
- * Exports the stage as SVG with the page's Save button, and returns the differences between the file's marks and those
+ * Exports the stage as SVG with the page's header menu, and returns the differences between the file's marks and those
  * on screen.
  */
 export async function findSvgExportProblems(page: Page): Promise<readonly string[]> {
@@ -28,10 +28,10 @@ export async function findSvgExportProblems(page: Page): Promise<readonly string
 }
 
 async function downloadSvg(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^(Save image|保存画面)$/ }).click()
+  await page.getByRole('button', { name: /^(More|更多)$/ }).click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: 'SVG', exact: true }).click(),
+    page.getByRole('menuitem', { name: 'SVG' }).click(),
   ])
   expect(download.suggestedFilename()).toMatch(/\.svg$/)
   // Dismiss the confirmation, because it covers the narration that later checks inspect.

@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
-import { advanceTime, locateMemberButtons, putKey } from './user-actions.ts'
+import {
+  chooseFromMenu,
+  locatePageLink,
+  openPanel,
+  advanceTime,
+  locateMemberButtons,
+  putKey,
+} from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 // With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
@@ -17,17 +24,18 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await page.goto(site)
   await putKey(page, 'hello', '1')
   await advanceTime(page, 1)
-  await page.getByRole('tab', { name: 'Log' }).click()
+  await openPanel(page, 'Log')
   const written = page.getByRole('tabpanel', { name: 'Log' }).getByText('hello=1').first()
   await expect(written).toBeVisible()
   await page.reload()
   await expect(written).toBeVisible()
-  await page.getByRole('tab', { name: 'Guide' }).click()
+  await locatePageLink(page, 'Learn').click()
   await page.getByRole('button', { name: /^Start/ }).click()
   await waitForStep(page)
   await expect(page).toHaveURL(/#lesson=why-a-majority$/)
   await page.goBack()
-  await page.getByRole('tab', { name: 'Log' }).click()
+  await expect(page.getByRole('searchbox')).toBeVisible()
+  await page.goBack()
   await expect(written).toBeVisible()
 })
 
@@ -37,8 +45,8 @@ test('search loads lazily on the first keystroke, and passes terminal output on 
 }) => {
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(request.url()))
-  await page.goto(site)
-  const guide = page.getByRole('tabpanel', { name: 'Guide' })
+  await page.goto(`${site}#page=learn`)
+  const guide = page.getByRole('main')
   await expect(guide.getByRole('heading', { name: 'Lessons' })).toBeVisible()
   const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('part-GuideSearchResults-'))
   expect(isSearchLoaded()).toBe(false)
@@ -53,14 +61,9 @@ test('searching for an error message finds its scene, and the scene’s URL open
   page,
   site,
 }) => {
-  await page.goto(site)
+  await page.goto(`${site}#page=learn`)
   await page.getByRole('searchbox').fill('database space exceeded')
-  await page
-    .getByRole('tabpanel', { name: 'Guide' })
-    .getByRole('listitem')
-    .getByRole('button')
-    .first()
-    .click()
+  await page.getByRole('main').getByRole('listitem').getByRole('button').first().click()
   await waitForStep(page)
   await expect(page).toHaveURL(/#scene=no-space$/)
   await next(page).click()
@@ -116,7 +119,7 @@ test('the New cluster dialog validates its settings, starts the cluster and upda
   site,
 }) => {
   await page.goto(site)
-  await page.getByRole('button', { name: 'New cluster…' }).click()
+  await chooseFromMenu(page, 'More', 'New cluster…')
   const dialog = page.getByRole('dialog', { name: 'New cluster' })
   const start = dialog.getByRole('button', { name: 'Start' })
   await dialog.getByLabel('Members').selectOption({ label: '3: any one can fail' })
@@ -157,7 +160,7 @@ test('a glossary term in a caption opens a definition that closes without leavin
 })
 
 test('a playlist advances from one scene to the next', async ({ page, site }) => {
-  await page.goto(`${site}#panel=guide&motion=reduced`)
+  await page.goto(`${site}#page=learn&motion=reduced`)
   await page.getByRole('button', { name: /^One lecture/ }).click()
   await page
     .getByRole('region', { name: 'Playlists' })
@@ -184,10 +187,10 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   page,
   site,
 }) => {
-  await page.goto(site)
+  await page.goto(`${site}#page=learn`)
   await page.getByRole('searchbox').fill('n3 the leader')
   await page
-    .getByRole('tabpanel', { name: 'Guide' })
+    .getByRole('main')
     .getByRole('button', { name: /^Make n3 the leader/ })
     .click()
   const exercise = page.getByRole('region', { name: 'Exercise' })
@@ -211,7 +214,7 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   await test.step('a reload keeps the progress, and the guide marks the exercise as solved', async () => {
     await page.reload()
     await expect(exercise).toContainText('Solved.')
-    await page.getByRole('banner').getByRole('button', { name: 'Guide' }).click()
+    await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click()
     await expect(page.locator('[data-exercise]')).toHaveCount(0)
     await page.getByRole('searchbox').fill('n3 the leader')
     await expect(page.getByRole('button', { name: 'Make n3 the leader solved' })).toBeVisible()
@@ -243,19 +246,19 @@ test.describe('on a phone, in Chinese', () => {
     await page.goto(`${site}#exercise=three-disks`)
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
     await page.locator('[aria-keyshortcuts=e]').tap()
-    await page.getByRole('button', { name: /^你，客户端/ }).tap()
+    await page.getByRole('button', { name: '编辑请求' }).tap()
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')
     await page.getByRole('button', { name: '发送' }).tap()
     // n3 has appended the write, and the followers' responses are still in flight.
     await page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ }).tap()
-    await expect(page.getByText('等你操作')).toBeVisible()
+    await expect(page.getByRole('group', { name: '播放控制' })).toContainText('等你操作')
     await page.getByRole('button', { name: '宕机', exact: true }).tap()
     await expect(page.locator('[data-exercise=solved]')).toBeVisible({ timeout: 20_000 })
   })
 
   test('search results scroll into view', async ({ page, site }) => {
-    await page.goto(site)
+    await page.goto(`${site}#page=learn`)
     await page.getByRole('searchbox').fill('只剩一台还能读吗')
     await expect(page.getByRole('button', { name: '什么时候会读到旧值？' })).toBeInViewport({ ratio: 1 })
   })

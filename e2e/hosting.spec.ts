@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url'
 
 import { addOfflineSupport } from '../tools/release/offline.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
+import { openPanel } from './user-actions.ts'
 import { DIST_DIR, serveEmbedHostPage, expect, test } from './site.ts'
 
 const STRICT_CSP =
@@ -14,7 +15,7 @@ const STRICT_CSP =
 /** Asserts that the app works: a leader is on the stage, and lazily loaded panels and translations appear. */
 async function expectAppWorks(target: Page | Frame): Promise<void> {
   await expect(target.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-  await target.getByRole('tab', { name: 'Members' }).click()
+  await openPanel(target, 'Members')
   await expect(target.getByRole('tabpanel').getByRole('table')).toBeVisible()
   await target.getByRole('button', { name: '中文' }).click()
   await expect(target.getByRole('tab', { name: '日志' })).toBeVisible()
@@ -155,7 +156,7 @@ test('a link that replays differently offers to open in the version that created
 test('a chunk that fails to load shows an error, and loads on retry', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=2s`)
   await page.route(/part-MembersPanel/, (route) => route.abort())
-  await page.getByRole('tab', { name: 'Members' }).click()
+  await openPanel(page, 'Members')
   const failed = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
   await expect(failed).toBeVisible()
   await page.unroute(/part-MembersPanel/)
@@ -189,7 +190,7 @@ test('after one visit, a release build works offline, including its lazy chunks'
   await page.goto('about:blank')
   await page.goto(`${served.url}?from=lecture#v=1&t=2s`)
   await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-  await page.getByRole('tab', { name: 'Members' }).click()
+  await openPanel(page, 'Members')
   await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
   await rm(folder, { recursive: true })
 })

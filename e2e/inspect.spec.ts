@@ -7,6 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 
 import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { extractIfArchive } from '../src/etcd/datadir/inspect.ts'
+import { locatePageLink } from './user-actions.ts'
 import { DIST_DIR, expect, test } from './site.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/datadir/', import.meta.url))
@@ -16,9 +17,9 @@ function inspectPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Inspect', exact: true })
 }
 
-/** Opens a paused cluster with the Inspect panel showing. */
+/** Opens the Inspect page. */
 async function openInspectPanel(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}#v=1&seed=7&t=3s&play=0&panel=inspect`)
+  await page.goto(`${url}#page=inspect`)
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 }
 
@@ -143,8 +144,10 @@ test('a flipped byte, a torn tail, garbage, a truncated archive and 50 MB of zer
   await inspectPanel(page).dispatchEvent('drop', { dataTransfer: transfer })
   await expect(card).toContainText('holds no record: it begins with zeros', { timeout: 30_000 })
 
-  await page.getByRole('contentinfo').getByRole('button', { name: 'Play', exact: true }).click()
-  await expect(page.getByText('00:03.000')).toBeHidden()
+  await locatePageLink(page, 'Playground').click()
+  const clock = page.locator('[data-clock]')
+  await expect(page.getByRole('button', { name: /^n1, / })).toBeVisible()
+  await expect(clock).not.toHaveText((await clock.textContent()) ?? '')
 })
 
 test('links and the postMessage API are disabled while files are open, and work again after closing them', async ({
@@ -314,7 +317,7 @@ test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it
     timeout: 60_000,
   })
   await expect(page.getByRole('button', { name: /^m1, leader, term 5/ })).toBeVisible()
-  await expect(page).toHaveURL(/#v=1&panel=inspect$/)
+  await expect(page).toHaveURL(/#page=inspect$/)
 })
 
 test('pasted endpoint status output is visualized and reproduced with the same names, leader and lag', async ({
@@ -342,7 +345,7 @@ Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
   await expect(page.getByRole('button', { name: /^east, down/ })).toBeVisible()
   await page.evaluate('etcdscope.load({ recording: { ...etcdscope.recording(), seed: 2, inputs: [] } })')
   expect(await page.evaluate('history.state.undo')).toEqual([])
-  await expect(page).toHaveURL(/#v=1&panel=inspect$/)
+  await expect(page).toHaveURL(/#page=inspect$/)
 })
 
 test('text can be pasted anywhere on the panel, and typed text survives a window resize', async ({
@@ -368,7 +371,7 @@ test('text can be pasted anywhere on the panel, and typed text survives a window
   await paste('etcdserver: mvcc: database space exceeded')
   await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
 
-  await page.getByRole('tab', { name: 'Guide' }).click()
+  await locatePageLink(page, 'Learn').click()
   await page.getByRole('searchbox').fill('disk full')
   await page.setViewportSize({ width: 430, height: 932 })
   await expect(page.getByRole('searchbox')).toHaveValue('disk full')
@@ -376,7 +379,7 @@ test('text can be pasted anywhere on the panel, and typed text survives a window
   await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
 })
 
-test('opened files keep their view state while another panel or another input is shown', async ({
+test('opened files keep their view state while another page or another input is shown', async ({
   page,
   site,
 }) => {
@@ -386,8 +389,8 @@ test('opened files keep their view state while another panel or another input is
   await inspectPanel(page).getByRole('tab', { name: 'Space' }).click()
   const space = inspectPanel(page).getByText('app/', { exact: true })
   await expect(space).toBeVisible()
-  await page.getByRole('tab', { name: 'Console' }).click()
-  await page.getByRole('tab', { name: 'Inspect' }).click()
+  await locatePageLink(page, 'Playground').click()
+  await locatePageLink(page, 'Inspect').click()
   await expect(space).toBeVisible()
 
   await inspectPanel(page).getByRole('button', { name: 'Open another' }).click()

@@ -1,4 +1,5 @@
 import {
+  openPanel,
   locatePlaybackControls,
   locateMemberButton,
   waitForLeader,
@@ -42,6 +43,7 @@ test('an isolated leader can be written to from its action row, and undo reports
   const leader = await waitForLeader(page)
   await locateMemberButton(page, leader).click()
   await page.getByRole('button', { name: 'Isolate', exact: true }).click()
+  await locateMemberButton(page, leader).click()
   await page.getByRole('button', { name: 'Write…', exact: true }).click()
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
@@ -59,7 +61,7 @@ test.describe('on a phone', () => {
     const leader = await waitForLeader(page)
     await locateMemberButton(page, leader).tap()
     await page.getByRole('button', { name: 'Isolate', exact: true }).tap()
-    await page.getByRole('tab', { name: 'Console' }).tap()
+    await openPanel(page, 'Console')
     await page.getByRole('textbox').fill('put fruit mango')
     await page.getByRole('button', { name: 'Run', exact: true }).tap()
     await expect(page.getByText(/^waiting, /)).toBeVisible()

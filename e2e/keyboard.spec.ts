@@ -21,11 +21,11 @@ async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
   await expect(page.getByRole('contentinfo').getByRole('button', { name: then, exact: true })).toBeVisible()
 }
 
-/** Puts a key through the client card, using only the keyboard. */
+/** Puts a key through the client form, using only the keyboard. */
 async function write(page: Page, key: string, value: string, to: string | null = null): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
   if (!(await form.isVisible())) {
-    await tabTo(page, /^you, client/)
+    await tabTo(page, /^Edit the request$/)
     await page.keyboard.press('Enter')
   }
   if (to !== null) {
@@ -46,7 +46,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
   const first = await waitForLeader(page)
 
   await test.step('the leader’s number key selects it, and k crashes it', async () => {
@@ -60,7 +60,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
-  await test.step('write a key from the client card', async () => {
+  await test.step('write a key from the action bar', async () => {
     await write(page, 'tea', 'green')
     await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(4)
     await page.keyboard.press('Escape')

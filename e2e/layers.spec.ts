@@ -42,7 +42,7 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
 test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
   await serveStaticStoryPages(page, site, 'two-copies')
   await page.route(/assets\/part-story-loader/, () => undefined)
-  await page.goto(`${site}#panel=guide`)
+  await page.goto(`${site}#page=learn`)
   await page.getByRole('button', { name: 'Why not two copies?', exact: true }).click()
   await expect(page.locator('.poster svg')).toContainText('n2')
 })
@@ -74,7 +74,7 @@ test.describe('on a phone', () => {
   })
 
   test('any step of a story is three taps away from the guide', async ({ page, site }) => {
-    await page.goto(`${site}#panel=guide`)
+    await page.goto(`${site}#page=learn`)
     const group = page.getByRole('region', { name: 'Keys' })
     await group.getByRole('button', { name: /more/ }).tap()
     await group

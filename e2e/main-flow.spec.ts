@@ -1,4 +1,5 @@
 import {
+  chooseFromMenu,
   advanceTime,
   locatePlaybackControls,
   locateLogEntries,
@@ -23,7 +24,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=12&set.workload=0`)
+  await page.goto(`${site}#seed=12&set.workload=0&panel=log`)
 
   await test.step('the first leader is elected on screen', async () => {
     await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -44,7 +45,8 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await waitForLeader(page, [first])
   })
   const second = await waitForLeader(page, [first])
-  // Both elections were watched in real time. From here on the test moves the clock.
+  // Both elections were watched in real time. From here on the test moves the clock, and acting must not resume playback.
+  await chooseFromMenu(page, 'More', 'Reduce motion')
   await pausePlayback(page)
   await page.evaluate(`etcdscope.seek('7s')`)
 

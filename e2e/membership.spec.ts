@@ -16,7 +16,7 @@ import { expect, test } from './site.ts'
 /** Tests membership changes in the Members panel, including the right and the wrong way to replace a dead member. */
 
 /** After 6 s the members have been connected long enough for etcd to accept a membership change. */
-const RUN = 'v=1&seed=7&members=3&t=6s&play=0'
+const RUN = 'v=1&seed=7&members=3&t=6s&play=0&panel=log'
 
 function membersPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Members' })
@@ -26,7 +26,7 @@ function plan(page: Page, head: RegExp): Locator {
   return membersPanel(page).getByRole('listitem').filter({ hasText: head })
 }
 
-/** Locates the cluster summary in the header: voters, quorum and failure tolerance. */
+/** Locates the cluster summary in Details: voters, quorum and failure tolerance. */
 function clusterSummary(page: Page): Locator {
   return page.getByRole('list', { name: 'Cluster status' })
 }
@@ -429,7 +429,6 @@ test.describe('on a phone', () => {
       page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
       'tap',
     )
-    await page.getByRole('button', { name: 'Close', exact: true }).tap()
     await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
     await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
     await expect(membersPanel(page).getByRole('status')).toBeInViewport()

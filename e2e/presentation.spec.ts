@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
+import { chooseFromMenu } from './user-actions.ts'
 import { expect, test, readTraceHash } from './site.ts'
 
 /** Tests presentation mode, and the layout and focus behavior that only the assembled page can show. */
@@ -23,8 +24,8 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
   await expect(pauseButton).toHaveCount(0)
 
   await page.setViewportSize({ width: 940, height: 620 })
-  for (const name of ['Jump to', 'Save image']) {
-    await page.getByRole('button', { name }).click()
+  for (const name of ['Jump to', 'More', 'More actions', 'Crash…']) {
+    await page.getByRole('button', { name, exact: true }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
   }
@@ -52,7 +53,7 @@ test.describe('in presentation mode', () => {
   }) => {
     await page.goto(`${site}#scene=later-term&step=3&motion=reduced`)
     await expect(page.locator('[data-story=here]')).toBeVisible()
-    await page.getByRole('button', { name: 'Present', exact: true }).click()
+    await chooseFromMenu(page, 'More', 'Present')
     await expect(caption(page)).toContainText('for its vote')
     expect(await findSmallText(page)).toEqual([])
 
@@ -84,7 +85,7 @@ test.describe('in presentation mode', () => {
   }) => {
     const here = page.locator('[data-presentation] [data-story=here]')
     const coming = page.locator('[data-presentation] [data-story=playing]')
-    await page.goto(`${site}#panel=guide`)
+    await page.goto(`${site}#page=learn`)
     await page
       .getByRole('listitem')
       .filter({ hasText: 'One lecture' })
@@ -170,10 +171,10 @@ test.describe('on a phone', () => {
 
   test('the Keys and Members panels show three rows below their controls', async ({ page, site }) => {
     await page.goto(`${site}#${PAUSED_HASH}&panel=members`)
-    const timeline = await page.getByRole('contentinfo').boundingBox()
+    const actions = await page.getByRole('group', { name: 'Cluster actions' }).boundingBox()
     const spaceBelow = async (row: Locator): Promise<number> => {
       const box = await row.boundingBox()
-      return (timeline?.y ?? 0) - (box?.y ?? Infinity) - (box?.height ?? 0)
+      return (actions?.y ?? 0) - (box?.y ?? Infinity) - (box?.height ?? 0)
     }
     await expect.poll(() => spaceBelow(page.getByRole('rowheader', { name: 'n3' }))).toBeGreaterThanOrEqual(0)
     await page.getByRole('tab', { name: 'Keys' }).tap()

@@ -1,4 +1,5 @@
 import { holdHttpRequests } from './hold-requests.ts'
+import { locatePageLink } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-*.js'
@@ -44,7 +45,7 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
   await page.goto(`${site}#t=2s&play=0`)
   await readLeaderName(page)
   await page.clock.pauseAt(3_600_000)
-  await page.getByRole('tab', { name: 'Inspect' }).click()
+  await locatePageLink(page, 'Inspect').click()
   release()
   await expect(page.getByRole('tabpanel').getByRole('textbox')).toBeVisible()
 })

@@ -18,9 +18,13 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
 }) => {
   const tapButton = (name: string): Promise<void> =>
     page.getByRole('button', { name, exact: true }).first().tap()
+  const tapMenuItem = async (menu: string, name: string): Promise<void> => {
+    await tapButton(menu)
+    await page.getByRole('menuitem', { name, exact: true }).tap()
+  }
   const write = async (key: string, value: string, to?: string): Promise<void> => {
     const form = page.getByRole('form', { name: /you/ })
-    if (!(await form.isVisible())) await page.getByRole('button', { name: /^you, client/ }).tap()
+    if (!(await form.isVisible())) await tapButton('Edit the request')
     await form.getByLabel('Key').fill(key)
     await form.getByLabel('Value').fill(value)
     if (to !== undefined) await form.getByLabel('To').selectOption(to)
@@ -28,7 +32,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
     await advanceTime(page, 0.5)
   }
 
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&play=0`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await waitForLeader(page)
 
@@ -50,8 +54,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('a partition leaves the leader with one other member, so its write stays uncommitted', async () => {
-    await tapButton('Tools')
-    await tapButton('Partition')
+    await tapMenuItem('More actions', 'Partition')
     await locateMemberButton(page, second).tap()
     await locateMemberButton(page, first).tap()
     await tapButton('Apply')
@@ -65,8 +68,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write('shape', 'round', third)
     await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
-    await tapButton('Tools')
-    await tapButton('Heal')
+    await tapMenuItem('More actions', 'Heal')
     await advanceTime(page, 3)
     await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
     await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
@@ -74,7 +76,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('undo restores the partition', async () => {
-    await tapButton('Undo')
+    await tapMenuItem('More actions', 'Undo')
     await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
   })
 
@@ -88,7 +90,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {
-    await page.getByRole('button', { name: 'Share' }).tap()
+    await tapMenuItem('More', 'Share')
     await openSharedLink(page)
   })
 })
@@ -97,7 +99,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&play=0`)
+  await page.goto(`${site}#v=1&play=0&panel=log`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))

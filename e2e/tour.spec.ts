@@ -35,8 +35,8 @@ test('the tour has a new user write a value and crash the leader, then opens the
   await expect(servers(page).first()).toHaveAccessibleName('Crash n1, which has milk, eggs, jam')
   // A step auto-advances if its button is not pressed in time, so a click may miss.
   const button = tour(page).locator('[type=submit]')
-  while ((await page.getByRole('tab').count()) === 0)
-    await button.click({ timeout: 300 }).catch(() => undefined)
+  const details = page.getByRole('button', { name: 'Details' })
+  while ((await details.count()) === 0) await button.click({ timeout: 300 }).catch(() => undefined)
   const sentences = await page.evaluate(() =>
     (window as unknown as { sentences: string[] }).sentences.join('\n'),
   )
@@ -54,7 +54,7 @@ test('the tour has a new user write a value and crash the leader, then opens the
   await expect(tour(page)).toContainText('Can you make them forget jam?')
   await expect(tour(page).getByRole('button', { name: /^(Lessons|Create an assignment)$/ })).toHaveCount(2)
   await expect(locateMemberButtons(page)).toHaveCount(5)
-  await expect(page.getByRole('tab', { name: 'Log' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
   await page.goto('about:blank')
   await page.goto(site)
   await expect(locateMemberButtons(page)).toHaveCount(5)

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
-import { advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
+import { locatePageLink, advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
@@ -19,17 +19,17 @@ function readScreen(page: Page) {
   return page.evaluate(() => {
     const text = (selector: string): string | null => document.querySelector(selector)?.textContent ?? null
     const { lang, dataset } = document.documentElement
-    const isCatalog = document.querySelector('header nav') !== null
+    const hasNoCluster = document.querySelector('main[data-width]') !== null
     const { seed, at, traceHash, step, selection, playing } = etcdscope.state()
     return {
       status: dataset.etcdscope,
       lang,
       theme: dataset.theme,
-      title: text('header h2, header nav b'),
+      title: text('header h2, header nav [aria-current]'),
       panel: text('[role=tablist] [aria-selected=true]'),
       compared: document.querySelector('[data-run=B]')?.getAttribute('aria-label') ?? null,
       story: document.querySelector('[data-story]')?.getAttribute('data-story') ?? null,
-      run: isCatalog
+      run: hasNoCluster
         ? null
         : { seed, at, traceHash, step, selection, playing, recording: etcdscope.recording() },
     }
@@ -64,6 +64,7 @@ const HASHES = [
   'scene=later-term&step=2&lang=en',
   'exercise=n3-leads',
   'scene=bugs&theme=dark',
+  'page=teach',
   '',
 ]
 
@@ -77,7 +78,17 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'switch panel': click('[role=tablist] [aria-selected=false]:nth-of-type(4)'),
   'switch language': click('header button[lang]'),
   'next step': click('[aria-keyshortcuts=ArrowRight]'),
-  compare: click('header button:has(.lucide-columns-2)'),
+  'toggle Details': click('main button[aria-expanded]:text-is("Details")'),
+  'go to Learn': click('header a[href$=learn]'),
+  'go to the playground': click('header nav a[href$=playground]'),
+  compare: async (page) => {
+    const menu = page.locator('header button:has(.lucide-ellipsis)')
+    if (!(await menu.isVisible())) return
+    await menu.click()
+    await page.getByRole('menu').waitFor()
+    const item = page.getByRole('menuitem', { name: /^(Compare|对比)$/ })
+    await ((await item.isVisible()) ? item.click() : page.keyboard.press('Escape'))
+  },
   escape: (page) => page.keyboard.press('Escape'),
   reload: (page) => page.reload(),
   back: (page) => page.evaluate(() => (navigation.canGoBack ? history.back() : undefined)),
@@ -130,10 +141,12 @@ test('a changed segment size survives a reload, and running a script changes the
   await page.reload()
   await expect(slider).toHaveValue(String(Number(initial) - 1))
 
-  await button(page, 'Create').click()
-  await page.getByText(/^Run a script/).click()
+  await locatePageLink(page, 'Teach').click()
+  await button(page, /^Run a script/).click()
   await expect(page).toHaveURL(/create=script/)
   await expect(page).not.toHaveURL(/seed=8/)
+  await page.goBack()
+  await expect(page).toHaveURL(/#page=teach/)
   await page.goBack()
   await expect(slider).toHaveValue(String(Number(initial) - 1))
 })

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page } from '@playwright/test'
+import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { readTraceHash, type test } from './site.ts'
@@ -56,14 +56,40 @@ export async function waitForLeader(page: Page, excluded: readonly string[] = []
   return found!
 }
 
-/** Selects a playback speed, first expanding the timeline that contains the control. */
+/** Opens the playground's Details if they are closed. */
+export async function openDetails(page: Page | Frame): Promise<void> {
+  const details = page.getByRole('button', { name: 'Details', exact: true })
+  if ((await details.getAttribute('aria-expanded')) === 'false') await details.click()
+}
+
+/** Selects one of the playground's panels, opening Details first. */
+export async function openPanel(page: Page | Frame, name: string): Promise<void> {
+  await openDetails(page)
+  await page.getByRole('tab', { name }).click()
+}
+
+/** Locates the header's link to one of the four pages. */
+export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach' | 'Inspect'): Locator {
+  return page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
+}
+
+/** Chooses an item from the header's menu (`More`) or the action bar's (`More actions`). */
+export async function chooseFromMenu(
+  page: Page,
+  menu: 'More' | 'More actions',
+  item: string | RegExp,
+): Promise<void> {
+  await page.getByRole('button', { name: menu, exact: true }).click()
+  const options = { name: item, exact: true }
+  await page.getByRole('menuitem', options).or(page.getByRole('menuitemcheckbox', options)).click()
+}
+
+/** Selects a playback speed. Details must be open. */
 export async function selectPlaybackSpeed(page: Page, label: string): Promise<void> {
-  const expandButton = page.getByRole('button', { name: 'Timeline', expanded: false })
-  if (await expandButton.isVisible()) await expandButton.click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
 }
 
-/** Locates the playback controls. Use it to tell their Pause button from the stage's tool of the same name. */
+/** Locates the playback controls. Use it to tell their Pause button from a member's action of the same name. */
 export function locatePlaybackControls(page: Page): Locator {
   return page.getByRole('group', { name: 'Playback' })
 }
@@ -99,10 +125,10 @@ export async function crashLeader(page: Page): Promise<string> {
   return name
 }
 
-/** Puts `key` = `value` through the client card, sending it to the member `to` or by default to the leader. */
+/** Puts `key` = `value` through the client form, sending it to the member `to` or by default to the leader. */
 export async function putKey(page: Page, key: string, value: string, to?: string): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
-  if (!(await form.isVisible())) await page.getByRole('button', { name: /^you, client/ }).click()
+  if (!(await form.isVisible())) await page.getByRole('button', { name: 'Edit the request' }).click()
   await form.getByLabel('Key').fill(key)
   await form.getByLabel('Value').fill(value)
   if (to !== undefined) await form.getByLabel('To').selectOption(to)
@@ -149,6 +175,8 @@ export interface InputDeviceDriver {
   readonly press: (target: Locator) => Promise<void>
   /** Selects a radio button. */
   readonly choose: (target: Locator) => Promise<void>
+  /** Chooses an item of the open menu. */
+  readonly pick: (item: Locator) => Promise<void>
   /** Types a command into the console and submits it. */
   readonly type: (page: Page, line: string) => Promise<void>
 }
@@ -158,6 +186,7 @@ const POINTER: InputDeviceDriver = {
   use: { viewport: { width: 1440, height: 900 } },
   press: (target) => target.click(),
   choose: (target) => target.click(),
+  pick: (item) => item.click(),
   async type(page, line) {
     await page.getByRole('textbox').click()
     await page.keyboard.type(line)
@@ -177,6 +206,10 @@ const KEYBOARD: InputDeviceDriver = {
     await pressUntilFocused('Tab', target.page().getByRole('radio', { checked: true }))
     await pressUntilFocused('ArrowDown', target)
   },
+  async pick(item) {
+    await pressUntilFocused('ArrowDown', item)
+    await item.page().keyboard.press('Enter')
+  },
   async type(page, line) {
     await expect(page.getByRole('textbox')).toBeFocused()
     await page.keyboard.type(line)
@@ -189,6 +222,7 @@ const TOUCH: InputDeviceDriver = {
   use: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
   press: (target) => target.tap(),
   choose: (target) => target.tap(),
+  pick: (item) => item.tap(),
   async type(page, line) {
     await page.getByRole('textbox').tap()
     await page.keyboard.type(line)

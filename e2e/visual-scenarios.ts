@@ -19,6 +19,8 @@ export interface VisualScenario {
   readonly steps?: number
   readonly select?: string
   readonly panel?: string
+  /** Whether Details stay closed. By default they show `panel`, or the Log. */
+  readonly hidesDetails?: boolean
   /** If set, the test opens a why-card by pressing the why button, when one is visible. */
   readonly press?: string
   /** Minimum number of messages in flight. Guards against the scenario drifting from its purpose. */
@@ -79,6 +81,7 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     seeks: ['0.000s', 'next election'],
     steps: -3,
   },
+  { name: 'playground', lines: ['wait until leader', 'wait 4s', 'crash n1'], seeks: [], hidesDetails: true },
   { name: 'calm', lines: ['wait until leader', 'wait 4s'], seeks: [] },
   {
     name: 'write',

@@ -17,6 +17,8 @@ import { useComparisonRun } from '../ui/compare/use-comparison-run.ts'
 import controls from '../ui/kit/controls.module.css'
 import { useWorkerQuery } from '../ui/kit/use-worker-query.ts'
 import { useWhyCard, WhyCardProvider } from '../ui/kit/why-context.tsx'
+import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { SimTimeDisplay } from '../ui/timeline/PlaybackControls.tsx'
 import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
@@ -79,6 +81,7 @@ export function CompareRunsScreen({ change }: { readonly change: ComparisonSetti
       <RunPane letter="A" config={baseConfig} change={change}>
         <Notices>
           <CaptionBar />
+          <CaptionAreaToolPrompt />
         </Notices>
       </RunPane>
       {second !== null && (
@@ -90,6 +93,9 @@ export function CompareRunsScreen({ change }: { readonly change: ComparisonSetti
           </WhyCardProvider>
         </SessionProvider>
       )}
+      <div className={styles.verbs}>
+        <ActionBar layout="row" />
+      </div>
       <footer className={styles.time}>
         <PlaybackButtons />
         <SimTimeDisplay />

@@ -1,16 +1,17 @@
 import { useState, type CSSProperties } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useStorySelector } from '../session/session-context.tsx'
-import { isWidePanel } from '../session/store/panels.ts'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
-import { useStorySideView, useSideViewTab } from '../ui/kit/use-side-view.ts'
+import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
-import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
-import { LazyTimeline } from './lazy-timeline.ts'
-import { CompactTimeline } from '../ui/timeline/CompactTimeline.tsx'
+import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { useWhyCard } from '../ui/kit/why-context.tsx'
+import { LazyClientForm } from '../ui/stage/lazy-controls.ts'
+import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
+import { TimelineFooter } from './TimelineFooter.tsx'
 import { TourHeader } from './TourHeader.tsx'
 import { ResizeHandle } from './ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
@@ -21,70 +22,81 @@ import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
 import { useViewport } from './use-viewport.ts'
 
-/** Layout for wide screens: the side panel next to the stage, and the timeline, open or collapsed, below both. */
+/** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const { width } = useViewport()
-  const timeline = useApp(({ view }) => view.isTimelineOpen)
+  const session = useSession()
+  const [page, isDetailsOpen, wantsTimeline, isClientSelected] = useApp(
+    ({ route, view }) =>
+      [route.page, view.isDetailsOpen, view.isTimelineOpen, view.selection?.kind === 'client'] as const,
+  )
+  const isPlayground = page === 'playground'
+  const hasActions = useHasActionBar()
+  const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
   const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
   const [wasInTour, setWasInTour] = useState(isInTour)
   if (isInTour && !wasInTour) setWasInTour(true)
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
-  const [, isSubject] = useSideViewTab()
-  const hasSide = !isInTour && subject?.view !== 'nothing' && (!isSimple || subject !== null)
+  const hasPanels =
+    !isInTour &&
+    (isPlayground ? isDetailsOpen : subject?.view !== 'nothing' && (!isSimple || subject !== null))
+  const canOpenTimeline = !isPlayground || isDetailsOpen
+  const isTimelineOpen = canOpenTimeline && (wantsTimeline ?? isPlayground)
   const authoringMode = useAuthoringMode()
-  const wide =
-    useApp(({ view }) => isWidePanel(view.panel) || (view.panel === 'guide' && authoringMode === 'grades')) &&
-    !isSubject
-  const defaultSize = usePaneSize('panel', panelWidthBounds(width, false))
-  const panelSize = usePaneSize(wide ? 'panel-wide' : 'panel', panelWidthBounds(width, wide))
+  const isWide = page === 'inspect' || authoringMode === 'grades'
+  const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
+  const hasSide = hasPanels || showsWhyCard
   return (
     <div
       className={`${styles.desktop} ${isShort ? styles.short : ''}`}
-      data-timeline={timeline ? 'open' : 'folded'}
+      data-page={page}
+      data-timeline={isTimelineOpen ? 'open' : 'folded'}
       data-story-kind={storyKind}
       data-simple={isSimple || undefined}
-      data-no-panel={(!isInTour && !hasSide) || undefined}
       data-tour={isInTour ? 'led' : undefined}
       data-entering={(wasInTour && !isInTour) || undefined}
-      style={{ '--panel': `${panelSize.value}px`, '--tabs': `${defaultSize.value}px` } as CSSProperties}
+      style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
       {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
+      {/*SHOWME*/}
       <main className={styles.stage} aria-label={t('shell.stage')}>
         <StageBody />
       </main>
-      <section className={styles.narration} aria-label={t('shell.narration')}>
-        <CaptionArea />
-      </section>
+      {hasActions && !isPlayground && (
+        <div className={styles.actions}>
+          <ActionBar layout="row" />
+        </div>
+      )}
+      <div className={styles.bottom}>
+        <section className={styles.narration} aria-label={t('shell.narration')}>
+          <CaptionArea />
+          {isPlayground && isClientSelected && (
+            <div className={styles.form}>
+              <LazyClientForm onSent={() => session.select(null)} />
+            </div>
+          )}
+        </section>
+        {hasActions && isPlayground && <ActionBar layout="block" />}
+      </div>
       {hasSide && (
         <aside className={styles.side} aria-label={t('shell.panel')}>
           <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
           {isSimple && subject !== null ? (
             <LazyStoryFigure shown={subject} />
           ) : (
-            <SidePanelBody coverable={isShort} events={storyKind !== 'story' && authoringMode === null} />
+            <SidePanelBody
+              showsWhyCard={showsWhyCard}
+              hasSummary={page !== 'story'}
+              hasEvents={storyKind !== 'story' && authoringMode === null}
+            />
           )}
         </aside>
       )}
-      {!isInTour && !isSimple && (
-        <footer className={styles.time} aria-label={t('shell.timeline')}>
-          {timeline ? (
-            <>
-              <div className={styles.playbackControls}>
-                <PlaybackControls />
-              </div>
-              <div className={styles.timeline}>
-                <LazyTimeline />
-              </div>
-            </>
-          ) : (
-            <CompactTimeline />
-          )}
-        </footer>
-      )}
+      {!isInTour && !isSimple && <TimelineFooter isOpen={isTimelineOpen} canOpen={canOpenTimeline} />}
     </div>
   )
 }
@@ -97,6 +109,6 @@ function panelWidthBounds(width: number, wide: boolean): PaneSizeBounds {
   const stage = width >= 1440 ? 560 : width >= 1366 ? 520 : 400
   const max = Math.max(320, Math.min(864, width - stage))
   const min = Math.min(width >= 1180 ? 520 : 400, max)
-  const usual = width >= 1440 ? 600 : width >= 1366 ? 620 : width >= 1180 ? 536 : 440
+  const usual = width >= 1440 ? 600 : width >= 1360 ? 560 : width >= 1180 ? 536 : 440
   return { min, max, initial: wide && width >= 1180 ? max : usual }
 }

@@ -1,11 +1,12 @@
 import { useEffect, useState, type ReactNode } from 'react'
 
+import { useT } from '../i18n/use-t.ts'
 import { useSession, useStorySelector } from '../session/session-context.tsx'
 import { IncidentReport } from '../ui/drill/IncidentReport.tsx'
 import { getDrill, type FinishedDrill } from '../ui/drill/drill.ts'
 import { OnCallLayout } from '../ui/drill/OnCallLayout.tsx'
 import { useIncidentReplay } from '../ui/drill/use-incident-replay.ts'
-import { GuidePanelOverrideContext } from '../ui/kit/guide-override.ts'
+import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 import { Header } from './Header.tsx'
 import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { Notices } from './Notices.tsx'
@@ -44,7 +45,7 @@ export function DrillScreen({ children }: { readonly children: ReactNode }) {
   )
 }
 
-/** Renders the normal layout with the incident report in place of the guide. */
+/** Renders the normal layout with the incident report as its first tab. */
 function RevealedDrill({
   incident,
   children,
@@ -52,10 +53,8 @@ function RevealedDrill({
   readonly incident: FinishedDrill
   readonly children: ReactNode
 }) {
+  const t = useT()
   const replay = useIncidentReplay(incident)
-  return (
-    <GuidePanelOverrideContext value={<IncidentReport incident={incident} onReplay={replay} />}>
-      {children}
-    </GuidePanelOverrideContext>
-  )
+  const body = <IncidentReport incident={incident} onReplay={replay} />
+  return <TaskPanelContext value={{ title: t('panel.report'), body }}>{children}</TaskPanelContext>
 }

@@ -6,6 +6,8 @@ import type { EmbedSettings } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
+import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
 import { LazyTimeline } from './lazy-timeline.ts'
 import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
@@ -26,6 +28,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const hasTimeline = embed.parts.includes('timeline')
   const hasPanel = embed.parts.some((part) => part !== 'timeline' && part !== 'narration')
   const why = useWhyCard()
+  const hasActions = useHasActionBar()
   // A story's caption strip has its own navigation buttons.
   const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && embed.parts.includes('narration')
   useKeyboardShortcuts(() => undefined)
@@ -61,6 +64,11 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
             </a>
           )}
         </main>
+        {hasActions && (
+          <div className={styles.actions}>
+            <ActionBar layout="row" />
+          </div>
+        )}
         {why.target !== null && (
           <div className={styles.whyCard}>
             <LazyWhyCard />

@@ -5,32 +5,47 @@ import { useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { ContentPage } from './ContentPage.tsx'
 import { DesktopLayout } from './DesktopLayout.tsx'
+import { selectHasCluster } from './has-cluster.ts'
 import { LazyHelpDialog } from './lazy-help-dialog.ts'
-import { PanelPortalHost } from './PanelHost.tsx'
+import { PanelPortalHost, PanelSlot } from './PanelHost.tsx'
 import { PhoneLayout } from './PhoneLayout.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 
 const Handout = lazyComponent(async () => (await import('../ui/handout/Handout.tsx')).Handout)
+const LearnPage = lazyComponent(async () => (await import('../ui/panels/guide/GuidePanel.tsx')).GuidePanel)
+const TeachPage = lazyComponent(async () => (await import('./TeachPage.tsx')).TeachPage)
 
-/** Default screen: header, stage, caption, side panel and timeline, arranged by the desktop or the phone layout. */
+/** Default screen: the cluster in the desktop or phone layout, or a page without a cluster. */
 export function MainLayout() {
   const [help, setHelp] = useState(false)
   const openHelp = (): void => setHelp(true)
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const [page, hasCluster] = useApp((state) => [state.route.page, selectHasCluster(state)])
   // The handout is rendered here because printing changes the page width, which can remount the layout and its caption.
   const handout = useApp(({ view }) => view.handout)
-  useKeyboardShortcuts(openHelp)
   useDropAndPaste()
   return (
     <>
       <PanelPortalHost>
-        {phone ? <PhoneLayout onHelp={openHelp} /> : <DesktopLayout onHelp={openHelp} />}
+        {hasCluster ? (
+          <ClusterLayout onHelp={openHelp} />
+        ) : (
+          <ContentPage key={page} width={page === 'inspect' ? 'tool' : 'text'}>
+            {page === 'learn' ? <LearnPage /> : page === 'teach' ? <TeachPage /> : <PanelSlot />}
+          </ContentPage>
+        )}
       </PanelPortalHost>
       {handout !== false && <Handout list={handout === true ? null : handout} />}
       {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </>
   )
+}
+
+function ClusterLayout({ onHelp }: { readonly onHelp: () => void }) {
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  useKeyboardShortcuts(onHelp)
+  return phone ? <PhoneLayout onHelp={onHelp} /> : <DesktopLayout onHelp={onHelp} />
 }
 
 /**
@@ -51,7 +66,7 @@ function useDropAndPaste(): void {
       // Read the items now: they are only valid during the event.
       const entries = [...data.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())
       const inspect = async (): Promise<void> => {
-        session.setView({ panel: 'inspect' })
+        session.navigate({ page: 'inspect' })
         const { openDroppedFiles } = await import('../ui/panels/inspect/InspectPanel.tsx')
         await openDroppedFiles(session, entries)
       }

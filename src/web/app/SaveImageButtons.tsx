@@ -8,7 +8,7 @@ import {
   type ImageFormat,
 } from '../ui/stage/export-image.ts'
 import { captureStageScene } from '../ui/stage/scene-capture.ts'
-import styles from './SaveImageMenu.module.css'
+import styles from './SaveImageButtons.module.css'
 
 export const IMAGE_FORMATS: readonly ImageFormat[] = ['svg', 'png']
 
@@ -31,7 +31,7 @@ export function useSaveImage(): (kind: ImageFormat) => void {
 }
 
 /** Buttons that save the stage as an SVG or PNG file. `onDone` is called on click, before the save completes. */
-export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
+export function SaveImageButtons({ onDone }: { readonly onDone?: () => void }) {
   const save = useSaveImage()
   return (
     <span className={styles.buttons}>
@@ -41,7 +41,7 @@ export function SaveImageButtons({ onDone }: { readonly onDone: () => void }) {
           className={kit.button}
           type="button"
           onClick={() => {
-            onDone()
+            onDone?.()
             save(format)
           }}
         >

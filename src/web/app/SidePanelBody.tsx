@@ -1,46 +1,41 @@
-import { use } from 'react'
-
-import { useApp, useSession } from '../session/session-context.tsx'
-import { useWhyCard } from '../ui/kit/why-context.tsx'
-import { LazyClientForm } from '../ui/stage/lazy-controls.ts'
-import { StageFooter } from '../ui/stage/StageFooter.tsx'
+import { useApp } from '../session/session-context.tsx'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { EventsDrawer } from './EventsDrawer.tsx'
-import { PanelSlotContext } from './PanelHost.tsx'
 import styles from './MainLayout.module.css'
+import { PanelSlot } from './PanelHost.tsx'
 
-/**
- * Content of the side panel: the panel tabs above the event log. On small screens an open why-card or the client form
- * replaces them.
- */
+const ClusterSummary = lazyComponent(async () => (await import('./ClusterSummary.tsx')).ClusterSummary)
+
+/** Content of the side panel: the cluster summary, the panel tabs and the event log, or a why-card in their place. */
 export function SidePanelBody({
-  coverable,
-  events,
-  form = false,
-  showsActions = false,
+  showsWhyCard,
+  hasSummary,
+  hasEvents,
 }: {
-  readonly coverable: boolean
-  readonly events: boolean
-  readonly form?: boolean
-  /** Whether to dock the actions for the current selection above the panel. */
-  readonly showsActions?: boolean
+  readonly showsWhyCard: boolean
+  readonly hasSummary: boolean
+  readonly hasEvents: boolean
 }) {
-  const why = useWhyCard()
-  const slotRef = use(PanelSlotContext)
-  const session = useSession()
   const hasMoment = useApp((state) => state.moment !== null)
-  const showsWhyCard = coverable && why.target !== null
-  const covered = showsWhyCard || form
+  if (!hasMoment) return <div className={styles.panel} />
   return (
     <div className={styles.panel}>
-      {showsActions && <StageFooter docked />}
-      {hasMoment && covered && (
+      {showsWhyCard ? (
         <div className={styles.why}>
-          {showsWhyCard ? <LazyWhyCard /> : <LazyClientForm onSent={() => session.select(null)} />}
+          <LazyWhyCard />
         </div>
+      ) : (
+        <>
+          {hasSummary && (
+            <div className={styles.summary}>
+              <ClusterSummary />
+            </div>
+          )}
+          <PanelSlot />
+          {hasEvents && <EventsDrawer />}
+        </>
       )}
-      {hasMoment && !covered && <div className={styles.panelSlot} ref={slotRef} />}
-      {hasMoment && !covered && events && <EventsDrawer />}
     </div>
   )
 }

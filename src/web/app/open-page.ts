@@ -20,8 +20,7 @@ export function createSessionFromUrl(): Session {
     undo: undoStackFromHistoryState(),
     view: {
       ...first.view,
-      isTimelineOpen:
-        timeline === null ? !first.isEmpty && first.route.page !== 'story' : timeline === 'open',
+      isTimelineOpen: timeline === null ? null : timeline === 'open',
       simplifiesLessons: readBrowserStorage('lessons') !== 'all',
     },
     play: first.play,

@@ -21,9 +21,11 @@ export function urlHashToDestination(hash: string) {
     ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
     : resolveRunFromUrlHash(url)
   const seenSteps = isEmpty && !hasCompletedTour() ? [] : url.tour
+  const route = parseRoute(url)
   const view = {
     ...loadViewPreferences(),
-    panel: isEmpty ? 'guide' : 'log',
+    panel: 'log',
+    isDetailsOpen: url.panel !== null && route.page === 'playground',
     selection: null,
     present: false,
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
@@ -33,7 +35,7 @@ export function urlHashToDestination(hash: string) {
   return {
     url,
     isEmpty,
-    route: parseRoute(url),
+    route,
     recording: run.recording,
     at: run.at,
     view,
@@ -78,7 +80,8 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   const tour = view.tour?.endedAtAction === null ? view.tour.seenSteps : null
   if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')
     return ''
-  const panel = view.panel === (route.page === 'editor' ? 'guide' : 'log') ? null : view.panel
+  const hasPanelKey = route.page === 'editor' ? view.panel !== 'task' : view.isDetailsOpen
+  const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
   const speed = tour !== null || playback.speed === 'director' ? null : playback.speed
   return formatUrlHash({

@@ -135,6 +135,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.lang,
     view.theme,
     view.motion,
+    view.isDetailsOpen,
     ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),

@@ -61,12 +61,25 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
     render: () => <RunScreen />,
     run: 'user',
   },
+  learn: namedPage('learn'),
+  teach: namedPage('teach'),
+  inspect: namedPage('inspect'),
   playground: {
     parse: ({ page }) => (page === 'playground' ? { page } : null),
     print: () => ({}),
     render: () => <RunScreen />,
     run: 'user',
   },
+}
+
+/** Returns the spec of a page whose URL is only `page=<name>`. */
+function namedPage<P extends 'learn' | 'teach' | 'inspect'>(page: P) {
+  return {
+    parse: (url: UrlHashParams) => (url.page === page ? { page } : null),
+    print: () => ({ page }),
+    render: () => <RunScreen />,
+    run: 'none',
+  } as const
 }
 
 /** Returns the route that a URL names. The default is the playground. */

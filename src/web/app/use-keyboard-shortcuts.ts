@@ -7,6 +7,7 @@ import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { isOverlayOpen } from '../ui/kit/overlay.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
 import { setTimelineOpen } from '../ui/timeline/timeline-preference.ts'
+import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { PLAYGROUND_ROUTE } from '../session/route.ts'
@@ -25,8 +26,12 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (event.defaultPrevented || event.altKey || inDialog(event.target) || isOverlayOpen()) return
     if (event.ctrlKey || event.metaKey) return historyKey(event)
     if (isTextField(event.target) || handlesNavigationKey(event)) return
-    if (event.key === 'e' || event.key === 'E')
-      return document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')?.click()
+    if (event.key === 'e' || event.key === 'E') {
+      const toggle = document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')
+      return toggle === null && canRestartTour(session.store.getState())
+        ? restartTour(session)
+        : toggle?.click()
+    }
     // The tour has a single button and no playback controls.
     if (session.store.getState().view.tour?.endedAtAction === null) return
     const storyAction = storyKey(event)
@@ -35,7 +40,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       return storyAction()
     }
     if (event.key === 't' && embed === null)
-      return setTimelineOpen(session, !session.store.getState().view.isTimelineOpen)
+      return setTimelineOpen(session, document.querySelector('[data-timeline=open]') === null)
     if (event.key === 'l' && embed === null) return setPresentationMode(session, true)
     if (event.key === '?') {
       event.preventDefault()

@@ -2,6 +2,7 @@ import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { copyText } from '../ui/kit/copy-text.ts'
+import { selectHasCluster } from './has-cluster.ts'
 import { toShareUrl } from './share-url.ts'
 
 /** Returns a handler that copies a link to the current moment. If the clipboard is unavailable, it shows the link in a notice. */
@@ -9,12 +10,15 @@ export function useShareLink(): () => void {
   const t = useT()
   const session = useSession()
   return () => {
-    if (session.store.getState().view.hasPrivateFiles)
-      return session.showNotice('error', t('shell.privateOpen'))
-    const link = toShareUrl(session.link(), session.recording())
+    const { view, route } = session.store.getState()
+    if (view.hasPrivateFiles) return session.showNotice('error', t('shell.privateOpen'))
+    const hasRun = selectHasCluster({ view, route })
+    const link = hasRun ? toShareUrl(session.link(), session.recording()) : location.href
     void copyText(link).then((copied) => {
       const off = getDisabledSafetyRules(session.recording().config).length > 0
-      if (copied) session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
+      if (copied && !hasRun) session.showNotice('info', t('shell.pageLinkCopied'))
+      else if (copied)
+        session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
       else session.showNotice('info', link)
     })
   }

@@ -16,7 +16,7 @@ type TextOf<K> = K extends `${infer A}.${infer B}`
   : never
 type Params<K> = TextOf<K> extends (p: infer P) => string ? [params: P] : []
 
-/** Translation function for all catalogs: `t('shell.share')`, `t('shell.quorum', { n: 2 })`. */
+/** Translation function for all catalogs: `t('shell.share')`, `t('shell.revision', { n: 2 })`. */
 export interface Translator {
   <K extends TranslationKey>(key: K, ...params: Params<K>): string
   readonly lang: Lang

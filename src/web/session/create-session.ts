@@ -69,9 +69,9 @@ export function createSession(options: SessionOptions): Session {
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
   const plans = new PlanPlayer(store, frames, run, modes, notices)
   const story = createStoryActor(store, frames, run, modes, client)
-  const navigation = createPageNavigator(store, story, (next) => {
-    const loaded = run.load(next, null)
-    modes.send({ type: 'PLAY' })
+  const navigation = createPageNavigator(store, story, (next, at) => {
+    const loaded = run.load(next, at ?? null)
+    if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
     return loaded
   })
   story.start()

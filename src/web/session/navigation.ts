@@ -1,12 +1,12 @@
 import type { StoreApi } from 'zustand'
 
+import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import type { StoryUrlRef } from '../../model/story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import { PLAYGROUND_ROUTE, routeToStoryPage, type Route } from './route.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
-import { readBrowserStorage } from './store/browser-storage.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export interface PageNavigator {
@@ -16,13 +16,18 @@ export interface PageNavigator {
   openStory(source: StoryUrlRef, step?: number): void
   /** Plays a new run in the playground, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording): Promise<void>
+  /** Starts over with the current seed and settings but no inputs, once the cluster has settled. Back undoes it. */
+  resetRun(): Promise<void>
 }
 
-/** @param play Loads a recording and plays it from the start. */
+/** By this time a new cluster has a leader, and its connections are old enough for a membership change. */
+const SETTLED_POS: Pos = { at: 7_000_000, seq: 0 }
+
+/** @param play Loads a recording and plays it from `at`, or from the start. */
 export function createPageNavigator(
   store: StoreApi<AppState>,
   story: StoryActor,
-  play: (recording: Recording) => Promise<void>,
+  play: (recording: Recording, at?: Pos) => Promise<void>,
 ): PageNavigator {
   const navigate = (route: Route, isNewRun = false): void => {
     store.setState(({ route: from, visit, view }) => ({
@@ -51,6 +56,12 @@ export function createPageNavigator(
       navigate(PLAYGROUND_ROUTE, true)
       return play(recording)
     },
+    resetRun: async () => {
+      const { recording } = store.getState().run
+      if (recording === null) return
+      navigate(PLAYGROUND_ROUTE, true)
+      await play({ ...recording, inputs: [] }, SETTLED_POS)
+    },
   }
 }
 
@@ -62,9 +73,7 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
-  if (page === 'editor')
-    return { panel: 'guide', isTimelineOpen: false, tour: null, detail: FULL_DETAIL_LEVEL }
-  if (page === 'story')
-    return { tour: null, ...(readBrowserStorage('timeline') !== 'open' && { isTimelineOpen: false }) }
+  if (page === 'editor' || page === 'inspect') return { panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
+  if (page === 'story') return { tour: null }
   return {}
 }

@@ -2,13 +2,17 @@ import type { ComparisonSettingChange } from '../../model/recording/setting-chan
 import { isBugCatalog, type StoryUrlRef } from '../../model/story/source.ts'
 import type { EtcdRelease } from '../../model/releases/release-name.ts'
 
-/** The editors of the Create menu. */
+/** The editors that the Teach page lists. */
 export const AUTHORING_EDITOR_IDS = ['assignment', 'captions', 'script', 'grades'] as const
 export type AuthoringEditorId = (typeof AUTHORING_EDITOR_IDS)[number]
 
 /** The top-level page. `app/routes.tsx` maps each one to its URL keys and its screen. */
 export type Route =
   | { readonly page: 'playground' }
+  | { readonly page: 'learn' }
+  | { readonly page: 'teach' }
+  /** Real data dirs and logs. The cluster appears beside them only while it runs from them. */
+  | { readonly page: 'inspect' }
   /** The current run beside a replay of it with one setting changed. */
   | { readonly page: 'compare'; readonly change: ComparisonSettingChange }
   | { readonly page: 'editor'; readonly editor: AuthoringEditorId }

@@ -161,9 +161,9 @@ function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
     shown = caption
     covered = covers
     if (beside === null && drill === null) return
-    // The incident report is shown in the guide panel.
+    // The incident report is shown in the task panel.
     store.setState(({ view }) => ({
-      view: { ...view, ...beside, ...drill, ...(covers === false && { panel: 'guide' }) },
+      view: { ...view, ...beside, ...drill, ...(covers === false && { panel: 'task' }) },
     }))
   })
 }

@@ -16,6 +16,7 @@ import type { UiModesActor } from './machines/modes.ts'
 export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
+  /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     panel?: PanelId
     serverLog?: UiViewState['serverLog']
@@ -23,7 +24,8 @@ export interface ViewStateMethods {
     lang?: Lang
     motion?: 'full' | 'reduced'
     present?: boolean
-    isTimelineOpen?: boolean
+    isDetailsOpen?: boolean
+    isTimelineOpen?: boolean | null
     tour?: UiViewState['tour']
     detail?: UiViewState['detail']
     simplifiesLessons?: boolean
@@ -34,8 +36,6 @@ export interface ViewStateMethods {
   }): void
   /** Arms a stage tool to wait for its target, or disarms with null. */
   armTool(tool: ArmedStageTool | null): void
-  /** Opens or closes the stage toolbar on a phone. */
-  setToolbarOpen(isOpen: boolean): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
   setBranchListOpen(isOpen: boolean): void
@@ -48,14 +48,14 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     store.setState((state) => ({ view: { ...state.view, ...part } }))
   }
   return {
-    select: (selection) => {
-      change({ selection })
-      modes.send({ type: 'CLOSE_TOOLS' })
-    },
+    select: (selection) => change({ selection }),
     hover: (hover) => change({ hover }),
-    setView: (view) => change(view.panel === undefined ? view : { showsSideView: false, ...view }),
+    setView: (view) => {
+      if (view.panel === undefined) return change(view)
+      const isPlayground = store.getState().route.page === 'playground'
+      change({ showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
+    },
     armTool: (tool) => modes.send(tool === null ? { type: 'DISARM' } : { type: 'ARM', tool }),
-    setToolbarOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_TOOLS' : 'CLOSE_TOOLS' }),
     setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
     setBranchListOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_BRANCHES' : 'CLOSE_BRANCHES' }),

@@ -1,3 +1,4 @@
+import { actionTexts } from './actions.ts'
 import { branchTexts } from './branches.ts'
 import { jumpMenuTexts } from './jump.ts'
 import { panelTexts } from './panels.ts'
@@ -30,6 +31,7 @@ import { presentationTexts } from './presentation.ts'
 import { showMeTexts } from './show-me.ts'
 import { sideBySideTexts } from './side-by-side.ts'
 import { storyFigure } from './story-figure.ts'
+import { teachTexts } from './teach.ts'
 import { tourTexts, tourCaptions } from './tour.ts'
 import { walRecordTexts } from './wal-records.ts'
 
@@ -37,6 +39,7 @@ import { walRecordTexts } from './wal-records.ts'
 export const catalogs = {
   shell: appShellTexts,
   stage: stageTexts,
+  actions: actionTexts,
   timeline: timelineTexts,
   jump: jumpMenuTexts,
   branches: branchTexts,
@@ -67,6 +70,7 @@ export const catalogs = {
   showMe: showMeTexts,
   sideBySide: sideBySideTexts,
   storyFigure,
+  teach: teachTexts,
   tour: tourTexts,
   tourCaptions,
   walRecords: walRecordTexts,

@@ -27,7 +27,7 @@ export const guideTexts = {
   returnLesson: 'Back to the lesson',
   another: 'Ask me another',
   inARow: (p: { n: number; of: number }) => `${p.n} of ${p.of} in a row`,
-  guide: 'Guide',
+  guide: 'Learn',
   fewTools: 'Tools',
   pressServer: 'Press a server to crash it, and again to start it.',
   stopTime: 'Pause time',

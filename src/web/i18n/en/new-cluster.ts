@@ -1,5 +1,4 @@
 export const newClusterTexts = {
-  open: 'New cluster…',
   title: 'New cluster',
   members: 'Members',
   membersOf: (p: { n: number; spare: number }) =>

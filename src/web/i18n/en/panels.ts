@@ -1,7 +1,7 @@
 export const panelTexts = {
   panels: 'Panels',
   subject: 'Story',
-  guide: 'Guide',
+  report: 'Report',
   assignment: 'Task',
   received: 'Task',
   captions: 'Story',

@@ -4,7 +4,7 @@ import type { panelTexts as en } from '../en/panels.ts'
 export const panelTexts: TranslatedCatalog<typeof en> = {
   panels: '视图',
   subject: '故事',
-  guide: '导览',
+  report: '事故报告',
   assignment: '题目',
   received: '题目',
   captions: '解说',

@@ -7,7 +7,7 @@ import type { Name } from '../../../model/input/input.ts'
  * far.
  */
 export type ArmedStageTool =
-  | { readonly kind: 'crash' | 'restart' | 'pause' | 'slow-disk' }
+  | { readonly kind: 'crash' | 'remove' | 'pause' | 'slow-disk' }
   | { readonly kind: 'cut'; readonly from: Name | null }
   | { readonly kind: 'partition'; readonly side: readonly Name[] }
 
@@ -22,8 +22,6 @@ export type UiModeEvent =
   | { readonly type: 'ACTIVITY' }
   /** The worker crashed, or a new worker has restored the same moment. */
   | { readonly type: 'HALT' | 'RESTART' }
-  /** On a phone, the stage toolbar is opened or closed. */
-  | { readonly type: 'OPEN_TOOLS' | 'CLOSE_TOOLS' }
   /** A tool is armed, or updated with the targets picked so far. `DISARM` cancels it. */
   | { readonly type: 'ARM'; readonly tool: ArmedStageTool }
   | { readonly type: 'DISARM' }

@@ -90,7 +90,7 @@ test('playback resumes only after the last hold is released', () => {
 })
 
 test('an armed tool keeps the targets picked so far and is cleared when disarmed', () => {
-  const { actor } = started('OPEN_TOOLS')
+  const { actor } = started()
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: null } })
   actor.send({ type: 'ARM', tool: { kind: 'cut', from: 'n1' } })
   expect(selectArmedTool(actor.getSnapshot())).toEqual({ kind: 'cut', from: 'n1' })

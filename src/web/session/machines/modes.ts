@@ -58,8 +58,3 @@ export function isPlayheadAdvancing(snapshot: UiModesSnapshot): boolean {
 export function selectArmedTool(snapshot: UiModesSnapshot): ArmedStageTool | null {
   return snapshot.context.tool
 }
-
-/** Returns whether the stage toolbar is open on a phone. */
-export function isToolbarOpen(snapshot: UiModesSnapshot): boolean {
-  return snapshot.value.tool === 'offered'
-}

@@ -1,12 +1,11 @@
 import { uiModesMachineSetup } from './mode-events.ts'
 
-/** State of the stage tools: closed, open on a phone, or one tool armed and waiting for its target. */
+/** State of the stage tools: idle, or one tool armed and waiting for its target. */
 export const stageToolStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'away',
   on: { ARM: { target: '.armed', actions: 'takeTool' } },
   states: {
-    away: { on: { OPEN_TOOLS: 'offered' } },
-    offered: { on: { CLOSE_TOOLS: 'away' } },
+    away: {},
     armed: { tags: 'held', exit: 'dropTool', on: { DISARM: 'away' } },
   },
 })

@@ -2,8 +2,6 @@
 interface PanelInfo {
   /** Whether an embed may show the panel, as in `embed=stage+keys`. */
   readonly isEmbeddable: boolean
-  /** Whether the panel takes all the width that the stage can spare. Wide panels have their own stored width. */
-  readonly isWide: boolean
 }
 
 /**
@@ -11,14 +9,14 @@ interface PanelInfo {
  * component and its tab label in each language (`i18n/<lang>/panels.ts`).
  */
 const PANELS = {
-  guide: { isEmbeddable: false, isWide: false },
-  log: { isEmbeddable: true, isWide: false },
-  disk: { isEmbeddable: true, isWide: true },
-  keys: { isEmbeddable: true, isWide: true },
-  members: { isEmbeddable: true, isWide: true },
-  console: { isEmbeddable: true, isWide: false },
-  metrics: { isEmbeddable: false, isWide: true },
-  inspect: { isEmbeddable: false, isWide: true },
+  /** The page's own tool: an editor, an assignment, an incident report or Inspect. The playground has none. */
+  task: { isEmbeddable: false },
+  log: { isEmbeddable: true },
+  disk: { isEmbeddable: true },
+  keys: { isEmbeddable: true },
+  members: { isEmbeddable: true },
+  console: { isEmbeddable: true },
+  metrics: { isEmbeddable: false },
 } as const satisfies Readonly<Record<string, PanelInfo>>
 
 export type PanelId = keyof typeof PANELS
@@ -30,7 +28,3 @@ export type EmbeddablePanelId = {
 export const PANEL_IDS = Object.keys(PANELS) as readonly PanelId[]
 
 export const EMBEDDABLE_PANEL_IDS = PANEL_IDS.filter((id): id is EmbeddablePanelId => PANELS[id].isEmbeddable)
-
-export function isWidePanel(id: PanelId): boolean {
-  return PANELS[id].isWide
-}

@@ -200,13 +200,13 @@ export function formatMomentUrlHash(
   task: StoryUrlRef | null = null,
   expect: ShareLinkFingerprint | null = null,
 ): string {
-  const { panel, selection, embed, present } = view
+  const { panel, selection, embed, present, isDetailsOpen } = view
   return formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,
-    panel: panel === 'log' ? null : panel,
+    panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== 'log') ? panel : null,
     selection,
     embed,
     present,

@@ -18,7 +18,6 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   releases: 'members',
   logs: 'members',
   console: 'console',
-  runs: 'guide',
 }
 
 /**

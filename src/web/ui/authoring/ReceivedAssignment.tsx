@@ -223,7 +223,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   const send = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (!isOver) return
-    session.setView({ panel: 'guide' })
+    session.setView({ panel: 'task' })
     session.select(null)
     if (hasKeyboard()) field.current?.focus()
   }, [session, isOver])

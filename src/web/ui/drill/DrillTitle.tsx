@@ -1,17 +1,13 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from '../story/StoryTitle.module.css'
-import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 
 /** Header title of the current drill, with a link that leaves it. */
 export function DrillTitle() {
   const t = useT('drill')
   const session = useSession()
   const title = useStorySelector(({ context }) => context.story?.title)
-  const leave = (): void => {
-    session.navigate(PLAYGROUND_ROUTE)
-    session.setView({ panel: 'guide' })
-  }
+  const leave = (): void => session.navigate({ page: 'learn' })
   return (
     <div className={styles.title}>
       <button type="button" className={styles.guide} title={t('leave')} onClick={leave}>

@@ -4,22 +4,24 @@ import { createContext, use, useState, type ReactElement, type ReactNode } from 
 import styles from './Menu.module.css'
 import { findOverlayContainer, getOverlayProps } from './overlay.ts'
 
-export { Group as MenuGroup, Label as MenuLabel } from 'radix-ui/dropdown-menu'
+export { Group as MenuGroup } from 'radix-ui/dropdown-menu'
 
 const TriggerContext = createContext<HTMLElement | null>(null)
 
 /**
- * A menu of `MenuItem`s that opens below the `trigger` button. It is not modal, because Radix locks scrolling with an
+ * A menu of `MenuItem`s that opens from the `trigger` button. It is not modal, because Radix locks scrolling with an
  * inline style sheet, which a strict CSP blocks.
  */
 export function Menu({
   trigger,
   align = 'end',
+  side = 'bottom',
   className = styles.list,
   children,
 }: {
   readonly trigger: ReactElement
   readonly align?: 'start' | 'end'
+  readonly side?: 'top' | 'bottom'
   readonly className?: string | undefined
   readonly children: ReactNode
 }) {
@@ -30,7 +32,7 @@ export function Menu({
         {trigger}
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal container={findOverlayContainer(button)}>
-        <DropdownMenu.Content {...getOverlayProps(className)} align={align} loop>
+        <DropdownMenu.Content {...getOverlayProps(className)} align={align} side={side} loop>
           <TriggerContext value={button}>{children}</TriggerContext>
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
@@ -58,4 +60,8 @@ export function MenuItem({
       }}
     />
   )
+}
+
+export function MenuSeparator() {
+  return <DropdownMenu.Separator className={styles.separator} />
 }

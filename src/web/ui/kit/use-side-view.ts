@@ -14,7 +14,7 @@ function selectSideView(now: StoryMachineState): StorySideViewSpec | null {
 }
 
 /** Side views that the regular panels already cover on a wide screen. */
-const VIEWS_WITHOUT_TAB = ['runs', 'logs', 'nothing']
+const VIEWS_WITHOUT_TAB = ['logs', 'nothing']
 
 /**
  * Returns the story's side view if it gets its own tab among the panels, and whether that tab is selected. A story that

@@ -1,13 +1,16 @@
+import { sideViewToViewState } from '../../session/store/side-view-state.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { PANEL_COMPONENTS } from './index.ts'
 import type { StoryFigureProps } from './subject/StoryFigure.tsx'
 
-const Body = lazyComponent(async () => (await import('./subject/StoryFigure.tsx')).StoryFigure)
+const StoryFigure = lazyComponent(async () => (await import('./subject/StoryFigure.tsx')).StoryFigure)
+const FailoverTimePlot = lazyComponent(
+  async () => (await import('./guide/FailoverDistribution.tsx')).FailoverTimePlot,
+)
 
-/**
- * Lazy wrapper of the figure that a story selects with a `show` line. Its chunk loads with the first story that has
- * one.
- */
-export function LazyStoryFigure(props: Omit<StoryFigureProps, 'panels'>) {
-  return <Body {...props} panels={PANEL_COMPONENTS} />
+/** Renders a story's side view, loading its code on first use. */
+export function LazyStoryFigure(props: Omit<StoryFigureProps, 'Panel'>) {
+  const { shown } = props
+  const Panel = shown.view === 'runs' ? FailoverTimePlot : PANEL_COMPONENTS[sideViewToViewState(shown).panel]
+  return <StoryFigure {...props} Panel={Panel} />
 }

@@ -3,37 +3,32 @@ import { use } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { selectAreaHiddenByQuiz, isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { selectAreaHiddenByQuiz } from '../../session/machines/story-machine.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'
-import { AuthoringPanelContext } from '../kit/authoring-panel-context.ts'
 import { Tab } from '../kit/Tab.tsx'
+import { TaskPanelContext } from '../kit/task-panel-context.ts'
 import { useSideViewTab } from '../kit/use-side-view.ts'
 import { PANEL_COMPONENTS } from './index.ts'
 import { LazyStoryFigure } from './LazyStoryFigure.tsx'
 import styles from './PanelTabs.module.css'
 
-/** The tab bar of all panels, above the body of the selected one. Fills its container. */
-export function PanelTabs() {
+/** The tab bar of all panels, above the body of the selected one. Fills its container. `isTaskOnly` leaves out the cluster's panels. */
+export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolean }) {
   const t = useT()
   const session = useSession()
   const wanted = useApp(({ view }) => view.panel)
   const embed = useApp(({ view }) => view.embed)
+  const task = use(TaskPanelContext)
+  const pagePanels = PANEL_IDS.filter((id) => (id === 'task' ? task !== null : !isTaskOnly))
   // An embed offers only the panels that its URL names.
-  const offered = embed === null ? PANEL_IDS : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
+  const offered = embed === null ? pagePanels : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)
   const [subject, isSubject] = useSideViewTab()
   const activeTab = isSubject ? 'subject' : panel
-  const covered = useStorySelector(selectAreaHiddenByQuiz) !== null && activeTab !== 'guide'
-  const customPanel = use(AuthoringPanelContext)
-  const titleOf = (id: typeof activeTab): string =>
-    (id === 'guide' ? customPanel?.title : null) ?? t(`panel.${id}`)
+  const covered = useStorySelector(selectAreaHiddenByQuiz) !== null && activeTab !== 'task'
+  const titleOf = (id: typeof activeTab): string => (id === 'task' ? (task?.title ?? '') : t(`panel.${id}`))
   const Body = PANEL_COMPONENTS[panel]
-  // Hide the Guide tab during a story, because the header already links back to the guide.
-  const panelIds =
-    useStorySelector(isStoryNarrating) && activeTab !== 'guide'
-      ? offered.filter((id) => id !== 'guide')
-      : offered
-  const ids = subject === null ? panelIds : (['subject', ...panelIds] as const)
+  const ids = subject === null ? offered : (['subject', ...offered] as const)
   const selectTab = (id: typeof activeTab): void =>
     session.setView(id === 'subject' ? { showsSideView: true } : { panel: id })
   return (
@@ -68,8 +63,6 @@ export function PanelTabs() {
       >
         {covered ? (
           <p className={styles.covered}>{t('panel.covered')}</p>
-        ) : activeTab === 'guide' && customPanel !== null ? (
-          customPanel.body
         ) : isSubject && subject !== null ? (
           <LazyStoryFigure shown={subject} />
         ) : (

@@ -1,16 +1,20 @@
-import type { ComponentType } from 'react'
+import { use, type ComponentType } from 'react'
 
 import type { PanelId } from '../../session/store/panels.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
+import { TaskPanelContext } from '../kit/task-panel-context.ts'
 
 /** The component of each panel, by panel id. Each is loaded when its panel is first opened. */
 export const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {
-  guide: lazyComponent(async () => (await import('./guide/GuidePanel.tsx')).GuidePanel),
+  task: TaskPanel,
   log: lazyComponent(async () => (await import('./log/LogPanel.tsx')).LogPanel),
   disk: lazyComponent(async () => (await import('./disk/DiskPanel.tsx')).DiskPanel),
   keys: lazyComponent(async () => (await import('./keys/KeysPanel.tsx')).KeysPanel),
   members: lazyComponent(async () => (await import('./members/MembersPanel.tsx')).MembersPanel),
   console: lazyComponent(async () => (await import('./console/ConsolePanel.tsx')).ConsolePanel),
   metrics: lazyComponent(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel),
-  inspect: lazyComponent(async () => (await import('./inspect/InspectPanel.tsx')).InspectPanel),
+}
+
+function TaskPanel() {
+  return use(TaskPanelContext)?.body
 }

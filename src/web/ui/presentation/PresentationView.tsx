@@ -4,13 +4,7 @@ import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
-import {
-  useApp,
-  useUiModeSelector,
-  useSession,
-  useWorldWithoutTimers,
-  useStorySelector,
-} from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isStoryNarrating, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import {
   getStoryMode,
@@ -22,15 +16,13 @@ import { storyRefToPageName } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { isOverlayOpen } from '../kit/overlay.ts'
-import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
-import { CaptionAreaToolPrompt } from '../stage/CaptionToolPrompt.tsx'
-import { FaultToolButtons } from '../stage/StageTools.tsx'
 import { CaptionFigure } from '../story/CaptionFigure.tsx'
 import { goToPreviousStep, goToNextStep, isAtEndOfLastStory } from '../story/story-navigation.ts'
 import { canShowCaptionFigure } from '../story/can-show-figure.ts'
 import { buildStoryNavItems } from '../story/nav-items.ts'
 import { StoryCaption } from '../story/StoryCaption.tsx'
 import { useGuideForNavigation } from '../story/use-guide-for-navigation.ts'
+import { FaultTools } from './FaultTools.tsx'
 import { planPresentationSidebar } from './sidebar-plan.ts'
 import { PresentationSidebar } from './PresentationSidebar.tsx'
 import { LiveCaption } from './LiveCaption.tsx'
@@ -237,29 +229,6 @@ function SceneHeading({
         </button>
       </span>
     </p>
-  )
-}
-
-/** Large fault injection buttons, such as crash, cut and heal. */
-function FaultTools({ onDone }: { readonly onDone: () => void }) {
-  const t = useT('presentation')
-  const page = useT()
-  const world = useWorldWithoutTimers()
-  const selection = useApp(({ view }) => view.selection)
-  const armed = useUiModeSelector(selectArmedTool)
-  return (
-    <Toolbar className={styles.tools} aria-label={page('stage.tools')}>
-      {armed !== null ? (
-        <CaptionAreaToolPrompt />
-      ) : (
-        world !== null && <FaultToolButtons world={world} selection={selection} armed={null} />
-      )}
-      {armed === null && (
-        <ToolbarButton className={styles.closeTools} onClick={onDone}>
-          {t('putAway')}
-        </ToolbarButton>
-      )}
-    </Toolbar>
   )
 }
 

@@ -102,7 +102,10 @@ function Fields({ world }: { readonly world: World }) {
   const session = useSession()
   const form = useApp((state) => state.view.clientForm)
   const first = useRef<HTMLInputElement>(null)
-  useEffect(() => first.current?.focus({ preventScroll: true }), [])
+  useEffect(() => {
+    first.current?.focus({ preventScroll: true })
+    first.current?.select()
+  }, [])
   const set = (change: Partial<Form>): void => {
     session.updateForm(change)
     session.setFormOpen(true)

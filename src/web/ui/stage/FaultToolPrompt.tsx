@@ -45,8 +45,8 @@ function promptText(armed: ArmedStageTool, world: World, t: Translator): string 
   switch (armed.kind) {
     case 'crash':
       return t('stage.whichCrash')
-    case 'restart':
-      return t('stage.whichRestart')
+    case 'remove':
+      return t('stage.whichRemove')
     case 'pause':
       return t('stage.whichPause')
     case 'slow-disk':

@@ -109,7 +109,9 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
   const [flights, fsyncMs] = useApp(({ run }) => [run.flights, run.recording?.config.fsyncMs ?? 4])
   // An embed has only the panels that it was configured with.
   const hasMembersPanel = useApp(({ view }) => view.embed?.parts.includes('members') ?? true)
-  const isMembersPanelOpen = useApp(({ view }) => view.panel === 'members') && hasMembersPanel
+  const isMembersPanelOpen =
+    useApp(({ view }) => view.panel === 'members' && (view.isDetailsOpen || view.embed !== null)) &&
+    hasMembersPanel
   const flight = target.kind === 'message' ? (flights.get(target.id) ?? null) : null
   const now = { at: session.playhead(), viewMs: (time: number) => session.viewMs(time) }
   if (target.kind === 'message' && (flight === null || !isFlightSelectable(flight, now))) return null
@@ -134,17 +136,18 @@ function ActionToolbar({
 }) {
   const t = useT()
   const session = useSession()
-  const run = ({ inputs, log, write }: StageAction): void => {
-    if (log !== undefined) session.setView({ panel: 'members', serverLog: { member: log } })
-    else if (write === undefined) {
-      // The button may disappear after its action, so move keyboard focus to the member.
-      if (document.activeElement?.matches(':focus-visible') === true)
-        document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
-      void sendSimInputs(session, inputs)
-    } else {
+  const run = ({ inputs, log, write, remove }: StageAction): void => {
+    if (write !== undefined) {
       session.select({ kind: 'client', client: write.client })
-      session.updateForm({ verb: 'put', to: write.to })
+      return session.updateForm({ verb: 'put', to: write.to })
     }
+    if (log !== undefined) return session.setView({ panel: 'members', serverLog: { member: log } })
+    // The button may disappear after its action, so move keyboard focus to the member.
+    if (document.activeElement?.matches(':focus-visible') === true)
+      document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
+    // A member's menu closes, so that it never covers what it causes.
+    if (session.store.getState().view.selection?.kind === 'member') session.select(null)
+    void (remove === undefined ? sendSimInputs(session, inputs) : session.removeMember(remove))
   }
   return (
     <Toolbar

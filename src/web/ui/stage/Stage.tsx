@@ -10,7 +10,6 @@ import {
   useWorldWithoutTimers,
   useStorySelector,
 } from '../../session/session-context.tsx'
-import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { getStoryMode } from '../../session/machines/story-state.ts'
 import { isFullDetail } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
@@ -43,13 +42,11 @@ import { registerStageCapture } from './scene-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
 import { InFlightMessageButtons, StageHitTargets } from './StageHitTargets.tsx'
-import { StageFaultTools, faultToolButtonBoxes } from './StageTools.tsx'
+import { StageControls } from './StageControls.tsx'
 import { StaticStageLayers } from './StaticStageLayers.tsx'
 import { useLayoutTransition } from './use-layout-transition.ts'
+import { useReservedBoxes } from './use-stage-controls.ts'
 import { useStageShortcuts } from './use-stage-shortcuts.ts'
-
-/** Width in pixels of the link in an embed's top right corner. */
-const EMBED_CORNER = 154
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
@@ -127,33 +124,23 @@ function StageScene({
     () => (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
     [entries],
   )
-  const [selected, hovered, motion, embed, present] = useApp(({ view }) => [
+  const [selected, hovered, motion, embed] = useApp(({ view }) => [
     view.selection,
     view.hover,
     view.motion,
     view.embed,
-    view.present,
   ])
   const isInTour = useApp(({ view }) => view.tour !== null)
   const armed = useUiModeSelector(selectArmedTool)
   const mode = useUiModeSelector(selectPlaybackMode)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
-  // Hide the tools during a story or a presentation, leaving only the stage and the selection.
-  const isStoryActive = useStorySelector(isStoryNarrating)
   const hasFullDetail = isFullDetail(detail)
-  const tools =
-    hasFullDetail && !present && !isStoryActive && !locked && (embed === null || embed.controls === 'full')
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const texts = useMemo(
     () => getStageTexts(t, config === null || isHalf ? [] : getDisabledSafetyRules(config), detail),
     [t, config, isHalf, detail],
   )
-  const corner = !present && !isHalf && embed !== null && embed.controls !== 'none' ? EMBED_CORNER : 0
-  const touch = useMediaQuery('(pointer: coarse)')
-  const reserved = useMemo(
-    () => (tools ? faultToolButtonBoxes(size, t, corner, touch) : cornerBox(size, corner)),
-    [tools, size, t, corner, touch],
-  )
+  const reserved = useReservedBoxes(size, isHalf)
   const planned = useMemo(() => plannedGroups(armed, world), [armed, world])
   const selection = useMemo(() => selectionToStageItem(selected), [selected])
   const hover = useMemo(() => selectionToStageItem(hovered) ?? memberOf(selected), [hovered, selected])
@@ -220,7 +207,7 @@ function StageScene({
   return (
     <section
       ref={section}
-      className={`${styles.layer} ${styles.ground} ${embed === null ? '' : styles.left} ${isInTour ? styles.grows : ''}`}
+      className={`${styles.layer} ${styles.ground} ${isInTour ? styles.grows : ''}`}
       aria-label={t('stage.picture')}
       onClick={handleClick}
     >
@@ -233,7 +220,7 @@ function StageScene({
         !locked && <CrashToggleButtons world={world} layout={plan.layout} />
       )}
       {hasFullDetail && mode === 'paused' && <InFlightMessageButtons {...targets} input={input} />}
-      {tools && <StageFaultTools world={world} selection={selected} armed={armed} size={size} />}
+      <StageControls />
       {armed !== null && !docked && embed !== null && (
         <FaultToolPrompt world={world} armed={armed} placement="armed" />
       )}
@@ -262,12 +249,4 @@ function plannedGroups(armed: ArmedStageTool | null, world: World): StaticSceneP
   if (armed?.kind !== 'partition' || armed.side.length === 0) return null
   const rest = world.members.map((member) => member.name).filter((name) => !armed.side.includes(name))
   return [rest, armed.side]
-}
-
-/** Returns the box reserved for an embed's link. In a small embed, the link is only an icon. */
-function cornerBox(size: StageSize, corner: number): StaticSceneParams['reserved'] {
-  if (corner === 0) return []
-  return size.width < 400 || size.height < 220
-    ? [{ x: size.width - 50, y: 6, width: 44, height: 44 }]
-    : [{ x: size.width - corner - 12, y: 10, width: corner, height: 34 }]
 }

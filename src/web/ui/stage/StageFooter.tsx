@@ -1,5 +1,4 @@
-import { useT } from '../../i18n/use-t.ts'
-import { isToolbarOpen, selectArmedTool } from '../../session/machines/modes.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
 import {
   useApp,
   useUiModeSelector,
@@ -8,58 +7,45 @@ import {
 } from '../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../scene/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
-import { Toolbar } from '../kit/Toolbar.tsx'
+import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { LazyClientForm, LazyDockedSelectionToolbar } from './lazy-controls.ts'
-import styles from './Stage.module.css'
-import { FaultToolButtons } from './StageTools.tsx'
 
 /**
  * Holds the controls that must not cover a member: the client form, the selection toolbar or the tool prompt. It sits
- * under the stage. On a phone, the layout puts it on top of the bottom sheet so that nothing shifts.
+ * under the stage. On a phone, the layout puts it over the action bar so that nothing shifts.
  */
 export function StageFooter({ docked }: { readonly docked: boolean }) {
-  const t = useT()
   const session = useSession()
   const world = useWorldWithoutTimers()
   const [selection, embed] = useApp(({ view }) => [view.selection, view.embed])
   const armed = useUiModeSelector(selectArmedTool)
-  const tools = useUiModeSelector(isToolbarOpen)
+  const isPlayground = useApp(
+    ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
+  )
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
   const target = selectionToStageItem(selection)
   if (world === null) return null
-  // On a phone, the layout shows the form in place of the panel.
-  if (target?.kind === 'client') return isHandheld && embed === null ? null : <LazyClientForm />
+  if (target?.kind === 'client') {
+    // The desktop playground shows the form in place of the caption.
+    if (isPlayground && !phone) return null
+    return isHandheld && embed === null ? (
+      <LazyClientForm onSent={() => session.select(null)} />
+    ) : (
+      <LazyClientForm />
+    )
+  }
   if (locked || !docked) return null
   // In other layouts, the prompt replaces the caption.
   if (armed !== null)
     return isHandheld || embed !== null ? (
       <FaultToolPrompt world={world} armed={armed} placement="docked" />
     ) : null
-  if (tools && isHandheld) {
-    return (
-      <Toolbar
-        className={styles.docked}
-
-        aria-label={t('stage.tools')}
-        onClick={() => session.setToolbarOpen(false)}
-      >
-        <FaultToolButtons world={world} selection={selection} armed={armed} />
-      </Toolbar>
-    )
-  }
   return target === null ? null : (
     <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )
-}
-
-/** Returns whether the stage footer has anything to show, so that the layout can make room for it. */
-export function useHasStageFooter(): boolean {
-  const target = useApp(({ view }) => selectionToStageItem(view.selection))
-  const hasTools = useUiModeSelector((now) => now.value.tool !== 'away')
-  return hasTools || (target !== null && target.kind !== 'client')
 }
 
 /** Returns the selection if it is something drawn on the stage, or else null. */

@@ -20,6 +20,8 @@ export interface StageAction {
   readonly inputs: readonly Input[]
   /** The member whose server log the action opens. */
   readonly log?: Name
+  /** The member that the action removes from the cluster. */
+  readonly remove?: Name
   /** The client whose form the action opens, and the member to send the write to. */
   readonly write?: { readonly client: Name; readonly to: Name }
 }
@@ -84,10 +86,12 @@ function memberActions(
   const { name, status } = member
   const view = world.cluster.memberships.find((one) => one.name === name)
   const log: StageAction = { id: 'log', label: t('stage.serverLog'), inputs: [], log: name }
+  const remove: StageAction = { id: 'remove', label: t('stage.removeMember'), inputs: [], remove: name }
   if (view?.membership === 'removed') return [log]
   if (view?.unstarted === true) {
     return [
       { id: 'start', label: t('stage.startMember', { name }), inputs: [{ kind: 'start', member: name }] },
+      remove,
     ]
   }
   const slow = member.disk.fsyncMicros >= SLOW_FSYNC_MICROS / 2 && member.disk.fsyncMicros > fsyncMicros
@@ -112,6 +116,7 @@ function memberActions(
       ? { id: 'disk', label: t('stage.normalDisk'), inputs: [createSlowDiskFault(name, fsyncMicros)] }
       : { id: 'disk', label: t('stage.slowDisk'), inputs: [createSlowDiskFault(name, SLOW_FSYNC_MICROS)] },
     ...upgradeAction(member, world, t),
+    remove,
     log,
   ]
 }

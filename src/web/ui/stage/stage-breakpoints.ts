@@ -1,5 +1,3 @@
-/** Stage width in pixels below which the tools collapse into one button. */
-export const NARROW_STAGE_WIDTH = 560
 /** Below this stage width, or above this member count, there is no free space for a toolbar next to the selection. */
 const FLOATING_MIN_WIDTH = 440
 const FLOATING_MAX_MEMBERS = 6

@@ -7,6 +7,8 @@ import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
 
 const world = createHealthyTestWorld(3)
 
+const store = { getState: () => ({ view: { motion: 'reduced' } }) }
+
 /** Returns the session methods that `run` calls, with their arguments, in order. */
 function calls(run: (session: Session) => void): unknown[] {
   const seen: unknown[] = []
@@ -16,7 +18,13 @@ function calls(run: (session: Session) => void): unknown[] {
       seen.push([name, ...args])
       return Promise.resolve()
     }
-  run({ act: spy('act'), armTool: spy('arm'), select: spy('select') } as unknown as Session)
+  run({
+    act: spy('act'),
+    armTool: spy('arm'),
+    select: spy('select'),
+    removeMember: spy('remove'),
+    store,
+  } as unknown as Session)
   return seen
 }
 
@@ -29,18 +37,19 @@ test('with no active tool, clicking a member selects it', () => {
 
 test('an active tool acts on the clicked member and is then deactivated', () => {
   expect(chosen({ kind: 'crash' }, 'n2')).toEqual([
-    ['arm', null],
-    ['select', { kind: 'member', member: 'n2' }],
     ['act', { kind: 'crash', member: 'n2' }],
+    ['arm', null],
+    ['select', null],
   ])
+  expect(chosen({ kind: 'remove' }, 'n2')[0]).toEqual(['remove', 'n2'])
 })
 
 test('the cut tool cuts the link between two members clicked in turn', () => {
   expect(chosen({ kind: 'cut', from: null }, 'n1')).toEqual([['arm', { kind: 'cut', from: 'n1' }]])
   expect(chosen({ kind: 'cut', from: 'n1' }, 'n3').slice(0, 3)).toEqual([
-    ['arm', null],
-    ['select', { kind: 'link', a: 'n1', b: 'n3' }],
     ['act', { kind: 'cut', from: 'n1', to: 'n3' }],
+    ['arm', null],
+    ['select', null],
   ])
 })
 
@@ -59,6 +68,6 @@ test('a partition is applied only if at least one member is picked', () => {
     [],
   )
   expect(
-    calls((session) => applyPickedPartition(session, world, { kind: 'partition', side: ['n3'] })).at(-1),
+    calls((session) => applyPickedPartition(session, world, { kind: 'partition', side: ['n3'] }))[0],
   ).toEqual(['act', { kind: 'partition', groups: [['n1', 'n2'], ['n3']] }])
 })

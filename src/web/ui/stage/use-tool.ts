@@ -1,5 +1,4 @@
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
@@ -23,25 +22,18 @@ export function handleMemberClick(
   }
   switch (armed.kind) {
     case 'crash':
-    case 'restart':
     case 'pause':
-      session.armTool(null)
-      session.select({ kind: 'member', member: name })
-      void session.act({ kind: armed.kind, member: name })
-      return
+      return finishTool(session, session.act({ kind: armed.kind, member: name }))
+    case 'remove':
+      return finishTool(session, session.removeMember(name))
     case 'slow-disk':
-      session.armTool(null)
-      void session.act(createSlowDiskFault(name))
-      return
+      return finishTool(session, session.act(createSlowDiskFault(name)))
     case 'cut':
       if (armed.from === null || armed.from === name) {
         session.armTool({ kind: 'cut', from: armed.from === name ? null : name })
         return
       }
-      session.armTool(null)
-      session.select({ kind: 'link', a: armed.from, b: name })
-      void sendSimInputs(session, createLinkCutFaults(armed.from, name))
-      return
+      return finishTool(session, sendSimInputs(session, createLinkCutFaults(armed.from, name)))
     case 'partition': {
       const side = armed.side.includes(name)
         ? armed.side.filter((one) => one !== name)
@@ -54,14 +46,18 @@ export function handleMemberClick(
 /** Applies the partition picked with the partition tool. Returns false and does nothing if no member is picked. */
 export function applyPickedPartition(session: Session, world: World, armed: ArmedStageTool | null): boolean {
   if (armed?.kind !== 'partition' || armed.side.length === 0) return false
-  session.armTool(null)
-  session.select(null)
-  void session.act(createPartitionFault(world, armed.side))
+  finishTool(session, session.act(createPartitionFault(world, armed.side)))
   return true
 }
 
-/** Returns a function that activates a tool, or deactivates it if it is already active. */
-export function useToggleStageTool(armed: ArmedStageTool | null): (tool: ArmedStageTool) => void {
-  const session = useSession()
-  return (tool) => session.armTool(armed?.kind === tool.kind ? null : tool)
+/** Deactivates the tool, closes any menu that could cover the effect of its action, and then resumes playback. */
+function finishTool(session: Session, action: Promise<void>): void {
+  session.armTool(null)
+  session.select(null)
+  void action.then(() => resumePlayback(session))
+}
+
+/** Resumes playback so that the user sees what their action causes. With reduced motion, they step through it instead. */
+export function resumePlayback(session: Session): void {
+  if (session.store.getState().view.motion === 'full') session.play()
 }

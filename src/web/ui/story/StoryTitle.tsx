@@ -22,15 +22,8 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const [isSourceOpen, setSourceOpen] = useState(false)
   const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
-  const toGuide = (): void => {
-    session.navigate(PLAYGROUND_ROUTE)
-    session.setView({ panel: 'guide' })
-  }
-  const leave = (): void => {
-    session.navigate(PLAYGROUND_ROUTE)
-    // The story's panel was hidden on the phone, so switch to one that leaves the stage its size.
-    if (phone) session.setView({ panel: 'log' })
-  }
+  const toGuide = (): void => session.navigate({ page: 'learn' })
+  const leave = (): void => session.navigate(PLAYGROUND_ROUTE)
   const navItems = buildStoryNavItems(context, guide)
   const title = (suspended?.story ?? story)?.title ?? ''
   const hasHandout = story !== null && story.task === null && suspended === null

@@ -12,7 +12,7 @@ import controls from '../kit/controls.module.css'
 import { termLineCssColor } from '../kit/term-colors.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { SimTimeDisplay, PlaybackSpeedIndicator } from './PlaybackControls.tsx'
+import { SimTimeDisplay, PlaybackSpeedIndicator, SpeedRow } from './PlaybackControls.tsx'
 import styles from './CompactTimeline.module.css'
 import { JumpToEventMenu } from './JumpMenu.tsx'
 import { TimeSlider } from './TimeSlider.tsx'
@@ -27,17 +27,21 @@ import { useTimelineScrub } from './use-scrub.ts'
  */
 export function CompactTimeline() {
   const { ref, size } = useElementSize<HTMLDivElement>()
+  const t = useT()
   return (
-    <div className={styles.time}>
+    <div className={styles.time} role="group" aria-label={t('timeline.deck')}>
       <PlaybackButtons />
-      <JumpToEventMenu small />
       <SimTimeDisplay />
       <DisabledRulesWarning />
       <div className={styles.line} ref={ref}>
         {size.width > 0 && <Track width={size.width} />}
       </div>
-      <PlaybackSpeedIndicator />
-      <TimelineToggle />
+      <div className={styles.pace}>
+        <PlaybackSpeedIndicator />
+      </div>
+      <JumpToEventMenu small>
+        <SpeedRow />
+      </JumpToEventMenu>
     </div>
   )
 }
@@ -56,25 +60,29 @@ function DisabledRulesWarning() {
 }
 
 /** A button that expands the timeline or collapses it to one line. */
-export function TimelineToggle({ open = false }: { readonly open?: boolean }) {
+export function TimelineToggle({ isOpen }: { readonly isOpen: boolean }) {
   const t = useT()
   const session = useSession()
   return (
     <button
       type="button"
       className={`${controls.quiet} ${styles.switch}`}
-      aria-expanded={open}
+      aria-label={t('timeline.short')}
+      aria-expanded={isOpen}
       aria-keyshortcuts="t"
-      title={`${t(open ? 'timeline.foldTimeline' : 'timeline.unfoldTimeline')} ( T )`}
-      onClick={() => setTimelineOpen(session, !open)}
+      title={`${t(isOpen ? 'timeline.foldTimeline' : 'timeline.unfoldTimeline')} ( T )`}
+      onClick={() => setTimelineOpen(session, !isOpen)}
     >
-      {t('timeline.short')} {open ? <ChevronDown size={14} /> : <ChevronUp size={14} />}
+      {isOpen ? <ChevronDown size={16} aria-hidden /> : <ChevronUp size={16} aria-hidden />}
     </button>
   )
 }
 
 /** Width in pixels reserved after the playhead for the "hidden" label during a story question. */
 const HIDDEN_LABEL_WIDTH = 210
+
+/** Room at both ends of the track for the playhead's knob, in pixels. */
+const INSET = 7
 
 /** Vertical center of the track, in pixels. */
 const MIDDLE = 14
@@ -93,8 +101,10 @@ function Track({ width }: { readonly width: number }) {
   const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
   // During a story question, the rest of the run is hidden and a label after the playhead says so.
   const trackWidth = isHidden ? Math.max(width / 2, width - HIDDEN_LABEL_WIDTH) : width
-  const x = (at: number): number => (session.viewMs(at) / total) * trackWidth
-  const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) => Math.max(0, (px / trackWidth) * total))
+  const x = (at: number): number => (session.viewMs(at) / total) * (trackWidth - 2 * INSET) + INSET
+  const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) =>
+    Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
+  )
   useFollowPlayhead(
     (at) => [
       { element: head.current, x: x(at) },
@@ -112,7 +122,7 @@ function Track({ width }: { readonly width: number }) {
   return (
     <div className={styles.scrubArea} {...scrub}>
       <svg width={width} height={2 * MIDDLE} aria-hidden="true">
-        <path className={styles.noLeader} d={`M0 ${MIDDLE}H${width}`} />
+        <path className={styles.noLeader} d={`M${INSET} ${MIDDLE}H${width}`} />
         {leaders.map(({ from, to, term, member }) => (
           <path
             key={`${member} ${from}`}

@@ -1,4 +1,4 @@
-import { Ellipsis } from 'lucide-react'
+import { Ellipsis, SlidersHorizontal } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
@@ -6,7 +6,6 @@ import { useApp, useSession, useStorySelector } from '../../session/session-cont
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { AbandonedBranchList } from './branches/AbandonedBranchList.tsx'
 import styles from './PlaybackControls.module.css'
 import { JumpToEventRows } from './JumpToEventRows.tsx'
@@ -29,6 +28,7 @@ export function JumpToEventMenu({
   const isForked = useApp(({ run }) => run.branches.length > 0)
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
   const isHidden = useStorySelector(isAwaitingQuizAnswer)
+  const Icon = small ? SlidersHorizontal : Ellipsis
   const trigger = (
     <button
       type="button"
@@ -38,7 +38,7 @@ export function JumpToEventMenu({
       aria-keyshortcuts="j"
     >
       {!small && <span className={styles.jumpWord}>{t('timeline.jump')}</span>}
-      <Ellipsis
+      <Icon
         className={small ? undefined : styles.jumpDots}
         size={16}
         role="img"
@@ -50,7 +50,7 @@ export function JumpToEventMenu({
     <Popover
       trigger={trigger}
       label={t('timeline.jump')}
-      align={small ? 'start' : 'end'}
+      align="end"
       className={styles.menu}
       onOpenChange={onOpenChange}
     >
@@ -58,29 +58,11 @@ export function JumpToEventMenu({
         <>
           <div className={styles.menuUnit}>{children}</div>
           <RunUntilButtons onClose={close} />
-          <CompareRow />
           <JumpToEventRows onClose={close} />
           {isForked && <AbandonedBranchList onClose={close} />}
         </>
       )}
     </Popover>
-  )
-}
-
-/** The *Compare* action, shown here on phones because the header has no room for it. */
-function CompareRow() {
-  const t = useT()
-  const session = useSession()
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const isFullPage = useApp(({ view }) => view.embed === null)
-  const isExercise = useStorySelector(({ context }) => context.story?.task != null)
-  if (!phone || !isFullPage || isExercise) return null
-  return (
-    <div className={styles.goOn}>
-      <button type="button" className={controls.quiet} onClick={() => session.compare()}>
-        {t('why.playAgain')}
-      </button>
-    </div>
   )
 }
 

@@ -20,7 +20,6 @@ export function PlaybackControls() {
   const t = useT()
   const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
   const [unit, setUnit] = useState<PlaybackStepUnit>('caption')
-  const [tempo, setTempo] = useState(2)
   const choices = useRef<HTMLDivElement>(null)
   // The jump menu offers the controls that the container queries have hidden here.
   const [hidden, setHidden] = useState({ speed: false, unit: false })
@@ -42,11 +41,11 @@ export function PlaybackControls() {
         <PlaybackSpeedIndicator />
         {control === 'full' && (
           <div className={styles.choices} ref={choices}>
-            <SpeedRow tempo={tempo} choose={setTempo} />
+            <SpeedRow />
             <div className={styles.stepRow}>
               <StepUnitSelect unit={unit} choose={setUnit} />
               <JumpToEventMenu onOpenChange={findHiddenControls}>
-                {hidden.speed && <SpeedRow tempo={tempo} choose={setTempo} />}
+                {hidden.speed && <SpeedRow />}
                 {hidden.unit && (
                   <div className={styles.speed}>
                     <span aria-hidden="true">{t('timeline.stepTo')}</span>
@@ -198,10 +197,12 @@ const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
   { factor: 4, label: '4' },
 ]
 
-function SpeedRow({ tempo, choose }: { readonly tempo: number; readonly choose: (tempo: number) => void }) {
+/** Selects a fixed playback speed, or Auto and its tempo. */
+export function SpeedRow() {
   const t = useT()
   const id = useId()
   const session = useSession()
+  const [tempo, choose] = useState(() => TEMPOS.findIndex(({ factor }) => factor === session.clock().tempo))
   const choice = useApp(({ playback }) => playback.speed)
   const odd = choice !== 'director' && !SPEEDS.some(({ speed }) => speed === choice)
   return (

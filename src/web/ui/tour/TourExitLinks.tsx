@@ -30,7 +30,7 @@ export function TourExitLinks({ className }: { readonly className: string | unde
           disabled={!ready}
           onClick={teach}
         >
-          {t('shell.make-assignment')}
+          {t('shell.createAssignment')}
         </button>
       )}
     </>

@@ -1,7 +1,7 @@
 import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
 import type { Session } from '../../session/session.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 
 /** Returns whether the user has finished or skipped the tour in this browser. */
@@ -20,7 +20,6 @@ export function endTour(session: Session, keepCaption = false): void {
   session.setView({
     detail: FULL_DETAIL_LEVEL,
     tour: keepCaption ? last : null,
-    ...(keepCaption ? { panel: 'log' as const } : {}),
   })
   session.setSpeed('director')
 }
@@ -37,9 +36,13 @@ export function restartTour(session: Session): void {
   session.play()
 }
 
-/**
- * Returns whether a recording has the tour's seed and configuration. The tour's captions are valid for no other run.
- */
-export function isTourRecording({ seed, config }: Recording): boolean {
-  return seed === TOUR_RECORDING.seed && JSON.stringify(config) === JSON.stringify(TOUR_RECORDING.config)
+/** Returns whether the playground runs the tour's seed and configuration. The tour's captions fit no other run. */
+export function canRestartTour({ route, view, run: { recording } }: AppState): boolean {
+  return (
+    route.page === 'playground' &&
+    view.embed === null &&
+    !view.present &&
+    recording?.seed === TOUR_RECORDING.seed &&
+    JSON.stringify(recording.config) === JSON.stringify(TOUR_RECORDING.config)
+  )
 }

@@ -1,10 +1,8 @@
 import { Search } from 'lucide-react'
-import { useContext, useId } from 'react'
+import { useId } from 'react'
 
 import { getStoryTitle, useGuide } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
-import { getStoryCaptionAt } from '../../../session/machines/story-state.ts'
-import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import type { GuideSection, Guide } from '../../../../model/story/guide.ts'
 import {
   storyRefToPageName,
@@ -14,19 +12,14 @@ import {
   type StoryUrlRef,
 } from '../../../../model/story/source.ts'
 import controls from '../../kit/controls.module.css'
-import { GuidePanelOverrideContext } from '../../kit/guide-override.ts'
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 import { useRetainedState } from '../../kit/use-retained-state.ts'
 import styles from './GuidePanel.module.css'
-import { NewClusterButton } from './NewClusterButton.tsx'
 import { PlaylistRow } from './PlaylistRow.tsx'
 import { InspectFilesLink, StoryRow, useOpenStory, useStoryProgress } from './StoryRow.tsx'
 
 const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
-)
-const FailoverDistribution = lazyComponent(
-  async () => (await import('./FailoverDistribution.tsx')).FailoverTimePlot,
 )
 
 const COLLAPSED_STORY_COUNT = 3
@@ -34,22 +27,15 @@ const COLLAPSED_LESSON_COUNT = 5
 /** Maximum number of characters of a pasted log to display in the search field. */
 const MAX_DISPLAYED_QUERY_LENGTH = 2000
 
-/** The "Guide" panel: lists all stories by topic, with a search field. */
+/** The content of the Learn page: lists all stories by topic, with a search field. */
 export function GuidePanel() {
   const t = useT('guide')
   const guide = useGuide(t.lang)
   const [query, setQuery] = useRetainedState('guide search', '')
-  const showsDistribution = useStorySelector(
-    ({ context }) => getStoryCaptionAt(context.story, context)?.sideView.view === 'runs',
-  )
-  const front = useContext(GuidePanelOverrideContext)
-  if (showsDistribution) return <FailoverDistribution />
-  if (front !== null) return front
   return (
-    <section className={styles.guide} aria-label={t('ask')} data-searching={query.trim() !== '' || undefined}>
+    <section className={styles.guide} aria-label={t('ask')}>
       <header className={styles.head}>
         <h2>{t('ask')}</h2>
-        <NewClusterButton />
       </header>
       <label className={styles.search}>
         <Search size={16} aria-hidden="true" />
@@ -97,8 +83,6 @@ function StartRow({ guide }: { readonly guide: Guide }) {
   const open = useOpenStory()
   const { last: saved, seen } = useStoryProgress()
   const last = saved !== null && guide.cards.has(storyRefToPageName(saved.source)) ? saved : null
-  // De-emphasize the button during the tour, so that a new user sees only one primary action.
-  const isInTour = useApp(({ view }) => view.tour !== null)
   const lessons = guide.groups[0]?.links ?? []
   const nextLesson =
     lessons.find(({ name }) => !seen.includes(storyKey(pageNameToStoryRef(name)))) ?? lessons[0]
@@ -112,7 +96,7 @@ function StartRow({ guide }: { readonly guide: Guide }) {
       <p>{t(isNew ? 'startNote' : last === null ? 'nextNote' : 'goOnNote')}</p>
       <button
         type="button"
-        className={`${controls.button} ${isInTour ? '' : controls.solid}`}
+        className={`${controls.button} ${controls.solid}`}
         onClick={() => open(source, last?.step ?? 0)}
       >
         <b>{t(isNew ? 'start' : 'goOn')}</b>

@@ -65,13 +65,13 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
   )
 }
 
-/** Link that opens the search text in the Inspect panel for diagnosis. */
+/** Link that opens the search text in the Inspect page for diagnosis. */
 function InspectTextLink({ text }: { readonly text: string }) {
   const t = useT('guide')
   const session = useSession()
   const open = (): void => {
     setPendingInspectText(text)
-    session.setView({ panel: 'inspect' })
+    session.navigate({ page: 'inspect' })
   }
   return (
     <p className={styles.files}>

@@ -86,14 +86,14 @@ export function useStoryProgress(): ReturnType<typeof loadGuideProgress> {
   return loadGuideProgress()
 }
 
-/** Link to the Inspect panel, for users who have data dirs, logs or an alert from a real etcd. */
+/** Link to the Inspect page, for users who have data dirs, logs or an alert from a real etcd. */
 export function InspectFilesLink() {
   const t = useT('guide')
   const session = useSession()
   return (
     <p className={styles.files}>
       {t('realFiles')}{' '}
-      <button type="button" className={controls.link} onClick={() => session.setView({ panel: 'inspect' })}>
+      <button type="button" className={controls.link} onClick={() => session.navigate({ page: 'inspect' })}>
         {t('inspectThem')}
       </button>
     </p>

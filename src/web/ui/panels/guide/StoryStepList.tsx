@@ -41,7 +41,7 @@ export function StoryStepList({
     return () => void (isMounted = false)
   }, [session, kind, id, lang])
   return (
-    <ol className={styles.listed} data-searching>
+    <ol className={styles.listed}>
       {(captions?.length ?? 0) === 0 && <li>{t(captions === null ? 'staging' : 'failed')}</li>}
       {captions?.map((caption, step) => (
         <li key={step}>

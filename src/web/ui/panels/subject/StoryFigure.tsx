@@ -5,8 +5,6 @@ import { useT } from '../../../i18n/use-t.ts'
 import { selectAreaHiddenByQuiz } from '../../../session/machines/story-machine.ts'
 import { getStoryCaptionAt } from '../../../session/machines/story-state.ts'
 import { useApp, useWorldWithoutTimers, useStorySelector } from '../../../session/session-context.tsx'
-import type { PanelId } from '../../../session/store/panels.ts'
-import { sideViewToViewState } from '../../../session/store/side-view-state.ts'
 import type { StorySideViewSpec } from '../../../../model/story/side-view.ts'
 import { ClientsFigure, RecentResponses } from './ClientsFigure.tsx'
 import { DurabilityFigure, WalFilesFigure } from './DiskFigures.tsx'
@@ -53,7 +51,8 @@ export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
 
 export interface StoryFigureProps {
   readonly shown: StorySideViewSpec
-  readonly panels: Readonly<Record<PanelId, ComponentType>>
+  /** The panel to show for a view that has no figure of its own. */
+  readonly Panel: ComponentType
   /**
    * The stage, when there is no room for both. A button in the member row then switches between the figure and the
    * stage.
@@ -62,7 +61,7 @@ export interface StoryFigureProps {
 }
 
 /** The read-only illustration of a story step: one figure, with the latest client responses under it. */
-export function StoryFigure({ shown, panels, children }: StoryFigureProps) {
+export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
   const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
@@ -82,7 +81,6 @@ export function StoryFigure({ shown, panels, children }: StoryFigureProps) {
     members.find(({ status }) => status !== 'down') ??
     members[0]
   const figure = STORY_FIGURES[shown.view]
-  const Panel = panels[sideViewToViewState(shown).panel]
   // A side-by-side comparison of two runs is drawn on the stage, so show the stage by default.
   const isStageShown = children !== undefined && (chosen.showsStage ?? caption?.beside != null)
   const isPerMember = figure?.isPerMember === true && !isStageShown && !isPresenting

@@ -14,7 +14,7 @@ import {
   type NewClusterFormValues,
   type ClusterFormError,
 } from './cluster-form.ts'
-import styles from './NewClusterButton.module.css'
+import styles from './NewClusterDialog.module.css'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
@@ -26,21 +26,8 @@ const UNITS = {
   walSegmentBytes: 'bytes',
 } as const
 
-/** A button that opens a dialog for configuring a new cluster without editing the URL. */
-export function NewClusterButton() {
-  const t = useT('newCluster')
-  const [open, setOpen] = useState(false)
-  return (
-    <>
-      <button type="button" className={`${controls.button} ${styles.open}`} onClick={() => setOpen(true)}>
-        {t('open')}
-      </button>
-      {open && <ClusterDialog onClose={() => setOpen(false)} />}
-    </>
-  )
-}
-
-function ClusterDialog({ onClose }: { readonly onClose: () => void }) {
+/** A dialog for configuring a new cluster without editing the URL. */
+export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT('newCluster')
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))

@@ -1,0 +1,192 @@
+import type { Page } from '@playwright/test'
+
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import {
+  advanceTime,
+  chooseFromMenu,
+  locateMemberButton,
+  locateMemberButtons,
+  locatePageLink,
+  locatePlaybackControls,
+  openPanel,
+  waitForLeader,
+} from './user-actions.ts'
+
+/** Tests the frame around the stage: the header and its pages, Details, the quorum display and the action bar. */
+
+// With reduced motion, acting does not resume playback, so the tests move the clock themselves.
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } })
+
+const RUN = '#seed=7&set.workload=0&t=8s'
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const bar = (page: Page) => page.getByRole('group', { name: 'Cluster actions' })
+const quorum = (page: Page) => page.getByRole('group', { name: 'Quorum' })
+const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
+const lastInput = (page: Page) => page.evaluate<unknown>('etcdscope.recording().inputs.at(-1)?.input')
+
+test('the header has eight controls, each page has a URL, and Back returns to the user’s run', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + RUN)
+  await expect(locatePageLink(page, 'Playground')).toHaveAttribute('aria-current', 'page')
+  await expect(page.getByRole('banner').locator('a, button')).toHaveCount(8)
+  await locateMemberButton(page, 'n2').click()
+  await button(page, 'Crash').click()
+  await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
+  for (const name of ['Learn', 'Teach', 'Inspect'] as const) {
+    await locatePageLink(page, name).click()
+    await expect(page).toHaveURL(new RegExp(`#page=${name.toLowerCase()}$`))
+    await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toBeVisible()
+    await expect(page.getByTestId('stage')).toHaveCount(0)
+    expect(await axeViolations(page)).toEqual([])
+  }
+  await page.goBack()
+  await expect(locatePageLink(page, 'Teach')).toHaveAttribute('aria-current', 'page')
+  await page.getByRole('link', { name: 'etcdscope' }).click()
+  await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
+})
+
+for (const [width, height, least] of [
+  [1440, 900, 640],
+  [1366, 768, 520],
+  [390, 844, 400],
+] as const)
+  test.describe(`at ${width}×${height}`, () => {
+    test.use({ viewport: { width, height }, hasTouch: width < 900, isMobile: width < 900 })
+
+    test('the stage is tall, and writing, crashing and adding a member never resize it', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(site + RUN)
+      const leader = await waitForLeader(page)
+      const before = await stageBox(page)
+      expect(before?.height).toBeGreaterThanOrEqual(least)
+      for (const name of ['Write a key', 'Crash…', 'Add member'])
+        await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+      await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
+
+      await button(page, 'Write a key').click()
+      await expect.poll(() => lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: [leader] })
+      await button(page, 'Add member').click()
+      await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'start' })
+      await advanceTime(page, 3)
+      await expect(quorum(page)).toHaveText('6 of 6 up, 4 needed')
+      await button(page, 'Crash…').click()
+      await expect(page.getByRole('menuitem').first()).toHaveText(`Crash the leader (${leader})`)
+      await page.getByRole('menuitem').first().click()
+      await expect(quorum(page)).toHaveText('5 of 6 up, 4 needed')
+      await chooseFromMenu(page, 'More actions', `Restart ${leader}`)
+      await expect(quorum(page)).toContainText('6 of 6 up')
+      await button(page, 'Edit the request').click()
+      await expect(page.getByRole('textbox', { name: 'Key' })).toHaveValue(/\w/)
+      expect(await stageBox(page)).toEqual(before)
+    })
+
+    test('Details are closed at first and part of the URL, and their tabs never resize the stage', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(site + RUN)
+      await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
+      await expect(page.getByRole('tab')).toHaveCount(0)
+      await openPanel(page, 'Log')
+      await expect(page).toHaveURL(/panel=log/)
+      await expect(page.getByRole('tab')).toHaveText(['Log', 'Disk', 'Keys', 'Members', 'Console', 'Metrics'])
+      const before = await stageBox(page)
+      for (const tab of await page.getByRole('tab').all()) {
+        await tab.click()
+        await expect(tab).toHaveAttribute('aria-selected', 'true')
+        expect(await stageBox(page)).toEqual(before)
+      }
+      await page.reload()
+      await expect(page.getByRole('tab', { selected: true })).toHaveText('Metrics')
+      await button(page, 'Details').click()
+      await expect(page).not.toHaveURL(/panel=/)
+    })
+  })
+
+test('the quorum display names the member list that it counts by while members disagree', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + RUN)
+  const leader = await waitForLeader(page)
+  const [isolated = '', removed = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
+  await locateMemberButton(page, isolated).click()
+  await button(page, 'Isolate').click()
+  await expect(page.getByRole('toolbar')).toHaveCount(0)
+  await locateMemberButton(page, removed).click()
+  await expect(page.getByRole('toolbar').getByRole('button').first()).toHaveText('Crash')
+  await button(page, 'Remove member').click()
+  await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'client' })
+  await advanceTime(page, 3)
+  await expect(quorum(page)).toContainText('4 of 4 up, 3 needed')
+  await expect(quorum(page)).toContainText(`by ${leader}’s member list`)
+  await button(page, 'Heal').click()
+  await expect(button(page, 'Partition')).toBeVisible()
+  await advanceTime(page, 3)
+  await expect(quorum(page)).toHaveText('4 of 4 up, 3 needed')
+})
+
+test('the action bar’s tools, traffic switch, Undo, Redo and Reset all work', async ({ page, site }) => {
+  await page.goto(site + RUN)
+  await waitForLeader(page)
+  for (const [item, members, input] of [
+    ['Remove member…', ['n5'], { kind: 'client' }],
+    ['Pause member…', ['n1'], { kind: 'pause', member: 'n1' }],
+    ['Slow disk…', ['n2'], { kind: 'slow-disk', member: 'n2' }],
+    ['Cut link…', ['n2', 'n3'], { kind: 'cut', from: 'n3', to: 'n2' }],
+  ] as const) {
+    await chooseFromMenu(page, 'More actions', item)
+    for (const name of members) await locateMemberButton(page, name).click()
+    await expect.poll(() => lastInput(page), item).toMatchObject(input)
+  }
+  await button(page, 'Traffic: off').click()
+  await expect(button(page, 'Traffic: on')).toBeVisible()
+  await bar(page).getByRole('button', { name: 'Undo' }).click()
+  await expect(button(page, 'Traffic: off')).toBeVisible()
+  await chooseFromMenu(page, 'More actions', 'Redo')
+  await expect(button(page, 'Traffic: on')).toBeVisible()
+  await button(page, 'Reset').click()
+  await expect.poll(() => lastInput(page)).toBeUndefined()
+  await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
+})
+
+test('speed, theme and help are two clicks away, and acting resumes playback unless motion is reduced', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + RUN)
+  await button(page, 'Write a key').click()
+  await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'client' })
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible()
+  await button(page, 'Jump to').click()
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1/10×' })
+  await expect(page).toHaveURL(/speed=0\.1/)
+  await page.keyboard.press('Escape')
+  await chooseFromMenu(page, 'More', /^Theme/)
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+  await chooseFromMenu(page, 'More', 'Shortcuts and legend')
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
+  await chooseFromMenu(page, 'More', 'Reduce motion')
+  await button(page, 'Write a key').click()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
+})
+
+for (const [hash, count] of [
+  [`${RUN}&embed=stage`, 1],
+  [`${RUN}&embed=stage&controls=play`, 0],
+  [`${RUN}&embed=stage&lock=act`, 0],
+  [`${RUN}&present=1`, 0],
+  ['#scene=later-term&step=3', 0],
+] as const)
+  test(`the action bar is ${count === 0 ? 'hidden' : 'shown'} at ${hash}`, async ({ page, site }) => {
+    await page.goto(site + hash)
+    await expect(locateMemberButtons(page).first()).toBeVisible()
+    await expect(bar(page)).toHaveCount(count)
+    await expect(button(page, 'Add member')).toHaveCount(count)
+  })

@@ -1,0 +1,136 @@
+import { Check, Ellipsis } from 'lucide-react'
+import { useState } from 'react'
+import { createPortal } from 'react-dom'
+
+import { useT } from '../i18n/use-t.ts'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import type { ThemeSetting } from '../session/store/app-state.ts'
+import kit from '../ui/kit/controls.module.css'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
+import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
+import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
+import { selectOpenStoryKind } from './CaptionArea.tsx'
+import { selectHasCluster } from './has-cluster.ts'
+import { IMAGE_FORMATS, SaveImageButtons, useSaveImage } from './SaveImageButtons.tsx'
+import { useSetPreference } from './use-set-preference.ts'
+
+const EmbedDialog = lazyComponent(
+  async () => (await import('../ui/embed-dialog/EmbedDialog.tsx')).EmbedDialog,
+)
+const NewClusterDialog = lazyComponent(
+  async () => (await import('../ui/panels/guide/NewClusterDialog.tsx')).NewClusterDialog,
+)
+
+/** The header's "More" menu. It includes Share if `onShare` is given, for headers with no room for that button. */
+export function HeaderMenu({
+  onHelp,
+  onShare,
+}: {
+  readonly onHelp: () => void
+  readonly onShare: (() => void) | null
+}) {
+  const t = useT()
+  const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
+  const close = (): void => setDialog(null)
+  const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const trigger = (
+    <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>
+      <Ellipsis size={18} aria-hidden />
+    </button>
+  )
+  return (
+    <>
+      <Menu trigger={trigger}>
+        {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
+        <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
+        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
+        <MenuSeparator />
+        <PreferenceItems />
+        <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
+      </Menu>
+      {dialog !== null &&
+        createPortal(
+          dialog === 'embed' ? (
+            <EmbedDialog imageButtons={<SaveImageButtons />} onClose={close} />
+          ) : (
+            <NewClusterDialog onClose={close} />
+          ),
+          document.body,
+        )}
+    </>
+  )
+}
+
+/** Menu items that use the run on screen. */
+function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
+  const t = useT()
+  const session = useSession()
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const save = useSaveImage()
+  const [isComparing, isPrivate, hasTour] = useApp((state) => [
+    state.route.page === 'compare',
+    state.view.hasPrivateFiles,
+    canRestartTour(state),
+  ])
+  const isExercise = useStorySelector(selectOpenStoryKind) === 'exercise'
+  // Embed code contains a share URL, so it is refused while private files are open.
+  const embed = (): void => (isPrivate ? session.showNotice('error', t('shell.privateOpen')) : onEmbed())
+  return (
+    <>
+      {!isExercise && !isComparing && (
+        <MenuItem title={t('why.playAgain')} onSelect={() => session.compare()}>
+          {t('shell.compare')}
+        </MenuItem>
+      )}
+      {!phone && (
+        <MenuItem title={t('shell.lectureHint')} onSelect={() => setPresentationMode(session, true)}>
+          {t('shell.lecture')}
+        </MenuItem>
+      )}
+      {hasTour && (
+        <MenuItem title={`${t('shell.showLessHint')} ( E )`} onSelect={() => restartTour(session)}>
+          {t('shell.showLess')}
+        </MenuItem>
+      )}
+      <MenuSeparator />
+      {!phone && (
+        <MenuItem title={t('shell.embedHint')} onSelect={embed}>
+          {t('shell.embed')}
+        </MenuItem>
+      )}
+      {IMAGE_FORMATS.map((format) => (
+        <MenuItem key={format} onSelect={() => save(format)}>
+          {t('shell.saveImageAs', { format: format.toUpperCase() })}
+        </MenuItem>
+      ))}
+    </>
+  )
+}
+
+/** The theme and motion settings. From "auto", the theme cycles to the opposite of the system's, to have a visible effect. */
+function PreferenceItems() {
+  const t = useT()
+  const choose = useSetPreference()
+  const order: readonly ThemeSetting[] = useMediaQuery('(prefers-color-scheme: dark)')
+    ? ['auto', 'light', 'dark']
+    : ['auto', 'dark', 'light']
+  const [theme, isReduced] = useApp(({ view }) => [view.theme, view.motion === 'reduced'] as const)
+  const name = { auto: t('shell.themeAuto'), light: t('shell.themeLight'), dark: t('shell.themeDark') }
+  return (
+    <>
+      <MenuItem onSelect={() => choose({ theme: order[(order.indexOf(theme) + 1) % 3] ?? 'auto' })}>
+        {t('shell.theme', { theme: name[theme] })}
+      </MenuItem>
+      <MenuItem
+        role="menuitemcheckbox"
+        aria-checked={isReduced}
+        onSelect={() => choose({ motion: isReduced ? 'full' : 'reduced' })}
+      >
+        {t('shell.motion')}
+        {isReduced && <Check size={16} aria-hidden />}
+      </MenuItem>
+    </>
+  )
+}

@@ -1,0 +1,63 @@
+import { ChevronRight } from 'lucide-react'
+import { useId } from 'react'
+
+import { useT } from '../i18n/use-t.ts'
+import { AUTHORING_EDITOR_IDS, PLAYGROUND_ROUTE } from '../session/route.ts'
+import { useSession } from '../session/session-context.tsx'
+import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import styles from './TeachPage.module.css'
+
+/** The content of the Teach page: the authoring tools and presentation mode. Each starts from the user's current run. */
+export function TeachPage() {
+  const t = useT('teach')
+  const session = useSession()
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const present = (): void => {
+    session.navigate(PLAYGROUND_ROUTE)
+    setPresentationMode(session, true)
+  }
+  return (
+    <section className={styles.teach}>
+      <h2>{t('title')}</h2>
+      <p>{t('intro')}</p>
+      <ul>
+        {!phone && <Tool title={t('present')} about={t('presentAbout')} onOpen={present} />}
+        {AUTHORING_EDITOR_IDS.map((editor) => (
+          <Tool
+            key={editor}
+            title={t(editor)}
+            about={t(`${editor}About`)}
+            onOpen={() => session.navigate({ page: 'editor', editor })}
+          />
+        ))}
+        <Tool
+          title={t('playlists')}
+          about={t('playlistsAbout')}
+          onOpen={() => session.navigate({ page: 'learn' })}
+        />
+      </ul>
+    </section>
+  )
+}
+
+function Tool({
+  title,
+  about,
+  onOpen,
+}: {
+  readonly title: string
+  readonly about: string
+  readonly onOpen: () => void
+}) {
+  const id = useId()
+  return (
+    <li>
+      <button type="button" aria-label={title} aria-describedby={id} onClick={onOpen}>
+        <b>{title}</b>
+        <ChevronRight size={18} aria-hidden />
+        <span id={id}>{about}</span>
+      </button>
+    </li>
+  )
+}

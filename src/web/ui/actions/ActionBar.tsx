@@ -1,0 +1,126 @@
+import { Ellipsis, Pencil } from 'lucide-react'
+import type { ComponentProps } from 'react'
+
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { Menu, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
+import { usePlaybackHold } from '../kit/use-playback-hold.ts'
+import { useStageControls } from '../stage/use-stage-controls.ts'
+import { resumePlayback } from '../stage/use-tool.ts'
+import styles from './ActionBar.module.css'
+import { prefillWrite, useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
+
+/**
+ * The user's actions on the cluster. Write, Crash and Add member are always in view. A `block` has a second row with
+ * the next most common ones, which a `row` leaves in its menu. Render it only if `useHasActionBar()`.
+ */
+export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
+  const t = useT()
+  const session = useSession()
+  const { hasSeat } = useStageControls()
+  const isReady = useApp(({ moment }) => moment !== null)
+  const { write, addMember, network, traffic, undo, redo, reset, tools } = useBarActions()
+  const restarts = useRestartActions()
+  const isBlock = layout === 'block'
+  const openForm = (): void => {
+    prefillWrite(session)
+    session.select({ kind: 'client', client: USER_CLIENT_NAME })
+  }
+  const more = (
+    <Menu
+      side="top"
+      trigger={
+        <BarButton className={styles.icon} aria-label={t('actions.more')} title={t('actions.more')}>
+          <Ellipsis size={18} aria-hidden />
+        </BarButton>
+      }
+    >
+      <ActionItems actions={[...restarts, ...network.slice(isBlock ? 1 : 0), ...tools]} />
+      <MenuSeparator />
+      <ActionItems actions={isBlock ? [redo] : [...traffic, undo, redo, ...reset]} />
+    </Menu>
+  )
+  return (
+    <fieldset
+      className={`${styles.bar} ${isBlock ? styles.block : styles.row}`}
+      aria-label={t('actions.title')}
+      disabled={!isReady}
+    >
+      <div>
+        {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
+        {!hasSeat && <ActionButtons actions={[addMember]} />}
+        <Menu side="top" trigger={<BarButton>{t('actions.crash')}</BarButton>}>
+          <CrashItems />
+        </Menu>
+        <span className={styles.write}>
+          <BarButton className={controls.solid} title={write.hint} onClick={write.run}>
+            {write.label}
+          </BarButton>
+          <BarButton
+            className={`${controls.solid} ${styles.icon}`}
+            aria-label={t('actions.editRequest')}
+            title={t('actions.editRequest')}
+            onClick={openForm}
+          >
+            <Pencil size={15} aria-hidden />
+          </BarButton>
+        </span>
+        {!isBlock && more}
+      </div>
+      {isBlock && (
+        <div>
+          <ActionButtons actions={[...traffic, undo, ...reset]} />
+          {more}
+        </div>
+      )}
+    </fieldset>
+  )
+}
+
+function BarButton({ className = '', ...props }: ComponentProps<'button'>) {
+  return <button type="button" className={`${controls.button} ${styles.button} ${className}`} {...props} />
+}
+
+function ActionButtons({ actions }: { readonly actions: readonly BarAction[] }) {
+  return actions.map(({ id, label, hint, isDisabled, run }) => (
+    <BarButton key={id} title={hint} disabled={isDisabled} onClick={run}>
+      {label}
+    </BarButton>
+  ))
+}
+
+function ActionItems({ actions }: { readonly actions: readonly BarAction[] }) {
+  return actions.map(({ label, hint, isDisabled = false, run }) => (
+    <MenuItem key={label} title={hint} disabled={isDisabled} onSelect={run}>
+      {label}
+    </MenuItem>
+  ))
+}
+
+/** One item for each member that can crash, the leader first, followed by those that can be restarted. */
+function CrashItems() {
+  const t = useT()
+  const session = useSession()
+  const world = useWorldWithoutTimers()
+  const restarts = useRestartActions()
+  // An election must not reorder the items under the pointer.
+  usePlaybackHold(true)
+  const leader = world?.cluster.leader
+  const crashes = (world?.members ?? [])
+    .filter(({ status }) => status !== 'down')
+    .toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader))
+    .map(({ name }) => ({
+      id: name,
+      label: t(name === leader ? 'actions.crashLeader' : 'actions.crashMember', { name }),
+      run: () => void session.act({ kind: 'crash', member: name }).then(() => resumePlayback(session)),
+    }))
+  return (
+    <>
+      <ActionItems actions={crashes} />
+      {crashes.length > 0 && restarts.length > 0 && <MenuSeparator />}
+      <ActionItems actions={restarts} />
+    </>
+  )
+}

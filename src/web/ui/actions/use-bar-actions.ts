@@ -1,0 +1,109 @@
+import { samplePair } from '../../../model/input/sample-pairs.ts'
+import { useT } from '../../i18n/use-t.ts'
+import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
+import { selectIsTrafficOn } from '../../session/store/traffic.ts'
+import { resumePlayback } from '../stage/use-tool.ts'
+
+/** An action that the bar shows as a button or as a menu item. */
+export interface BarAction {
+  /** Identifies the button, so that it keeps the focus when its label changes. */
+  readonly id: string
+  readonly label: string
+  readonly hint?: string
+  readonly isDisabled?: boolean
+  readonly run: () => void
+}
+
+/** Returns the action bar's actions. `traffic` and `reset` are empty in exercises and editors, which own their run. */
+export function useBarActions() {
+  const t = useT()
+  const session = useSession()
+  const [isPlayground, isTrafficOn, isNetworkFaulty, canUndo, canRedo] = useApp((state) => {
+    const links = state.moment?.world.links
+    return [
+      state.route.page === 'playground',
+      selectIsTrafficOn(state),
+      links !== undefined && (links.groups !== null || links.cuts.length > 0),
+      state.run.undoable,
+      state.run.redoable,
+    ]
+  })
+  const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
+    id,
+    label,
+    run: () => void change().then(() => resumePlayback(session)),
+  })
+  const arm = (label: string, tool: ArmedStageTool): BarAction => ({
+    id: tool.kind,
+    label,
+    run: () => session.armTool(tool),
+  })
+  const write = act('write', t('actions.write'), () => {
+    prefillWrite(session)
+    return session.sendForm()
+  })
+  const partition = arm(t('stage.partition'), { kind: 'partition', side: [] })
+  const heal = act('partition', t('stage.heal'), () => session.act({ kind: 'heal' }))
+  const traffic = act('traffic', t(isTrafficOn ? 'actions.trafficOn' : 'actions.trafficOff'), () =>
+    session.setTraffic(!isTrafficOn),
+  )
+  const reset = {
+    id: 'reset',
+    label: t('actions.reset'),
+    hint: t('actions.resetHint'),
+    run: () => void session.resetRun(),
+  }
+  return {
+    write: { ...write, hint: t('actions.writeHint') },
+    addMember: act('add', t('actions.addMember'), () => session.addMember()),
+    network: isNetworkFaulty ? [heal, partition] : [partition],
+    traffic: isPlayground ? [{ ...traffic, hint: t('actions.trafficHint') }] : [],
+    undo: {
+      id: 'undo',
+      label: t('shell.undo'),
+      hint: 'Ctrl+Z',
+      isDisabled: !canUndo,
+      run: () => void session.undo(),
+    },
+    redo: {
+      id: 'redo',
+      label: t('shell.redo'),
+      hint: 'Ctrl+Shift+Z',
+      isDisabled: !canRedo,
+      run: () => void session.redo(),
+    },
+    reset: isPlayground ? [reset] : [],
+    tools: [
+      arm(t('actions.removeMember'), { kind: 'remove' }),
+      arm(t('actions.pauseMember'), { kind: 'pause' }),
+      arm(t('actions.cutLink'), { kind: 'cut', from: null }),
+      arm(t('actions.slowDisk'), { kind: 'slow-disk' }),
+    ],
+  }
+}
+
+/** Fills the client form with a sample write to the leader. The sample changes with each input in the recording. */
+export function prefillWrite(session: Session): void {
+  session.updateForm({ verb: 'put', ...samplePair(session.recording().inputs.length), to: null })
+}
+
+/** Returns a Restart action for each member that has crashed and still belongs to the cluster. */
+export function useRestartActions(): readonly BarAction[] {
+  const t = useT()
+  const session = useSession()
+  const names = useApp(({ moment }) =>
+    (moment?.world.members ?? [])
+      .filter(
+        ({ status, unstarted, isVoter, isLearner }) =>
+          status === 'down' && !unstarted && (isVoter || isLearner),
+      )
+      .map(({ name }) => name),
+  )
+  return names.map((name) => ({
+    id: 'restart',
+    label: t('actions.restartMember', { name }),
+    run: () => void session.act({ kind: 'restart', member: name }).then(() => resumePlayback(session)),
+  }))
+}

@@ -1,0 +1,78 @@
+import { Plus } from 'lucide-react'
+import { memo } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { ViolationIcon } from '../kit/ViolationIcon.tsx'
+import { summarizeQuorum } from './quorum-summary.ts'
+import styles from './StageControls.module.css'
+import { useStageControls } from './use-stage-controls.ts'
+import { resumePlayback } from './use-tool.ts'
+
+/** The controls that float over the stage: the quorum display, Details and the empty seat that adds a member. */
+export const StageControls = memo(function StageControls() {
+  const t = useT()
+  const session = useSession()
+  const { hasQuorum, hasDetails, hasSeat } = useStageControls()
+  const isDetailsOpen = useApp(({ view }) => view.isDetailsOpen)
+  if (!hasQuorum) return null
+  return (
+    <div className={styles.controls}>
+      <QuorumDisplay />
+      {hasSeat && (
+        <button
+          type="button"
+          className={styles.seat}
+          onClick={() => void session.addMember().then(() => resumePlayback(session))}
+        >
+          <span>
+            <Plus size={24} strokeWidth={1.6} aria-hidden />
+          </span>
+          {t('actions.addMember')}
+        </button>
+      )}
+      {hasDetails && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.details}`}
+          aria-expanded={isDetailsOpen}
+          title={t('shell.detailsHint')}
+          onClick={() => session.setView({ isDetailsOpen: !isDetailsOpen })}
+        >
+          {t('shell.details')}
+        </button>
+      )}
+    </div>
+  )
+})
+
+/** Shows how many voters are up and how many are needed, with one pip per voter and a notch at the quorum. */
+function QuorumDisplay() {
+  const t = useT()
+  const world = useWorldWithoutTimers()
+  if (world === null) return null
+  const { sets, countedBy, connected } = summarizeQuorum(world)
+  const [{ up, voters, quorum }, outgoing] = sets
+  const notes = [
+    ...(outgoing === undefined ? [] : [t('actions.outgoingVoters', outgoing)]),
+    ...(countedBy === null ? [] : [t('actions.countedBy', { name: countedBy })]),
+    ...(connected < up ? [t('actions.connected', { n: connected })] : []),
+  ]
+  return (
+    <div className={styles.quorum} role="group" aria-label={t('actions.quorum')}>
+      <span className={styles.pips} aria-hidden>
+        {Array.from({ length: voters }, (_, i) => (
+          <i key={i} data-up={i < up || undefined} data-quorum={i + 1 === quorum || undefined} />
+        ))}
+      </span>
+      <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>
+      {notes.length > 0 && <small>{notes.join(' · ')}</small>}
+      {world.violations.length > 0 && (
+        <small data-lost>
+          <ViolationIcon /> {t('shell.broken', { n: world.violations.length })}
+        </small>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,45 @@
+import type { Name } from '../../../model/input/input.ts'
+import { largestConnectedGroup } from '../../../model/protocol/view/reachability.ts'
+import { clusterVoterSets, memberVoterSets, type VoterSet } from '../../../model/protocol/view/voter-sets.ts'
+import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+
+interface VoterCount {
+  /** Voters that are running. A paused member does not count. */
+  readonly up: number
+  readonly voters: number
+  readonly quorum: number
+}
+
+export interface QuorumSummary {
+  /** One count, or the incoming and the outgoing one of a joint configuration. */
+  readonly sets: readonly [VoterCount, ...VoterCount[]]
+  /** The member whose list is counted, or null if all members that have one agree. */
+  readonly countedBy: Name | null
+  /** The most running voters that one voter can reach, including itself. */
+  readonly connected: number
+}
+
+/** Counts the running voters by the leader's member list or, without a leader, by that of the member that has applied the most. */
+export function summarizeQuorum(world: World): QuorumSummary {
+  const informed = world.members
+    .filter(({ voterSets }) => voterSets.some(({ names }) => names.length > 0))
+    .toSorted((a, b) => b.applied - a.applied)
+  const source = informed.find(({ name }) => name === world.cluster.leader) ?? informed[0]
+  const [first, ...rest] = source === undefined ? clusterVoterSets(world) : memberVoterSets(source, world)
+  const count = ({ names, quorum }: VoterSet): VoterCount => ({
+    up: world.members.filter(({ name, status }) => status === 'running' && names.includes(name)).length,
+    voters: names.length,
+    quorum,
+  })
+  const isDisputed = new Set(informed.map(memberListKey)).size > 1
+  const isSplit = world.links.groups !== null || world.links.cuts.length > 0
+  return {
+    sets: [count(first), ...rest.map(count)],
+    countedBy: isDisputed ? (source?.name ?? null) : null,
+    connected: isSplit ? largestConnectedGroup(first.names, world).length : count(first).up,
+  }
+}
+
+function memberListKey({ voterSets }: MemberView): string {
+  return voterSets.map(({ names }) => names.toSorted().join()).join(' ')
+}

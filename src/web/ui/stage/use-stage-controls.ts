@@ -1,0 +1,56 @@
+import { useMemo } from 'react'
+
+import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import type { Box } from '../../scene/geometry.ts'
+import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { useActionsLocked, useApp, useStorySelector } from '../../session/session-context.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+
+/** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
+export function useHasActionBar(): boolean {
+  const isNarrating = useStorySelector(isStoryNarrating)
+  const isLocked = useActionsLocked()
+  const isOffered = useApp(
+    ({ view }) => isFullDetail(view.detail) && !view.present && (view.embed?.controls ?? 'full') === 'full',
+  )
+  return isOffered && !isNarrating && !isLocked
+}
+
+/** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
+export function useStageControls() {
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const [page, isEmbedded] = useApp(({ route, view }) => [route.page, view.embed !== null] as const)
+  const hasQuorum = useHasActionBar() && !isEmbedded && page !== 'compare'
+  const hasDetails = hasQuorum && page === 'playground'
+  return { hasQuorum, hasDetails, hasSeat: hasDetails && !phone }
+}
+
+/** Width in pixels of the link in an embed's top right corner. */
+const EMBED_LINK_WIDTH = 154
+
+/**
+ * Returns the boxes, in stage pixels, that floating controls cover and the scene must avoid. They match
+ * `StageControls.module.css`. `isHalf` marks one side of a comparison, which has no embed link.
+ */
+export function useReservedBoxes(
+  { width, height }: { readonly width: number; readonly height: number },
+  isHalf: boolean,
+): readonly Box[] {
+  const { hasQuorum, hasDetails, hasSeat } = useStageControls()
+  const hasLink =
+    useApp(({ view }) => !view.present && (view.embed?.controls ?? 'none') !== 'none') && !isHalf
+  return useMemo(() => {
+    const isSmall = width < 400 || height < 220
+    const link = isSmall
+      ? { x: width - 50, y: 6, width: 44, height: 44 }
+      : { x: width - EMBED_LINK_WIDTH - 12, y: 10, width: EMBED_LINK_WIDTH, height: 34 }
+    const quorum =
+      width < 760 ? { x: 12, y: 8, width: 150, height: 44 } : { x: 16, y: 16, width: 290, height: 48 }
+    return [
+      ...(hasLink ? [link] : []),
+      ...(hasQuorum ? [quorum] : []),
+      ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
+      ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
+    ]
+  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat])
+}
