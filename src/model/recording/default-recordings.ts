@@ -4,23 +4,21 @@ import type { Pos } from '../position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
 
 /**
- * The run shown when the URL does not specify one: n3 wins the first election, the background client writes three keys,
- * and then the cluster idles with one put per simulated second.
+ * The run shown when the URL does not specify one: n3 wins the first election, and the background client then writes one
+ * readable key per simulated second. Snapshots are frequent, so that a member added later catches up by one.
  */
 export const DEFAULT_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: defaultAppClusterConfig(5),
-  inputs: ['apple', 'banana', 'cherry'].map((key, i): RecordedInput => ({
-    pos: { at: 1_500_000 + i * 250_000, seq: 0 },
-    input: {
-      kind: 'client',
-      client: WORKLOAD_CLIENT_NAME,
-      request: { verb: 'put', key, value: `v${i + 1}` },
-      to: ['n3'],
-    },
-  })),
+  config: { ...defaultAppClusterConfig(5), snapshotCount: 20, snapshotCatchUpEntries: 5 },
+  inputs: [{ pos: { at: 1_500_000, seq: 0 }, input: { kind: 'traffic', on: true } }],
 }
+
+/**
+ * The position at which the playground opens a new cluster. Before 5 s, etcd rejects every new member, because it counts
+ * only connections that have been up that long.
+ */
+export const PLAYGROUND_START_POS: Pos = { at: 5_500_000, seq: 0 }
 
 /**
  * The run shown to first-time visitors: five members with two keys, led by n3. One link is slow, so that one member

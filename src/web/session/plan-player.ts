@@ -39,7 +39,7 @@ const PHASE_MS: Readonly<Record<PlanPhase['kind'], readonly [number, number]>> =
   crash: [0, 1200],
   idle: [0, 1200],
   climax: [0, 3500],
-  'slow-motion': [5000, 5000],
+  'slow-motion': [4000, 4000],
 }
 /** Fast-forwarding eases out over about this many milliseconds, so that no frame overshoots the end of a phase. */
 const EASE_OUT_MS = 100
@@ -112,7 +112,7 @@ export class PlanPlayer {
       this.playing = { phases, epoch: shown.epoch, at: frames.micros() }
       return
     }
-    if (phases.length === 0) return
+    if (goal.kind !== 'show' && phases.length === 0) return
     await run.seek({ kind: 'pos', pos: target })
     const first = phases.find(({ kind }) => kind === 'wait' || kind === 'repair')
     if (first !== undefined) this.announce(first)

@@ -1,3 +1,4 @@
+import { quorumSize } from '../../base/quorum.ts'
 import { err } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
 import type { PlanGoal } from '../../model/protocol/view/plan.ts'
@@ -5,6 +6,8 @@ import type { RecordedInput } from '../../model/recording/recording.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { planAddMember, planRemoveMember, finishJoins } from './membership.ts'
 import { Rehearsal, type PlanResult } from './rehearsal.ts'
+import { hasOutage, repair } from './repair.ts'
+import { SHOW_ME_SCRIPTS, type ShowMeScript } from './scripts.ts'
 
 /**
  * Plans the inputs that reach a goal from the state of `sim`, which it consumes. Deterministic. `joining` names members
@@ -19,7 +22,7 @@ export function planGoal(sim: Simulation, goal: PlanGoal, joining: readonly Name
     case 'remove-member':
       return planRemoveMember(rehearsal, goal.member)
     case 'show':
-      return err({ why: 'not-found' })
+      return planShowMe(rehearsal, SHOW_ME_SCRIPTS[goal.topic])
   }
 }
 
@@ -28,4 +31,34 @@ export function planJoins(sim: Simulation, joining: readonly Name[]): readonly R
   const rehearsal = new Rehearsal(sim)
   finishJoins(rehearsal, joining)
   return rehearsal.inputs
+}
+
+/** Times to try a script after a repair. A retry gets past one-off faults, such as a message that is due to be dropped. */
+const TRIES = 3
+
+/** Tries a script on the cluster as it is, and then after more and more thorough repairs. */
+function planShowMe(from: Rehearsal, script: ShowMeScript): PlanResult {
+  const obstacle = script.obstacle(from)
+  if (obstacle !== null) return err(obstacle)
+  const wouldHarm = script.crashesLeader && from.sim.leader() !== null && hasOutage(from)
+  let result: PlanResult = wouldHarm ? err({ why: 'not-found' }) : script.attempt(from)
+  let repaired = from
+  for (const level of ['outages', 'faults', 'alarms'] as const) {
+    if (result.ok) return result
+    if (level === 'alarms' && result.error.why !== 'write-rejected') break
+    repaired = from.clone()
+    repair(repaired, level)
+    result = script.attempt(repaired)
+    for (let i = 1; i < TRIES && level !== 'outages' && !result.ok; i++) {
+      repaired.wait(repaired.electionMicros)
+      repaired.endPhase({ kind: 'idle' })
+      repair(repaired, 'outages')
+      result = script.attempt(repaired)
+    }
+  }
+  if (result.ok) return result
+  const { voters } = repaired
+  const lost = voters.filter(({ status }) => status === 'down').map(({ name }) => name)
+  if (voters.length - lost.length < quorumSize(voters.length)) return err({ why: 'majority-lost', members: lost })
+  return err(script.obstacle(repaired) ?? result.error)
 }

@@ -46,6 +46,10 @@ export class Rehearsal {
     return this.sim.config.electionMs * 1000
   }
 
+  get heartbeatMicros(): SimMicros {
+    return this.sim.config.heartbeatMs * 1000
+  }
+
   /** The members that have not been removed. */
   get members(): readonly SimMember[] {
     return this.sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
@@ -84,7 +88,7 @@ export class Rehearsal {
 
   /** Runs until `isDone` holds, or else for `limit`. Returns whether it holds. */
   waitUntil(isDone: () => boolean, limit: SimMicros): boolean {
-    const end = this.now + limit
+    const end = this.now + Math.floor(limit)
     while (!isDone()) {
       if ((this.sim.nextAt() ?? Infinity) > end) {
         this.sim.advanceTo(end)
