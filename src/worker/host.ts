@@ -40,6 +40,8 @@ import { buildRunResetMessage } from './window.ts'
 const STEPS_PER_SLICE = 400
 /** Size of the first slice, kept small so that playback starts quickly. */
 const FIRST_SLICE_STEPS = 40
+/** How far the run must be simulated beyond a time for the pacing at that time to be final. */
+const PACING_HORIZON: SimMicros = 1_000_000
 
 export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
@@ -305,7 +307,7 @@ export class WorkerHost {
       appendInputs(run, inputs, this.chunks.line)
     }
     // The page needs the pacing of the whole plan to decide how fast to play it.
-    run.moveTo(posAtEndOfInstant(target.at))
+    run.moveTo(posAtEndOfInstant(target.at + PACING_HORIZON))
     run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
     this.postWindow(changesRun ? 'act' : 'seek')
     return ok({ kind: 'plan', outcome: { kind: 'planned', phases, target } })

@@ -102,12 +102,14 @@ test('an empty hash selects the default recording, and a seed or setting creates
   expect(resolveRunFromUrlHash(parseUrlHash('set.electionMs=never').state).errors).toHaveLength(1)
 })
 
-test('the Members panel starts at a time when members can be added, unless the URL gives a time', () => {
+test('the default run and the Members panel start at a time when members can be added, unless the URL gives a time', () => {
   const begins = (hash: string) => resolveRunFromUrlHash(parseUrlHash(hash).state).at?.at
   expect(begins('panel=members')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&seed=9')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&t=2s')).toBe(2_000_000)
-  expect(begins('panel=log')).toBeUndefined()
+  expect(begins('panel=log')).toBeGreaterThan(5_000_000)
+  expect(begins('panel=log&seed=9')).toBeUndefined()
+  expect(begins('embed=stage')).toBeUndefined()
 })
 
 test('only keys present in the URL affect the view', () => {

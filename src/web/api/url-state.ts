@@ -5,7 +5,7 @@ import { parseSettingChange } from '../../model/recording/setting-change.ts'
 import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
-import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { Pos } from '../../model/position.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import { parsePos } from '../../model/position-text.ts'
@@ -30,12 +30,6 @@ export interface ParsedUrlHash {
   /** User-facing errors, one for each invalid value. */
   readonly errors: readonly UserError[]
 }
-
-/**
- * Default start position for the Members panel. Any earlier, etcd rejects every member add, because it only counts
- * connections that have been up for five seconds.
- */
-const PEERS_CONNECTED_POS: Pos = { at: 6_000_000, seq: 0 }
 
 const EMBED_PARTS: readonly EmbedSettings['parts'][number][] = [
   ...EMBEDDABLE_PANEL_IDS,
@@ -112,7 +106,10 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
       )
     return { recording: state.recording, at: state.at, warnings, errors }
   }
-  const at = state.at ?? (state.panel === 'members' ? PEERS_CONNECTED_POS : null)
+  // Embeds, comparisons and explicit seeds show the first election, and a story loads its own run.
+  const isPlayground = state.embed === null && state.compared === null && storyRefFromUrlHash(state) === null
+  const startsSettled = state.panel === 'members' || (isPlayground && !isCustom)
+  const at = state.at ?? (startsSettled ? PLAYGROUND_START_POS : null)
   if (!isCustom) return { recording: DEFAULT_RECORDING, at, warnings, errors }
   let config = defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE)
   for (const [key, value] of settings) {

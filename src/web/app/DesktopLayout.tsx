@@ -9,6 +9,7 @@ import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { LazyClientForm } from '../ui/stage/lazy-controls.ts'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
+import { ShowMe } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
@@ -62,7 +63,11 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
       {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
-      {/*SHOWME*/}
+      {hasActions && isPlayground && (
+        <div className={styles.showMe}>
+          <ShowMe />
+        </div>
+      )}
       <main className={styles.stage} aria-label={t('shell.stage')}>
         <StageBody />
       </main>

@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
@@ -17,6 +18,8 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   const session = useSession()
   const notice = useApp((state) => state.notice)
   const hoverProps = useNoticeAutoDismiss()
+  // The obstacle may be in the settings, so this resets them too.
+  const reset = (): void => void session.startRun(DEFAULT_RECORDING, PLAYGROUND_START_POS)
   return (
     <div className={styles.stack}>
       {children}
@@ -33,7 +36,17 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
                 <OriginalReleaseLink engine={notice.error.engine} />
               )}
             </span>
-            <button type="button" aria-label={t('shell.dismiss')} onClick={() => session.dismissNotice()}>
+            {notice.offersReset && (
+              <button type="button" className={`${kit.button} ${kit.solid}`} onClick={reset}>
+                {t('showMe.reset')}
+              </button>
+            )}
+            <button
+              type="button"
+              className={styles.dismiss}
+              aria-label={t('shell.dismiss')}
+              onClick={() => session.dismissNotice()}
+            >
               <X size={16} aria-hidden />
             </button>
           </p>

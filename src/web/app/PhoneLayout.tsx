@@ -10,6 +10,7 @@ import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { ShowMe } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
@@ -73,7 +74,11 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           </LazyStoryFigure>
         )}
       </main>
-      {/*SHOWME*/}
+      {hasActions && page === 'playground' && (
+        <div className={styles.showMe}>
+          <ShowMe />
+        </div>
+      )}
       <section className={styles.narration} aria-label={t('shell.narration')}>
         <CaptionArea armed={!isHandheld} />
       </section>

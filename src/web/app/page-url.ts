@@ -17,10 +17,11 @@ export type UrlDestination = ReturnType<typeof urlHashToDestination>
 export function urlHashToDestination(hash: string) {
   const { state: url, warnings, errors } = parseUrlHash(hash)
   const isEmpty = hash.length < 2
-  const run = isEmpty
+  const startsTour = isEmpty && !hasCompletedTour()
+  const run = startsTour
     ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
     : resolveRunFromUrlHash(url)
-  const seenSteps = isEmpty && !hasCompletedTour() ? [] : url.tour
+  const seenSteps = startsTour ? [] : url.tour
   const route = parseRoute(url)
   const view = {
     ...loadViewPreferences(),

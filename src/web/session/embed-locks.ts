@@ -42,7 +42,7 @@ export function withEmbedLocks(session: Session): Session {
     redo: () => act(() => session.redo()),
     restoreBranch: (branch, at) => act(() => session.restoreBranch(branch, at)),
     load: (recording, at, options) => act(() => session.load(recording, at, options)),
-    startRun: (recording) => act(() => session.startRun(recording)),
+    startRun: (recording, at) => act(() => session.startRun(recording, at)),
     resetRun: () => act(() => session.resetRun()),
     armTool: (tool) => (tool !== null && isLocked('act') ? undefined : session.armTool(tool)),
     setFormOpen: (writing) => (writing && isLocked('act') ? undefined : session.setFormOpen(writing)),

@@ -1,6 +1,11 @@
 import type { StoreApi } from 'zustand'
 
 import type { Pos } from '../../model/position.ts'
+import {
+  DEFAULT_RECORDING,
+  PLAYGROUND_START_POS,
+  TOUR_RECORDING,
+} from '../../model/recording/default-recordings.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import type { StoryUrlRef } from '../../model/story/source.ts'
@@ -14,14 +19,11 @@ export interface PageNavigator {
   navigate(route: Route): void
   /** Opens a guide page at a zero-based step. */
   openStory(source: StoryUrlRef, step?: number): void
-  /** Plays a new run in the playground, as a new history entry. Resolves when the run is shown. */
-  startRun(recording: Recording): Promise<void>
-  /** Starts over with the current seed and settings but no inputs, once the cluster has settled. Back undoes it. */
+  /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
+  startRun(recording: Recording, at?: Pos): Promise<void>
+  /** Starts over with the current seed and settings, or with the default run after the tour. Back undoes it. */
   resetRun(): Promise<void>
 }
-
-/** By this time a new cluster has a leader, and its connections are old enough for a membership change. */
-const SETTLED_POS: Pos = { at: 7_000_000, seq: 0 }
 
 /** @param play Loads a recording and plays it from `at`, or from the start. */
 export function createPageNavigator(
@@ -52,15 +54,20 @@ export function createPageNavigator(
   return {
     navigate: (route) => navigate(route),
     openStory: (source, step) => navigate(routeToStoryPage(source, step)),
-    startRun: (recording) => {
+    startRun: (recording, at) => {
       navigate(PLAYGROUND_ROUTE, true)
-      return play(recording)
+      return play(recording, at)
     },
     resetRun: async () => {
       const { recording } = store.getState().run
       if (recording === null) return
       navigate(PLAYGROUND_ROUTE, true)
-      await play({ ...recording, inputs: [] }, SETTLED_POS)
+      const isPreset = [DEFAULT_RECORDING, TOUR_RECORDING].some(
+        ({ seed, config }) =>
+          seed === recording.seed && JSON.stringify(config) === JSON.stringify(recording.config),
+      )
+      const { version, seed, config } = recording
+      await play(isPreset ? DEFAULT_RECORDING : { version, seed, config, inputs: [] }, PLAYGROUND_START_POS)
     },
   }
 }

@@ -93,6 +93,8 @@ export class PlanPlayer {
 
   private async perform(goal: PlanGoal): Promise<void> {
     const { store, frames, run, modes } = this
+    // This comes first because the worker simulates the plan in coarse frames if the speed is high.
+    if (goal.kind === 'show') frames.setSpeed('director')
     const response = run.reportIfError(
       await run.change(() => ({ kind: 'plan', at: frames.currentPos(), goal })),
     )
@@ -103,10 +105,8 @@ export class PlanPlayer {
     this.stop()
     store.setState(({ view }) => ({ view: { ...view, invited: false } }))
     const { phases, target } = outcome
-    if (goal.kind === 'show') {
-      frames.setSpeed('director')
+    if (goal.kind === 'show')
       modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })
-    }
     const { playback, run: shown } = store.getState()
     if (selectPlaybackMode(modes.getSnapshot()) === 'playing' && playback.speed === 'director') {
       this.playing = { phases, epoch: shown.epoch, at: frames.micros() }

@@ -47,7 +47,10 @@ function open(config?: ClusterConfig, inputs: readonly Input[] = []): RecordingP
 /** Replays a plan as part of the recording, up to its target. Returns the new player and the events on the way. */
 function replay(from: RecordingPlayer, { inputs, target }: Plan) {
   const { recording, inputsDone, sim } = from
-  const player = from.fork({ ...recording, inputs: [...recording.inputs.slice(0, inputsDone), ...inputs] }, sim.pos)
+  const player = from.fork(
+    { ...recording, inputs: [...recording.inputs.slice(0, inputsDone), ...inputs] },
+    sim.pos,
+  )
   player.runTo(target)
   const events = player.sim.trace.since(sim.trace.length)
   return { player, events, last: events.filter(({ at, seq }) => at === target.at && seq === target.seq) }
@@ -80,18 +83,21 @@ describe('adding and removing members', () => {
     expect(perform(player, ADD).later.some(sendsSnapshot)).toBe(true)
   })
 
-  it.each(['3.4', '3.7'] as const)('on etcd %s, members are added one after another up to the limit', (release) => {
-    let player = open(defaultClusterConfig(1, release))
-    const waits = []
-    for (let n = 2; n <= 9; n++) {
-      const added = perform(player, ADD)
-      player = added.player
-      waits.push(...added.phases)
-      expect(countRunning(player)).toBe(n)
-    }
-    expect(waits).toContainEqual(expect.objectContaining({ kind: 'wait', reason: 'connections' }))
-    expect(planGoal(player.sim, ADD)).toEqual({ ok: false, error: { why: 'member-limit' } })
-  })
+  it.each(['3.4', '3.7'] as const)(
+    'on etcd %s, members are added one after another up to the limit',
+    (release) => {
+      let player = open(defaultClusterConfig(1, release))
+      const waits = []
+      for (let n = 2; n <= 9; n++) {
+        const added = perform(player, ADD)
+        player = added.player
+        waits.push(...added.phases)
+        expect(countRunning(player)).toBe(n)
+      }
+      expect(waits).toContainEqual(expect.objectContaining({ kind: 'wait', reason: 'connections' }))
+      expect(planGoal(player.sim, ADD)).toEqual({ ok: false, error: { why: 'member-limit' } })
+    },
+  )
 
   it('a refused member is not started, and a crashed leader is replaced in two actions', () => {
     const config = defaultClusterConfig(3)
@@ -99,7 +105,9 @@ describe('adding and removing members', () => {
     const crashed = open(config, [{ kind: 'crash', member: leader }])
     const refused = perform(crashed, ADD)
     expect(refused.inputs).toHaveLength(1)
-    expect(refused.later).toContainEqual(expect.objectContaining({ kind: 'member-refused', missing: [leader] }))
+    expect(refused.later).toContainEqual(
+      expect.objectContaining({ kind: 'member-refused', missing: [leader] }),
+    )
     const removed = perform(crashed, { kind: 'remove-member', member: leader }, 0)
     const { player } = perform(removed.player, ADD)
     expect(player.sim.member(leader).membershipStatus).toBe('removed')
@@ -119,7 +127,8 @@ describe('Show me', () => {
   })
 
   it('explains a single member, a disabled vote check and a wiped majority', () => {
-    const explain = (player: RecordingPlayer) => planGoal(player.sim, { kind: 'show', topic: 'rejected-vote' })
+    const explain = (player: RecordingPlayer) =>
+      planGoal(player.sim, { kind: 'show', topic: 'rejected-vote' })
     expect(explain(open(defaultClusterConfig(1)))).toMatchObject({ error: { why: 'one-voter' } })
     const unchecked = open({ ...defaultClusterConfig(3), rulesOff: ['stale-log-vote-check'] })
     expect(explain(unchecked)).toMatchObject({ error: { why: 'vote-check-off' } })
@@ -139,7 +148,9 @@ describe('Show me', () => {
     if (obstacle.why !== 'majority-lost') return false
     const isDamaged = (name: string): boolean =>
       sim.tampered || sim.member(name).diskTampered || !hasWal(sim.member(name).disk)
-    return obstacle.members.every(isDamaged) && voters.length - obstacle.members.length < quorumSize(voters.length)
+    return (
+      obstacle.members.every(isDamaged) && voters.length - obstacle.members.length < quorumSize(voters.length)
+    )
   }
 
   /** Returns the newest revision that a client has been told about. */
@@ -153,14 +164,17 @@ describe('Show me', () => {
     let [plans, unexpected] = [0, 0]
     for (const seed of fuzzSeeds(100)) {
       const rng = Rng.fromSeed(seed)
-      const rulesOff = rng.chance(1, 8) ? [rng.pick(['stale-log-vote-check', 'pre-vote', 'no-op'] as const)] : []
+      const rulesOff = rng.chance(1, 8)
+        ? [rng.pick(['stale-log-vote-check', 'pre-vote', 'no-op'] as const)]
+        : []
       const from = RecordingPlayer.start(randomRecording(seed, 12 * SECOND, rulesOff))
       for (const second of [0, 4, 8]) {
         from.runTo(posAtEndOfInstant(second * SECOND + rng.below(4 * SECOND)))
         const { sim } = from
         const acknowledged = acknowledgedRevision(sim)
         for (const topic of SHOW_ME_TOPICS) {
-          const report = (problem: string): number => problems.push(`seed ${seed}, ${sim.pos.at} µs, ${topic}: ${problem}`)
+          const report = (problem: string): number =>
+            problems.push(`seed ${seed}, ${sim.pos.at} µs, ${topic}: ${problem}`)
           const result = planGoal(sim.clone(), { kind: 'show', topic })
           plans++
           if (!result.ok) {

@@ -59,6 +59,7 @@ function planShowMe(from: Rehearsal, script: ShowMeScript): PlanResult {
   if (result.ok) return result
   const { voters } = repaired
   const lost = voters.filter(({ status }) => status === 'down').map(({ name }) => name)
-  if (voters.length - lost.length < quorumSize(voters.length)) return err({ why: 'majority-lost', members: lost })
+  if (voters.length - lost.length < quorumSize(voters.length))
+    return err({ why: 'majority-lost', members: lost })
   return err(script.obstacle(repaired) ?? result.error)
 }

@@ -34,6 +34,9 @@ export function repair(rehearsal: Rehearsal, level: RepairLevel): void {
   if (rehearsal.act({ kind: 'heal' })) others.add('network')
   if (level !== 'outages')
     for (const [kind, input] of faultRepairs(rehearsal)) if (rehearsal.act(input)) others.add(kind)
+  // A member that is shutting down serves no clients, and can wait a long time for its open streams.
+  for (const { name, isDraining } of rehearsal.members)
+    if (isDraining && level !== 'outages') rehearsal.act({ kind: 'crash', member: name })
   for (let round = 0; round < ROUNDS; round++) {
     const before = rehearsal.inputs.length
     for (const member of rehearsal.members) {
@@ -56,6 +59,8 @@ function settle(rehearsal: Rehearsal): void {
     const goal = leader?.server?.node.status()
     return (
       goal !== undefined &&
+      // Until its attributes are published, a member serves no clients.
+      leader?.server?.api.earlyRequests === null &&
       rehearsal.members.every(({ status, server }) => {
         const own = status === 'running' ? server?.node.status() : undefined
         return own === undefined || (own.lead === leader?.id && own.committed >= goal.lastIndex)
@@ -68,7 +73,10 @@ function settle(rehearsal: Rehearsal): void {
 }
 
 /** Returns the input that gets a stopped member running, or null if it is running or would exit again at once. */
-function revivalOf(rehearsal: Rehearsal, { name, status, disk, unstarted, incarnation }: SimMember): Input | null {
+function revivalOf(
+  rehearsal: Rehearsal,
+  { name, status, disk, unstarted, incarnation }: SimMember,
+): Input | null {
   if (status === 'running') return null
   if (status === 'paused') return { kind: 'resume', member: name }
   const isNew = unstarted || incarnation === 0
@@ -93,7 +101,8 @@ function faultRepairs({ sim, members }: Rehearsal): readonly (readonly [RepairKi
         repairs.push(['network', { kind: 'latency', from: member, to, micros: latency }])
     if (disk.full) repairs.push(['disks', { kind: 'disk-full', member, full: false }])
     if (fsyncMicros > fsync) repairs.push(['disks', { kind: 'slow-disk', member, micros: fsync }])
-    if (tickMicros !== config.heartbeatMs * 1000) repairs.push(['clocks', { kind: 'clock', member, percent: 100 }])
+    if (tickMicros !== config.heartbeatMs * 1000)
+      repairs.push(['clocks', { kind: 'clock', member, percent: 100 }])
   }
   if (clients.some(({ name, deferredTasks }) => name === USER_CLIENT_NAME && deferredTasks !== null))
     repairs.push(['client', { kind: 'stall', client: USER_CLIENT_NAME, stalled: false }])

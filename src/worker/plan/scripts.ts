@@ -27,7 +27,9 @@ export const SHOW_ME_SCRIPTS: Readonly<Record<ShowMeTopic, ShowMeScript>> = {
   'rejected-vote': {
     crashesLeader: true,
     obstacle: (from) =>
-      from.sim.config.rulesOff.includes('stale-log-vote-check') ? { why: 'vote-check-off' } : requireTwoVoters(from),
+      from.sim.config.rulesOff.includes('stale-log-vote-check')
+        ? { why: 'vote-check-off' }
+        : requireTwoVoters(from),
     attempt: showRejectedVote,
   },
   commit: { crashesLeader: false, obstacle: () => null, attempt: showCommit },
@@ -56,7 +58,10 @@ function showHeartbeats(from: Rehearsal): PlanResult {
   if (sent === null) return NOT_FOUND
   const received = rehearsal.waitForEvent(
     (event) =>
-      event.kind === 'received' && event.type === 'MsgHeartbeat' && event.from === leader && event.sent >= sent.id,
+      event.kind === 'received' &&
+      event.type === 'MsgHeartbeat' &&
+      event.from === leader &&
+      event.sent >= sent.id,
     5 * beat,
   )
   if (received === null) return NOT_FOUND
@@ -117,7 +122,10 @@ function tryStaleCandidate(rehearsal: Rehearsal, leader: Name, stale: Name, isFo
   if (isForced) rehearsal.act({ kind: 'long-timers' })
   let vote = isForced
     ? rehearsal.waitForEvent(isRejection, timeout + beat / 2)
-    : rehearsal.waitForEvent((event) => event.kind === 'vote' && event.member !== event.candidate, 2 * timeout)
+    : rehearsal.waitForEvent(
+        (event) => event.kind === 'vote' && event.member !== event.candidate,
+        2 * timeout,
+      )
   if (isForced && vote === null && rehearsal.act({ kind: 'campaign', member: stale }))
     vote = rehearsal.waitForEvent(isRejection, timeout / 2)
   if (vote === null || !isRejection(vote)) return NOT_FOUND
@@ -142,7 +150,9 @@ function showCommit(from: Rehearsal): PlanResult {
   const events = rehearsal.sim.trace.since(traced)
   const proposed = events.findLast((event) => event.kind === 'proposed' && event.request === request.request)
   if (proposed?.kind !== 'proposed' || proposed.outcome !== 'appended') return NOT_FOUND
-  const committed = events.find((event) => event.kind === 'committed' && event.leads && event.to >= proposed.index)
+  const committed = events.find(
+    (event) => event.kind === 'committed' && event.leads && event.to >= proposed.index,
+  )
   return committed === undefined ? NOT_FOUND : ok(rehearsal.toPlan(committed))
 }
 

@@ -46,7 +46,6 @@ export const members = {
     `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.young.length === 0 ? '' : ` Connected for less than 5 s: ${p.young.join(', ')}.`}`,
   tooYoung: (p: { asked: string; names: readonly string[] }) =>
     `etcd counts a member once it has been connected to ${p.asked} for 5 s. Not long enough yet: ${p.names.join(', ')}.`,
-  goOnUntil: (p: { at: string }) => `Run until ${p.at} s`,
   runs: (p: { up: number; voters: number; needed: number }) =>
     `${p.up} of ${p.voters} ${pluralize(p.voters, 'voter', 'voters')} ${pluralize(p.up, 'is', 'are')} up and connected, ${p.needed} ${pluralize(p.needed, 'is', 'are')} needed.`,
   loses: (p: { up: number; voters: number; needed: number; name: string }) =>

@@ -6,7 +6,6 @@ export const showMeTexts = {
   election: 'An election',
   'rejected-vote': 'A rejected vote',
   commit: 'A commit',
-  happening: 'Happening now',
   reset: 'Reset the cluster',
   'wait-leader': 'A membership change needs a leader, so the request waits for the election.',
   'wait-connections':

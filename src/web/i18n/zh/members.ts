@@ -39,7 +39,6 @@ export const members: TranslatedCatalog<typeof en> = {
   away: (p) =>
     `没连上 ${p.asked}：${p.away.join('、')}。${p.young.length === 0 ? '' : `连上还不到 5 秒：${p.young.join('、')}。`}`,
   tooYoung: (p) => `连上 ${p.asked} 满 5 秒，etcd 才算它连着。还不到的有 ${p.names.join('、')}。`,
-  goOnUntil: (p) => `播放到 ${p.at} 秒`,
   runs: (p) => `${p.voters} 个投票成员里，连得通的有 ${p.up} 个，需要 ${p.needed} 个。`,
   loses: (p) =>
     `${p.name} 一加进来就算数，可它还没启动：${p.voters} 个里连得通的只有 ${p.up} 个，需要 ${p.needed} 个。`,

@@ -35,7 +35,8 @@ function countPresetInputs(recording: Recording): number {
   if (recordingStartsWith(recording, TOUR_RECORDING)) return TOUR_RECORDING.inputs.length
   const { inputs, config } = recording
   const firstOwn = inputs.findIndex(
-    ({ input }) => input.kind !== 'client' || input.client !== config.workloadClient,
+    ({ input }) =>
+      input.kind !== 'traffic' && (input.kind !== 'client' || input.client !== config.workloadClient),
   )
   return firstOwn < 0 ? inputs.length : firstOwn
 }

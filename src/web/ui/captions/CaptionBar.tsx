@@ -20,6 +20,7 @@ import { useWhyCard } from '../kit/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
+import { RemoveMemberButton } from './RemoveMemberButton.tsx'
 import styles from './CaptionBar.module.css'
 import { useCaption, type CurrentEventCaption } from './use-caption.ts'
 
@@ -81,6 +82,7 @@ export function CaptionBar() {
             {isViolation ? <ViolationActions /> : <NoteLine />}
           </div>
           <div className={styles.side}>
+            <RemoveMemberButton />
             <LogComparison caption={caption} />
             {explainable !== null && (
               <button

@@ -2,6 +2,7 @@ import { useId, useState, type ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
+import { PLAYGROUND_START_POS } from '../../../../model/recording/default-recordings.ts'
 import { settingRange } from '../../../../model/recording/settings.ts'
 import controls from '../../kit/controls.module.css'
 import { Dialog } from '../../kit/Dialog.tsx'
@@ -42,7 +43,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           event.preventDefault()
           if (!parsed.ok) return
           onClose()
-          void session.startRun(parsed.value)
+          void session.startRun(parsed.value, PLAYGROUND_START_POS)
         }}
       >
         <h2>{t('title')}</h2>

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { MemberView, MembershipView, World } from '../../../../model/protocol/view/world.ts'
+import { newMemberPeerUrl } from '../../../../model/recording/default-members.ts'
 import controls from '../../kit/controls.module.css'
 import { PeerUrlForm } from './PeerUrlForm.tsx'
 import { LearnerProgressBar } from './LearnerProgressBar.tsx'
@@ -21,7 +22,9 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
   const view = world.cluster.memberships.find(({ name }) => name === member.name)
   if (view === undefined) return null
   if (view.membership === 'removed') {
-    return selected && !locked && member.status === 'down' ? <ReAddActions member={member} /> : null
+    return selected && !locked && member.status === 'down' ? (
+      <ReAddActions member={member} world={world} />
+    ) : null
   }
   const learner = view.membership === 'learner' && !view.unstarted
   if (!selected && !learner && (!view.unstarted || locked)) return null
@@ -36,15 +39,14 @@ export function MemberActions({ member, world, selected }: ActionsProps) {
 }
 
 /** Actions for adding a new member under a removed member's name, which requires an empty data dir. */
-function ReAddActions({ member }: { readonly member: MemberView }) {
+function ReAddActions({ member, world }: Omit<ActionsProps, 'selected'>) {
   const m = useT('members')
   const session = useSession()
   const sendRequest = useSendMembershipRequest()
   const { name } = member
   const recorded = useApp(({ run }) => run.recording?.config.initialCluster)
-  const peerURLs = recorded?.find((one) => one.name === name)?.peerURLs ?? [
-    `http://10.0.0.${name.replace(/\D/g, '') || '99'}:2380`,
-  ]
+  const taken = world.cluster.memberships.flatMap((one) => one.peerURLs)
+  const peerURLs = recorded?.find((one) => one.name === name)?.peerURLs ?? [newMemberPeerUrl(name, taken)]
   return (
     <tr className={styles.actions}>
       <td colSpan={11}>
@@ -93,10 +95,7 @@ function Buttons({ member, world, view, selected }: ActionsProps & { readonly vi
         <Button label={m('promote', { name })} onPress={() => sendRequest({ verb: 'member-promote', id })} />
       )}
       {selected && (
-        <Button
-          label={m('remove', { name })}
-          onPress={withRefocus(() => sendRequest({ verb: 'member-remove', id }))}
-        />
+        <Button label={m('remove', { name })} onPress={withRefocus(() => void session.removeMember(name))} />
       )}
       {selected && isFollower && (
         <Button

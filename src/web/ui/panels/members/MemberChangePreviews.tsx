@@ -4,12 +4,13 @@ import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
-import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts'
+import { nextMemberName } from '../../../../model/recording/default-members.ts'
+import type { SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar, type QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
-import { previewMemberChanges, suggestNewMember, type MemberChangePreview } from './member-change-preview.ts'
-import { focusMemberRow, useSendMembershipRequest } from './use-member-request.ts'
+import { previewMemberChanges, type MemberChangePreview } from './member-change-preview.ts'
+import { focusMemberRow } from './use-member-request.ts'
 import { quorumBarVoters } from './voter-pips.ts'
 
 /**
@@ -22,7 +23,7 @@ export function MemberChangePreviews({ world, at }: { readonly world: World; rea
   const running = (name: string): boolean =>
     world.members.some((member) => member.name === name && member.status === 'running')
   const counted = largestConnectedGroup(clusterVoterSets(world)[0].names, world)
-  const next = suggestNewMember(world.cluster)
+  const next = nextMemberName(world.cluster.memberships.map(({ name }) => name))
   return (
     <ul className={styles.plans}>
       {previewMemberChanges(world.cluster, running, counted, at, strict, etcd).map((preview) => (
@@ -35,7 +36,8 @@ export function MemberChangePreviews({ world, at }: { readonly world: World; rea
 interface PreviewProps {
   readonly preview: MemberChangePreview
   readonly world: World
-  readonly next: ReturnType<typeof suggestNewMember>
+  /** The name that a new member would get. */
+  readonly next: string
 }
 
 function PreviewCard({ preview, world, next }: PreviewProps) {
@@ -59,7 +61,7 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
   )
 
   function heading(): string {
-    const member = preview.member ?? next.name
+    const member = preview.member ?? next
     if (kind === 'now') return m('now')
     if (kind === 'remove') {
       if (preview.stuck) return m('removeStuck', { member })
@@ -83,13 +85,13 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
       })
     if (disconnected.length > 0) return m('away', { asked, away: disconnected, young: recentlyConnected })
     if (recentlyConnected.length > 0) return m('tooYoung', { asked, names: recentlyConnected })
-    if (kind === 'add' && up < needed) return m('loses', { up, voters, needed, name: next.name })
+    if (kind === 'add' && up < needed) return m('loses', { up, voters, needed, name: next })
     return m('runs', { up, voters, needed })
   }
 
   function previewPips(): readonly QuorumBarVoter[] {
     const pips = quorumBarVoters(world)
-    if (kind === 'add') return [...pips, { name: next.name, state: 'missing' }]
+    if (kind === 'add') return [...pips, { name: next, state: 'missing' }]
     return pips.filter(({ name }) => name !== preview.member)
   }
 }
@@ -97,7 +99,6 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
 function PreviewButtons({ preview, world, next }: PreviewProps) {
   const m = useT('members')
   const session = useSession()
-  const sendRequest = useSendMembershipRequest()
   const locked = useActionsLocked()
   const leaving = world.members.find(({ name }) => name === preview.member)
   if (locked || preview.kind === 'now') return null
@@ -108,7 +109,7 @@ function PreviewButtons({ preview, world, next }: PreviewProps) {
           type="button"
           className={controls.button}
           onClick={() => {
-            sendRequest({ verb: 'member-remove', id: leaving.id })
+            void session.removeMember(leaving.name)
             focusMemberRow(leaving.name)
           }}
         >
@@ -117,28 +118,17 @@ function PreviewButtons({ preview, world, next }: PreviewProps) {
       </p>
     )
   }
-  const { name, peerURL } = next
-  const { countsFrom } = preview
-  const add = (learner: boolean): void =>
-    sendRequest({ verb: 'member-add', name, peerURLs: [peerURL], learner })
+  // This panel shows the step between `member add` and the new member's start.
+  const add = (learner: boolean): void => void session.addMember({ learner, start: false })
   return (
     <p className={styles.buttons}>
-      {countsFrom !== null && (
-        <button
-          type="button"
-          className={controls.button}
-          onClick={() => void session.seek(posAtEndOfInstant(countsFrom))}
-        >
-          {m('goOnUntil', { at: formatSeconds(countsFrom) })}
-        </button>
-      )}
       <button type="button" className={controls.button} onClick={() => add(false)}>
-        {m('addVoter', { name })}
+        {m('addVoter', { name: next })}
       </button>
       <button
         type="button"
         className={controls.button}
-        aria-label={m('addLearner', { name })}
+        aria-label={m('addLearner', { name: next })}
         onClick={() => add(true)}
       >
         {m('asLearner')}

@@ -1,6 +1,7 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
+import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
@@ -97,16 +98,7 @@ function nextTenthAfter(moments: readonly (SimMicros | null)[]): SimMicros | nul
 
 /** Returns the next `count` member names of the form n1, n2, … that have never been used. */
 export function unusedMemberNames({ memberships }: ClusterView, count: number): readonly Name[] {
-  const names: Name[] = []
-  for (let n = memberships.length + 1; names.length < count; n++) {
-    if (!memberships.some(({ name }) => name === `n${n}`)) names.push(`n${n}`)
-  }
-  return names
-}
-
-/** Returns the next unused member name of the form n1, n2, …, with a matching peer URL. */
-export function suggestNewMember(cluster: ClusterView): { readonly name: Name; readonly peerURL: string } {
-  let n = cluster.memberships.length + 1
-  while (cluster.memberships.some(({ name }) => name === `n${n}`)) n++
-  return { name: `n${n}`, peerURL: `http://10.0.0.${n}:2380` }
+  const names = memberships.map(({ name }) => name)
+  for (let i = 0; i < count; i++) names.push(nextMemberName(names))
+  return names.slice(memberships.length)
 }

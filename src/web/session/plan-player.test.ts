@@ -1,0 +1,130 @@
+import { afterEach, expect, test } from 'vitest'
+
+import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import { parseRecording } from '../../model/recording/recording-parse.ts'
+import {
+  DEFAULT_RECORDING,
+  PLAYGROUND_START_POS,
+  TOUR_RECORDING,
+  TOUR_START_POS,
+} from '../../model/recording/default-recordings.ts'
+import { createSession } from './create-session.ts'
+import { selectPlaybackMode } from './machines/modes.ts'
+import type { SessionOptions } from './session-options.ts'
+import type { Session } from './session.ts'
+import { selectIsTrafficOn } from './store/traffic.ts'
+
+const FRAME_MS = 40
+let session: Session
+let nowMs = 0
+afterEach(() => session.dispose())
+
+async function open(options: Partial<SessionOptions> = {}): Promise<void> {
+  const defaults = { recording: DEFAULT_RECORDING, at: PLAYGROUND_START_POS, view: {}, play: true }
+  session = createSession({ spawn: spawnInProcessWorker, ...defaults, ...options })
+  await session.loaded()
+  session.frame(nowMs)
+}
+
+/** Plays animation frames on a fake clock until `isDone` holds. Returns the milliseconds that took. */
+async function playUntil(isDone: () => boolean): Promise<number> {
+  const start = nowMs
+  while (!isDone()) {
+    if (nowMs - start > 60_000) throw new Error('it does not happen within a minute')
+    // The in-process worker runs on microtasks.
+    await new Promise((resolve) => setImmediate(resolve))
+    session.frame((nowMs += FRAME_MS))
+  }
+  return nowMs - start
+}
+
+const state = () => session.store.getState()
+const statusOf = (name: string) => state().moment?.world.members.find((one) => one.name === name)?.status
+
+/** Returns a check for whether a matching event has been displayed since this call. */
+function watchFor(matches: (event: TraceEvent) => boolean): () => boolean {
+  const from = state().moment?.eventCount ?? 0
+  return () => state().moment?.events.some((event) => event.id >= from && matches(event)) === true
+}
+
+const isStaleLogRejection = (event: TraceEvent): boolean =>
+  event.kind === 'vote' && event.reason === 'stale-log'
+
+test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
+  ['election', ({ kind }) => kind === 'campaign'],
+  ['rejected-vote', isStaleLogRejection],
+  ['commit', (event) => event.kind === 'committed' && event.leads],
+])('Show me %s is on screen within 10 seconds, and is one undo step', async (topic, matches) => {
+  await open({ play: false, speed: 10 })
+  const hasHappened = watchFor(matches)
+  await session.showMe(topic)
+  const ms = await playUntil(hasHappened)
+  expect(ms).toBeGreaterThan(1000)
+  expect(ms).toBeLessThan(10_000)
+  expect(state().notice).toBeNull()
+  expect(parseRecording(session.recording()).ok).toBe(true)
+  await playUntil(() => session.clock().tempo === 1)
+  await session.undo()
+  expect(session.recording()).toEqual(DEFAULT_RECORDING)
+})
+
+test('Show me heartbeats slows playback down for a while and records nothing', async () => {
+  await open()
+  await session.showMe('heartbeats')
+  expect(await playUntil(() => session.clock().tempo < 0.5)).toBeLessThan(3000)
+  expect(await playUntil(() => session.clock().tempo === 1)).toBeGreaterThan(3000)
+  expect(state().run).toMatchObject({ recording: DEFAULT_RECORDING, undoable: false })
+})
+
+test('with reduced motion, Show me goes to the event and stays paused', async () => {
+  await open({ view: { motion: 'reduced' } })
+  await session.showMe('rejected-vote')
+  expect(state().moment?.events.slice(-5).some(isStaleLogRejection)).toBe(true)
+  expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
+})
+
+test('acting during a plan drops its remaining inputs, its notice and its speed', async () => {
+  await open()
+  await session.showMe('rejected-vote')
+  await playUntil(() => state().notice !== null)
+  await session.act({ kind: 'heal' })
+  await playUntil(() => state().notice === null)
+  expect(session.clock().tempo).toBe(1)
+  expect(session.recording().inputs.at(-1)?.input.kind).toBe('heal')
+  expect(session.recording().inputs.some(({ input }) => input.kind === 'crash')).toBe(false)
+})
+
+test('a new member still starts if the user acts, or undoes that, before etcd has accepted it', async () => {
+  await open()
+  await session.addMember()
+  await session.setTraffic(false)
+  expect(selectIsTrafficOn(state())).toBe(false)
+  expect(session.recording().inputs.at(-1)?.input).toEqual({ kind: 'start', member: 'n6' })
+  await session.undo()
+  expect(selectIsTrafficOn(state())).toBe(true)
+  await playUntil(() => statusOf('n6') === 'running')
+  await session.undo()
+  expect(session.recording()).toEqual(DEFAULT_RECORDING)
+})
+
+test('in the tour’s young cluster, adding a member says why it waits and fast-forwards', async () => {
+  await open({ recording: TOUR_RECORDING, at: TOUR_START_POS })
+  await session.addMember()
+  await playUntil(() => state().notice?.text.includes('5 seconds') === true)
+  expect(await playUntil(watchFor(({ kind }) => kind === 'client-sent'))).toBeLessThan(4000)
+  await playUntil(() => statusOf('n6') === 'running')
+})
+
+test('the traffic switch starts and stops background writes', async () => {
+  await open({ recording: TOUR_RECORDING, at: TOUR_START_POS, play: false })
+  const revisionAt = async (seconds: number) => {
+    await session.seek({ at: seconds * 1_000_000, seq: 0 })
+    return state().moment?.world.cluster.revision
+  }
+  await session.setTraffic(true)
+  expect(await revisionAt(4.5)).toBe(5)
+  await session.setTraffic(false)
+  expect(await revisionAt(9)).toBe(5)
+})

@@ -1,0 +1,52 @@
+import { useId } from 'react'
+
+import { SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import type { AppState } from '../../session/store/app-state.ts'
+import { termColorStyle } from '../kit/term-colors.ts'
+import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
+import { selectCurrentTopic } from './current-topic.ts'
+import styles from './ShowMe.module.css'
+
+/** The least time between two changes of the highlight, in milliseconds. */
+const HIGHLIGHT_EVERY_MS = 250
+/** Above this fixed speed, in simulated seconds per second, events are so brief that the highlight would blink. */
+const MAX_HIGHLIGHT_SPEED = 0.25
+
+/** Buttons that each bring about one event on the user's cluster. A button is highlighted while its event happens. */
+export function ShowMe() {
+  const t = useT('showMe')
+  const session = useSession()
+  const titleId = useId()
+  const isDisabled = useActionsLocked()
+  const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
+  const current = useThrottledSelector(selectHighlight, HIGHLIGHT_EVERY_MS)
+  return (
+    <div className={styles.showMe} role="group" aria-labelledby={titleId} style={termColorStyle(term)}>
+      <span id={titleId} className={styles.title}>
+        {t('title')}
+      </span>
+      {SHOW_ME_TOPICS.map((topic) => (
+        <button
+          key={topic}
+          type="button"
+          className={styles.pill}
+          aria-current={topic === current || undefined}
+          disabled={isDisabled}
+          onClick={() => {
+            session.select(null)
+            void session.showMe(topic)
+          }}
+        >
+          {t(topic)}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+function selectHighlight(state: AppState) {
+  const { reason, speed } = state.playback.pace
+  return reason === 'fixed' && speed > MAX_HIGHLIGHT_SPEED ? null : selectCurrentTopic(state)
+}
