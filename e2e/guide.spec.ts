@@ -304,8 +304,10 @@ for (const [lang, see, code] of [
 ] as const) {
   test(`a why-card shows the deciding code and opens a demo scene (${lang})`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=1.4s&play=0&motion=reduced&lang=${lang}`)
+    await page.locator('html[data-etcdscope=ready]').waitFor()
+    await page.evaluate(() => window.etcdscope!.seek('previous commit'))
     // Wait for the why button of a caption in the narration.
-    await page.getByRole('button', { name: /\bw$/ }).waitFor()
+    await page.locator('button[aria-keyshortcuts=w]').waitFor()
     await page.keyboard.press('w')
     await page.getByRole('article').getByRole('button', { name: code }).click()
     await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')

@@ -47,7 +47,9 @@ test('an isolated leader can be written to from its action row, and undo reports
   await page.getByRole('button', { name: 'Write…', exact: true }).click()
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
-  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(`You ask ${leader}`)
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
+    `You send put fruit mango to ${leader}`,
+  )
   await page.keyboard.press('Escape')
   await page.keyboard.press('Control+z')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(/Undone: .*put fruit mango/)

@@ -145,7 +145,7 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
   await expect(membersPanel(page).getByRole('status')).toBeInViewport()
   await expect(membersPanel(page)).toContainText(
-    new RegExp(`refuses to add n4: ${dead} has not been connected to it for 5 s`),
+    new RegExp(`refuses to add n4. ${dead} has not been connected to it for 5 s`),
   )
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
   await expectWritesSucceed(page)
@@ -297,7 +297,7 @@ test('by keyboard: a dead member must be removed before its replacement is added
     await pressButton(page, /^Add n4$/)
     await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
     await expect(membersPanel(page)).toContainText(
-      `refuses to add n4: ${dead} has not been connected to it for 5 s`,
+      `refuses to add n4. ${dead} has not been connected to it for 5 s`,
     )
   })
 

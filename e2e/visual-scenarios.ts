@@ -112,7 +112,7 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
       { seek: '4s', lines: ['pause n2', 'wait 2s'] },
     ],
   },
-  { name: 'why', lines: DIVERGED_LOGS_LINES, seeks: ['previous election'], press: 'why?' },
+  { name: 'why', lines: DIVERGED_LOGS_LINES, seeks: ['previous election'], press: 'Why?' },
   { name: 'refusal', lines: STALE_LOG_LINES, seeks: [] },
   { name: 'three', run: 'seed=7&members=3', lines: ['wait until leader', 'wait 2s'], seeks: [] },
   {

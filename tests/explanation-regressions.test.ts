@@ -115,21 +115,21 @@ test("a candidate's own vote is not counted until it is on disk", () => {
   const seekable = runScript('slow-disk n2 50ms\ncrash n1\ncampaign n2\nwait 10ms')
   expect(worldOf(seekable).members[1]?.ballots?.votes).toEqual([])
   expect(partsToPlainText(formatEventCaption(lastEvent(seekable, 'campaign'), 'en')!)).toBe(
-    'n2 starts an election for term 3: it needs 3 of 5 votes.',
+    'n2 starts an election for term 3. It sends RequestVote to the other voters and needs 3 of 5 votes.',
   )
 })
 
 test('while two members campaign, the caption does not say that anyone is waiting for a timeout', () => {
   const seekable = runScript('crash n1\ncampaign n2\ncampaign n3\nwait 5ms')
   expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
-    'No leader: n2 and n3 ask for votes, and no majority has answered yet.',
+    'n2 and n3 are requesting votes. There is no leader until a candidate wins a majority.',
   )
 })
 
 test('the idle caption says that a leader in a minority partition is still leader of its term', () => {
   const seekable = runScript('partition n1 n2 | n3 | n4 | n5\nwait 3s', { ...FIVE, checkQuorum: false })
   expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
-    'n1 leads term 2 without a majority: with itself it has 2 of 5 voters, and 3 are needed.',
+    'n1 leads term 2 without a majority. It has 2 of 5 voters, including itself, and the quorum is 3.',
   )
 })
 

@@ -158,7 +158,10 @@ test('in the default run, the first leader is elected after 4 to 9 real seconds,
 function firstEpisodes({ seekable }: PacedRun, kind: SlowMotionEpisodeKind): readonly SlowMotionEpisode[] {
   return seekable.segments.flatMap(({ from, to, episodes }) => {
     const until = Math.min(to?.at ?? END, END - 2 * SECOND)
-    const first = episodes.find(({ kind: its, start }) => its === kind && start >= from.at && start < until)
+    const first = episodes.find(
+      ({ kind: its, start, byUser }) =>
+        its === kind && (byUser || kind !== 'write') && start >= from.at && start < until,
+    )
     return first === undefined ? [] : [first]
   })
 }
@@ -167,30 +170,23 @@ function endOfEpisode({ start, end }: SlowMotionEpisode): SimMicros {
   return Math.min(end ?? Infinity, start + SECOND)
 }
 
-test.each(RUNS)('%s: each first election takes 4 to 8 real seconds', (_, recording) => {
+test.each(RUNS)('%s: each first election takes 4 to 8 real seconds, or less if it fails', (_, recording) => {
   const run = paceRun(recording)
   const elections = firstEpisodes(run, 'election')
   expect(elections.length).toBeGreaterThan(0)
   for (const one of elections) {
     const taken = viewerSeconds(run, one.start, endOfEpisode(one))
-    expect(taken, `the one of ${one.start}`).toBeGreaterThan(4)
+    expect(taken, `the one of ${one.start}`).toBeGreaterThan(one.failed === true ? 1.5 : 4)
     expect(taken, `the one of ${one.start}`).toBeLessThan(8)
   }
 })
 
 test.each(RUNS.filter(([name]) => name !== 'nothing is done'))(
-  "%s: each first write, including the user's, takes 4 to 6 real seconds",
+  '%s: each first write by the user takes 4 to 6 real seconds',
   (_, recording) => {
     const run = paceRun(recording)
-    const elections = run.seekable.segments
-      .flatMap(({ episodes }) => episodes)
-      .filter(({ kind }) => kind === 'election')
-    // A write that waits for a leader is paced by the election instead.
-    const writes = firstEpisodes(run, 'write').filter(
-      ({ start, end, byUser }) =>
-        byUser || !elections.some((one) => one.start < (end ?? Infinity) && endOfEpisode(one) > start),
-    )
-    expect(writes.some(({ byUser }) => byUser)).toBe(true)
+    const writes = firstEpisodes(run, 'write')
+    expect(writes.length).toBeGreaterThan(0)
     for (const one of writes) {
       const taken = viewerSeconds(run, one.start, endOfEpisode(one))
       expect(taken, `the one of ${one.start}`).toBeGreaterThan(4)

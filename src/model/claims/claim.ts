@@ -170,8 +170,8 @@ export type IdleClusterStatus = { readonly kind: 'calm' } & (
   /** The leader is blocked on an fsync that takes longer than the heartbeat interval, so it sends no heartbeats. */
   | { readonly state: 'stuck'; readonly leader: Name; readonly term: number }
   /**
-   * The leader lacks a quorum. `followers` counts the voters that recognize it, including itself; in a joint
-   * configuration, those of the half that falls short.
+   * The leader lacks a quorum. `followers` counts the voters that follow it or have just voted for it, including
+   * itself; in a joint configuration, those of the half that falls short.
    */
   | {
       readonly state: 'lonely'

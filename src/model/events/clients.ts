@@ -118,7 +118,7 @@ export const CLIENT_EVENT_SPECS = {
   'client-done': {
     hashed: ['client', 'request', 'status', 'text', 'revision', 'value'],
     display: 'captioned',
-    priority: ({ status }) => (status === 'ok' ? 'other' : 'user-write'),
+    priority: 'other',
     why: {
       // A request that the user interrupted needs no explanation.
       when: ({ status, text }) => status !== 'ok' && text !== 'Error: interrupted',

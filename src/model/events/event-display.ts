@@ -2,14 +2,14 @@ import { getTraceEventSpec, type ExplainableEventKind, type TimelineMarkerEventK
 import type { CaptionPriority } from './event-spec.ts'
 import type { TraceEvent, TraceEventOf } from './trace.ts'
 
-/** Returns the priority of an event's caption during playback, or null if it has none. */
+/** Returns the priority of an event's caption, or null if it has none. */
 export function getCaptionPriority(event: TraceEvent): CaptionPriority | null {
   const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn') return null
   return typeof spec.priority === 'function' ? spec.priority(event) : spec.priority
 }
 
-/** Returns whether an event gets a caption during playback. */
+/** Returns whether an event gets a caption when the user steps onto it. */
 export function hasCaption(event: TraceEvent): boolean {
   return getCaptionPriority(event) !== null
 }

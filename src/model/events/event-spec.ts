@@ -1,6 +1,6 @@
 /**
- * Caption priorities, highest first. During playback, a caption interrupts those of lower priority (docs/pacing.md).
- * `commit` outranks the response to a write, which follows a moment later and can wait.
+ * Caption priorities, highest first. Of several events at the same instant, the highest is captioned
+ * (docs/pacing.md).
  */
 export const CAPTION_PRIORITIES = [
   'violation',
@@ -9,7 +9,6 @@ export const CAPTION_PRIORITIES = [
   'election',
   'change',
   'commit',
-  'user-write',
   'candidacy',
   'other',
 ] as const
@@ -34,7 +33,7 @@ interface DrawnEventSpec<E> extends BaseEventSpec<E> {
 interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
   readonly display: 'captioned'
   /**
-   * The caption's priority. Null means no caption during playback, though the event log may have one. A user action is
+   * The caption's priority. Null means that stepping skips the event, though the event log may have one. A user action is
    * captioned by its effect in the same step.
    */
   readonly priority: CaptionPriority | null | ((event: E) => CaptionPriority | null)

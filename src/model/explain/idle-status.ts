@@ -17,7 +17,12 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
   const leading = world.members.find(({ name }) => name === leader)
   const term = leading?.term ?? 0
   if (leader !== null) {
-    const followers = running.filter((one) => one.lead === leader && one.term === term)
+    // A member that has just voted for the leader supports it, even though it has not heard of the win yet.
+    const followers = running.filter(
+      (one) =>
+        one.term === term &&
+        (one.lead === leader || (one.vote === leader && one.role === 'follower' && one.last.term < term)),
+    )
     const alone = findShortfall(world, (names) => followers.filter(({ name }) => names.includes(name)).length)
     if (alone !== null) {
       const { counted, ...rest } = alone

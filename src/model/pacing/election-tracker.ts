@@ -141,7 +141,7 @@ export class ElectionEpisodeTracker {
   private end(member: Name, at: SimMicros): void {
     const open = this.campaigns.get(member)
     if (open === undefined) return
-    if (open.episodeIndex !== null) this.list.close(open.episodeIndex, at)
+    if (open.episodeIndex !== null) this.list.close(open.episodeIndex, at, { failed: open.won === null })
     this.campaigns.delete(member)
   }
 

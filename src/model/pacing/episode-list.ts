@@ -23,10 +23,10 @@ export class SlowMotionEpisodeList {
     return this.list.length - 1
   }
 
-  close(index: number, at: SimMicros): void {
+  close(index: number, at: SimMicros, { failed = false }: { readonly failed?: boolean } = {}): void {
     const episode = this.list[index]
     assert(episode !== undefined && at >= episode.start, 'an episode ends after its start')
-    this.list[index] = { ...episode, end: at }
+    this.list[index] = { ...episode, end: at, ...(failed && { failed }) }
   }
 
   episodes(): readonly SlowMotionEpisode[] {

@@ -30,6 +30,8 @@ export interface SlowMotionEpisode {
   /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
   readonly first: boolean
   readonly byUser: boolean
+  /** Set once an election has ended without a winner. */
+  readonly failed?: true
 }
 
 /**

@@ -17,7 +17,7 @@ interface Timing extends Omit<KeyEvent, 'event'> {
   readonly group: string
 }
 
-const READ_MS = 2000
+const READ_MS = 1700
 /** The user already knows what they just did, so its caption needs less time. */
 const READ_ACTION_MS = 1200
 const BRIEF_HOLD_MS = 700
@@ -72,7 +72,8 @@ export class KeyEventTracker {
     switch (event.kind) {
       case 'vote':
         if (event.reason === 'stale-log') return decision('stale-log', 3500)
-        return !event.granted && this.isCampaigning(event) ? decision('vote', 1500) : null
+        // Other rejections are routine in an election, so only the first one is shown.
+        return !event.granted && !this.counts.has('vote') && this.isCampaigning(event) ? decision('vote', 1200) : null
       case 'append-refused':
         // A new member has an empty log, so its catch-up always starts with a rejection.
         return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 3500)

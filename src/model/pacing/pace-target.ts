@@ -34,6 +34,8 @@ const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   snapshot: 4 * SECOND,
 }
 const FIRST_ELECTION = 7 * SECOND
+/** A failed election is usually a single round trip, where a successful one takes three. */
+const FAILED_ELECTION = 2 * SECOND
 const BACKGROUND_WRITE = 1.2 * SECOND
 /**
  * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
@@ -187,8 +189,8 @@ function isBackgroundWrite({ kind, byUser }: SlowMotionEpisode): boolean {
 }
 
 function slack(episode: SlowMotionEpisode, k: number): number {
-  const { kind, first } = episode
-  if (k > 1 || isBackgroundWrite(episode)) return Infinity
+  const { kind, first, failed } = episode
+  if (k > 1 || failed === true || isBackgroundWrite(episode)) return Infinity
   if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
@@ -198,7 +200,7 @@ function budget(episode: SlowMotionEpisode, k: number): number {
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
   for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6
-  return Math.max(part, fullBudget / 5)
+  return Math.min(Math.max(part, fullBudget / 5), episode.failed === true ? FAILED_ELECTION : Infinity)
 }
 
 function endOf(episode: SlowMotionEpisode): SimMicros {

@@ -20,7 +20,7 @@ export function useMinimalEmbedLayers({ parts, controls, layers }: EmbedSettings
   const context = useStorySelector(selectStoryContextIfAtStep)
   const texts = useGlossary(isMinimal && context !== null ? lang : null)
   const hasNoStory = useStorySelector(({ context: { source } }) => source === null)
-  const narration = useCaption(lang, false)
+  const narration = useCaption(lang)
 
   const show = useEffectEvent((needed: (now: CaptionMoment) => StageDetailLevel): void => {
     const { moment, run, view } = session.store.getState()

@@ -24,7 +24,6 @@ export interface LanguagePack {
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
-  readonly shortCommitCaption: EventCaptionTemplate<'committed'>
   readonly writeOutcomeLabel: (outcome: BrandedCaptionData<WriteOutcome>) => readonly [string, string]
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>

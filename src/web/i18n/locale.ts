@@ -13,8 +13,6 @@ export interface LocaleConventions {
   readonly period: string
   /** Space between sentences. Empty if the script uses none. */
   readonly space: string
-  /** Time to read one character of a caption, in milliseconds. */
-  readonly readingMsPerChar: number
   /** Regular expression assertions that must hold before and after a glossary term. */
   readonly termBoundaries: readonly [before: string, after: string]
 }

@@ -1,6 +1,5 @@
 import { configuredQuorum } from '../../../src/model/recording/configured-quorum.ts'
 import { quorumSize } from '../../../src/base/quorum.ts'
-import { ID_NONE } from '../../../src/base/id64.ts'
 import type {
   ClaimOfKind,
   VoterTally,
@@ -363,7 +362,12 @@ function countFollowers(sim: Simulation, leader: Name, names: readonly Name[]): 
   const term = raftStatusOf(sim, leader)?.term
   return names.filter((name) => {
     const raft = isRunning(sim, name) ? raftStatusOf(sim, name) : null
-    return raft?.term === term && memberNameOf(sim, raft?.lead ?? ID_NONE) === leader
+    if (raft === null || raft.term !== term) return false
+    const hasJustVoted =
+      raft.role === 'follower' &&
+      memberNameOf(sim, raft.vote) === leader &&
+      memberTermAtIndex(sim, name, raft.lastIndex) < term
+    return hasJustVoted || memberNameOf(sim, raft.lead) === leader
   }).length
 }
 

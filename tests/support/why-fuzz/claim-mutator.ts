@@ -1,9 +1,8 @@
 import { LANGS } from '../../../src/base/lang.ts'
-import { asCaptionData, partsToPlainText } from '../../../src/web/i18n/text-part.ts'
+import { partsToPlainText } from '../../../src/web/i18n/text-part.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
 import { formatWhyCard, formatClusterStateClaim } from '../../../src/web/i18n/explain/format-why-card.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
-import { getLanguagePack } from '../../../src/web/i18n/translator.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>
@@ -60,12 +59,10 @@ export function tryOrNull<T>(make: () => T): T | null {
 export function renderClaimText(claim: Claim, includesCard: boolean): string {
   return LANGS.flatMap((lang) => {
     const text = 'id' in claim ? formatEventCaption(claim, lang) : formatClusterStateClaim(claim, lang)
-    const again =
-      claim.kind === 'committed' ? getLanguagePack(lang).shortCommitCaption(asCaptionData(claim)) : null
     const card = includesCard
       ? formatWhyCard({ subject: claim, relatedFacts: [], counts: [], rule: 'commit' }, lang)
       : null
-    return [text, again, card?.title, card?.text].map((parts) => partsToPlainText(parts ?? []))
+    return [text, card?.title, card?.text].map((parts) => partsToPlainText(parts ?? []))
   }).join('\n')
 }
 

@@ -4,7 +4,7 @@ import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { formatRequestAsEtcdctl } from '../../../model/input/command-text.ts'
 import type { SimInputOfKind } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
-import type { BrandedCaptionData, BrandedCaptionString } from '../text-part.ts'
+import type { BrandedCaptionData } from '../text-part.ts'
 
 /** Error text of a request canceled with Ctrl-C. It gets no caption, because the user action already has one. */
 export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
@@ -24,13 +24,6 @@ export function truncatedEntryTerms({
   oldTerm,
 }: BrandedCaptionData<TraceEventOf<'truncated'>>): readonly BrandedCaptionData<number>[] {
   return entries.length === 0 ? [oldTerm] : entries.map((one) => one.term)
-}
-
-export function followersThatStoredEntry({
-  member: leader,
-  stored,
-}: BrandedCaptionData<TraceEventOf<'committed'>>): readonly BrandedCaptionString[] {
-  return stored.filter((name) => name !== leader)
 }
 
 /** Returns whether an fsync latency exceeds the 10 ms that etcd's documentation recommends. */

@@ -3,7 +3,7 @@ import { clientCaptions, writeOutcomeLabel } from './captions/client.ts'
 import { diskCaptions } from './captions/disk.ts'
 import { electionCaptions } from './captions/election.ts'
 import { keySpaceCaptions } from './captions/key-space.ts'
-import { replicationCaptions, shortCommitCaption } from './captions/replication.ts'
+import { replicationCaptions } from './captions/replication.ts'
 import { processCaptions } from './captions/process.ts'
 import { membershipCaptions } from './captions/membership.ts'
 import { networkCaptions } from './captions/network.ts'
@@ -46,7 +46,6 @@ export const language: LanguagePack = {
     violation: violationCaption,
     vote: voteCaption,
   },
-  shortCommitCaption,
   writeOutcomeLabel,
   notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,

@@ -9,6 +9,5 @@ export const locale: LocaleConventions = {
   semicolon: '; ',
   period: '.',
   space: ' ',
-  readingMsPerChar: 45,
   termBoundaries: [String.raw`(?<![\w-])`, String.raw`(?![\w-])`],
 }

@@ -1,7 +1,6 @@
 export const whyCardTexts = {
   narration: 'Narration',
-  why: 'why?',
-  whyKey: 'w',
+  why: 'Why?',
   close: 'close',
   escape: 'Esc',
   undone: 'Undone: ',

@@ -8,7 +8,6 @@ export const locale: LocaleConventions = {
   semicolon: '；',
   period: '。',
   space: '',
-  readingMsPerChar: 110,
   // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
   termBoundaries: ['(?<![张门])', ''],
 }

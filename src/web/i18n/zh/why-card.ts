@@ -4,7 +4,6 @@ import type { whyCardTexts as en } from '../en/why-card.ts'
 export const whyCardTexts: TranslatedCatalog<typeof en> = {
   narration: '旁白',
   why: '为什么？',
-  whyKey: 'w',
   close: '关闭',
   escape: 'Esc',
   undone: '已撤销：',

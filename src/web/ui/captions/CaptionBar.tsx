@@ -1,4 +1,3 @@
-import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
 import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
@@ -14,7 +13,6 @@ import { memoizeWorldIgnoringTimers } from '../../session/store/stable-world.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { termLineCssColor } from '../kit/term-colors.ts'
 import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
@@ -22,7 +20,8 @@ import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { RemoveMemberButton } from './RemoveMemberButton.tsx'
 import styles from './CaptionBar.module.css'
-import { useCaption, type CurrentEventCaption } from './use-caption.ts'
+import { splitCaption } from './split-caption.ts'
+import { useCaption } from './use-caption.ts'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 
@@ -30,14 +29,13 @@ const ViolationActions = lazyComponent(async () => (await import('./ViolationAct
  * Shows the current caption, its actions (Why?, Undo) and a hint for new users, and announces the caption through
  * aria-live.
  *
- * Its height follows its text, so give it an `auto` grid row of at least 64 px. It grows when the why-card opens
+ * A caption is a headline, a second line and a row of links, which need about 110 px. The bar grows when the why-card opens
  * inline. In short windows, on phones and in embeds, the layout shows the card elsewhere.
  */
 export function CaptionBar() {
   const t = useT()
   const why = useWhyCard()
-  const [isHovered, setHovered] = useState(false)
-  const caption = useCaption(t.lang, isHovered)
+  const caption = useCaption(t.lang)
   const idleCaption = useIdleCaption(caption === null)
   const [low, phone] = [useMediaQuery(SHORT_SCREEN_MEDIA_QUERY), useMediaQuery(PHONE_MEDIA_QUERY)]
   const embed = useApp(({ view }) => view.embed !== null)
@@ -45,6 +43,7 @@ export function CaptionBar() {
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = why.target !== null && !embed && !low && !phone
   const parts = caption?.parts ?? idleCaption
+  const { headline, detail } = splitCaption(parts ?? [])
   const isViolation = caption?.event.kind === 'violation'
   const explainable = caption !== null && hasWhyCard(caption.event) ? caption.event : null
   // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
@@ -57,8 +56,6 @@ export function CaptionBar() {
   useWhyKey(() => toggle(explainable ?? last))
   return (
     <section
-      onPointerEnter={(event) => setHovered(event.pointerType === 'mouse')}
-      onPointerLeave={() => setHovered(false)}
       className={styles.captionBar}
       aria-label={t('why.narration')}
       data-embed={embed || undefined}
@@ -70,30 +67,33 @@ export function CaptionBar() {
         <LazyWhyCard />
       ) : (
         <div className={styles.row} inert={covered}>
-          <div className={styles.text}>
-            <p className={styles.caption} data-narration="" data-long={lengthClass(parts)}>
+          <p className={styles.caption} data-narration="" data-long={isLong(parts) || undefined}>
+            <span className={styles.headline}>
               {isViolation && (
                 <span className={styles.violation}>
                   <ViolationIcon size={22} />
                 </span>
               )}
-              {parts !== null && <RichText parts={parts} />}
-            </p>
-            {isViolation ? <ViolationActions /> : <NoteLine />}
-          </div>
-          <div className={styles.side}>
-            <RemoveMemberButton />
-            <LogComparison caption={caption} />
+              <RichText parts={headline} />
+            </span>
+            <span className={styles.detail}>
+              <RichText parts={detail} />
+            </span>
+          </p>
+          <div className={styles.links}>
             {explainable !== null && (
               <button
                 type="button"
-                className={`${controls.button} ${styles.why}`}
+                className={`${controls.link} ${styles.why}`}
                 aria-expanded={isOpen}
+                aria-keyshortcuts="w"
                 onClick={() => toggle(explainable)}
               >
-                {t('why.why')} <kbd className={controls.key}>{t('why.whyKey')}</kbd>
+                {t('why.why')}
               </button>
             )}
+            <RemoveMemberButton />
+            {isViolation ? <ViolationActions /> : <NoteLine />}
           </div>
         </div>
       )}
@@ -101,13 +101,9 @@ export function CaptionBar() {
   )
 }
 
-/**
- * Classifies a caption by length: `long` overflows two lines on a narrow stage, `longest` on any stage. A Han character
- * counts as two.
- */
-function lengthClass(parts: readonly RichTextPart[] | null): 'long' | 'longest' | undefined {
-  const letters = parts === null ? 0 : partsToPlainText(parts).replace(/\p{Script=Han}/gu, 'mm').length
-  return letters > 100 ? 'longest' : letters > 72 ? 'long' : undefined
+/** Returns whether a caption needs a smaller font to fit. A Han character counts as two letters. */
+function isLong(parts: readonly RichTextPart[] | null): boolean {
+  return partsToPlainText(parts ?? []).replace(/\p{Script=Han}/gu, 'mm').length > 150
 }
 
 /** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
@@ -117,25 +113,6 @@ function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
     isIdle && moment !== null ? memoizeWorldIgnoringTimers(moment.world) : null,
   )
   return world === null ? null : formatIdleCaption(world, t.lang)
-}
-
-/** Shows the last log entries that a voter compared before rejecting a vote: `n5 3·20 > 3·19 n4`. */
-function LogComparison({ caption }: { readonly caption: CurrentEventCaption }) {
-  const event = caption?.event
-  if (event?.kind !== 'vote' || event.granted || event.reason !== 'stale-log') return null
-  return (
-    <span className={styles.comparison} aria-hidden="true">
-      {event.member} <Chip point={event.own} /> &gt; <Chip point={event.theirs} /> {event.candidate}
-    </span>
-  )
-}
-
-function Chip({ point }: { readonly point: TermAndIndex }) {
-  return (
-    <span className={styles.chip} style={{ borderColor: termLineCssColor(point.term) }}>
-      {point.term}·{point.index}
-    </span>
-  )
 }
 
 /**

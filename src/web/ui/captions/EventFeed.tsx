@@ -9,7 +9,7 @@ import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import styles from './EventFeed.module.css'
-import { captionsForEvents, type EventCaption } from './event-caption.ts'
+import { captionForEvent, type EventCaption } from './event-caption.ts'
 
 const MAX_ROWS = 200
 
@@ -20,7 +20,7 @@ export function EventFeed() {
   const list = useRef<HTMLOListElement>(null)
   const follows = useRef(true)
   const lastTop = useRef(0)
-  const captions = captionsForEvents(events ?? [], t.lang).slice(-MAX_ROWS)
+  const captions = (events ?? []).flatMap((event) => captionForEvent(event, t.lang) ?? []).slice(-MAX_ROWS)
   const newest = captions.at(-1)?.event.id
   useEffect(() => {
     const box = list.current

@@ -16,7 +16,7 @@ export interface CaptionStepper {
 
 export function useCaptionStepper(lang: Lang): CaptionStepper {
   const session = useSession()
-  const narration = useCaption(lang, false)
+  const narration = useCaption(lang)
   /** Caption to keep showing while playing to the next one. Undefined while paused or playing freely. */
   const [frozen, setFrozen] = useState<CurrentEventCaption | undefined>(undefined)
   /** Positions that the presenter advanced from, for going back. */

@@ -16,56 +16,56 @@ import { INTERRUPTED_ERROR_TEXT, formatClientCommand } from '../../captions/capt
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientWithVerb(e.client, 'asks', 'ask')} ${memberTextPart(e.to)}:`} ${codeTextPart(formatClientCommand(e.what))}.`,
+    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}`,
   'client-done': (e) => {
     const request = codeTextPart(formatClientCommand(e.what))
+    const client = clientPart(e.client)
     switch (e.status) {
       case 'ok':
-        if (isStreamingRequest(e.what)) return p`${b`${request} ends`} for ${clientPart(e.client)}: ${e.text}`
-        if (!isKeyRequest(e.what))
-          return p`${b`${clientWithVerb(e.client, 'has its answer', 'have your answer')}:`} ${request} is done.`
+        if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
+        if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
         return e.what.verb === 'get'
-          ? p`${b`${clientWithVerb(e.client, 'reads', 'read')} ${request}:`} ${e.value === null ? 'no such key' : codeTextPart(e.value)}, at revision ${e.revision}.`
-          : p`${b`${clientWithVerb(e.client, 'has its answer', 'have your answer')}:`} ${request} is done, revision ${e.revision}.`
+          ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.revision}.`
+          : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
       case 'timeout':
-        return p`${b`${clientWithVerb(e.client, 'gives up on', 'give up on')} ${request}:`} no answer in time, the outcome is unknown.`
+        return p`${b`${request} timed out.`} No response reached ${client} in time, so the outcome is unknown.`
       case 'lost':
-        return p`${b`${clientWithVerb(e.client, 'loses the connection', 'lose the connection')}`} before an answer to ${request} comes: the outcome is unknown.`
+        return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}, so the outcome is unknown.`
       case 'unavailable':
-        return p`${b`${clientWithVerb(e.client, 'finds no member', 'find no member')} there`} for ${request}.`
+        return p`${b`${request} failed.`} ${clientPart(e.client, true)} could not reach any member.`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
-        return p`${b`${clientWithVerb(e.client, 'gets an error', 'get an error')}`} for ${request}: ${e.text}`
+        return p`${b`${request} failed for ${client}.`} ${e.text}`
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */
   'client-heard': (e) => {
     if (e.what.verb === 'lease-keep-alive')
-      return p`${b`Lease ${codeTextPart(e.what.id)} is renewed`} for ${clientPart(e.client)}: its whole time begins again.`
+      return p`${b`${clientWithVerb(e.client, 'renews', 'renew')} lease ${codeTextPart(e.what.id)}.`} Its TTL starts over.`
+    const watch = codeTextPart(formatClientCommand(e.what))
     return e.text === ''
-      ? p`${b`A watch is open`} for ${clientPart(e.client)}: ${codeTextPart(formatClientCommand(e.what))}.`
-      : p`${b`${clientWithVerb(e.client, 'hears', 'hear')} what has changed`}: ${codeTextPart(formatClientCommand(e.what))}.`
+      ? p`${b`${clientWithVerb(e.client, 'has', 'have')} an open watch.`} ${watch} is waiting for changes.`
+      : p`${b`${clientWithVerb(e.client, 'receives', 'receive')} a watch event.`} ${watch} reports a change.`
   },
   'client-retry': (e) => {
-    const request = codeTextPart(formatClientCommand(e.what))
-    if (e.to === null)
-      return p`${b`${clientWithVerb(e.client, 'reaches', 'reach')} no member`} for ${request}, and ${e.client === USER_CLIENT_NAME ? 'try' : 'tries'} again every second.`
+    const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
+    if (e.to === null) return p`${b`${retries} every second.`} No member is reachable.`
     if (e.noLeader)
-      return p`${b`${clientWithVerb(e.client, 'asks', 'ask')} ${memberTextPart(e.to)} again`} for ${request}: it knows no leader, and could not even propose it.`
+      return p`${b`${retries} on ${memberTextPart(e.to)}.`} The request was never proposed, because there was no known leader.`
     return e.to === e.from
-      ? p`${b`${clientWithVerb(e.client, 'asks', 'ask')} ${memberTextPart(e.to)} again`} for ${request}: it is back.`
-      : p`${b`${clientWithVerb(e.client, 'turns', 'turn')} to ${memberTextPart(e.to)}`} for ${request}: the connection to ${memberTextPart(e.from)} broke.`
+      ? p`${b`${retries} on ${memberTextPart(e.to)}.`} The member is reachable again.`
+      : p`${b`${retries} on ${memberTextPart(e.to)}.`} The connection to ${memberTextPart(e.from)} broke.`
   },
   /** Caption for a proposal that Raft dropped. */
   'proposal-dropped': (e) => {
-    const head = b`${memberTextPart(e.member)} drops ${clientPossessive(e.client)} write:`
+    const head = b`${memberTextPart(e.member)} drops ${clientPossessive(e.client)} write.`
     switch (e.why) {
       case 'handover':
-        return p`${head} it hands over to ${e.to === null ? 'another' : memberTextPart(e.to)}, and takes none meanwhile.`
+        return p`${head} It accepts no writes while it transfers leadership${e.to === null ? '' : p` to ${memberTextPart(e.to)}`}.`
       case 'no-leader':
-        return p`${head} it knows no leader to pass it on to.`
+        return p`${head} It knows no leader to forward it to.`
       case 'removed':
-        return p`${head} it is no member any more.`
+        return p`${head} It has been removed from the cluster.`
     }
   },
   proposed: (e) => {
@@ -73,14 +73,14 @@ export const clientCaptions = {
       case 'appended':
         return null
       case 'forwarded':
-        return p`${b`${memberTextPart(e.member)} passes the write on`} to ${e.lead === null ? 'the leader' : memberTextPart(e.lead)}: only a leader appends.`
+        return p`${b`${memberTextPart(e.member)} forwards the write to ${e.lead === null ? 'the leader' : memberTextPart(e.lead)}.`} Only the leader can create log entries.`
       case 'waiting':
-        return p`${b`${memberTextPart(e.member)} knows no leader:`} the write waits.`
+        return p`${b`${memberTextPart(e.member)} knows no leader.`} The write waits until there is one.`
     }
   },
   'read-index': (e) =>
     e.stage === 'confirmed'
-      ? p`${b`${memberTextPart(e.member)} may answer a read`} once it has applied entry ${e.index}: ${e.unconfirmed === true ? 'the leader believes that it still leads, and does not check' : e.byHalf === true ? 'the leader needs no majority to go on believing that it leads' : 'a majority just confirmed the leader (ReadIndex)'}.`
+      ? p`${b`${memberTextPart(e.member)} can serve the read once it has applied entry ${e.index}.`} ${e.unconfirmed === true ? 'The leader assumes that it still leads, and does not check' : e.byHalf === true ? 'The leader needs no majority to confirm that it still leads' : 'ReadIndex: a majority has just confirmed the leader'}.`
       : null,
 } satisfies EventCaptionTable
 

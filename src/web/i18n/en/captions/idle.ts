@@ -6,24 +6,22 @@ import { pluralize, memberListParts, termPart } from '../phrases.ts'
 export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
   switch (c.state) {
     case 'no-quorum':
-      return p`${b`No majority:`} only ${c.running} of ${c.voters} ${pluralize(c.voters, 'member', 'members')} ${pluralize(c.running, 'runs', 'run')}, and ${c.quorum} ${pluralize(c.quorum, 'is', 'are')} needed. Nothing can be elected or committed.`
+      return p`${b`No majority: only ${c.running} of ${c.voters} ${pluralize(c.voters, 'voter', 'voters')} ${pluralize(c.running, 'is', 'are')} running.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
     case 'apart':
-      return c.together === 1
-        ? p`${b`No majority:`} no voter reaches another, and ${c.quorum} of ${c.voters} are needed. Nothing can be elected or committed.`
-        : p`${b`No majority:`} at most ${c.together} of ${c.voters} voters reach each other, and ${c.quorum} ${pluralize(c.quorum, 'is', 'are')} needed. Nothing can be elected or committed.`
+      return p`${b`No majority: ${c.together === 1 ? p`none of the ${c.voters} voters can reach another` : p`at most ${c.together} of ${c.voters} voters can reach each other`}.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
     case 'led':
-      if (c.staleLeaders.length > 0)
-        return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)},`} and ${memberListParts(c.staleLeaders)} still ${pluralize(c.staleLeaders.length, 'believes that it leads', 'believe that they lead')}.`
-      return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`}`
+      return c.staleLeaders.length > 0
+        ? p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} ${memberListParts(c.staleLeaders)} still ${pluralize(c.staleLeaders.length, 'believes that it leads', 'believe that they lead')}.`
+        : p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} A leader sends heartbeats, and each one resets a follower’s election timer.`
     case 'stuck':
-      return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)} and waits for its disk:`} until the fsync ends, it sends no heartbeat.`
+      return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}, but is waiting for its disk.`} It sends no heartbeats until the fsync completes.`
     case 'lonely':
-      return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)} without a majority:`} with itself it has ${c.followers} of ${c.voters} voters, and ${c.quorum} ${pluralize(c.quorum, 'is', 'are')} needed.`
+      return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)} without a majority.`} It has ${c.followers} of ${c.voters} voters, including itself, and the quorum is ${c.quorum}.`
     case 'asked':
-      return p`${b`No leader:`} ${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'asks', 'ask')} for votes, and no majority has answered yet.`
+      return p`${b`${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'is', 'are')} requesting votes.`} There is no leader until a candidate wins a majority.`
     case 'waiting':
-      if (c.stuck.length > 0)
-        return p`${b`No leader:`} an election begins when a timer runs out. But no timer runs on ${memberListParts(c.stuck)}, while ${pluralize(c.stuck.length, 'it waits', 'they wait')} for the disk.`
-      return p`${b`No leader:`} each follower waits for its election timer, and the first to time out starts an election.`
+      return c.stuck.length > 0
+        ? p`${b`The cluster has no leader.`} No election timer runs on ${memberListParts(c.stuck)} while ${pluralize(c.stuck.length, 'it waits', 'they wait')} for the disk.`
+        : p`${b`The cluster has no leader.`} The first follower whose election timer runs out becomes a candidate.`
   }
 }

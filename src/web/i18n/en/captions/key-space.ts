@@ -4,24 +4,22 @@ import { pluralize } from '../phrases.ts'
 
 export const keySpaceCaptions = {
   'lease-expired': (e) =>
-    p`${b`Lease ${codeTextPart(e.lease)} has run out`}: ${memberTextPart(e.member)} has counted its ${e.ttl} s and seen no renewal. It asks all to revoke it${e.keys === 0 ? '' : pluralize(e.keys, ', and its key goes with it', `, and its ${e.keys} keys go with it`)}.`,
+    p`${b`Lease ${codeTextPart(e.lease)} expired.`} It was not renewed within its TTL of ${e.ttl} s, so ${memberTextPart(e.member)} revokes it${e.keys === 0 ? '' : pluralize(e.keys, ' and deletes its key', ` and deletes its ${e.keys} keys`)}.`,
   compacted: (e) =>
-    p`${b`The key space is compacted at revision ${e.revision}`}${e.auto ? p`, as ${memberTextPart(e.member)} does by itself` : ''}: reads of earlier revisions are refused from now on.`,
+    p`${b`${e.auto ? p`${memberTextPart(e.member)} auto-compacts the history` : 'The history is compacted'} at revision ${e.revision}.`} Reads of earlier revisions now fail.`,
   'leases-restarted': (e) =>
-    p`${b`${memberTextPart(e.member)} gives ${pluralize(e.leases, 'a lease its', `${e.leases} leases their`)} whole time again`}: only a leader counts it, and a new one starts over.`,
+    p`${b`${memberTextPart(e.member)} resets the TTL of ${pluralize(e.leases, 'a lease', `${e.leases} leases`)}.`} Only the leader tracks lease expiry, so a new leader starts over.`,
   alarm: (e) => {
-    if (e.subject === '')
-      return e.raised
-        ? p`${b`Alarm: the members’ data differ.`} Until it is disarmed, no write is taken.`
-        : p`${b`The alarm is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
     if (!e.raised)
-      return p`${b`The alarm of ${memberTextPart(e.subject)} is switched off`}${e.left === 0 ? ': members take new values again' : ', another one is still on'}.`
+      return p`${b`${e.subject === '' ? 'The' : p`${memberTextPart(e.subject)}’s`} alarm is disarmed.`} ${e.left === 0 ? 'The cluster accepts writes again' : 'Another alarm is still active'}.`
+    if (e.subject === '')
+      return p`${b`Alarm: the members’ data differs.`} The cluster rejects writes until the alarm is disarmed.`
     return e.alarm === 'NOSPACE'
-      ? p`${b`Alarm: the file db of ${memberTextPart(e.subject)} has reached its quota.`} No member takes new values until it is disarmed.`
-      : p`${b`Alarm: the data of ${memberTextPart(e.subject)} differ from the others’.`} Until it is disarmed, no write is taken.`
+      ? p`${b`Alarm: ${memberTextPart(e.subject)}’s db file has reached its quota.`} The cluster rejects new values until the alarm is disarmed.`
+      : p`${b`Alarm: ${memberTextPart(e.subject)}’s data differs from the others’.`} The cluster rejects writes until the alarm is disarmed.`
   },
   defragmented: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberTextPart(e.member)} rewrites its db file`}, without the free room in it: until that is done, reads there wait.`
-      : p`${b`${memberTextPart(e.member)} has defragmented its file db`}: ${humanBytes(e.before)} before, ${humanBytes(e.after)} now.`,
+      ? p`${b`${memberTextPart(e.member)} is defragmenting its db file.`} It rewrites the file without its free pages, and blocks reads meanwhile.`
+      : p`${b`${memberTextPart(e.member)} has defragmented its db file.`} Its size went from ${humanBytes(e.before)} to ${humanBytes(e.after)}.`,
 } satisfies EventCaptionTable

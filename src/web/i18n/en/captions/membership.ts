@@ -16,25 +16,25 @@ export const membershipCaptions = {
     const subject = memberTextPart(e.subject)
     switch (e.change) {
       case 'added':
-        return p`${b`${subject} is a member now`}: ${after}. It counts at once, started or not.`
+        return p`${b`${subject} joins the cluster.`} It counts as a voter at once, even before it starts: ${after}.`
       case 'learner-added':
-        return p`${b`${subject} is a learner now`}: it gets the log and has no vote. ${after}.`
+        return p`${b`${subject} joins as a learner.`} It receives the log but does not vote: ${after}.`
       case 'removed':
-        return p`${b`${subject} is no member any more`}: ${after}.`
+        return p`${b`${subject} is removed from the cluster.`} That leaves ${after}.`
       case 'promoted':
-        return p`${b`${subject} may vote now`}: ${after}.`
+        return p`${b`${subject} is promoted to voter.`} That makes ${after}.`
       case 'updated':
-        return p`${b`${subject} has another address now`}.`
+        return p`${b`${subject} has a new peer URL.`}`
     }
   },
   /** In a joint configuration, decisions need a majority of both voter sets. */
   joint: (e) =>
     e.stage === 'entered'
-      ? p`${b`Two configurations at once:`} a majority of ${memberListParts(e.voters)} and one of ${memberListParts(e.outgoing)} must agree.`
-      : p`${b`One configuration again:`} ${memberListParts(e.voters)}.`,
+      ? p`${b`The cluster enters a joint configuration.`} Decisions need a majority of ${memberListParts(e.voters)}, and a majority of ${memberListParts(e.outgoing)}.`
+      : p`${b`The cluster leaves the joint configuration.`} Its voters are now ${memberListParts(e.voters)}.`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
   'member-refused': (e) =>
-    p`${b`${memberTextPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}:`} ${formatReason(e)}.`,
+    p`${b`${memberTextPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}.`} ${formatReason(e)}.`,
 } satisfies EventCaptionTable
 
 export const MEMBER_CHANGE_VERBS = {
@@ -48,26 +48,26 @@ export const MEMBER_CHANGE_VERBS = {
 function formatReason(e: BrandedCaptionData<TraceEventOf<'member-refused'>>): readonly RichTextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
-      if (e.voters === 0) return p`it has not heard of any voter yet`
-      if (e.after === 0) return p`it is the last one`
-      return p`${e.after} voters need ${e.quorum} that have started, and ${e.started} ${pluralize(e.started, 'has', 'have')}`
+      if (e.voters === 0) return p`It does not know of any voter yet`
+      if (e.after === 0) return p`That is the last member`
+      return p`With ${e.after} voters, the quorum would be ${e.quorum}, but only ${e.started} ${pluralize(e.started, 'has', 'have')} started`
     case 'unhealthy':
       return e.what.verb === 'member-remove'
-        ? p`${e.connected.length} of ${e.voters} voters are connected, one less is not the quorum of ${e.quorum}`
+        ? p`Only ${e.connected.length} of ${e.voters} voters are connected, and one fewer would miss the quorum of ${e.quorum}`
         : p`${memberListParts(e.missing)} ${pluralize(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
     case 'learner-not-ready':
-      return p`its log reaches ${e.match} of ${e.last}, ${e.percent} %, and 90 % are needed`
+      return p`The learner has ${e.match} of ${e.last} entries (${e.percent}%), and needs 90%`
     case 'not-a-learner':
-      return p`it votes already`
+      return p`That member is already a voter`
     case 'not-found':
-      return p`no member has this id`
+      return p`No member has this ID`
     case 'id-exists':
-      return p`a member has this id`
+      return p`A member already has this ID`
     case 'peer-url-exists':
-      return p`another member has this address`
+      return p`Another member has this peer URL`
     case 'too-many-learners':
-      return p`there is a learner already, and one is the most`
+      return p`The cluster already has a learner, and only one is allowed`
     case 'removed-all':
-      return p`it is the last voter`
+      return p`That is the last voter`
   }
 }

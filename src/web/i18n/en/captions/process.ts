@@ -1,32 +1,34 @@
 import { b, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
-import { pluralize, clientListParts, formatLocalizedDuration, logPointParts, termPart } from '../phrases.ts'
+import { pluralize, clientListParts, formatLocalizedDuration, termPart } from '../phrases.ts'
 
 const REPAIR_NOTES = {
-  log: ' The end of its log was torn, and is cut off.',
-  snapshot: ' A snapshot file was broken, and it started without it.',
+  log: ' It truncated the torn end of its WAL.',
+  snapshot: ' It skipped a corrupt snapshot file.',
 } as const
 
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} is back`} with what its disk kept: ${termPart(e.term)}, last entry (${logPointParts(e.last)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}${e.release === null ? '' : ` It runs etcd ${e.release} now.`}`
-      : p`${b`${memberTextPart(e.member)} starts`} as a follower in ${termPart(e.term)}.`,
+      ? p`${b`${memberTextPart(e.member)} restarts.`} It recovers ${termPart(e.term)} and its log from disk, up to entry ${e.last.index} (${termPart(e.last.term)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}${e.release === null ? '' : ` It now runs etcd ${e.release}.`}`
+      : p`${b`${memberTextPart(e.member)} starts.`} It begins as a follower in ${termPart(e.term)}.`,
   crashed: (e) => {
-    const head = b`${memberTextPart(e.member)}, ${e.role}, crashed`
-    return e.lostEntries === 0
-      ? p`${head}; no entry was lost.`
-      : p`${head} and lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that no fsync had covered.`
+    const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
+    if (e.lostEntries > 0)
+      return p`${head} It lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that it had not yet fsynced.`
+    return e.role === 'leader'
+      ? p`${head} Its heartbeats stop, so they no longer reset the election timers.`
+      : p`${head} Its log is safe on disk.`
   },
   stopped: (e) => {
     if (e.why === 'removed')
-      return p`${b`${memberTextPart(e.member)} stops itself:`} it was removed from the cluster for good.`
+      return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
     return e.why === 'clean'
-      ? p`${b`${memberTextPart(e.member)} is stopped`} and has written down all that it applied.`
-      : p`${b`${memberTextPart(e.member)} cannot go on:`} ${e.text}`
+      ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
+      : p`${b`${memberTextPart(e.member)} exits with a fatal error.`} ${e.text}`
   },
   closing: (e) =>
-    p`${b`${memberTextPart(e.member)} is told to end`} and takes no new requests. It waits for ${clientListParts(e.clients)} to hang up, ${formatLocalizedDuration(e.until - e.at)} at most.`,
+    p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,
   paused: (e) =>
-    p`${b`${memberTextPart(e.member)}’s process is paused:`} it does nothing, its messages wait.`,
-  resumed: (e) => p`${b`${memberTextPart(e.member)}’s process goes on`} and finds what has waited for it.`,
+    p`${b`${memberTextPart(e.member)} is paused.`} Its timers stop, and incoming messages queue up.`,
+  resumed: (e) => p`${b`${memberTextPart(e.member)} resumes.`} It handles the messages that queued up.`,
 } satisfies EventCaptionTable

@@ -6,51 +6,52 @@ import {
   p,
   type BrandedCaptionData,
   type RichTextPart,
-  type EventCaptionTemplate,
   type EventCaptionTable,
 } from '../../text-part.ts'
 import {
   pluralize,
   clientPossessive,
   formatEntryLabel,
-  memberListParts,
   entryRangeParts,
   termPart,
   termListParts,
 } from '../phrases.ts'
-import { truncatedEntryTerms, followersThatStoredEntry } from '../../captions/caption-data.ts'
+import { truncatedEntryTerms } from '../../captions/caption-data.ts'
 
 export const replicationCaptions = {
   /** Only the leader's own appends get a caption. Followers' copies are visible in the log. */
   appended: (e) =>
     e.own && e.entries.length > 0
-      ? p`${b`${memberTextPart(e.member)} appends ${pluralize(e.entries.length, 'entry', 'entries')} ${entryRangeParts(e.first, e.last, e.term)}`} in ${termPart(e.term)}: ${summarizeEntries(e.entries)}.`
+      ? p`${b`${memberTextPart(e.member)} replicates ${summarizeEntries(e.entries)} as ${pluralize(e.entries.length, 'entry', 'entries')} ${entryRangeParts(e.first, e.last, e.term)}.`} It sends AppendEntries to its followers. An entry commits once a majority has it on disk.`
       : null,
   truncated: (e) => {
     const one = e.from === e.last
-    return p`${b`${memberTextPart(e.member)} strikes ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}`}${formatLostWrite(e.entries)}: the leader of ${termPart(e.newTerm)} has ${one ? 'another entry' : 'other entries'} there. ${formatWereCommitted(e.entries)}`
+    return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s log has ${one ? 'an entry' : 'entries'} of ${termPart(e.newTerm)} there instead. ${formatWereCommitted(e.entries)}`
   },
   'append-refused': (e) =>
-    p`${b`${memberTextPart(e.member)} refuses ${memberTextPart(e.leader)}’s entries:`} ${e.ownTerm === 0 ? p`it has no entry ${e.prev.index}` : p`its entry ${e.prev.index} is of ${termPart(e.ownTerm)}, not of ${termPart(e.prev.term)}`}; it hints at ${e.hint.index}.`,
+    p`${b`${memberTextPart(e.member)} rejects ${memberTextPart(e.leader)}’s AppendEntries.`} ${e.ownTerm === 0 ? p`It has no entry ${e.prev.index}` : p`Its entry ${e.prev.index} is from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so it asks the leader to back up to ${e.hint.index}.`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */
   progress: (e) => {
     const [leader, peer] = [memberTextPart(e.member), memberTextPart(e.peer)]
     if (e.before === null || e.before === e.state) return null
     switch (e.state) {
       case 'StateReplicate':
-        return p`${b`${leader} replicates to ${peer}:`} it has everything up to ${e.match}, so entries leave without waiting for answers.`
+        return p`${b`${leader} streams entries to ${peer}.`} Their logs match up to ${e.match}, so it sends without waiting for each response.`
       case 'StateProbe':
-        return p`${b`${leader} probes ${peer}:`} one append at a time, from ${e.next}, until an answer says what it has.`
+        return p`${b`${leader} probes ${peer}’s log.`} It sends one AppendEntries at a time, from ${e.next}, until it finds where their logs match.`
       case 'StateSnapshot':
-        return p`${b`${leader} sends ${peer} a snapshot:`} the entries that it lacks are no longer in the log.`
+        return p`${b`${leader} must send ${peer} a snapshot.`} The entries that ${peer} needs are no longer in the log.`
     }
   },
   /** Only the leader's commit gets a caption. Followers learn of it from the next message. */
   committed: (e) => {
-    const one = e.from === e.to
-    return e.leads
-      ? p`${b`${one ? 'Entry' : 'Entries'} ${formatCommittedRange(e)} ${one ? 'is' : 'are'} committed:`} ${memberTextPart(e.member)} knows that a majority has stored ${one ? 'it' : 'them'}.`
-      : null
+    if (!e.leads) return null
+    const [entries, them] = e.from === e.to ? ['entry', 'it'] : ['entries', 'them']
+    const stored =
+      e.stored.length === 0
+        ? p`A majority has`
+        : p`${e.stored.length} of ${e.voters} ${pluralize(e.voters, 'voter', 'voters')} ${pluralize(e.stored.length, 'has', 'have')}`
+    return p`${b`${memberTextPart(e.member)} commits ${entries} ${formatCommittedRange(e)}.`} ${stored} ${them} on disk. Each member applies ${them} when it learns the new commit index.`
   },
 } satisfies EventCaptionTable
 
@@ -79,7 +80,7 @@ export function formatCommittedRange(
 function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
   const one = entries.length === 1
-  if (were === 0) return p`${one ? 'It was' : 'They were'} not committed.`
+  if (were === 0) return p`The truncated ${one ? 'entry was' : 'entries were'} not committed.`
   return p`${b`${one ? 'It was' : were === entries.length ? 'They were' : 'Some were'} committed:`} acknowledged data is lost.`
 }
 
@@ -90,12 +91,6 @@ function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): 
   const whose = p`, ${clientPossessive(first.asked.client)} ${codeTextPart(formatEntryLabel(first))}`
   return second === undefined ? whose : p`${whose} among them`
 }
-
-/** Shorter commit caption for use after the first few commits: `n1, n3 stored 22: 3 of 5, committed`. */
-export const shortCommitCaption: EventCaptionTemplate<'committed'> = (e) =>
-  e.stored.length < 2
-    ? null
-    : p`${b`${memberListParts(followersThatStoredEntry(e))} stored ${formatCommittedRange(e)}:`} ${e.stored.length} of ${e.voters}, committed.`
 
 function summarizeEntries(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first] = entries

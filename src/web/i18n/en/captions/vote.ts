@@ -1,4 +1,3 @@
-import type { VoteRejectReason } from '../../../../model/pb/raft-state.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
@@ -8,30 +7,30 @@ import {
   type RichTextPart,
   type EventCaptionTemplate,
 } from '../../text-part.ts'
-import { logPointParts, termPart } from '../phrases.ts'
+import { termPart } from '../phrases.ts'
 
-export const voteCaption: EventCaptionTemplate<'vote'> = (e) =>
-  e.granted
-    ? e.pre
-      ? p`${b`${memberTextPart(e.member)} would vote for ${memberTextPart(e.candidate)}`} in ${termPart(e.term)} (pre-vote).`
-      : p`${b`${memberTextPart(e.member)} votes for ${memberTextPart(e.candidate)}`} in ${termPart(e.term)}.`
-    : p`${b`${memberTextPart(e.member)} ${e.pre ? 'would not vote' : 'refuses to vote'} for ${memberTextPart(e.candidate)}:`} ${formatReason(e)}.`
+export const voteCaption: EventCaptionTemplate<'vote'> = (e) => {
+  const vote = e.pre ? 'pre-vote' : 'vote'
+  if (e.granted)
+    return p`${b`${memberTextPart(e.member)} grants ${memberTextPart(e.candidate)} its ${vote} for ${termPart(e.term)}.`}`
+  if (e.reason === 'stale-log')
+    return p`${b`${memberTextPart(e.member)} rejects ${memberTextPart(e.candidate)}’s ${vote} request: ${memberTextPart(e.candidate)}’s log is stale.`} ${memberTextPart(e.candidate)}’s log ends at ${e.theirs.index} (${termPart(e.theirs.term)}), ${memberTextPart(e.member)}’s at ${e.own.index} (${termPart(e.own.term)}). A leader needs every committed entry.`
+  return p`${b`${memberTextPart(e.member)} ${e.reason === 'in-lease' ? 'ignores' : 'rejects'} ${memberTextPart(e.candidate)}’s ${vote} request.`} ${formatReason(e)}`
+}
 
 function formatReason(e: BrandedCaptionData<TraceEventOf<'vote'>>): readonly RichTextPart[] {
-  const reason: VoteRejectReason = e.reason ?? 'lower-term'
-  switch (reason) {
-    case 'stale-log':
-      return p`its own last entry (${logPointParts(e.own)}) is ahead of ${memberTextPart(e.candidate)}’s (${logPointParts(e.theirs)})`
+  switch (e.reason) {
     case 'already-voted':
-      return e.votedFor === null
-        ? p`its vote in ${termPart(e.term)} is already given`
-        : p`in ${termPart(e.term)} it has already voted for ${memberTextPart(e.votedFor)}`
+      return p`It has already voted${e.votedFor === null ? '' : p` for ${memberTextPart(e.votedFor)}`} in ${termPart(e.term)}, and a member votes only once per term.`
     case 'has-leader':
-      return e.leads ? p`it leads ${termPart(e.term)} itself` : p`it follows a leader in ${termPart(e.term)}`
-    case 'lower-term':
-      return p`${termPart(e.term)} is over, it lives in a later one`
+      return e.leads
+        ? p`It is the leader of ${termPart(e.term)} itself.`
+        : p`It already follows a leader in ${termPart(e.term)}.`
     case 'in-lease':
-      if (e.leads) return p`it leads ${termPart(e.ownTerm)} itself`
-      return p`its own timer has not run out since it heard its leader, so it ignores other candidates`
+      return e.leads
+        ? p`It is the leader of ${termPart(e.ownTerm)} itself.`
+        : p`It heard from its leader less than an election timeout ago.`
+    default:
+      return p`The request is for ${termPart(e.term)}, and its own term is higher.`
   }
 }

@@ -13,25 +13,26 @@ import { INTERRUPTED_ERROR_TEXT, formatClientCommand } from '../../captions/capt
 
 export const clientCaptions = {
   'client-sent': (e) =>
-    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发出请求：`}${codeTextPart(formatClientCommand(e.what))}。`,
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送 ${codeTextPart(formatClientCommand(e.what))}。`}`,
   'client-done': (e) => {
     const request = codeTextPart(formatClientCommand(e.what))
+    const client = clientPart(e.client)
     switch (e.status) {
       case 'ok':
-        if (isStreamingRequest(e.what)) return p`${b`${clientPart(e.client)}的 ${request} 结束了`}：${e.text}`
-        if (!isKeyRequest(e.what)) return p`${b`${clientPart(e.client)}收到回复：`}${request} 执行成功。`
+        if (isStreamingRequest(e.what)) return p`${b`${client}的 ${request} 结束了。`}${e.text}`
+        if (!isKeyRequest(e.what)) return p`${b`${request} 执行成功。`}${client}收到了响应。`
         return e.what.verb === 'get'
-          ? p`${b`${clientPart(e.client)}收到 ${request} 的回复：`}${e.value === null ? '没有这个键' : codeTextPart(e.value)}，当时是修订号 ${e.revision}。`
-          : p`${b`${clientPart(e.client)}收到回复：`}${request} 执行成功，修订号 ${e.revision}。`
+          ? p`${b`${request} ${e.value === null ? '没有找到这个键' : p`返回 ${codeTextPart(e.value)}`}。`}${client}读到的是修订号 ${e.revision}。`
+          : p`${b`${request} 执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
       case 'timeout':
-        return p`${b`${clientPart(e.client)}不等 ${request} 了：`}到时间还没有回复，结果未知。`
+        return p`${b`${request} 超时。`}${client}没有按时收到响应，结果未知。`
       case 'lost':
-        return p`${b`${clientPart(e.client)}的连接断了`}，${request} 还没等到回复：结果未知。`
+        return p`${b`${client}的连接断开了。`}${request} 还没有收到响应，结果未知。`
       case 'unavailable':
-        return p`${b`${clientPart(e.client)}一个成员也连不上`}：${request}。`
+        return p`${b`${request} 失败。`}${client}连不上任何成员。`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
-        return p`${b`${clientPart(e.client)}的 ${request} 出错了`}：${e.text}`
+        return p`${b`${client}的 ${request} 失败。`}${e.text}`
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */

@@ -1,26 +1,19 @@
 import { b, entryTextPart, codeTextPart, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
-import { termPart } from '../phrases.ts'
 import { pathBaseName } from '../../captions/caption-data.ts'
 
 export const diskCaptions = {
   'snapshot-taken': (e) =>
-    p`${b`${memberTextPart(e.member)} 存了一份快照`}，到条目 ${entryTextPart(e.index, e.term)} 为止：从${e.since === 0 ? p`启动` : p`条目 ${e.since} 的那份`}到现在，又应用了 ${e.applied} 个条目。`,
-  'snapshot-saved': (e) => {
-    const head = b`${memberTextPart(e.member)} 到条目 ${entryTextPart(e.index, e.term)} 的快照已落盘`
-    return e.compacted === 0
-      ? p`${head}；内存里的日志暂时一条也没扔。`
-      : p`${head}：内存里的日志不再留 ${e.compacted} 和更早的条目。`
-  },
+    p`${b`${memberTextPart(e.member)} 在条目 ${entryTextPart(e.index, e.term)} 处生成快照。`}自${e.since === 0 ? p`启动` : p`条目 ${e.since} 的快照`}以来，它又应用了 ${e.applied} 个条目。`,
+  'snapshot-saved': (e) =>
+    p`${b`${memberTextPart(e.member)} 在条目 ${entryTextPart(e.index, e.term)} 处的快照已落盘。`}${e.compacted === 0 ? '内存中的日志暂时全部保留' : p`内存中的日志压缩到条目 ${e.compacted}`}。`,
   'snapshot-sent': (e) =>
-    e.ahead === true
-      ? p`${b`${memberTextPart(e.member)} 把整份数据发给 ${memberTextPart(e.to)}`}：${memberTextPart(e.to)} 确认的条目，领导者的日志里没有。这份快照到条目 ${entryTextPart(e.index, e.term)}。`
-      : p`${b`${memberTextPart(e.member)} 把整份数据发给 ${memberTextPart(e.to)}`}：${memberTextPart(e.to)} 接下来要的条目，日志里已经没有了，现在从 ${e.first} 才开始。这份快照到条目 ${entryTextPart(e.index, e.term)}。`,
+    p`${b`${memberTextPart(e.member)} 向 ${memberTextPart(e.to)} 发送条目 ${entryTextPart(e.index, e.term)} 处的快照。`}${e.ahead === true ? p`${memberTextPart(e.to)} 确认过的条目，领导者的日志里没有` : p`${memberTextPart(e.to)} 需要的条目已被压缩：领导者的日志从 ${e.first} 开始`}。`,
   'snapshot-received': (e) =>
-    p`${b`${memberTextPart(e.member)} 把 ${memberTextPart(e.from)} 的快照存到了磁盘`}，到条目 ${entryTextPart(e.index, e.term)}，先放在自己的键空间旁边。`,
+    p`${b`${memberTextPart(e.member)} 收到 ${memberTextPart(e.from)} 在条目 ${entryTextPart(e.index, e.term)} 处的快照。`}安装之前，快照先存放在它自己的 db 旁边。`,
   'snapshot-restored': (e) =>
-    p`${b`${memberTextPart(e.member)} 换上快照，重新开始`}：到${termPart(e.term)}的条目 ${entryTextPart(e.index, e.term)}，修订号 ${e.revision}。它自己原来的日志不要了。`,
+    p`${b`${memberTextPart(e.member)} 安装了条目 ${entryTextPart(e.index, e.term)} 处的快照。`}快照替换了它的日志和键值存储，现在的修订号是 ${e.revision}。`,
   'wal-cut': (e) =>
-    p`${b`${memberTextPart(e.member)} 开了新的段`} ${codeTextPart(pathBaseName(e.path))}：上一段写满了。`,
+    p`${b`${memberTextPart(e.member)} 切分 WAL。`}上一段已写满，它新开了 ${codeTextPart(pathBaseName(e.path))}。`,
   purged: (e) =>
-    p`${b`${memberTextPart(e.member)} 删掉 ${codeTextPart(pathBaseName(e.path))}`}：有了更新的文件，用不着它了。`,
+    p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(pathBaseName(e.path))}。`}有了更新的文件，它已经没用了。`,
 } satisfies EventCaptionTable

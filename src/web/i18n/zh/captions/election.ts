@@ -2,39 +2,39 @@ import { b, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts
 import { termPart } from '../phrases.ts'
 
 export const electionCaptions = {
-  'timer-fired': (e) => p`${b`${memberTextPart(e.member)} 的选举定时器到期：`}它等领导者等得够久了。`,
+  'timer-fired': (e) =>
+    p`${b`${memberTextPart(e.member)} 的选举定时器到期。`}整个选举超时内，它都没有收到心跳。`,
   campaign: (e) => {
-    const needs = e.joint ? p`新旧两个配置都要给它过半的票` : p`${e.voters} 票里要拿到 ${e.quorum} 票`
+    const needs = e.joint ? p`需要新旧两个配置都过半` : p`需要 ${e.voters} 票中的 ${e.quorum} 票`
     switch (e.type) {
       case 'pre':
-        return p`${b`${memberTextPart(e.member)} 先问一声，在${termPart(e.term)}能不能选上：`}这是预投票，新任期还没有开始。`
+        return p`${b`${memberTextPart(e.member)} 为${termPart(e.term)}发起预投票。`}先确认自己选得上，再发起正式选举。`
       case 'election':
-        return p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}参选：`}${needs}。`
+        return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}它向其他投票成员发送 RequestVote，${needs}。`
       case 'transfer':
-        return p`${b`${memberTextPart(e.member)} 应领导者要求，在${termPart(e.term)}参选：`}${needs}。`
+        return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}领导者要求它接任，${needs}。`
     }
   },
   election: (e) => {
     const grants = e.joint ? p`新旧两个配置都过半` : p`获得 ${e.grants} 票，达到法定人数`
     if (e.pre) {
       return e.result === 'won'
-        ? p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}选得上`}（${grants}），于是正式参选。`
-        : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}选不上`}，就不惊动大家：它的任期不涨。`
+        ? p`${b`${memberTextPart(e.member)} 通过了${termPart(e.term)}的预投票。`}${grants}。`
+        : p`${b`${memberTextPart(e.member)} 没有通过${termPart(e.term)}的预投票。`}它不发起选举，任期保持不变。`
     }
     return e.result === 'won'
-      ? p`${b`${memberTextPart(e.member)} 当选，成为${termPart(e.term)} 的领导者`}：${grants}。`
-      : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}落选：`}不投给它的太多，它又变回跟随者。`
+      ? p`${b`${memberTextPart(e.member)} 当选${termPart(e.term)}的领导者。`}${grants}。此后它靠心跳阻止新的选举。`
+      : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}落选。`}拒绝它的成员太多，它变回跟随者。`
   },
   'quorum-lost': (e) =>
-    p`${b`${memberTextPart(e.member)} 不再是${termPart(e.term)} 的领导者：`}${e.joint ? '新旧两个配置，至少有一个没有过半成员响应它' : p`响应它的成员，连它自己只有 ${e.active} 个，需要 ${e.quorum} 个`}（过半检查）。`,
+    p`${b`${memberTextPart(e.member)} 不再是${termPart(e.term)}的领导者。`}CheckQuorum：${e.joint ? '新旧两个配置中，至少有一个没有过半成员响应' : p`活跃的投票成员连它自己只有 ${e.active} 个，需要 ${e.quorum} 个`}。`,
   /** Only a leader stepping down gets a caption here. Campaigns and election wins have their own events. */
   role: (e) =>
     e.from === 'leader' && e.to === 'follower'
-      ? p`${b`${memberTextPart(e.member)} 不再领导`}，在${termPart(e.term)}做跟随者。`
+      ? p`${b`${memberTextPart(e.member)} 卸任。`}它现在是${termPart(e.term)}的跟随者。`
       : null,
-  /** Captions for a leadership transfer that has started or was aborted. */
   transfer: (e) =>
     e.stage === 'begun'
-      ? p`${b`${memberTextPart(e.member)} 在等 ${memberTextPart(e.to)} 接班`}。`
-      : p`${b`${memberTextPart(e.member)} 继续领导`}：${memberTextPart(e.to)} 没有按时接班。`,
+      ? p`${b`${memberTextPart(e.member)} 正在把领导权移交给 ${memberTextPart(e.to)}。`}移交结束前，它不接受写入。`
+      : p`${b`${memberTextPart(e.member)} 中止了领导权移交。`}${memberTextPart(e.to)} 没有在选举超时内接任。`,
 } satisfies EventCaptionTable

@@ -6,24 +6,22 @@ import { memberListParts, termPart } from '../phrases.ts'
 export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
   switch (c.state) {
     case 'no-quorum':
-      return p`${b`不够过半：`}${c.voters} 个成员里只有 ${c.running} 个在运行，要有 ${c.quorum} 个才选得出领导者，才能提交。`
+      return p`${b`不够过半：${c.voters} 个投票成员中只有 ${c.running} 个在运行。`}法定人数是 ${c.quorum}，集群无法选出领导者，也无法提交写入。`
     case 'apart':
-      return c.together === 1
-        ? p`${b`不够过半：`}${c.voters} 个投票成员互相都连不通，要连通 ${c.quorum} 个才选得出领导者，才能提交。`
-        : p`${b`不够过半：`}${c.voters} 个投票成员里，连得通的最多 ${c.together} 个，要有 ${c.quorum} 个才选得出领导者，才能提交。`
+      return p`${b`不够过半：${c.voters} 个投票成员${c.together === 1 ? '互不连通' : p`中最多 ${c.together} 个互相连通`}。`}法定人数是 ${c.quorum}，集群无法选出领导者，也无法提交写入。`
     case 'led':
-      if (c.staleLeaders.length > 0)
-        return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)} 的领导者，`}${memberListParts(c.staleLeaders)} 却还以为领导者是自己。`
-      return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)} 的领导者。`}`
+      return c.staleLeaders.length > 0
+        ? p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}${memberListParts(c.staleLeaders)} 仍以为自己是领导者。`
+        : p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}领导者不断发送心跳，每次心跳都会重置跟随者的选举定时器。`
     case 'stuck':
-      return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)} 的领导者，正在等磁盘：`}这次 fsync 没完成，它就发不出心跳。`
+      return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但正在等待磁盘。`}fsync 完成之前，它发不出心跳。`
     case 'lonely':
-      return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)} 的领导者，跟随它的却不过半：`}连它自己，${c.voters} 个投票成员里只有 ${c.followers} 个，要有 ${c.quorum} 个。`
+      return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但跟随它的成员不过半。`}连它自己，${c.voters} 个投票成员中只有 ${c.followers} 个，法定人数是 ${c.quorum}。`
     case 'asked':
-      return p`${b`没有领导者：`}${memberListParts(c.candidates)} 正在拉票，还没有得到过半的票。`
+      return p`${b`${memberListParts(c.candidates)} 正在请求投票。`}有候选人获得过半选票之前，集群没有领导者。`
     case 'waiting':
-      if (c.stuck.length > 0)
-        return p`${b`没有领导者：`}有定时器到期才会开始选举。可是 ${memberListParts(c.stuck)} 正在等磁盘，这期间定时器不走。`
-      return p`${b`没有领导者：`}跟随者各等各的选举定时器，谁的先到期，谁就参选。`
+      return c.stuck.length > 0
+        ? p`${b`集群没有领导者。`}${memberListParts(c.stuck)} 正在等待磁盘，这期间选举定时器不走。`
+        : p`${b`集群没有领导者。`}哪个跟随者的选举定时器先到期，它就成为候选人。`
   }
 }

@@ -16,25 +16,25 @@ export const membershipCaptions = {
     const subject = memberTextPart(e.subject)
     switch (e.change) {
       case 'added':
-        return p`${b`${subject} 现在是成员了`}：${after}。一加进来就算数，还没启动也算。`
+        return p`${b`${subject} 加入集群。`}即使还没启动，它也立即计入投票成员：${after}。`
       case 'learner-added':
-        return p`${b`${subject} 现在是学习者`}：只复制日志，没有投票权。${after}。`
+        return p`${b`${subject} 以学习者身份加入。`}它只复制日志，不参与投票：${after}。`
       case 'removed':
-        return p`${b`${subject} 不再是成员`}：${after}。`
+        return p`${b`${subject} 被移出集群。`}现在有 ${after}。`
       case 'promoted':
-        return p`${b`${subject} 有投票权了`}：${after}。`
+        return p`${b`${subject} 被提升为投票成员。`}现在有 ${after}。`
       case 'updated':
-        return p`${b`${subject} 的地址改了`}。`
+        return p`${b`${subject} 的 peer URL 已更新。`}`
     }
   },
   /** In a joint configuration, decisions need a majority of both voter sets. */
   joint: (e) =>
     e.stage === 'entered'
-      ? p`${b`两个配置同时生效：`}${memberListParts(e.voters)} 要过半同意，${memberListParts(e.outgoing)} 也要。`
-      : p`${b`又只有一个配置：`}${memberListParts(e.voters)}。`,
+      ? p`${b`集群进入联合配置。`}${memberListParts(e.voters)} 要过半同意，${memberListParts(e.outgoing)} 也要过半同意。`
+      : p`${b`集群退出联合配置。`}现在的投票成员是 ${memberListParts(e.voters)}。`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
   'member-refused': (e) =>
-    p`${b`${memberTextPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}：`}${formatReason(e)}。`,
+    p`${b`${memberTextPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}。`}${formatReason(e)}。`,
 } satisfies EventCaptionTable
 
 export const MEMBER_CHANGE_VERBS = {

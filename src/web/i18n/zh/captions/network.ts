@@ -9,14 +9,14 @@ import {
 import { memberListParts } from '../phrases.ts'
 
 export const networkCaptions = {
-  partitioned: (e) => p`${b`网络分区：`}${formatPartitionSides(e.groups)}。`,
-  healed: () => p`${b`网络恢复：`}所有链路都通了。`,
+  partitioned: (e) => p`${b`发生网络分区。`}${formatPartitionSides(e.groups)}。`,
+  healed: () => p`${b`网络已恢复。`}所有链路都通了。`,
   'link-cut': (e) =>
-    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断了`}，只断这一个方向。`,
+    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}只影响这一个方向。`,
   'link-restored': (e) =>
     e.stillPartitioned
-      ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路接好了`}，可它们中间还隔着网络分区。`
-      : p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 又通了。`}`,
+      ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}但它们之间仍隔着网络分区。`
+      : p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}`,
   /**
    * Only messages dropped by the user or sent from another cluster get a caption. Other losses are evident on the
    * stage.

@@ -1,5 +1,5 @@
 import { b, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
-import { clientListParts, formatLocalizedDuration, logPointParts, termPart } from '../phrases.ts'
+import { clientListParts, formatLocalizedDuration, termPart } from '../phrases.ts'
 
 const REPAIR_NOTES = {
   log: '日志末尾有一条没写完，已经截掉。',
@@ -9,25 +9,25 @@ const REPAIR_NOTES = {
 export const processCaptions = {
   started: (e) =>
     e.restart
-      ? p`${b`${memberTextPart(e.member)} 回来了`}，磁盘上留着的是：${termPart(e.term)}，最后一个条目（${logPointParts(e.last)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}${e.release === null ? '' : `现在运行的是 etcd ${e.release}。`}`
-      : p`${b`${memberTextPart(e.member)} 启动了`}，在${termPart(e.term)}做跟随者。`,
+      ? p`${b`${memberTextPart(e.member)} 重启了。`}它从磁盘恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}${e.release === null ? '' : `现在运行的是 etcd ${e.release}。`}`
+      : p`${b`${memberTextPart(e.member)} 启动了。`}它是${termPart(e.term)}的跟随者。`,
   crashed: (e) => {
-    const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机`
-    return e.lostEntries === 0
-      ? p`${head}；没有丢条目。`
-      : p`${head}，丢了 ${e.lostEntries} 个还没 fsync 的条目。`
+    const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`
+    if (e.lostEntries > 0) return p`${head}它丢失了 ${e.lostEntries} 个还没 fsync 的条目。`
+    return e.role === 'leader'
+      ? p`${head}它的心跳停了，不再重置各成员的选举定时器。`
+      : p`${head}它的日志仍保存在磁盘上。`
   },
   stopped: (e) => {
-    if (e.why === 'removed')
-      return p`${b`${memberTextPart(e.member)} 自己停了：`}它被移出了集群，不会再回来。`
+    if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
     return e.why === 'clean'
-      ? p`${b`${memberTextPart(e.member)} 正常停止`}，应用过的都写到了磁盘上。`
-      : p`${b`${memberTextPart(e.member)} 没法继续：`}${e.text}`
+      ? p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
+      : p`${b`${memberTextPart(e.member)} 因致命错误退出。`}${e.text}`
   },
   closing: (e) =>
-    p`${b`${memberTextPart(e.member)} 收到停止的命令`}，不再接新的请求。它在等${clientListParts(e.clients)}断开，最多等 ${formatLocalizedDuration(e.until - e.at)}。`,
-  paused: (e) => p`${b`${memberTextPart(e.member)} 的进程暂停了：`}它什么也不做，发给它的消息都等着。`,
-  resumed: (e) => p`${b`${memberTextPart(e.member)} 的进程继续运行`}，等着它的消息这才收到。`,
+    p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,
+  paused: (e) => p`${b`${memberTextPart(e.member)} 已暂停。`}它的定时器停止，发给它的消息排队等待。`,
+  resumed: (e) => p`${b`${memberTextPart(e.member)} 恢复运行。`}它开始处理排队的消息。`,
 } satisfies EventCaptionTable
 
 const ROLE_NAMES = {

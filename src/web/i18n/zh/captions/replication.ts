@@ -6,46 +6,38 @@ import {
   p,
   type BrandedCaptionData,
   type RichTextPart,
-  type EventCaptionTemplate,
   type EventCaptionTable,
 } from '../../text-part.ts'
-import {
-  clientPossessive,
-  formatEntryLabel,
-  memberListParts,
-  entryRangeParts,
-  termPart,
-  termListParts,
-} from '../phrases.ts'
-import { truncatedEntryTerms, followersThatStoredEntry } from '../../captions/caption-data.ts'
+import { clientPossessive, formatEntryLabel, entryRangeParts, termPart, termListParts } from '../phrases.ts'
+import { truncatedEntryTerms } from '../../captions/caption-data.ts'
 
 export const replicationCaptions = {
   /** Only the leader's own appends get a caption. Followers' copies are visible in the log. */
   appended: (e) =>
     e.own && e.entries.length > 0
-      ? p`${b`${memberTextPart(e.member)} 追加条目 ${entryRangeParts(e.first, e.last, e.term)}`}（${termPart(e.term)}）：${summarizeEntries(e.entries)}。`
+      ? p`${b`${memberTextPart(e.member)} 把 ${summarizeEntries(e.entries)} 作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
       : null,
   truncated: (e) =>
-    p`${b`${memberTextPart(e.member)} 截掉${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}`}${formatLostWrite(e.entries)}：${termPart(e.newTerm)}的领导者在那里记的是别的。${formatWereCommitted(e.entries)}`,
+    p`${b`${memberTextPart(e.member)} 截断了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e.entries)}`,
   'append-refused': (e) =>
-    p`${b`${memberTextPart(e.member)} 不收 ${memberTextPart(e.leader)} 发来的条目：`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 是${termPart(e.ownTerm)}的，不是${termPart(e.prev.term)}的`}；它建议退到 ${e.hint.index} 再试。`,
+    p`${b`${memberTextPart(e.member)} 拒绝了 ${memberTextPart(e.leader)} 的 AppendEntries。`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退到 ${e.hint.index} 再试。`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */
   progress: (e) => {
     const [leader, peer] = [memberTextPart(e.member), memberTextPart(e.peer)]
     if (e.before === null || e.before === e.state) return null
     switch (e.state) {
       case 'StateReplicate':
-        return p`${b`${leader} 向 ${peer} 复制：`}到 ${e.match} 为止它都有了，后面的不等确认就接着发。`
+        return p`${b`${leader} 向 ${peer} 连续复制。`}两者的日志到 ${e.match} 为止一致，后面的条目不等确认就接着发。`
       case 'StateProbe':
-        return p`${b`${leader} 探测 ${peer}：`}从 ${e.next} 起，一次只发一条消息，直到它确认自己有到哪里。`
+        return p`${b`${leader} 探测 ${peer} 的日志。`}从 ${e.next} 起，一次只发一条 AppendEntries，直到找到日志一致的位置。`
       case 'StateSnapshot':
-        return p`${b`${leader} 向 ${peer} 发快照：`}它缺的条目，日志里已经没有了。`
+        return p`${b`${leader} 需要向 ${peer} 发送快照。`}${peer} 缺少的条目已经不在日志里了。`
     }
   },
   /** Only the leader's commit gets a caption. Followers learn of it from the next message. */
   committed: (e) =>
     e.leads
-      ? p`${b`条目 ${formatCommittedRange(e)} 已提交：`}${memberTextPart(e.member)} 得知过半的成员都存下了。`
+      ? p`${b`${memberTextPart(e.member)} 提交了条目 ${formatCommittedRange(e)}。`}${e.stored.length === 0 ? '过半成员' : p`${e.voters} 个投票成员中有 ${e.stored.length} 个`}已写入磁盘。各成员得知新的提交索引后就会应用。`
       : null,
 } satisfies EventCaptionTable
 
@@ -70,8 +62,8 @@ export function formatCommittedRange(
 
 function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
-  if (were === 0) return p`截掉的本来就没有提交。`
-  return p`${b`${were === entries.length ? '截掉的已经提交过' : '截掉的里面有已经提交过的'}：`}承诺没有兑现。`
+  if (were === 0) return p`被截断的条目尚未提交。`
+  return p`${b`${were === entries.length ? '截掉的已经提交过' : '截掉的里面有已经提交过的'}：`}已确认的数据丢失了。`
 }
 
 function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
@@ -80,12 +72,6 @@ function formatLostWrite(entries: BrandedCaptionData<readonly EntrySummary[]>): 
   const whose = p`${clientPossessive(first.asked.client)}${codeTextPart(formatEntryLabel(first))}`
   return second === undefined ? p`（${whose}）` : p`（其中有 ${whose}）`
 }
-
-/** Shorter commit caption for use after the first few commits: `n1, n3 stored 22: 3 of 5, committed`. */
-export const shortCommitCaption: EventCaptionTemplate<'committed'> = (e) =>
-  e.stored.length < 2
-    ? null
-    : p`${b`${memberListParts(followersThatStoredEntry(e))} 也存下了条目 ${formatCommittedRange(e)}。`}一共 ${e.voters} 台，已有 ${e.stored.length} 台，所以提交了。`
 
 function summarizeEntries(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const [first] = entries

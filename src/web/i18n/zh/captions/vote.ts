@@ -1,4 +1,3 @@
-import type { VoteRejectReason } from '../../../../model/pb/raft-state.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 import {
   b,
@@ -8,30 +7,28 @@ import {
   type RichTextPart,
   type EventCaptionTemplate,
 } from '../../text-part.ts'
-import { logPointParts, termPart } from '../phrases.ts'
+import { termPart } from '../phrases.ts'
 
-export const voteCaption: EventCaptionTemplate<'vote'> = (e) =>
-  e.granted
-    ? e.pre
-      ? p`${b`${memberTextPart(e.member)} 愿意在${termPart(e.term)}投给 ${memberTextPart(e.candidate)}`}（预投票）。`
-      : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}投给 ${memberTextPart(e.candidate)}`}。`
-    : p`${b`${memberTextPart(e.member)} ${e.pre ? '不会投给' : '不投给'} ${memberTextPart(e.candidate)}：`}${formatReason(e)}。`
+export const voteCaption: EventCaptionTemplate<'vote'> = (e) => {
+  const vote = e.pre ? '预投票' : '投票'
+  if (e.granted)
+    return p`${b`${memberTextPart(e.member)} 同意了 ${memberTextPart(e.candidate)} 在${termPart(e.term)}的${vote}请求。`}`
+  if (e.reason === 'stale-log')
+    return p`${b`${memberTextPart(e.member)} 拒绝了 ${memberTextPart(e.candidate)} 的${vote}请求：${memberTextPart(e.candidate)} 的日志落后了。`}${memberTextPart(e.candidate)} 的日志到 ${e.theirs.index}（${termPart(e.theirs.term)}），${memberTextPart(e.member)} 的到 ${e.own.index}（${termPart(e.own.term)}）。领导者必须拥有所有已提交的条目。`
+  return p`${b`${memberTextPart(e.member)} ${e.reason === 'in-lease' ? '忽略' : '拒绝'}了 ${memberTextPart(e.candidate)} 的${vote}请求。`}${formatReason(e)}`
+}
 
 function formatReason(e: BrandedCaptionData<TraceEventOf<'vote'>>): readonly RichTextPart[] {
-  const reason: VoteRejectReason = e.reason ?? 'lower-term'
-  switch (reason) {
-    case 'stale-log':
-      return p`它自己的最后一个条目（${logPointParts(e.own)}）比 ${memberTextPart(e.candidate)} 的（${logPointParts(e.theirs)}）新`
+  switch (e.reason) {
     case 'already-voted':
-      return e.votedFor === null
-        ? p`它在${termPart(e.term)}的那一票已经投了`
-        : p`它在${termPart(e.term)}已经投给了 ${memberTextPart(e.votedFor)}`
+      return p`它在${termPart(e.term)}已经${e.votedFor === null ? '投过票' : p`投给了 ${memberTextPart(e.votedFor)}`}，每个任期只能投一票。`
     case 'has-leader':
-      return e.leads ? p`${termPart(e.term)}的领导者就是它自己` : p`它在${termPart(e.term)}已经跟着一个领导者`
-    case 'lower-term':
-      return p`${termPart(e.term)}已经过去了，它的任期更高`
+      return e.leads ? p`它自己就是${termPart(e.term)}的领导者。` : p`它在${termPart(e.term)}已经有领导者了。`
     case 'in-lease':
-      if (e.leads) return p`它自己就是${termPart(e.ownTerm)}的领导者`
-      return p`上次收到领导者的消息以后，它的定时器还没到期，暂时不理会别的候选人`
+      return e.leads
+        ? p`它自己就是${termPart(e.ownTerm)}的领导者。`
+        : p`距离上次收到领导者的消息，还不到一个选举超时。`
+    default:
+      return p`请求属于${termPart(e.term)}，而它自己的任期更高。`
   }
 }

@@ -1,0 +1,55 @@
+import type { TraceEvent } from '../../src/model/events/trace.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
+import type { Flight, World } from '../../src/model/protocol/view/world.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { Playhead } from '../../src/web/session/playback/playhead.ts'
+import type { LogEntryStore } from '../../src/web/session/store/entry-store.ts'
+import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
+import { appendSimFrames, applyPlayheadPos, applyRunReset } from '../../src/web/session/store/reducers.ts'
+import { describeFrame, type FrameCaption } from '../../src/web/ui/captions/frame-caption.ts'
+import { SimFrameBuilder } from '../../src/worker/frame-writer.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { UndoHistory } from '../../src/worker/undo-history.ts'
+import { buildRunResetMessage } from '../../src/worker/window.ts'
+
+/** What the page knows in one frame of playback. */
+export interface PlaybackSample {
+  readonly world: World
+  /** Messages by number, including ones that have not been sent yet or have already arrived. */
+  readonly flights: ReadonlyMap<number, Flight>
+  /** The latest events up to the playhead, oldest first. */
+  readonly events: readonly TraceEvent[]
+  readonly entries: LogEntryStore
+  /** The playhead in simulated microseconds, including the phase. */
+  readonly at: number
+  /** Converts simulated time to playback ms, including holds. */
+  readonly viewMs: (at: number) => number
+  readonly caption: FrameCaption
+}
+
+/**
+ * Plays a recording from `from` to `to` at the Auto speed with holds, and yields a sample every `stepMs` of playback.
+ * It uses the worker's frames and the page's reducers and playhead, without a session or any timers.
+ */
+export function* samplePlayback(
+  recording: Recording,
+  { from = 0, to, stepMs }: { readonly from?: SimMicros; readonly to: SimMicros; readonly stepMs: number },
+): Generator<PlaybackSample> {
+  const run = new SeekableRun(recording, [])
+  run.moveTo(posAtEndOfInstant(from))
+  const window = buildRunResetMessage(0, 'load', run, new UndoHistory())
+  const writer = new SimFrameBuilder(0, run, window.world)
+  run.advance(posAtEndOfInstant(to), (sim) => writer.writeChanges(sim, 0))
+  let state = appendSimFrames(applyRunReset(createInitialAppState(), window), writer.flush(to))
+  const head = new Playhead()
+  head.jump(window.pos)
+  head.updatePacing(state.run.segments, recording, true)
+  const viewMs = (at: number): number => head.viewMs(at)
+  for (; head.exact() < to; head.advance(stepMs, 'director', 1, to)) {
+    state = applyPlayheadPos(state, head.pos())
+    const { flights, entries, segments } = state.run
+    const [moment, at] = [state.moment!, head.exact()]
+    const caption = describeFrame({ moment, segments, at, isPaused: false, viewMs }, 'en')
+    yield { world: moment.world, flights, events: moment.events, entries, at, viewMs, caption }
+  }
+}
