@@ -110,7 +110,9 @@ function check(sample: PlaybackSample): { readonly pattern: RegExp | null; reado
   for (const [pattern, holds] of CLAIMS) {
     const match = pattern.exec(text)
     if (match === null) continue
-    const named = text.split(/[\s,.:’]/).flatMap((word) => sample.world.members.filter(({ name }) => name === word))
+    const named = text
+      .split(/[\s,.:’]/)
+      .flatMap((word) => sample.world.members.filter(({ name }) => name === word))
     const isHeld = event?.at === Math.floor(sample.at)
     const reading = { ...sample, named, numbers: match.slice(1).map(Number), isHeld } as unknown as Reading
     return { pattern, isTrue: holds(reading) }

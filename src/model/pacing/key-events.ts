@@ -73,7 +73,9 @@ export class KeyEventTracker {
       case 'vote':
         if (event.reason === 'stale-log') return decision('stale-log', 3500)
         // Other rejections are routine in an election, so only the first one is shown.
-        return !event.granted && !this.counts.has('vote') && this.isCampaigning(event) ? decision('vote', 1200) : null
+        return !event.granted && !this.counts.has('vote') && this.isCampaigning(event)
+          ? decision('vote', 1200)
+          : null
       case 'append-refused':
         // A new member has an empty log, so its catch-up always starts with a rejection.
         return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 3500)

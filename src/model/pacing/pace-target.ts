@@ -19,7 +19,7 @@ const SLOWEST = 1 / 2000
 const FASTEST = 1 / 2
 const IDLE_SPEED_WITH_LEADER = 1 / 10
 const IDLE_SPEED_LEADERLESS = 1 / 2
-const IDLE_SPEED_AFTER_ACTION = 1 / 3
+const IDLE_SPEED_AFTER_ACTION = 2 / 5
 const AFTER_ACTION = 2 * SECOND
 /** The playback time allotted to an episode of each kind, in microseconds. */
 const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {

@@ -126,7 +126,7 @@ test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a 
   ]
   const pacing = buildPlaybackPacing(segments, recordingWith(3 * SECOND), 1)
   expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
-  expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 1 / 3, reason: 'after-action' })
+  expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 0.4, reason: 'after-action' })
   expect(pacing.speedAt(8 * SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
   expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'calm' })
 })

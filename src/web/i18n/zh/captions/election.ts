@@ -31,7 +31,7 @@ export const electionCaptions = {
   /** Only a leader stepping down gets a caption here. Campaigns and election wins have their own events. */
   role: (e) =>
     e.from === 'leader' && e.to === 'follower'
-      ? p`${b`${memberTextPart(e.member)} 卸任。`}它现在是${termPart(e.term)}的跟随者。`
+      ? p`${b`${memberTextPart(e.member)} 不再是领导者。`}它现在是${termPart(e.term)}的跟随者。`
       : null,
   transfer: (e) =>
     e.stage === 'begun'

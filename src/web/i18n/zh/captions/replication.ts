@@ -18,7 +18,7 @@ export const replicationCaptions = {
       ? p`${b`${memberTextPart(e.member)} 把 ${summarizeEntries(e.entries)} 作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
       : null,
   truncated: (e) =>
-    p`${b`${memberTextPart(e.member)} 截断了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e.entries)}`,
+    p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e.entries)}`,
   'append-refused': (e) =>
     p`${b`${memberTextPart(e.member)} 拒绝了 ${memberTextPart(e.leader)} 的 AppendEntries。`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退到 ${e.hint.index} 再试。`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */
@@ -62,7 +62,7 @@ export function formatCommittedRange(
 
 function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
-  if (were === 0) return p`被截断的条目尚未提交。`
+  if (were === 0) return p`被截掉的条目尚未提交。`
   return p`${b`${were === entries.length ? '截掉的已经提交过' : '截掉的里面有已经提交过的'}：`}已确认的数据丢失了。`
 }
 
