@@ -35,7 +35,7 @@ const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
 }
 const FIRST_ELECTION = 7 * SECOND
 /** A failed election is usually a single round trip, where a successful one takes three. */
-const FAILED_ELECTION = 2 * SECOND
+const FAILED_ELECTION = 1.6 * SECOND
 const BACKGROUND_WRITE = 1.2 * SECOND
 /**
  * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
