@@ -4,7 +4,6 @@ import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
 import { VISUAL_SCENARIOS } from '../e2e/visual-scenarios.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LANGS } from '../src/base/lang.ts'
-import { getTranslator } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
 import { FULL_DETAIL_LEVEL, type StageDetailLevel } from '../src/model/protocol/view/layers.ts'
 import { parsePos } from '../src/model/position-text.ts'
@@ -13,7 +12,6 @@ import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { estimateTextWidth } from '../src/web/scene/text-width.ts'
 import { pageNameToStoryRef } from '../src/model/story/source.ts'
 import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
-import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
@@ -60,17 +58,12 @@ test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
 function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
   return STAGES.flatMap((size) =>
     LANGS.flatMap((lang) => {
-      const marks = buildStillFrameScene(
-        still,
-        null,
-        size,
-        getStageTexts(getTranslator(lang), [], shown),
-        shown,
-      )
+      const marks = buildStillFrameScene(still, lang, { size, detail: shown })
       const ids = marks.map(({ id }) => id)
       return [
         ...still.world.members
-          .filter(({ name }) => !ids.some((id) => id.split(':').includes(name)))
+          .filter(({ name }) => !ids.includes(`member:${name}`))
+          .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
           .map(({ name }) => `${name} is not drawn`),
         ...(new Set(ids).size === ids.length ? [] : ['two marks share an id']),
         ...marks.filter(isMalformed).map(({ id }) => `${id} is malformed`),
@@ -82,7 +75,7 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
 
 function isMalformed(mark: Mark): boolean {
   const content = mark.kind === 'text' ? mark.text : mark.d
-  return /NaN|Infinity|undefined/.test(`${mark.x} ${mark.y} ${mark.scale} ${content} ${mark.label}`)
+  return /NaN|Infinity|undefined/.test(`${mark.x} ${mark.y} ${mark.scale} ${content}`)
 }
 
 /** Whether a horizontal text extends past an edge of the stage by more than a pixel. */

@@ -1,14 +1,13 @@
 import { expect, test } from 'vitest'
 
-import { loadTranslations, getTranslator } from '../src/web/i18n/translator.ts'
+import { loadTranslations } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
 import { FULL_DETAIL_LEVEL, STAGE_LAYERS, type StageLayer } from '../src/model/protocol/view/layers.ts'
 import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
-import type { Mark } from '../src/web/scene/mark.ts'
-import { findVisibleGlyphDetails } from '../src/web/scene/annotations.ts'
-import { isLeaderCutOff } from '../src/web/scene/stage-annotations.ts'
+import { textBox, type Mark } from '../src/web/scene/mark.ts'
+import { findVisibleGlyphDetails } from '../src/web/scene/layers/annotation.ts'
+import { isLeaderCutOff } from '../src/model/protocol/view/reachability.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
-import { estimateTextWidth } from '../src/web/scene/text-width.ts'
 import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
 import { parseStorySideView, SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
 import type { PlayedStory } from '../src/model/story/story.ts'
@@ -19,7 +18,6 @@ import {
   STAGE_LAYERS_BY_LESSON,
 } from '../src/web/ui/kit/lesson-layers.ts'
 import { STORY_FIGURES } from '../src/web/ui/panels/subject/StoryFigure.tsx'
-import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
@@ -31,11 +29,10 @@ const STAGES = [
 /** Stage sizes on the smallest phone, with a short caption, a long caption and a question. */
 const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
-/** IDs of the marks that label a layer, for layers that do not use the shared `meaning:word`. */
+/** IDs of the marks that label a layer, for layers that do not use the shared `annotation:title`. */
 const LABELS: Partial<Record<StageLayer, RegExp>> = {
-  brace: /^brace:0:does$/,
-  ballot: /^message:\d+:word$/,
-  heartbeat: /^message:\d+:named$/,
+  brace: /^brace:0:outcome$/,
+  ballot: /^message:\d+:text$/,
 }
 
 const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame[] }>()
@@ -58,14 +55,8 @@ test('a step that introduces a layer labels it, on a desktop and on a phone', as
       const [still, shown] = [stills[fromStep - 1]!, getLessonDetailLevel(page, fromStep - 1)!]
       for (const size of STAGES)
         for (const lang of ['en', 'zh'] as const) {
-          const marks = buildStillFrameScene(
-            still,
-            null,
-            size,
-            getStageTexts(getTranslator(lang), [], shown),
-            shown,
-          )
-          const id = LABELS[introduces!] ?? /^meaning:word$/
+          const marks = buildStillFrameScene(still, lang, { size, detail: shown })
+          const id = LABELS[introduces!] ?? /^annotation:title$/
           const label = marks.find((mark) => id.test(mark.id))
           expect(
             label?.kind === 'text' ? label.text : '',
@@ -89,13 +80,7 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
         ]
         return [...STAGES, ...TINY].flatMap((size) =>
           (['en', 'zh'] as const).flatMap((lang) => {
-            const marks = buildStillFrameScene(
-              still,
-              highlights,
-              size,
-              getStageTexts(getTranslator(lang), [], shown),
-              shown,
-            )
+            const marks = buildStillFrameScene(still, lang, { size, detail: shown, highlights })
             const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
             return found.map(
               (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
@@ -110,12 +95,9 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
 function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
   const labels = marks.flatMap((mark) => {
     if (mark.kind !== 'text' || mark.rotate !== 0 || mark.text === '') return []
-    const size = mark.size * mark.scale
-    const width = estimateTextWidth(mark.text, size, mark.weight, mark.mono)
-    const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor]
-    const box = { x, y: mark.y - 0.7 * size, width, height: 0.7 * size }
-    // A message's label has an opaque tag around it, which hides what is underneath.
-    return [{ text: mark.text, box: /^message:\d+:word$/.test(mark.id) ? inflateBox(box, 0.3 * size) : box }]
+    const box = textBox(mark)
+    // A message's text has an opaque tag around it, which hides what is underneath.
+    return [{ text: mark.text, box: mark.id.startsWith('message:') ? inflateBox(box, 0.3 * mark.size) : box }]
   })
   return labels.flatMap((one, i) =>
     labels
@@ -124,17 +106,11 @@ function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
   )
 }
 
-/**
- * Returns the IDs of marks that lack a label: highlight corners never have one, and a down member's cross or a shaded
- * background needs one.
- */
+/** Returns the IDs of marks that lack a label: highlights never have one, and a shaded background needs one. */
 function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
   const ids = marks.map(({ id }) => id)
   return ids.filter(
-    (id) =>
-      /^(lit|violation):/.test(id) ||
-      (id.endsWith(':cross') && !ids.includes(id.replace(/cross$/, 'down'))) ||
-      (id.startsWith('ground:') && !ids.includes('brace:0:does')),
+    (id) => /^(highlight|violation):/.test(id) || (id === 'minority' && !ids.includes('brace:0:outcome')),
   )
 }
 
@@ -149,20 +125,17 @@ test('lessons draw no layer before introducing it', () => {
 
 /** The visual conventions that a new user has to learn, each with a test for the marks that use it. */
 const CONVENTIONS: Readonly<Record<string, (mark: Mark) => boolean>> = {
-  list: ({ id }) => id.includes(':list'),
+  list: ({ item }) => item?.kind === 'key',
   crown: ({ id }) => id.endsWith(':crown'),
   brace: ({ id }) => id.startsWith('brace:'),
-  log: ({ id }) => id.endsWith(':slots'),
   hatched: ({ id }) => id.endsWith(':hatch'),
-  outlined: (mark) =>
-    /:write:\d+$/.test(mark.id) && mark.kind !== 'text' && mark.width > 1 && mark.stroke !== null,
-  filled: ({ id, fill }) => /:write:\d+$/.test(id) && fill !== 'bg1',
-  'flying word': ({ id, fill }) => /^message:\d+$/.test(id) && fill === 'i1',
-  'flying question or answer': (mark) =>
-    /^message:\d+:word$/.test(mark.id) && mark.kind === 'text' && mark.text === 'vote?',
+  outlined: ({ item, fill }) => item?.kind === 'entry' && fill === 'bg2',
+  filled: ({ item, fill }) => item?.kind === 'entry' && fill !== 'bg2',
+  token: ({ item }) => item?.kind === 'token',
+  'vote request': ({ item }) => item?.text === 'vote?',
   timer: ({ id }) => id.endsWith(':timer'),
-  votes: ({ id }) => id.includes(':ballot:'),
-  colour: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
+  votes: ({ item }) => item?.kind === 'quorum',
+  color: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
 }
 
 test('no step of the first lessons shows two new visual conventions at once', () => {
@@ -172,13 +145,7 @@ test('no step of the first lessons shows two new visual conventions at once', ()
     .flatMap((page) =>
       storyWithStills(page).stills.flatMap((still, step) => {
         const shown = getLessonDetailLevel(page, step)!
-        const marks = buildStillFrameScene(
-          still,
-          null,
-          STAGES[0]!,
-          getStageTexts(getTranslator('en'), [], shown),
-          shown,
-        )
+        const marks = buildStillFrameScene(still, 'en', { size: STAGES[0]!, detail: shown })
         const fresh = Object.keys(CONVENTIONS).filter(
           (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
         )
@@ -194,34 +161,31 @@ test('no step of the first lessons shows two new visual conventions at once', ()
 function calloutsShown(page: string, met: readonly string[]): readonly string[] {
   const { story, stills } = storyWithStills(page)
   const callouts: string[] = []
-  for (const [step, { world, at, flights }] of stills.entries()) {
-    const explains = chooseCallout(story.steps[step]!, findVisibleGlyphDetails(world, at, flights), [
+  for (const [step, { world, at }] of stills.entries()) {
+    const explains = chooseCallout(story.steps[step]!, findVisibleGlyphDetails(world, at), [
       ...met,
       ...callouts,
     ])
     if (explains === undefined) continue
     const shown = { ...FULL_DETAIL_LEVEL, explains }
-    const marks = buildStillFrameScene(
-      stills[step]!,
-      null,
-      { width: 872, height: 480 },
-      getStageTexts(getTranslator('en')),
-      shown,
-    )
-    if (marks.some(({ id }) => id === 'meaning:word')) callouts.push(explains)
+    const marks = buildStillFrameScene(stills[step]!, 'en', {
+      size: { width: 872, height: 480 },
+      detail: shown,
+    })
+    if (marks.some(({ id }) => id === 'annotation:title')) callouts.push(explains)
   }
   return callouts
 }
 
 test('a later story explains each layer once, and not at all to a user who has seen it', () => {
   const callouts = calloutsShown('lesson-the-life-of-a-write', [])
-  expect(callouts).toEqual(['log', 'founding', 'disk', 'commit'])
+  expect(callouts).toEqual(['log', 'disk', 'commit'])
   expect(calloutsShown('lesson-the-life-of-a-write', callouts)).toEqual([])
 })
 
-test('the CheckQuorum arc and the snapshot band get callouts, and an arriving snapshot always does', () => {
+test('the CheckQuorum arc and the snapshot row get callouts, and an arriving snapshot always does', () => {
   expect(calloutsShown('later-term', STAGE_LAYERS)).toEqual(['check'])
-  expect(calloutsShown('away-too-long', [...STAGE_LAYERS, 'founding'])).toEqual(['snapshot', 'snapshot'])
+  expect(calloutsShown('away-too-long', STAGE_LAYERS)).toEqual(['snapshot', 'snapshot'])
 })
 
 test('every `show` argument has a figure, apart from three special cases', () => {

@@ -4,8 +4,7 @@ import { readGuide } from '../src/node/cli/read-guide.ts'
 import { summarizeEntryPayload } from '../src/etcd/server/payload.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { formatEntryLabel } from '../src/web/i18n/format.ts'
-import { getTranslator } from '../src/web/i18n/translator.ts'
-import { FULL_DETAIL_LEVEL } from '../src/model/protocol/view/layers.ts'
+import { createCatalogTranslator } from '../src/web/i18n/translator.ts'
 import { WORKLOAD_CLIENT_NAME } from '../src/model/input/client-name.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
@@ -15,10 +14,10 @@ import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
 import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
 import { planPresentationSidebar } from '../src/web/ui/presentation/sidebar-plan.ts'
 import { storyCommandsUpTo } from '../src/web/ui/panels/subject/TerminalFigure.tsx'
-import { getStageTexts } from '../src/web/ui/stage/scene-texts.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
+import { formatCommand, formatRequestState } from '../src/web/scene/request-text.ts'
 
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'one-lecture')
@@ -77,13 +76,10 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
   const missing = buildStoryStillFrames(story).flatMap((still, step) =>
     NARROW.flatMap((size) => {
       const { highlights, checks } = story.steps[step]!
-      const ids = buildStillFrameScene(
-        still,
-        buildHighlights(highlights, []),
+      const ids = buildStillFrameScene(still, 'en', {
         size,
-        getStageTexts(getTranslator('en')),
-        FULL_DETAIL_LEVEL,
-      ).map(({ id }) => id)
+        highlights: buildHighlights(highlights, []),
+      }).map(({ id }) => id.replace(/:(state|alert):\d+$/, ':answer'))
       const clients = still.world.clients.filter(
         (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
       )
@@ -92,7 +88,7 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
         : []
       return [
         ...clients.map((one) => `client:${one.name}:answer`),
-        ...rejections.map((id) => `message:${id}:answer`),
+        ...rejections.map((id) => `message:${id}:icon`),
       ]
         .filter((id) => !ids.includes(id))
         .map((id) => `${step + 1}, ${size.height}: ${id}`)
@@ -114,15 +110,15 @@ test.each(LECTURE)(
   },
 )
 
-test("a membership request is labeled with the member's name and its resulting state", () => {
-  const describe = getStageTexts(getTranslator('en'))
+test("a membership request is labeled with the member's name", () => {
+  const t = createCatalogTranslator('picture', 'en')
   const requests = buildStoryStillFrames(playBuiltInStory('learner'))
     .at(-1)!
     .world.clients.flatMap((one) => one.requests)
-  expect(requests.map((one) => `${describe.request(one)}: ${describe.state(one, 0)}`)).toEqual([
-    'member add n4 --learner: ok · learner',
-    'put color=red: ok · revision 2',
-    'member promote n4: ok · voter',
+  expect(requests.map((one) => `${formatCommand(one)}: ${formatRequestState(one, 0, t)}`)).toEqual([
+    'member add n4 --learner: ok',
+    'put color red: ok · revision 2',
+    'member promote n4: ok',
   ])
 })
 

@@ -19,7 +19,7 @@ const MAY_IMPORT = {
 const LAYERS = {
   etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster linearizability shell', 'script gateway compare', 'story code-blocks fuzz'],
-  web: ['scene i18n', 'session', 'ui api', 'boot', 'app'],
+  web: ['i18n', 'scene', 'session', 'ui api', 'boot', 'app'],
 }
 
 const root = fileURLToPath(new URL('..', import.meta.url))

@@ -1,10 +1,9 @@
 import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
-import { isKeyRequest } from '../../src/model/input/client-request.ts'
-import type { StageTexts } from '../../src/web/scene/scene-texts.ts'
-import { EMPTY_ENTRY_LOOKUP } from '../../src/web/scene/entry-lookup.ts'
-import { FULL_DETAIL_LEVEL } from '../../src/model/protocol/view/layers.ts'
-import type { StageSceneParams } from '../../src/web/scene/stage-scene.ts'
+import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
+import type { StageMoment, StageOptions } from '../../src/web/scene/input.ts'
+import { buildStageScene, type StageScene } from '../../src/web/scene/stage-scene.ts'
+import { STILL_OPTIONS } from '../../src/web/scene/still-scene.ts'
 
 /** Simulated time of the hand-built fixtures that the scene tests use. */
 export const FIXTURE_TIME = 12_462_000
@@ -41,7 +40,7 @@ export function createTestMemberView(name: string, overrides: Partial<MemberView
     believesItLeads: false,
     voterSets: [],
     progress: null,
-    disk: { fsyncMicros: 4000, sync: null, walBytes: 1, durableBytes: 1 },
+    disk: { fsyncMicros: 4000, sync: null, walBytes: 1, durableBytes: 1, segmentFill: 0.5 },
     tickMicros: 100_000,
     ...overrides,
   }
@@ -105,56 +104,21 @@ export function createTestFlight(id: number, overrides: Partial<Flight> = {}): F
   }
 }
 
-export const FIXTURE_SCENE_TEXTS: StageTexts = {
-  rulesOff: [],
-  termLong: (term) => `term ${term}`,
-  termShort: (term) => `t${term}`,
-  role: (member, cutOff) => (cutOff ? `${member.role}, cut off` : member.role),
-  details: (member) => `last ${member.last.term}·${member.last.index}`,
-  commit: (index) => `commit ${index}`,
-  flight: (flight) => (flight.type === 'MsgHeartbeat' ? '' : flight.type),
-  dropped: 'dropped',
-  heartbeat: 'heartbeat',
-  yes: 'yes',
-  no: 'no',
-  simpleState: (request) => request.state,
-  layerCallout: (sign) => [sign, ''],
-  partition: 'partition',
-  down: 'down',
-  vote: 'vote?',
-  brace: (here, of, isEnough) => [`${here} of ${of}`, isEnough ? 'go on' : 'must wait'],
-  client: 'client',
-  stalled: 'stalled',
-  clientName: (name) => name,
-  noRequests: 'no requests yet',
-  waits: (requests) => `${requests} wait`,
-  request: (request) =>
-    isKeyRequest(request.what) ? `${request.what.verb} ${request.what.key}` : request.what.verb,
-  state: (request) => request.state,
-  annotation: (sign) => [sign, ''],
-  writeOutcome: ({ outcome, leader, revision }) => [outcome, leader ?? String(revision)],
-}
-
-export function createTestStageScene(
-  world: World,
-  overrides: Partial<StageSceneParams> = {},
-): StageSceneParams {
-  return {
+/** Draws a world in English at `FIXTURE_TIME`. A millisecond of playback takes 10 simulated microseconds. */
+export function drawTestScene(world: World, overrides: Partial<StageOptions & StageMoment> = {}): StageScene {
+  const input = {
+    ...STILL_OPTIONS,
+    size: { width: 1260, height: 650 },
+    electionMicros: 1_000_000,
+    isStill: false,
     world,
     flights: [],
+    events: [],
+    entryAt: () => undefined,
     at: FIXTURE_TIME,
-    size: { width: 872, height: 500 },
-    reserved: [],
-    plannedGroups: null,
-    selection: null,
-    hover: null,
-    highlights: null,
-    isHighRate: false,
-    detail: FULL_DETAIL_LEVEL,
-    entryAt: EMPTY_ENTRY_LOOKUP,
-    electionMicros: 1_000_000,
-    viewMs: (at) => at / 10,
-    texts: FIXTURE_SCENE_TEXTS,
+    viewMs: (at: number) => at / 10,
+    restedAt: null,
     ...overrides,
   }
+  return buildStageScene(input, input, createCatalogTranslator('picture', 'en'))
 }

@@ -10,6 +10,8 @@ export interface Etcdscope {
   ready(): Promise<void>
   /** Returns the state of the cluster and of playback at the playhead. */
   state(): MomentSnapshot
+  /** Returns what is on the stage in this frame, taken from the marks that are painted. */
+  drawn(): DrawnFrame
   /**
    * Runs one lab script line at the playhead. With `watch`, the line plays on screen and the promise resolves once it
    * has been shown.
@@ -202,4 +204,23 @@ declare global {
   }
   /** The `etcdscope:*` events bubble, so a listener on the document receives them from every embed in the page. */
   interface GlobalEventHandlersEventMap extends EtcdscopeEventMap {}
+}
+
+export interface DrawnFrame {
+  /** The caption below the stage, or '' if there is none. */
+  readonly caption: string
+  /** In paint order. Empty while no stage is shown. */
+  readonly marks: readonly DrawnMark[]
+}
+
+export interface DrawnMark {
+  /** Such as `member`, `entry`, `token`, `message`, `client`, `quorum` or `callout`. More kinds may be added. */
+  readonly kind: string
+  /** Stable while the thing moves. */
+  readonly id: string
+  /** The member that it belongs to. */
+  readonly member?: string
+  readonly text?: string
+  /** `[x, y, width, height]` in CSS pixels, from the top left corner of the page's viewport. */
+  readonly box: readonly [number, number, number, number]
 }

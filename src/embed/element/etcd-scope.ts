@@ -30,6 +30,7 @@ const OWN_ORIGIN = new URL(SITE_URL).origin
 const API_METHODS: Readonly<Record<Call, 1>> = {
   ready: 1,
   state: 1,
+  drawn: 1,
   act: 1,
   play: 1,
   pause: 1,

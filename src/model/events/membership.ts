@@ -16,6 +16,8 @@ export type MembershipEvent =
       readonly voters: number
       readonly quorum: number
       readonly learners: number
+      /** Set if the subject runs on a machine that did not exist before. */
+      readonly isNewMachine?: true
     }
   /**
    * The cluster entered or left a joint configuration (emitted once). While joint, decisions need a majority of both

@@ -2,9 +2,12 @@ import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 import type { MessageDropReason, FlightMessageType, MessageSentEvent } from './sent-event.ts'
 
+type Groups = readonly (readonly Name[])[]
+
 export type NetworkEvent =
-  | { readonly kind: 'partitioned'; readonly groups: readonly (readonly Name[])[] }
-  | { readonly kind: 'healed' }
+  /** In these two events, `before` is the partition that ended, or null if there was none. */
+  | { readonly kind: 'partitioned'; readonly groups: Groups; readonly before: Groups | null }
+  | { readonly kind: 'healed'; readonly before: Groups | null }
   | { readonly kind: 'link-cut'; readonly from: Name; readonly to: Name }
   /** A cut link was restored. `stillPartitioned` is true if a partition still separates the two members. */
   | {

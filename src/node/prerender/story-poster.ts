@@ -11,7 +11,7 @@ import { escapeXml, marksToSvg } from '../../web/scene/to-svg-string.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
 import { getLessonDetailLevel } from '../../web/ui/kit/lesson-layers.ts'
-import { getStageTexts } from '../../web/ui/stage/scene-texts.ts'
+import { formatDisabledRules } from '../../web/i18n/captions/disabled-rules.ts'
 
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
 const STAGE_SIZES = {
@@ -37,16 +37,17 @@ export function buildLoadingPosterScript(
   const reducedDetail = getLessonDetailLevel(name, step)
   const shown = reducedDetail ?? FULL_DETAIL_LEVEL
   const say = proseToTextParts(stop.say, stop.values, lang)
-  const labels = getStageTexts(getTranslator(lang), getDisabledSafetyRules(config), shown)
+  const rulesOff = formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang))
   const renderSvg = (size: StageSize): string => {
     // No image if a question hides the members, or if the step shows two runs side by side.
     if (stop.sideView.view === 'only clients' || stop.beside !== null) return ''
-    const marks = buildStillFrameScene(still, buildHighlights(stop.highlights, say), size, labels, shown)
-    // Remove inline styles, which a strict CSP would block.
-    return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true }).replaceAll(
-      / style="[^"]*"/g,
-      '',
-    )
+    const marks = buildStillFrameScene(still, lang, {
+      size,
+      detail: shown,
+      rulesOff,
+      highlights: buildHighlights(stop.highlights, say),
+    })
+    return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
   }
   const hasFigure = stop.sideView.isDefault !== true && stop.sideView.view !== 'nothing'
   const isAlone = !hasFigure && (reducedDetail !== null || stop.sideView.view === 'nothing')

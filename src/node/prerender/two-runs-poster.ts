@@ -1,10 +1,9 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../../web/i18n/side-by-side-summary.ts'
-import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import { isFullDetail, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
-import { OVERLAY_Z_INDEX, transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
+import { hasLayer, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
+import { transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
 import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
 import { estimateTextWidth } from '../../web/scene/text-width.ts'
 import type { ComparedValuePair } from '../../model/story/side-by-side.ts'
@@ -15,7 +14,6 @@ import {
   type ThemePalettes,
   type PosterContent,
 } from '../../web/ui/embed-dialog/poster.ts'
-import { getStageTexts } from '../../web/ui/stage/scene-texts.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 
 /** Heights in px of the header with the run names and of the footer with their outcomes. */
@@ -23,8 +21,6 @@ const [HEADER_HEIGHT, FOOTER_HEIGHT] = [44, 66]
 const PAD = 16
 /** The detail that fits in half a poster: member names, stored keys and values, and the leader icon. */
 const COMPACT_DETAIL: StageDetailLevel = { layers: ['list', 'value', 'name', 'crown'], named: null }
-/** A z-index above anything that either half draws outside its own bounds. */
-const z = OVERLAY_Z_INDEX * 2
 
 /**
  * Renders a step that compares two runs as one SVG, showing only their most significant difference. The scene argument
@@ -47,7 +43,7 @@ export function renderTwoRunsPoster(
   const marks = twoRunsMarks(
     [still, defined(second, 'every step has a still frame')],
     labels,
-    isFullDetail(detail) ? detail : COMPACT_DETAIL,
+    hasLayer(detail, 'menu') ? detail : COMPACT_DETAIL,
     lang,
   )
   const title = labels.map(({ name, rows }) => [name, rows[0]?.about, rows[0]?.is].join(' ')).join(' | ')
@@ -65,19 +61,13 @@ function twoRunsMarks(
   const sides = ([0, 1] as const).flatMap((side) => {
     const { world } = stills[side]
     // Omit the clients, because their output is shown in full below the image.
-    const still = isFullDetail(shown)
+    const still = hasLayer(shown, 'menu')
       ? stills[side]
       : { ...stills[side], world: { ...world, clients: [] }, flights: [] }
-    const scene = buildStillFrameScene(
-      still,
-      null,
-      half,
-      getStageTexts(getTranslator(lang), [], shown),
-      shown,
-    )
+    const scene = buildStillFrameScene(still, lang, { size: half, detail: shown })
     return [
-      ...transformMarks(scene, side * half.width, HEADER_HEIGHT, 1),
-      ...transformMarks(labelMarks(labels[side], half.width, height), side * half.width, 0, 1),
+      ...transformMarks(scene, { x: side * half.width, y: HEADER_HEIGHT }),
+      ...transformMarks(labelMarks(labels[side], half.width, height), { x: side * half.width, y: 0 }),
     ]
   })
   return [
@@ -86,7 +76,6 @@ function twoRunsMarks(
       `M0 ${HEADER_HEIGHT}H${width}M0 ${height - FOOTER_HEIGHT}H${width}M${half.width} 0V${height}`,
       {
         stroke: 'l2',
-        z,
       },
     ),
     ...sides,
@@ -98,7 +87,7 @@ function labelMarks(
   width: number,
   height: number,
 ): readonly Mark[] {
-  const start = { anchor: 'start', z } as const
+  const start = { anchor: 'start' } as const
   const noteAt = PAD + estimateTextWidth(name, 20, 660) + 10
   const marks: Mark[] = [textMark('name', name, { ...start, x: PAD, y: 29, size: 20, weight: 660 })]
   if (noteAt + estimateTextWidth(note, 17) < width - PAD)
@@ -111,7 +100,6 @@ function labelMarks(
         width: 3,
         x: PAD,
         y: top + 22,
-        z,
       }),
     )
   if (row === undefined) return marks

@@ -30,6 +30,8 @@ export interface MemberIdentity {
   readonly clientURLs: readonly string[]
   /** True if the member was added at runtime, so its first process joins with an empty log. */
   readonly joins: boolean
+  /** The removed member whose place on the stage this one takes. Has no effect on the simulation. */
+  readonly replaces?: Name
   /** Cluster flags that the user gave at the last start, or null to use the cluster config. */
   readonly flags: ClusterBootstrapFlags | null
 }

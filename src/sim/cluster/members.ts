@@ -135,6 +135,7 @@ function applyMemberChange(
   state: ConfState,
 ): void {
   const { index, id, kind } = change
+  const machines = cluster.members.length
   const subject = cluster.memberById(id) ?? addMachine(cluster, by, change)
   subject.membershipStatus =
     kind === 'removed' ? 'removed' : state.learners.includes(id) ? 'learner' : 'voter'
@@ -147,6 +148,7 @@ function applyMemberChange(
     voters: state.voters.length,
     quorum: configuredQuorum(cluster.config, state.voters.length),
     learners: state.learners.length,
+    ...(cluster.members.length > machines && { isNewMachine: true as const }),
   })
 }
 
@@ -171,6 +173,9 @@ function addMachine(cluster: SimClusterState, by: SimMember, { id }: MemberChang
   const peerURLs = by.server?.membership.member(id)?.peerURLs ?? []
   const { clusterId } = by.identity
   const clientURLs = peerURLs.map(peerUrlToClientUrl)
+  const isVacant = (machine: SimMember): boolean =>
+    isMachineReusable(machine) && cluster.members.every(({ identity }) => identity.replaces !== machine.name)
+  const replaces = known === undefined ? cluster.members.find(isVacant)?.name : known.identity.replaces
   const member = cluster.addMember({
     name,
     etcdName: name,
@@ -178,6 +183,7 @@ function addMachine(cluster: SimClusterState, by: SimMember, { id }: MemberChang
     clusterId,
     clientURLs,
     joins: true,
+    ...(replaces !== undefined && { replaces }),
     flags: null,
   })
   const { links, at } = cluster

@@ -36,7 +36,11 @@ export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'error',
 ]
 
-export function createPublicApi(session: Session): Etcdscope {
+/** @param drawn Reads the picture. By default there is none, as for a session without a page. */
+export function createPublicApi(
+  session: Session,
+  drawn: Etcdscope['drawn'] = () => ({ caption: '', marks: [] }),
+): Etcdscope {
   const lines: ClientLine[] = []
   let queue: Promise<unknown> = Promise.resolve()
   const act: Etcdscope['act'] = (line, how = {}) => {
@@ -52,6 +56,7 @@ export function createPublicApi(session: Session): Etcdscope {
     version: ETCDSCOPE_VERSION,
     ready: () => whenReady(session),
     state: () => buildApiStateSnapshot(session, lines),
+    drawn,
     act,
     play(speed) {
       if (speed === undefined) session.play()
@@ -76,8 +81,8 @@ export function createPublicApi(session: Session): Etcdscope {
 }
 
 /** Creates the public API, installs it as `target.etcdscope` (normally on `window`) and returns it. */
-export function installPublicApi(session: Session, target: object): Etcdscope {
-  const api = createPublicApi(session)
+export function installPublicApi(session: Session, target: object, drawn?: Etcdscope['drawn']): Etcdscope {
+  const api = createPublicApi(session, drawn)
   Object.defineProperty(target, 'etcdscope', { value: Object.freeze(api), configurable: true })
   return api
 }

@@ -7,6 +7,7 @@ import type { PUBLIC_API_EVENT_NAMES } from './js-api.ts'
 const PUBLIC_CALLS = [
   'ready',
   'state',
+  'drawn',
   'play',
   'pause',
   'step',

@@ -8,6 +8,8 @@ import { urlHashToDestination } from './page-url.ts'
 import { undoStackFromHistoryState, startRouter } from './router.ts'
 import { startSimulationWorker } from './start-worker.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
+import { captureDrawnItems } from '../ui/stage/scene-capture.ts'
+import type { DrawnFrame } from '../../embed/element/api.d.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function createSessionFromUrl(): Session {
@@ -26,7 +28,7 @@ export function createSessionFromUrl(): Session {
     play: first.play,
     speed: first.url.speed ?? 'director',
   })
-  servePostMessageApi(installPublicApi(session, window), window, {
+  servePostMessageApi(installPublicApi(session, window, drawn), window, {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.
     ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
@@ -37,6 +39,12 @@ export function createSessionFromUrl(): Session {
   syncStageLayersToStory(session)
   startRouter(session, first)
   return session
+}
+
+/** Reads the caption and the picture from the page. */
+function drawn(): DrawnFrame {
+  const caption = document.querySelector('[data-narration]')?.textContent ?? ''
+  return { caption, marks: captureDrawnItems() }
 }
 
 /** Saves how far the user has come in each story of the guide. */

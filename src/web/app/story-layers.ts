@@ -3,7 +3,7 @@ import {
   type CalloutTarget,
   type StageDetailLevel,
 } from '../../model/protocol/view/layers.ts'
-import { findVisibleGlyphDetails } from '../scene/annotations.ts'
+import { findVisibleGlyphDetails } from '../scene/layers/annotation.ts'
 import { getStoryMode, type StoryMachineContext } from '../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -23,14 +23,14 @@ export function syncStageLayersToStory(session: Session): void {
   let calloutByStep = new WeakMap<StoryStep, CalloutTarget | undefined>()
   let wasOpen = false
   const calloutForStep = (stop: StoryStep | undefined): CalloutTarget | undefined => {
-    const { view, moment, run } = store.getState()
+    const { view, moment } = store.getState()
     if (stop === undefined || moment === null) return undefined
     if (!calloutByStep.has(stop))
       calloutByStep.set(
         stop,
         chooseCallout(
           stop,
-          findVisibleGlyphDetails(moment.world, stop.pos.at, run.flights.values()),
+          findVisibleGlyphDetails(moment.world, stop.pos.at),
           getSeenCallouts(view.present),
         ),
       )

@@ -1,10 +1,10 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
-import { BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
-import { memberDiscMark } from '../scene/member-glyph.ts'
+import { BEGINNER_DETAIL_LEVEL, hasLayer } from '../../model/protocol/view/layers.ts'
+import { measureDisc, slotBox } from '../scene/disc.ts'
+import { boxPath, circlePath } from '../scene/geometry.ts'
 import { layoutStage } from '../scene/layout.ts'
-import { transformMarks } from '../scene/mark.ts'
-import { keyListMarks } from '../scene/key-list.ts'
+import { shapeMark, textMark, transformMarks } from '../scene/mark.ts'
 import { marksToSvg } from '../scene/to-svg-string.ts'
 
 /**
@@ -12,7 +12,7 @@ import { marksToSvg } from '../scene/to-svg-string.ts'
  * cluster.
  */
 const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
-const KEY_LIST = { items: ['milk', 'eggs'].map((key) => ({ key, value: '1', unconfirmed: false })), more: 0 }
+const KEYS = ['milk', 'eggs']
 
 /**
  * Covers the page with a static image of the cluster that a first visit starts with, until `removeLoadingPoster` is called.
@@ -27,20 +27,22 @@ export function showFirstVisitPoster(lang: Lang): void {
   stage.innerHTML = drawMembers(stage.getBoundingClientRect())
 }
 
-/** Returns SVG with each member where a stage of this size places it. */
+/** Returns SVG with each member where a stage of this size places it. The first script is too small for the renderer. */
 function drawMembers({ width, height }: DOMRect): string {
-  const size = { width: Math.floor(width), height: Math.floor(height), isSimplified: true }
-  const { positions, k } = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
-  const { layers } = BEGINNER_DETAIL_LEVEL
-  const marks = MEMBERS.flatMap((name) => {
-    const member = { name, status: 'running', list: KEY_LIST } as const
-    const { x, y } = positions.get(name) ?? { x: 0, y: 0 }
-    return transformMarks(
-      [memberDiscMark({ member, layers }, name), ...keyListMarks({ member, k, layers, userKeys: [] })],
-      x,
-      y,
-      k,
-    )
-  })
+  const size = { width: Math.floor(width), height: Math.floor(height) }
+  const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
+  const disc = measureDisc(layout, (layer) => hasLayer(BEGINNER_DETAIL_LEVEL, layer), 1)
+  const member = [
+    shapeMark('', circlePath(disc.radius), { fill: 'bg1', stroke: 'l3' }),
+    ...KEYS.slice(-disc.slots).flatMap((key, i) => {
+      const box = slotBox(disc, i)
+      const y = box.y + box.height / 2 + 0.35 * disc.fontSize
+      return [
+        shapeMark('', boxPath(box, 3), { fill: 'bg3' }),
+        textMark('', key, { y, size: disc.fontSize, weight: 620, mono: true }),
+      ]
+    }),
+  ]
+  const marks = [...layout.positions.values()].flatMap((center) => transformMarks(member, center))
   return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
 }

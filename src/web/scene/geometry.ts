@@ -1,4 +1,4 @@
-import { arc, pathRound, type Arc, type DefaultArcObject } from 'd3'
+import { pathRound } from 'd3'
 
 export interface Point {
   readonly x: number
@@ -44,43 +44,61 @@ export function arcPath(r: number, from: number, to: number): string {
   return path.toString()
 }
 
-/** Returns the SVG path of a ring sector between two radii and two angles in degrees. */
-export function sectorPath(inner: number, outer: number, from: number, to: number): string {
-  const angles = { startAngle: from * DEGREE, endAngle: to * DEGREE }
-  sector ??= arc().digits(2)
-  return sector({ innerRadius: inner, outerRadius: outer, ...angles }) ?? ''
-}
-
 const DEGREE = Math.PI / 180
-let sector: Arc<unknown, DefaultArcObject> | null = null
 
-/** Returns the SVG path of a radial line between two radii. */
-export function radialLinePath(inner: number, outer: number, angle: number): string {
-  const [a, b] = [polarToPoint(inner, angle), polarToPoint(outer, angle)]
-  return `M${formatCoord(a.x)} ${formatCoord(a.y)}L${formatCoord(b.x)} ${formatCoord(b.y)}`
+/** Returns an SVG path of diagonal strokes that hatch a box without needing a clip path. */
+export function hatchPath({ x, y, width, height }: Box, step = 7): string {
+  let d = ''
+  for (let at = step / 2; at < width + height; at += step) {
+    const [low, high] = [Math.min(at, height), Math.min(at, width)]
+    d += linePath({ x1: x + at - low, y1: y + low, x2: x + high, y2: y + at - high })
+  }
+  return d
 }
 
-/** Returns an SVG path of slanted strokes that hatch a ring sector without needing a clip path. */
-export function sectorHatchPath(inner: number, outer: number, from: number, to: number): string {
-  const step = 4.6
-  const slant = 9
-  const strokes: string[] = []
-  for (let at = from - slant + step / 2; at < to; at += step) {
-    const start = Math.max(0, (from - at) / slant)
-    const end = Math.min(1, (to - at) / slant)
-    if (end - start < 0.1) continue
-    const a = polarToPoint(inner + (outer - inner) * start, at + slant * start)
-    const b = polarToPoint(inner + (outer - inner) * end, at + slant * end)
-    strokes.push(`M${formatCoord(a.x)} ${formatCoord(a.y)}L${formatCoord(b.x)} ${formatCoord(b.y)}`)
-  }
-  return strokes.join('')
+export const ORIGIN: Point = { x: 0, y: 0 }
+
+export function clamp(value: number, low = 0, high = 1): number {
+  return Math.min(high, Math.max(low, value))
+}
+
+/** Interpolates linearly. `share` runs from 0 to 1. */
+export function lerp(from: number, to: number, share: number): number {
+  return from + (to - from) * share
+}
+
+export function lerpPoint(from: Point, to: Point, share: number): Point {
+  return { x: lerp(from.x, to.x, share), y: lerp(from.y, to.y, share) }
+}
+
+export function distance(p: Point, q: Point): number {
+  return Math.hypot(p.x - q.x, p.y - q.y)
+}
+
+/** Returns the point `length` pixels from `from` in the direction of `to`. */
+export function pointToward(from: Point, to: Point, length: number): Point {
+  return lerpPoint(from, to, length / Math.max(0.01, distance(from, to)))
+}
+
+export function lineBetween(from: Point, to: Point): Line {
+  return { x1: from.x, y1: from.y, x2: to.x, y2: to.y }
+}
+
+export function boxCenter({ x, y, width, height }: Box): Point {
+  return { x: x + width / 2, y: y + height / 2 }
+}
+
+/** Returns the point of a box that is closest to `point`. */
+export function nearestPointInBox({ x, y, width, height }: Box, point: Point): Point {
+  return { x: clamp(point.x, x, x + width), y: clamp(point.y, y, y + height) }
 }
 
 export function linePath({ x1, y1, x2, y2 }: Line): string {
   return `M${formatCoord(x1)} ${formatCoord(y1)}L${formatCoord(x2)} ${formatCoord(y2)}`
 }
 
-export function boxPath({ x, y, width, height }: Box, r = 0): string {
+export function boxPath({ x, y, width, height }: Box, radius = 0): string {
+  const r = Math.floor(Math.min(radius, width / 2, height / 2) * 100) / 100
   const [w, h] = [formatCoord(width - 2 * r), formatCoord(height - 2 * r)]
   const turn = (dx: number, dy: number): string =>
     r === 0 ? '' : `a${r} ${r} 0 0 1 ${formatCoord(dx)} ${formatCoord(dy)}`
@@ -125,22 +143,7 @@ export function overlapArea(a: Box, b: Box): number {
 
 /** Returns how far a circle penetrates a box, or zero or less if they do not overlap. */
 export function circleOverlapDepth(box: Box, center: Point, radius: number): number {
-  const dx = center.x - Math.min(Math.max(center.x, box.x), box.x + box.width)
-  const dy = center.y - Math.min(Math.max(center.y, box.y), box.y + box.height)
-  return radius - Math.hypot(dx, dy)
-}
-
-export function isBoxInside(
-  box: Box,
-  size: { readonly width: number; readonly height: number },
-  margin = 0,
-): boolean {
-  return (
-    box.x >= margin &&
-    box.y >= margin &&
-    box.x + box.width <= size.width - margin &&
-    box.y + box.height <= size.height - margin
-  )
+  return radius - distance(center, nearestPointInBox(box, center))
 }
 
 /** Returns the length of the part of a line segment that lies inside a box. */

@@ -2,12 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { CaptionHighlights } from './highlights.ts'
 import type { Mark } from './mark.ts'
-import { buildStageScene } from './stage-scene.ts'
-import {
-  createTestFlight,
-  createTestStageScene,
-  createHealthyTestWorld,
-} from '../../../tests/support/worlds.ts'
+import { createTestFlight, drawTestScene, createHealthyTestWorld } from '../../../tests/support/worlds.ts'
 
 const HIGHLIGHTS: CaptionHighlights = {
   members: ['n1', 'n2'],
@@ -23,7 +18,7 @@ const HIGHLIGHTS: CaptionHighlights = {
 }
 
 const marksOf = (highlights: CaptionHighlights | null): readonly Mark[] =>
-  buildStageScene(createTestStageScene(createHealthyTestWorld(5), { highlights }))
+  drawTestScene(createHealthyTestWorld(5), { highlights, showsIdleClients: true }).marks
 
 test('highlights never dim a member, which would make it look crashed', () => {
   const glyphs = (light: CaptionHighlights | null) =>
@@ -34,9 +29,9 @@ test('highlights never dim a member, which would make it look crashed', () => {
 test('during a caption, a message sent at that exact moment is hidden unless it is highlighted', () => {
   const flight = createTestFlight(7, { type: 'MsgProp' })
   const isDrawn = (highlights: CaptionHighlights | null, at: number): boolean =>
-    buildStageScene(
-      createTestStageScene(createHealthyTestWorld(5), { highlights, flights: [flight], at }),
-    ).some(({ id }) => id.startsWith('message:7'))
+    drawTestScene(createHealthyTestWorld(5), { highlights, flights: [flight], at }).marks.some(({ id }) =>
+      id.startsWith('message:7'),
+    )
   const { at } = flight.sent
   expect(isDrawn(null, at)).toBe(true)
   expect(isDrawn(HIGHLIGHTS, at)).toBe(false)
@@ -45,6 +40,6 @@ test('during a caption, a message sent at that exact moment is hidden unless it 
 })
 
 test('brackets surround highlighted clients and the highlighted entries that exist', () => {
-  const highlighted = marksOf(HIGHLIGHTS).flatMap(({ id }) => (id.startsWith('lit:') ? [id] : []))
-  expect(highlighted.sort()).toEqual(['lit:0:selection:selected', 'lit:n1:18', 'lit:n2:19'])
+  const highlighted = marksOf(HIGHLIGHTS).flatMap(({ id }) => (id.startsWith('highlight:') ? [id] : []))
+  expect(highlighted.sort()).toEqual(['highlight:0', 'highlight:entry:n1:18', 'highlight:entry:n2:19'])
 })

@@ -1,9 +1,8 @@
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
-import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
+import type { EntryLookup, Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { termFromTermRanges } from './member-glyph.ts'
-import type { EntryLookup } from './entry-lookup.ts'
+import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { SelectableStageItem } from './selection.ts'
 
 /** The things that a caption refers to, which are highlighted on the stage and in the log. */
@@ -51,13 +50,14 @@ export function findHighlightedEntries(
   { members }: Pick<World, 'members'>,
 ): readonly HighlightedEntry[] {
   if (highlights === null) return []
-  return members.flatMap(({ name, last, runs }) => {
-    const requested = highlights.entries.filter(({ member }) => member === name)
+  return members.flatMap((member) => {
+    const { name, last } = member
+    const requested = highlights.entries.filter((entry) => entry.member === name)
     const written = highlights.writes.filter((write) => !requested.some((one) => isSame(one, write)))
     const has = [
       ...requested,
       ...written.map((write) => ({ member: name, index: write.index, term: write.term })),
-    ].filter(({ index, term }) => index <= last.index && termFromTermRanges(runs, index) === term)
+    ].filter(({ index, term }) => termAtIndex(member, index) === term)
     const ends = highlights.logEnds.includes(name) && last.index > 0 && !has.some((one) => isSame(one, last))
     return ends ? [...has, { member: name, index: last.index, term: last.term }] : has
   })

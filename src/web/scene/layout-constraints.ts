@@ -7,11 +7,7 @@ export interface StageSize {
   readonly height: number
   /** Whether the stage is in presentation mode, where members fill the space and cards go between them. */
   readonly isPresenting?: boolean
-  /** Whether the view is simplified. Members then have no labels, so they are larger and closer together. */
-  readonly isSimplified?: boolean
   readonly arrangement?: MemberArrangement
-  /** Whether there are no client cards to leave room for. */
-  readonly hasNoCards?: boolean
 }
 
 export interface StageLayoutParams {
@@ -30,17 +26,10 @@ export interface MemberPlacement {
   readonly crossed: number
 }
 
-/** Radius in pixels, at scale 1, kept free around a member for its glyph, quorum notch and leader icon. */
-export const MEMBER_CLEARANCE_RADIUS = 90
-/** Distance in pixels from a member's center at which message tracks end, at scale 1. */
-export const MESSAGE_TRACK_END_RADIUS = 84
-/** Stage width below which member labels do not fit beside their glyphs. */
-const NARROW_STAGE_WIDTH = 640
-/**
- * Visible link length in pixels between two members: enough for a message and its label, or on a small stage the
- * message alone.
- */
-const LINK_LENGTH = { usual: 52, least: 34 }
+/** Radius in pixels of a member's disc at scale 1. */
+export const DISC_RADIUS = 74
+/** Radius in pixels, at scale 1, kept free around a member. */
+export const MEMBER_CLEARANCE_RADIUS = 82
 
 /**
  * Returns whether members at these positions and scale `k` stay clear of each other, the stage edges and the reserved
@@ -54,38 +43,25 @@ export function membersFitOnStage(
   const side = 80 * k
   return positions.every((p, i) => {
     if (p.x < side + 3 || p.x > size.width - side - 3) return false
-    if (p.y < spaceAboveMember(k, size) - 1 || p.y > size.height - spaceBelowMember(k, size) + 1) return false
+    if (p.y < spaceAboveMember(k) - 1 || p.y > size.height - spaceBelowMember(k) + 1) return false
     if (reserved.some((box) => circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k) > 0)) return false
     return positions.every((q, j) => j <= i || Math.hypot(p.x - q.x, p.y - q.y) >= minMemberDistance(k, size))
   })
 }
 
 /** Returns the minimum distance in pixels between two members' centers at scale `k`. */
-export function minMemberDistance(
-  k: number,
-  { isSimplified, arrangement }: Pick<StageSize, 'isSimplified' | 'arrangement'> = {},
-): number {
-  if (isSimplified === true) return 148 * k + (arrangement === 'apart' ? 44 : 12)
-  return (
-    2 * MESSAGE_TRACK_END_RADIUS * k +
-    Math.max(LINK_LENGTH.least * Math.min(1, k + 0.3), LINK_LENGTH.usual * k)
-  )
+export function minMemberDistance(k: number, { arrangement }: Pick<StageSize, 'arrangement'> = {}): number {
+  return 2 * DISC_RADIUS * k + (arrangement === 'apart' ? 44 : Math.max(12, 30 * k))
 }
 
-/** Returns the space in pixels needed above a member's center for the leader icon and selection brackets. */
-export function spaceAboveMember(
-  k: number,
-  { isSimplified, arrangement }: Pick<StageSize, 'isSimplified' | 'arrangement'> = {},
-): number {
-  return (isSimplified === true ? 90 : 96) * k + (arrangement === 'apart' ? 8 : 0)
+/** Returns the space in pixels needed above a member's center, for its disc and crown. */
+export function spaceAboveMember(k: number): number {
+  return 90 * k + 6
 }
 
-/** Returns the space in pixels needed below a member's center for the quorum notch and any label. */
-export function spaceBelowMember(k: number, { width, isPresenting, isSimplified }: StageSize): number {
-  if (isSimplified === true) return 80 * k + 4
-  if (isPresenting === true) return 84 * k + 2
-  if (k >= 0.8) return 88 * k + (width < NARROW_STAGE_WIDTH ? 46 : 6)
-  return k >= 0.55 ? 80 * k + 33 : 84 * k + 6
+/** Returns the space in pixels needed below a member's center, for its disc and release badge. */
+export function spaceBelowMember(k: number): number {
+  return 78 * k + 8
 }
 
 export function countLinksThroughMembers(positions: readonly Point[], k: number): number {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
+import { measureDisc } from './disc.ts'
 import { circleOverlapDepth, distanceToLine } from './geometry.ts'
 import { layoutStage, type StageLayout } from './layout.ts'
 import { minMemberDistance } from './layout-constraints.ts'
@@ -32,6 +33,8 @@ function laidOut(count: number, size: (typeof SIZES)[number], groups: string[][]
       : [{ x: size.width - 52, y: 4, width: 48, height: 48 }]
   return layoutStage({ members: names(count), groups, size, reserved })
 }
+
+const hasTiles = (layout: StageLayout): boolean => measureDisc(layout, () => true, 2).hasTiles
 
 /** Returns a description of each problem in a layout. */
 function layoutProblems(layout: StageLayout): string[] {
@@ -103,9 +106,9 @@ test('three groups are separated by three lines that meet at one point', () => {
   expect(layoutProblems(layout)).toEqual([])
 })
 
-test('five members on a large stage get full glyphs, and nine on a phone get small ones', () => {
-  expect(laidOut(5, { width: 872, height: 500 }, null).sizeClass).toBe('full')
-  expect(laidOut(9, { width: 390, height: 351 }, null).sizeClass).toBe('small')
+test('five members on a large stage have rows, and nine on a phone have tiles', () => {
+  expect(hasTiles(laidOut(5, { width: 872, height: 500 }, null))).toBe(false)
+  expect(hasTiles(laidOut(9, { width: 390, height: 351 }, null))).toBe(true)
 })
 
 test.each([
@@ -123,7 +126,7 @@ test.each([
       )[0]
       return nearest?.[0] !== name
     })
-    expect({ side, swapped, detail: layout.sizeClass }).toEqual({ side, swapped: [], detail: home.sizeClass })
+    expect({ side, swapped, detail: hasTiles(layout) }).toEqual({ side, swapped: [], detail: hasTiles(home) })
   }
 })
 

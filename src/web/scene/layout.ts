@@ -1,6 +1,6 @@
 import type { Name } from '../../model/input/input.ts'
 import { arrangeMembersInLine } from './inline-layout.ts'
-import type { Box, Line, Point } from './geometry.ts'
+import { clamp, type Box, type Line, type Point } from './geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
 import { arrangeMembersInRing } from './ring-layout.ts'
 import {
@@ -22,44 +22,24 @@ export interface StageLayout {
   readonly partitionLines: readonly Line[]
   /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */
   readonly reserved: readonly Box[]
-  readonly sizeClass: GlyphSizeClass
   /** Minimum font size in pixels for text inside a member glyph. */
   readonly minFontSize: number
 }
 
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
-const MIN_FONT_SIZE = { page: 11.5, hall: 14 }
-
-/**
- * Size class of a member glyph: `full` shows everything, `plain` omits the label's details, `small` has only the core,
- * ring and last entries.
- */
-export type GlyphSizeClass = 'full' | 'plain' | 'small'
+const MIN_FONT_SIZE = { page: 11.5, presentation: 14 }
 
 const K_MIN = 0.2
 const K_STEP = 0.025
-/** Minimum scales for the `full` and `plain` size classes. */
-const MIN_FULL_SCALE = 0.8
-const MIN_PLAIN_SCALE = 0.55
 /** Glyphs may shrink by up to this factor so that no link passes through a third member. */
 const SHRINK_TO_UNCROSS = 0.82
 /** Glyphs may shrink by up to this factor so that members keep their positions when partitioned. */
 const SHRINK_TO_STAY = 0.78
 
-/**
- * Returns the maximum glyph scale, which is 1 at 872 × 520 and grows with the square root of the stage area. Simplified
- * discs may grow larger.
- */
-function maxScale({ width, height, isSimplified, arrangement }: StageSize): number {
-  const usual = Math.sqrt((width * height) / (872 * 520))
-  return Math.min(
-    isSimplified === true ? 2 : 1.4,
-    Math.max(1, arrangement === 'apart' ? 0.84 * usual : usual),
-  )
-}
-
-export function glyphSizeClassForScale(k: number): GlyphSizeClass {
-  return k >= MIN_FULL_SCALE ? 'full' : k >= MIN_PLAIN_SCALE ? 'plain' : 'small'
+/** Returns the maximum scale, which is 1 at 1000 × 520 and grows with the square root of the stage area. */
+function maxScale({ width, height }: StageSize): number {
+  const usual = Math.sqrt((width * height) / (1000 * 520))
+  return clamp(usual, 1, 1.7)
 }
 
 export function layoutStage(input: StageLayoutParams): StageLayout {
@@ -88,49 +68,32 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
   return toStageLayout(input, placement, k)
 }
 
-/** Interpolates member positions and scale between two layouts. `share` runs from 0 to 1. */
-export function interpolateLayout(from: StageLayout, to: StageLayout, share: number): StageLayout {
-  const between = (start: number, end: number): number => start * (1 - share) + end * share
-  const positions = new Map(
-    [...to.positions].map(([name, end]) => {
-      const start = from.positions.get(name) ?? end
-      return [name, { x: between(start.x, end.x), y: between(start.y, end.y) }]
-    }),
-  )
-  return { ...to, positions, k: between(from.k, to.k) }
-}
-
 function toStageLayout(
   { members, size, reserved }: StageLayoutParams,
   placement: MemberPlacement,
   k: number,
 ): StageLayout {
   const positions = new Map(members.map((name, i) => [name, placement.positions[i] ?? middle(size)]))
-  const minFontSize = size.isPresenting === true ? MIN_FONT_SIZE.hall : MIN_FONT_SIZE.page
+  const minFontSize = size.isPresenting === true ? MIN_FONT_SIZE.presentation : MIN_FONT_SIZE.page
   return {
     size,
     k,
     positions,
     partitionLines: placement.partitionLines,
     reserved,
-    sizeClass: glyphSizeClassForScale(k),
     minFontSize,
   }
 }
 
-/**
- * Tries to fit a partition line without reordering the members. Glyphs may shrink a little, but not to a lower size
- * class.
- */
+/** Tries to fit a partition line without reordering the members. Discs may shrink a little. */
 function inPlace(
   input: StageLayoutParams,
   groups: readonly (readonly number[])[],
   from: number,
 ): StageLayout | null {
-  // A lesson's discs show the same content at any size and have no links that could cross.
+  // A lesson has no links that could cross.
   const isLesson = input.size.arrangement !== undefined
-  const classThreshold = [MIN_FULL_SCALE, MIN_PLAIN_SCALE].find((one) => from >= one && !isLesson) ?? K_MIN
-  const minScale = Math.max(from * SHRINK_TO_STAY, classThreshold)
+  const minScale = Math.max(from * SHRINK_TO_STAY, K_MIN)
   for (let k = from; ; k = Math.max(minScale, k - K_STEP)) {
     const placement = layoutPartitionInPlace(groups, input, k)
     if (placement !== null && (placement.crossed === 0 || isLesson)) return toStageLayout(input, placement, k)

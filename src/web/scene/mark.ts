@@ -1,4 +1,6 @@
-import type { StageLayer } from '../../model/protocol/view/layers.ts'
+import type { Name } from '../../model/name.ts'
+import type { Box, Point } from './geometry.ts'
+import { estimateTextWidth } from './text-width.ts'
 
 /** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
 export type ColorToken =
@@ -21,24 +23,55 @@ export type ColorToken =
 
 /**
  * A shape or text on the stage. Marks are flat and serializable, so the SVG, canvas and export renderers paint the same
- * list. `still` marks change on events, `moving` marks with the playhead.
+ * list, in order.
  */
 export type Mark = ShapeMark | TextMark
 
 interface MarkBase {
   /** Identifier that is unique within the scene. */
   readonly id: string
-  readonly layer: 'still' | 'moving'
-  /** Paint order, lowest first. Marks at `OVERLAY_Z_INDEX` or higher are painted above the canvas. */
-  readonly z: number
   readonly x: number
   readonly y: number
   /** Rotation in degrees, clockwise. */
   readonly rotate: number
   readonly scale: number
   readonly opacity: number
-  /** Accessible description, or '' if a neighboring mark provides it. */
-  readonly label: string
+  /** Set on the one mark that stands for a whole thing, such as a member or a token. */
+  readonly item?: MarkItem
+}
+
+/** Describes the thing that a mark stands for. `box` is in the mark's own coordinates. */
+export interface MarkItem {
+  readonly kind:
+    | 'member'
+    | 'entry'
+    | 'key'
+    | 'snapshot'
+    | 'token'
+    | 'message'
+    | 'client'
+    | 'quorum'
+    | 'callout'
+    | 'annotation'
+    | 'partition'
+  readonly member?: Name
+  readonly text?: string
+  readonly box: Box
+}
+
+/** A thing on the stage, with its box in stage pixels. `id` is stable while it moves. */
+export interface DrawnItem extends MarkItem {
+  readonly id: string
+}
+
+/** Lists the things that the marks show, in paint order. */
+export function listDrawnItems(marks: readonly Mark[]): readonly DrawnItem[] {
+  return marks.flatMap(({ id, item, x, y, scale }) => {
+    if (item === undefined) return []
+    const { box } = item
+    const [width, height] = [box.width * scale, box.height * scale]
+    return { ...item, id, box: { x: x + box.x * scale, y: y + box.y * scale, width, height } }
+  })
 }
 
 export interface ShapeMark extends MarkBase {
@@ -67,20 +100,14 @@ export interface TextMark extends MarkBase {
   readonly halo: ColorToken | null
 }
 
-/** Lowest `z` of the marks that are painted above the moving layer. */
-export const OVERLAY_Z_INDEX = 50
-
 type Common = Partial<Omit<MarkBase, 'id'>>
 
 const BASE: Omit<MarkBase, 'id'> = {
-  layer: 'still',
-  z: 0,
   x: 0,
   y: 0,
   rotate: 0,
   scale: 1,
   opacity: 1,
-  label: '',
 }
 
 export function shapeMark(
@@ -111,33 +138,43 @@ export function textMark(
   return { ...BASE, kind: 'text', id, text: content, ...defaults, ...paint }
 }
 
+/** Returns the box of an unrotated text's capital letters, in stage pixels. */
+export function textBox({ text, x, y, size, scale, weight, mono, anchor }: TextMark): Box {
+  const [width, height] = [estimateTextWidth(text, size * scale, weight, mono), 0.72 * size * scale]
+  return { x: x - width * { start: 0, middle: 0.5, end: 1 }[anchor], y: y - height, width, height }
+}
+
 export function isSameMark(a: Mark, b: Mark): boolean {
   if (a === b) return true
   const other: object = b
   const same = Object.entries(a).every(
-    ([key, value]: [string, unknown]) => key === 'dash' || value === Reflect.get(other, key),
+    ([key, value]: [string, unknown]) =>
+      key === 'dash' || key === 'item' || value === Reflect.get(other, key),
   )
   return same && (a.kind === 'text' || (b.kind === 'shape' && a.dash.join() === b.dash.join()))
 }
 
-/** Scales marks drawn around the origin and translates them to (`x`, `y`). */
-export function transformMarks(marks: readonly Mark[], x: number, y: number, scale: number): readonly Mark[] {
+/** Scales, fades and rotates (in degrees) marks drawn around the origin, and moves them to a point. */
+export function transformMarks(
+  marks: readonly Mark[],
+  { x, y, scale = 1, opacity = 1, rotate = 0 }: Point & Partial<Pick<Mark, 'scale' | 'opacity' | 'rotate'>>,
+): readonly Mark[] {
+  if (scale <= 0 || opacity <= 0) return []
+  const turn = (rotate * Math.PI) / 180
+  const [cos, sin] = [Math.cos(turn) * scale, Math.sin(turn) * scale]
   return marks.map((mark) => ({
     ...mark,
-    x: x + mark.x * scale,
-    y: y + mark.y * scale,
+    x: x + mark.x * cos - mark.y * sin,
+    y: y + mark.x * sin + mark.y * cos,
     scale: mark.scale * scale,
+    opacity: mark.opacity * opacity,
+    rotate: mark.rotate + rotate,
   }))
 }
 
 /** Returns the color of a term for lines, outlines and numbers. The eight hues repeat. */
 export function termLineColor(term: number): ColorToken {
   return term < 1 ? 'i3' : `t${((term - 1) % 8) + 1}`
-}
-
-/** Returns a term's line color if the `term` layer is shown, or else the neutral text color. */
-export function termColorIfShown(layers: readonly StageLayer[], term: number): ColorToken {
-  return layers.includes('term') ? termLineColor(term) : 'i1'
 }
 
 /** Returns the color of a term for large filled areas behind text. */

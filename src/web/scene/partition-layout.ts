@@ -1,4 +1,4 @@
-import { circleOverlapDepth, type Line, type Point } from './geometry.ts'
+import { circleOverlapDepth, distance, type Line, type Point } from './geometry.ts'
 import {
   minMemberDistance,
   spaceBelowMember,
@@ -165,10 +165,10 @@ function confine(
     const before = { ...p }
     for (const box of reserved) {
       const depth = circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k + 1)
-      if (depth > 0) p.y += depth
+      if (depth > 0) p.y += box.y < size.height / 2 ? depth : -depth
     }
     p.x = Math.min(Math.max(p.x, side), size.width - side)
-    p.y = Math.min(Math.max(p.y, spaceAboveMember(k, size)), size.height - spaceBelowMember(k, size))
+    p.y = Math.min(Math.max(p.y, spaceAboveMember(k)), size.height - spaceBelowMember(k))
     pushed = Math.max(pushed, distance(p, before))
   }
   return pushed
@@ -204,8 +204,4 @@ function partitionLineAt(u: Point, at: number, size: StageLayoutParams['size']):
 function gap(home: readonly Point[], from: number, to: number): number {
   const [p, q] = [home[from], home[to]]
   return p === undefined || q === undefined ? 0 : distance(p, q)
-}
-
-function distance(p: Point, q: Point): number {
-  return Math.hypot(p.x - q.x, p.y - q.y)
 }

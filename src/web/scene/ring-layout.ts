@@ -46,21 +46,20 @@ export function fitEllipse(
 }
 
 function fitted(unit: readonly Point[], size: StageSize, k: number, topOffset: number): Ellipse {
-  const cardMargin = clientCardMargin(size)
   const [left = 0, right = 0] = extent(unit, (p) => p.x)
   const [top = 0, bottom = 0] = extent(unit, (p) => p.y)
-  const wide = size.width - 2 * (80 * k + 8) - cardMargin
-  const high = size.height - spaceAboveMember(k, size) - spaceBelowMember(k, size) - topOffset
+  const wide = size.width - 2 * (80 * k + 8)
+  const high = size.height - spaceAboveMember(k) - spaceBelowMember(k) - topOffset
   const ry = high / Math.max(0.5, bottom - top)
   // Keep two members close together, however wide the stage is.
-  const maxRadius = size.isSimplified === true && unit.length === 2 ? 190 * k : Infinity
+  const maxRadius = unit.length === 2 ? 190 * k : Infinity
   const widest = Math.min(maxRadius, wide / Math.max(0.5, right - left))
-  const rx = size.isPresenting === true ? widest : Math.min(widest, Math.max(1.42 * ry, 0.31 * size.width))
+  const rx = size.isPresenting === true ? widest : Math.min(widest, Math.max(1.4 * ry, 50 * k * unit.length))
   const round = Math.min(ry, rx * 1.25)
   const slack = high - round * (bottom - top)
   return {
-    cx: (size.width - cardMargin) / 2 - (rx * (left + right)) / 2,
-    cy: spaceAboveMember(k, size) + topOffset + slack / 2 - round * top,
+    cx: size.width / 2 - (rx * (left + right)) / 2,
+    cy: spaceAboveMember(k) + topOffset + slack / 2 - round * top,
     rx,
     ry: round,
   }
@@ -85,9 +84,4 @@ export function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: El
     const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? perimeter]
     return at(i + (b > a ? (wanted - a) / (b - a) : 0))
   })
-}
-
-/** Returns the width in pixels reserved at the right edge of the stage for client cards. */
-export function clientCardMargin({ width, isPresenting, isSimplified, hasNoCards }: StageSize): number {
-  return width >= 640 && isPresenting !== true && isSimplified !== true && hasNoCards !== true ? 116 : 0
 }

@@ -1,10 +1,16 @@
 import type { Name } from '../../model/input/input.ts'
-import { boxAround, cornerBracketsPath, inflateBox, linePath, type Box, type Point } from './geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  distance,
+  distanceToLine,
+  lerpPoint,
+  lineBetween,
+  type Box,
+  type Point,
+} from './geometry.ts'
 import type { StageLayout } from './layout.ts'
-import type { StageLinkLine } from './links.ts'
-import { OVERLAY_Z_INDEX, shapeMark, type Mark } from './mark.ts'
-import type { ClientCardPlacement } from './client-cards.ts'
-import type { StageSize } from './layout-constraints.ts'
+import type { DrawnItem } from './mark.ts'
 
 /** Something that can be selected on the stage. A subset of the store's selection type. */
 export type SelectableStageItem =
@@ -14,105 +20,54 @@ export type SelectableStageItem =
   | { readonly kind: 'client'; readonly client: Name }
   | { readonly kind: 'partition' }
 
-/**
- * Reason for drawing brackets around a target: it is selected, hovered in another view (`linked`) or highlighted by a
- * caption (`lit`).
- */
-export type SelectionBracketReason = 'selected' | 'linked' | 'lit'
-
-/** Draws selection brackets around a static target: a member, a link, a client or the partition. */
-export function selectionBracketMarks(
+/** Returns the box of a target among the drawn items, or null if it is not on the stage. */
+export function findTargetBox(
   target: SelectableStageItem,
-  emphasis: SelectionBracketReason,
-  layout: StageLayout,
-  links: readonly StageLinkLine[],
-  cards: readonly ClientCardPlacement[],
-  partitionLabel: Box | null,
-): readonly Mark[] {
-  const around = stageItemBoundingBox(target, layout, links, cards, partitionLabel)
-  if (around === null) return []
-  const box = clipToStage(around, layout.size)
-  const arm = Math.min(16, Math.max(7, box.width / 10))
-  const line = target.kind === 'link' ? links.find((link) => isPair(link, target.a, target.b)) : undefined
-  return [
-    ...(line === undefined || emphasis === 'linked'
-      ? []
-      : [shapeMark('selection:line', linePath(line.line), { z: 14, stroke: 'i1', width: 2 })]),
-    shapeMark(`selection:${emphasis}`, cornerBracketsPath(box, arm), {
-      // Below the member labels, so that their text is not crossed.
-      z: OVERLAY_Z_INDEX + 3,
-      stroke: 'i1',
-      width: emphasis === 'selected' ? 2 : 1,
-    }),
-  ]
-}
-
-/** Clips a box to the stage so that its corners stay visible. */
-function clipToStage(box: Box, size: StageSize): Box {
-  const edge = 3
-  const [x, y] = [Math.max(edge, box.x), Math.max(edge, box.y)]
-  return {
-    x,
-    y,
-    width: Math.min(size.width - edge, box.x + box.width) - x,
-    height: Math.min(size.height - edge, box.y + box.height) - y,
-  }
-}
-
-/** Draws the selection brackets that move with a message. */
-export function messageSelectionBrackets(
-  message: number,
-  at: Point,
-  scale: number,
-  emphasis: SelectionBracketReason,
-): Mark {
-  const id = emphasis === 'lit' ? `lit:message:${message}` : `selection:${emphasis}`
-  return shapeMark(id, cornerBracketsPath(boxAround(at, 36 * scale, 34 * scale), 8), {
-    layer: 'moving',
-    z: 48,
-    stroke: 'i1',
-    width: emphasis === 'linked' ? 1 : 2,
-  })
-}
-
-export function stageItemBoundingBox(
-  target: SelectableStageItem,
-  layout: StageLayout,
-  links: readonly StageLinkLine[],
-  cards: readonly ClientCardPlacement[],
-  partitionLabel: Box | null,
+  items: readonly DrawnItem[],
+  { positions }: StageLayout,
 ): Box | null {
-  switch (target.kind) {
-    case 'member': {
-      const spot = layout.positions.get(target.member)
-      return spot === undefined ? null : boxAround(spot, 172 * layout.k, 172 * layout.k)
-    }
-    case 'link': {
-      const link = links.find((one) => isPair(one, target.a, target.b))
-      return link === undefined ? null : boxAround(linkMidpoint(link), 26, 26)
-    }
-    case 'client': {
-      const card = cards.find((one) => one.client === target.client)
-      return card === undefined ? null : inflateBox(card.box, 5)
-    }
-    case 'partition':
-      return partitionLabel ?? partitionCenterBox(layout)
-    case 'message':
-      return null
-  }
+  if (target.kind !== 'link') return items.find(({ id }) => id === markIdOf(target))?.box ?? null
+  const [a, b] = [positions.get(target.a), positions.get(target.b)]
+  return a === undefined || b === undefined ? null : boxAround(lerpPoint(a, b, 0.5), 24, 24)
 }
 
-export function linkMidpoint({ line }: StageLinkLine): Point {
-  return { x: (line.x1 + line.x2) / 2, y: (line.y1 + line.y2) / 2 }
+function markIdOf(target: Exclude<SelectableStageItem, { kind: 'link' }>): string {
+  if (target.kind === 'partition') return 'partition'
+  if (target.kind === 'message') return `message:${target.id}`
+  return target.kind === 'member' ? `member:${target.member}` : `client:${target.client}`
 }
 
-function partitionCenterBox({ partitionLines }: StageLayout): Box | null {
-  const [divider] = partitionLines
-  return divider === undefined
-    ? null
-    : boxAround({ x: (divider.x1 + divider.x2) / 2, y: (divider.y1 + divider.y2) / 2 }, 30, 30)
+/** Returns the number of the message that an item shows, or null if it is not a message. */
+export function messageNumberOf({ kind, id }: DrawnItem): number | null {
+  return kind === 'message' || kind === 'token' ? Number(id.slice('message:'.length)) : null
 }
 
-function isPair(link: StageLinkLine, a: Name, b: Name): boolean {
-  return (link.a === a && link.b === b) || (link.a === b && link.b === a)
+/** Maximum distances in pixels at which a click still hits a target. */
+const HIT_PX = { message: 22, partition: 12, link: 9 }
+
+/** Finds the message, partition line or link at a point, in that order. Returns null for the background. */
+export function hitTestStage(
+  point: Point,
+  items: readonly DrawnItem[],
+  { positions, partitionLines }: StageLayout,
+): SelectableStageItem | null {
+  const messages = items.flatMap((item) => {
+    const id = messageNumberOf(item)
+    const off = distance(point, boxCenter(item.box)) - Math.max(HIT_PX.message, item.box.width / 2)
+    return id === null ? [] : { target: { kind: 'message', id } as const, off }
+  })
+  const partitions = partitionLines.map((line) => ({
+    target: { kind: 'partition' } as const,
+    off: distanceToLine(point, line) - HIT_PX.partition,
+  }))
+  const links = [...positions].flatMap(([a, from], i, all) =>
+    all.slice(i + 1).map(([b, to]) => ({
+      target: { kind: 'link', a, b } as const,
+      off: distanceToLine(point, lineBetween(from, to)) - HIT_PX.link,
+    })),
+  )
+  const hits = [messages, partitions, links].flatMap<{ target: SelectableStageItem; off: number }>((group) =>
+    group.toSorted((a, b) => a.off - b.off),
+  )
+  return hits.find(({ off }) => off < 0)?.target ?? null
 }

@@ -1,46 +1,52 @@
+import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import type { EntryLookup } from './entry-lookup.ts'
-import type { SelectableStageItem } from './selection.ts'
-import type { CaptionHighlights } from './highlights.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import type { EntryLookup } from '../../model/protocol/view/world.ts'
+import { createCatalogTranslator } from '../i18n/translator.ts'
+import type { StageOptions } from './input.ts'
 import type { Mark } from './mark.ts'
-import type { StageSize } from './layout-constraints.ts'
-import type { StageTexts } from './scene-texts.ts'
-import { FULL_DETAIL_LEVEL, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
 import { buildStageScene } from './stage-scene.ts'
-import { simplifyCommitsForLesson } from './write-ring.ts'
 
 /** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
 const PLAYBACK_MS_PER_MICRO = 0.1
 
-/** Builds the marks of a still frame for print and static pages. Clients that have sent no request are omitted. */
+/** The options of a picture that stands still and has no controls. */
+export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
+  reserved: [],
+  detail: FULL_DETAIL_LEVEL,
+  selection: null,
+  hover: null,
+  picked: [],
+  highlights: null,
+  rulesOff: [],
+  isStill: true,
+  showsIdleClients: false,
+}
+
+/** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries. */
 export function buildStillFrameScene(
   { world, flights, entries, at, electionMs }: StillFrame,
-  highlights: CaptionHighlights | null,
-  size: StageSize,
-  texts: StageTexts,
-  detail: StageDetailLevel = FULL_DETAIL_LEVEL,
-  more: { readonly selection?: SelectableStageItem | null; readonly entryAt?: EntryLookup } = {},
+  lang: Lang,
+  {
+    entryAt,
+    ...options
+  }: Pick<StageOptions, 'size'> & Partial<StageOptions> & { readonly entryAt?: EntryLookup },
 ): readonly Mark[] {
-  const entriesByKey = new Map(entries.map((entry) => [`${entry.index}:${entry.term}`, entry]))
-  return buildStageScene({
-    world: {
-      ...simplifyCommitsForLesson(world, detail),
-      clients: world.clients.filter(({ requests }) => requests.length > 0),
+  const lookUp: EntryLookup = (index, term, member) => {
+    const same = entries.filter((entry) => entry.index === index && entry.term === term)
+    return same.findLast((entry) => entry.member === member) ?? same[0]
+  }
+  return buildStageScene(
+    { ...STILL_OPTIONS, electionMicros: electionMs * 1000, ...options },
+    {
+      world,
+      flights,
+      events: [],
+      entryAt: entryAt ?? lookUp,
+      at,
+      restedAt: at,
+      viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
     },
-    flights,
-    at,
-    electionMicros: electionMs * 1000,
-    viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
-    size,
-    reserved: [],
-    plannedGroups: null,
-    selection: null,
-    hover: null,
-    highlights,
-    isHighRate: false,
-    detail,
-    entryAt: (index, term) => entriesByKey.get(`${index}:${term}`),
-    texts,
-    ...more,
-  })
+    createCatalogTranslator('picture', lang),
+  ).marks
 }

@@ -22,3 +22,29 @@ function advance(letter: string, mono: boolean): number {
   if (letter > '\u2e7f') return 1000
   return mono ? 600 : (ADVANCES[letter.charCodeAt(0) - FIRST] ?? 640)
 }
+
+/** Shortens text with an ellipsis until it fits `width` pixels. */
+export function truncateText(text: string, width: number, size: number, mono = false): string {
+  if (estimateTextWidth(text, size, 420, mono) <= width) return text
+  let kept = ''
+  for (const letter of text) {
+    if (estimateTextWidth(`${kept}${letter}…`, size, 420, mono) > width) break
+    kept += letter
+  }
+  return `${kept}…`
+}
+
+/** Breaks text into at most `maxLines` lines of `width` pixels, at spaces where possible. */
+export function wrapText(
+  text: string,
+  width: number,
+  size: number,
+  maxLines: number,
+  mono = false,
+): readonly string[] {
+  const line = truncateText(text, width, size, mono)
+  if (line === text || maxLines <= 1) return [line]
+  const space = text.lastIndexOf(' ', line.length)
+  const end = space > line.length / 3 ? space : Math.max(1, line.length - 1)
+  return [text.slice(0, end), ...wrapText(text.slice(end).trimStart(), width, size, maxLines - 1, mono)]
+}

@@ -7,7 +7,7 @@ export type ColorResolver = (token: ColorToken) => string
 export interface SvgOptions {
   /** CSS rules to embed in the SVG document. */
   readonly css?: string
-  /** Whether to omit mark ids and labels, which makes the file about a third smaller. */
+  /** Whether to omit mark ids, which makes the file about a third smaller. */
   readonly minify?: boolean
   /** Accessible title and description of the image. */
   readonly metadata?: { readonly title: string; readonly desc: string }
@@ -23,8 +23,8 @@ export function marksToSvg(
   paint: ColorResolver,
   { css = '', minify = false, metadata }: SvgOptions = {},
 ): string {
-  const shown = minify ? marks.map((mark) => ({ ...mark, id: '', label: '' })) : marks
-  const body = [...shown].sort((a, b) => a.z - b.z).map((mark) => element(mark, paint))
+  const shown = minify ? marks.map((mark) => ({ ...mark, id: '' })) : marks
+  const body = shown.map((mark) => element(mark, paint))
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${size.width}" height="${size.height}" viewBox="0 0 ${size.width} ${size.height}" font-family="${FONT}">`,
     ...Object.entries(metadata ?? {}).map(([tag, text]) => `<${tag}>${escapeXml(text)}</${tag}>`),
@@ -52,14 +52,12 @@ function element(mark: Mark, paint: ColorResolver): string {
       ...(mark.dash.length === 0 ? [] : [`stroke-dasharray="${mark.dash.join(' ')}"`]),
       ...(mark.round ? ['stroke-linecap="round"'] : []),
     ].join(' ')
-    return mark.label === ''
-      ? `<path ${drawn}/>`
-      : `<path ${drawn}><title>${escapeXml(mark.label)}</title></path>`
+    return `<path ${drawn}/>`
   }
   const written = [
     ...common,
     `text-anchor="${mark.anchor}" fill="${paint(mark.fill)}" font-size="${round(mark.size)}" font-weight="${mark.weight}"`,
-    mark.mono ? `font-family="${MONO}"` : `style="font-feature-settings:'tnum'"`,
+    ...(mark.mono ? [`font-family="${MONO}"`] : []),
     ...(mark.halo === null
       ? []
       : [`stroke="${paint(mark.halo)}" stroke-width="5" stroke-linejoin="round" paint-order="stroke"`]),

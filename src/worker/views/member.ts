@@ -35,6 +35,7 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     isLearner: member.membershipStatus === 'learner',
     isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
+    ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
     role: status.role,
     term: status.term,
     vote: nameOf(sim, status.vote),
@@ -63,13 +64,13 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     ballots: ballotsOf(sim, status),
     transferee: nameOf(sim, status.leadTransferee),
     progress: status.role === 'leader' ? progressOf(sim, status) : null,
-    disk: diskOf(member),
+    disk: diskOf(sim, member),
     tickMicros: member.tickMicros,
   }
 }
 
 /** Builds the view of a stopped member from its disk: a follower in its persisted term. */
-function projectDown(_sim: Simulation, member: SimMember): MemberView {
+function projectDown(sim: Simulation, member: SimMember): MemberView {
   const kept = member.diskState
   const entries = kept?.entries ?? []
   const before = kept?.snapshot ?? { index: 0, term: 0 }
@@ -83,9 +84,10 @@ function projectDown(_sim: Simulation, member: SimMember): MemberView {
     isLearner: member.membershipStatus === 'learner',
     isVoter: member.membershipStatus === 'voter',
     unstarted: member.unstarted,
+    ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
     role: 'follower',
     term: kept?.hardState.term ?? 0,
-    vote: kept === null ? null : nameOf(_sim, kept.hardState.vote),
+    vote: kept === null ? null : nameOf(sim, kept.hardState.vote),
     lead: null,
     believesItLeads: false,
     voterSets: [],
@@ -102,7 +104,7 @@ function projectDown(_sim: Simulation, member: SimMember): MemberView {
     ballots: null,
     transferee: null,
     progress: null,
-    disk: diskOf(member),
+    disk: diskOf(sim, member),
     tickMicros: member.tickMicros,
   }
 }
@@ -155,14 +157,16 @@ function progressOf(sim: Simulation, status: RaftStatus): readonly PeerProgressV
   return views
 }
 
-function diskOf(member: SimMember): DiskView {
+function diskOf(sim: Simulation, member: SimMember): DiskView {
   let walBytes = 0
   let durableBytes = 0
+  let segmentFill = 0
   for (const { bytes, durableBytes: durable } of member.disk.list(isSegment)) {
     walBytes += bytes
     durableBytes += durable
+    segmentFill = Math.min(1, bytes / sim.config.walSegmentBytes)
   }
-  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes }
+  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill }
 }
 
 function nameOf(sim: Simulation, id: Id64): Name | null {

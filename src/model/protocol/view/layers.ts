@@ -1,17 +1,22 @@
 /**
- * The visual layers of the stage, in the order in which a beginner meets them. A member is always a disc, and each
- * layer adds a part to it in a fixed position.
+ * The layers of the stage, in the order in which a beginner meets them. A member is always a disc, and each layer adds
+ * one thing to the picture. A beginner's picture is the same picture with layers left out.
  *
- * - `list`: the applied keys, and writes in flight
- * - `value`: the keys with their values
- * - `client`: who sent a write, and the response
- * - `ballot`: vote requests and responses; `votes`: the same, plus a ring that counts them
- * - `name`, `timer`, `crown` (the leader icon), `heartbeat`
- * - `log`: the log, as a ring of entries around its member
+ * - `list`: the applied keys, and writes in flight; `value`: with their values
+ * - `client`: who sent a request, and the response
+ * - `name`, `timer`, `crown` (on the leader), `heartbeat`
+ * - `ballot`: vote requests and responses; `votes`: the same, and a quorum bar that counts them
+ * - `log`: the last writes in the log, in place of the keys
  * - `memory`: entries are hatched; `disk`: until they are on disk; `commit`: and filled once committed
- * - `brace`: the size of each side of a partition, and which can proceed; `time`: a timeline of leaders
+ * - `brace`: the size of each side of a partition, and which has a quorum; `time`: a timeline of leaders
  * - `term`: term colors and numbers
- * - `instrument`: everything else (links, disks, ticks, member labels, all messages)
+ * - `role`: each member's role, and a leader's CheckQuorum timer
+ * - `index`: entry indexes, and the entries that are not client writes
+ * - `quorum`: a quorum bar that counts the leader's acknowledgments
+ * - `link`: the links between members; `message`: all other messages
+ * - `wal`: a gauge for the open WAL segment
+ * - `decision`: callouts that show why a vote, an append or a membership change was rejected, or an entry committed
+ * - `menu`: a click selects a member, link or message. Without it, a click crashes or restarts a member.
  */
 export const STAGE_LAYERS = [
   'list',
@@ -30,25 +35,31 @@ export const STAGE_LAYERS = [
   'brace',
   'time',
   'term',
-  'instrument',
+  'role',
+  'index',
+  'quorum',
+  'link',
+  'message',
+  'wal',
+  'decision',
+  'menu',
 ] as const
 export type StageLayer = (typeof STAGE_LAYERS)[number]
 
 /**
- * Parts of the full member glyph that appear only at times and that no caption requests. A story explains each when it
- * first appears. `snapshot` is the gray band that replaces compacted entries, `check` the arc of a leader that hears no
- * majority, and `founding` the entries of term 1.
+ * Parts of a member that appear only at times. A story explains each when it first appears. `snapshot` is the row that
+ * replaces compacted entries, and `check` the timer of a leader that hears from no majority.
  */
-export const MEMBER_GLYPH_DETAILS = ['snapshot', 'check', 'founding'] as const
+export const MEMBER_GLYPH_DETAILS = ['snapshot', 'check'] as const
 
-/** A part of the stage that a callout can point to and explain. */
+/** A part of the stage that an annotation can point to and explain. */
 export type CalloutTarget = StageLayer | (typeof MEMBER_GLYPH_DETAILS)[number]
 
 /** The layers that the stage shows. `named` is the most recently added layer, which gets a label, or null. */
 export interface StageDetailLevel {
   readonly layers: readonly StageLayer[]
   readonly named: StageLayer | null
-  /** In a story, the part of the stage that a callout explains. */
+  /** In a story, the part of the stage that an annotation explains. */
   readonly explains?: CalloutTarget
   /** How a lesson arranges the members. By default they are drawn as large as possible. */
   readonly arrangement?: MemberArrangement
@@ -60,13 +71,12 @@ export interface StageDetailLevel {
  */
 export type MemberArrangement = 'abreast' | 'apart'
 
-/** The detail level with every layer, for experienced users. */
+/** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }
 
 /** The detail level for first-time users: only each member's key list and the clients. */
 export const BEGINNER_DETAIL_LEVEL: StageDetailLevel = { layers: ['list', 'client'], named: null }
 
-/** Returns whether a detail level shows every layer. */
-export function isFullDetail({ layers }: Pick<StageDetailLevel, 'layers'>): boolean {
-  return layers.includes('instrument')
+export function hasLayer({ layers }: Pick<StageDetailLevel, 'layers'>, layer: StageLayer): boolean {
+  return layers.includes(layer)
 }

@@ -1,6 +1,6 @@
 import type { Name } from '../../input/input.ts'
-import { clusterVoterSets, type VoterSet } from './voter-sets.ts'
-import type { NetworkLinksView, World } from './world.ts'
+import { clusterVoterSets, memberVoterSets, type VoterSet } from './voter-sets.ts'
+import type { MemberView, NetworkLinksView, World } from './world.ts'
 
 /** Returns whether messages from `from` can reach `to`. A member that is in no partition group reaches everyone. */
 export function isNetworkLinkUp(links: NetworkLinksView, from: Name, to: Name): boolean {
@@ -32,6 +32,14 @@ export function reachableVoters(
         (isNetworkLinkUp(links, name, other.name) && isNetworkLinkUp(links, other.name, name))),
   )
   return reached.map((one) => one.name)
+}
+
+/** Returns whether a member is a running leader that cannot reach a quorum of its own configuration. */
+export function isLeaderCutOff(member: MemberView, world: World): boolean {
+  if (member.role !== 'leader' || member.status !== 'running') return false
+  const voterSets = memberVoterSets(member, world)
+  const reached = reachableVoters(member.name, world, voterSets)
+  return voterSets.some(({ names, quorum }) => names.filter((name) => reached.includes(name)).length < quorum)
 }
 
 /**

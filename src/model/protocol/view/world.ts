@@ -31,6 +31,8 @@ export interface MemberView {
   readonly isVoter: boolean
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
+  /** The removed member whose place this one took when it was added, if any. */
+  readonly replaces?: Name
   readonly role: RaftRole
   readonly term: number
   readonly vote: Name | null
@@ -138,6 +140,8 @@ export interface DiskView {
   readonly sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null
   readonly walBytes: number
   readonly durableBytes: number
+  /** How full the open WAL segment is, from 0 to 1. */
+  readonly segmentFill: number
 }
 
 export interface NetworkLinksView {
@@ -298,4 +302,24 @@ export interface EntryView extends EntrySummary {
   readonly member?: Name
   /** The trace ID of the event that appended the entry to that member's log. */
   readonly eventId?: number
+}
+
+/**
+ * Looks up a log entry's contents, if known. `member` disambiguates when members hold different entries with the same
+ * index and term.
+ */
+export type EntryLookup = (index: number, term: number, member?: Name) => EntryView | undefined
+
+/** Returns whether a member has been removed from the cluster, whether or not its process still runs. */
+export function isRemovedMember({ isVoter, isLearner }: Pick<MemberView, 'isVoter' | 'isLearner'>): boolean {
+  return !isVoter && !isLearner
+}
+
+/** Returns the simulated time at which a message arrives or is dropped. */
+export function flightEnd({ arrivesAt, dropped }: Flight): SimMicros {
+  return Math.min(arrivesAt, dropped?.at ?? Infinity)
+}
+
+export function isInFlight(flight: Flight, at: SimMicros): boolean {
+  return flight.sent.at <= at && at < flightEnd(flight)
 }

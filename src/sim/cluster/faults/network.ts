@@ -26,8 +26,9 @@ export const networkFaultHandlers = {
       return groups.length < 2 ? { why: 'one-group' } : null
     },
     apply(cluster, { groups }) {
+      const before = cluster.links.groups
       cluster.links.groups = groups
-      const id = cluster.emit({ kind: 'partitioned', groups })
+      const id = cluster.emit({ kind: 'partitioned', groups, before })
       const names = cluster.members.map(({ name }) => name)
       for (const { from, to } of cluster.links.updateCuts(names, cluster.at))
         dropFlightsOnLink(cluster, from, to, id)
@@ -41,13 +42,14 @@ export const networkFaultHandlers = {
       return links.groups === null && links.cuts.length === 0 ? { why: 'not-partitioned' } : null
     },
     apply(cluster) {
+      const before = cluster.links.groups
       cluster.links.groups = null
       cluster.links.cuts = []
       cluster.links.updateCuts(
         cluster.members.map(({ name }) => name),
         cluster.at,
       )
-      cluster.emit({ kind: 'healed' })
+      cluster.emit({ kind: 'healed', before })
       dialAllPeers(cluster)
     },
   },

@@ -24,7 +24,7 @@ export const phrases = createPhraseFormatters(locale, {
     },
     joint: 'joint',
     leaveJoint: 'leave joint',
-    attributes: (name) => `${name} attr`,
+    attributes: (name) => `${name} URLs`,
     noOp: 'no-op',
     granted: (id, ttl) => `lease ${id} ${ttl}s`,
     revoked: (id) => `revoke ${id}`,

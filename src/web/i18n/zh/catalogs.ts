@@ -4,6 +4,7 @@ import { jumpMenuTexts } from './jump.ts'
 import { panelTexts } from './panels.ts'
 import { safetyRuleTexts } from './rules.ts'
 import { appShellTexts } from './shell.ts'
+import { pictureTexts } from './picture.ts'
 import { stageTexts } from './stage.ts'
 import { timelineTexts } from './timeline.ts'
 import { whyCardTexts } from './why-card.ts'
@@ -37,6 +38,7 @@ import { walRecordTexts } from './wal-records.ts'
 
 export const catalogs = {
   shell: appShellTexts,
+  picture: pictureTexts,
   stage: stageTexts,
   actions: actionTexts,
   timeline: timelineTexts,

@@ -6,6 +6,13 @@ type Conflicts = ReadonlyMap<string, readonly EntryView[]>
 /** Maximum number of recent entries that an update copies. */
 const MAX_RECENT_ENTRIES = 1024
 
+/** A store's contents as plain data, for another thread. Each field keeps its identity until it changes. */
+export interface LogEntryStoreData {
+  readonly older: ReadonlyMap<string, EntryView>
+  readonly recent: ReadonlyMap<string, EntryView>
+  readonly conflicts: Conflicts
+}
+
 /** Returns the key under which `LogEntryStore` holds an entry. */
 export function entryIndexTermKey(index: number, term: number): string {
   return `${index}:${term}`
@@ -28,6 +35,15 @@ export class LogEntryStore {
     /** Number of trace events at the displayed moment. The worker runs ahead, so entries reported later are ignored. */
     private readonly eventCount: number,
   ) {}
+
+  /** Recreates a store for lookups from the result of `toData`. */
+  static from({ older, recent, conflicts }: LogEntryStoreData): LogEntryStore {
+    return new LogEntryStore(older, recent, conflicts, null, Infinity)
+  }
+
+  toData(): LogEntryStoreData {
+    return { older: this.older, recent: this.recent, conflicts: this.conflicts }
+  }
 
   /** Returns the entry as `member` currently has it or, without a member, as it was last appended. */
   get(key: string, member?: string): EntryView | undefined {

@@ -4,7 +4,7 @@ import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { formatIdleCaption } from '../../i18n/captions/idle.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
@@ -130,7 +130,7 @@ function NoteLine() {
     leader: state.moment?.world.cluster.leaderHasQuorum === true ? state.moment.world.cluster.leader : null,
     invited: state.view.invited && state.view.embed?.lock !== 'act' && state.view.embed?.lock !== 'all',
   }))
-  const hasFullDetail = useApp(({ view }) => isFullDetail(view.detail))
+  const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const touch = useMediaQuery('(pointer: coarse)')
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const redo = (

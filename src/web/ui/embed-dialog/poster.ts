@@ -1,16 +1,15 @@
 import type { Lang } from '../../../base/lang.ts'
 import { posterSize, svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
-import { createCatalogTranslator, getTranslator } from '../../i18n/translator.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
-import type { EntryLookup } from '../../scene/entry-lookup.ts'
+import type { EntryLookup } from '../../../model/protocol/view/world.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { CaptionHighlights } from '../../scene/highlights.ts'
 import type { Mark, ColorToken } from '../../scene/mark.ts'
-import { isLeaderCutOff } from '../../scene/stage-annotations.ts'
+import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { marksToSvg } from '../../scene/to-svg-string.ts'
-import { getStageTexts } from '../stage/scene-texts.ts'
 
 /** Poster size for the default 3:2 embed. */
 export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
@@ -54,17 +53,13 @@ export function renderPoster(
 ): SvgPoster {
   const size = posterSize(ratio)
   const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
-  const marks = buildStillFrameScene(
-    still,
-    highlights,
+  const marks = buildStillFrameScene(still, lang, {
     size,
-    getStageTexts(getTranslator(lang), [], detail),
     detail,
-    {
-      selection,
-      ...(entryAt && { entryAt }),
-    },
-  )
+    highlights,
+    selection,
+    ...(entryAt && { entryAt }),
+  })
   const alt = buildAltText(still, selected, lang)
   const sentence =
     givenCaption ??

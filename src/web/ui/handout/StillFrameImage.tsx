@@ -6,7 +6,6 @@ import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { CaptionHighlights } from '../../scene/highlights.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { SvgMarks } from '../stage/SvgMarks.tsx'
-import { getStageTexts } from '../stage/scene-texts.ts'
 
 /** Stage size for print. It uses the presentation layout, whose few, large labels match the text beside it. */
 const SIZE = { width: 470, height: 300, isPresenting: true }
@@ -23,10 +22,10 @@ export function StillFrameImage({
   readonly highlights: CaptionHighlights | null
   readonly label: string
 }) {
-  const t = useT()
+  const { lang } = useT()
   const marks = useMemo(
-    () => buildStillFrameScene(still, highlights, SIZE, getStageTexts(t, [], detail), detail),
-    [still, highlights, detail, t],
+    () => buildStillFrameScene(still, lang, { size: SIZE, detail, highlights }),
+    [still, highlights, detail, lang],
   )
   return (
     <svg viewBox={`0 0 ${SIZE.width} ${SIZE.height}`} role="img" aria-label={label}>

@@ -9,7 +9,7 @@ import {
 } from '../../../model/protocol/view/layers.ts'
 import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
 import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
-import { termFromTermRanges } from '../../scene/member-glyph.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 
 /** The world and the messages in flight at the moment that a caption describes. */
 export interface CaptionMoment {
@@ -61,7 +61,7 @@ export function stageLayersForCaption(
     ...caption.flatMap((part) => layersForPart(part, world)),
     ...highlighted.flatMap((one) => layersForHighlight(one, world, types)),
   ])
-  if (needs.has('instrument')) return FULL_DETAIL_LEVEL
+  if (needs.has('menu')) return FULL_DETAIL_LEVEL
   // Names are more useful than key lists that have always been empty.
   if (needs.has('name') && !hasWrites(world)) needs.delete('list')
   return { layers: STAGE_LAYERS.filter((layer) => needs.has(layer)), named: null }
@@ -97,11 +97,11 @@ function layersForHighlight(
       return layersForWrite(one, world)
     case 'disk':
       return world.members.some((member) => member.name === one.member && hasUnsyncedEntries(member))
-        ? ['instrument']
+        ? ['menu']
         : []
     case 'message': {
       const type = types.get(one.id)
-      return type === undefined ? [] : (BY_MESSAGE[type] ?? ['instrument'])
+      return type === undefined ? [] : (BY_MESSAGE[type] ?? ['menu'])
     }
     default:
       return []
@@ -110,7 +110,7 @@ function layersForHighlight(
 
 function layersForWrite(at: TermAndIndex, { members }: World): readonly StageLayer[] {
   const isApplied = members.some(
-    ({ runs, applied }) => at.index <= applied && termFromTermRanges(runs, at.index) === at.term,
+    (member) => at.index <= member.applied && termAtIndex({ ...member, firstIndex: 0 }, at.index) === at.term,
   )
   return isApplied ? [] : ['log']
 }

@@ -1,7 +1,7 @@
 import type { RichTextPart } from '../../i18n/text-part.ts'
 import {
   FULL_DETAIL_LEVEL,
-  isFullDetail,
+  hasLayer,
   BEGINNER_DETAIL_LEVEL,
   STAGE_LAYERS,
   type StageDetailLevel,
@@ -11,11 +11,11 @@ import type { World } from '../../../model/protocol/view/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { stageLayersForCaption, type CaptionMoment } from './layers-for-caption.ts'
 
-const RING_LAYERS: readonly StageLayer[] = ['log', 'term']
+const LOG_LAYERS: readonly StageLayer[] = ['log', 'term']
 
 /**
  * Returns the layers for a small embed of a run without a story. Layers are only ever added, and the key lists are
- * never replaced by log rings. Uses full detail if nothing has been written.
+ * never replaced by logs. Uses full detail if nothing has been written.
  */
 export function stageLayersForEmbeddedRun(
   before: StageDetailLevel,
@@ -28,10 +28,10 @@ export function stageLayersForEmbeddedRun(
     caption.map((part) => ({ ...part, about: null })),
     moment,
   )
-  const kept = isFullDetail(before) ? BEGINNER_DETAIL_LEVEL.layers : before.layers
+  const kept = hasLayer(before, 'menu') ? BEGINNER_DETAIL_LEVEL.layers : before.layers
   return {
     layers: STAGE_LAYERS.filter(
-      (layer) => kept.includes(layer) || (now.layers.includes(layer) && !RING_LAYERS.includes(layer)),
+      (layer) => kept.includes(layer) || (now.layers.includes(layer) && !LOG_LAYERS.includes(layer)),
     ),
     named: null,
   }

@@ -1,16 +1,14 @@
-import { useMemo } from 'react'
-
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import type { StorySideViewSpec } from '../../../model/story/side-view.ts'
 import { LazyStoryFigure } from '../panels/LazyStoryFigure.tsx'
-import { getStageTexts } from '../stage/scene-texts.ts'
 import { CaptionFigure } from '../story/CaptionFigure.tsx'
 import { canShowCaptionFigure } from '../story/can-show-figure.ts'
 import type { PresentationSidebarPlan } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
 import { PresentationLog } from './PresentationLog.tsx'
+import { formatCommand, formatRequestState } from '../../scene/request-text.ts'
 
 /**
  * Widths in presentation pixels: a figure, the log table without members, and a member's column in a small and a large
@@ -51,9 +49,8 @@ export function PresentationSidebar({
 
 /** Lists the last two client requests with their status. */
 function RecentRequests() {
-  const t = useT()
   const session = useSession()
-  const texts = useMemo(() => getStageTexts(t), [t])
+  const texts = useT('picture')
   const requests = useWorldWithoutTimers()?.clients.flatMap((client) => client.requests) ?? []
   const last = requests.toSorted((a, b) => a.request - b.request).slice(-2)
   if (last.length === 0) return null
@@ -61,8 +58,8 @@ function RecentRequests() {
     <dl className={styles.requests}>
       {last.map((request) => (
         <div key={request.request}>
-          <dt>{texts.request(request)}</dt>
-          <dd>{texts.state(request, session.playhead())}</dd>
+          <dt>{formatCommand(request)}</dt>
+          <dd>{formatRequestState({ ...request, outcome: null }, session.playhead(), texts)}</dd>
         </div>
       ))}
     </dl>

@@ -1,20 +1,14 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import type { CaptionHighlights } from '../../scene/highlights.ts'
-import type { StageTexts } from '../../scene/scene-texts.ts'
-import type { SelectableStageItem } from '../../scene/selection.ts'
-import { buildMovingMarks, type StageLayoutPlan } from '../../scene/stage-scene.ts'
-import type { AppState } from '../../session/store/app-state.ts'
-import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import type { StageOptions } from '../../scene/input.ts'
+import { buildStageScene, type LayoutTween } from '../../scene/stage-scene.ts'
+import { useSession } from '../../session/session-context.tsx'
 import { getCssZoom } from '../kit/local-point.ts'
-import { nextClientChangeAt } from './next-client-change.ts'
 import { startFrameLoop } from './frame-loop.ts'
-import { possiblyVisibleFlights } from './visible-flights.ts'
+import { currentStageMoment } from './stage-moment.ts'
 import {
+  IDLE_REPAINT_MS,
   resetCanvasFontCache,
   paintCanvas,
   serializePalette,
@@ -26,113 +20,54 @@ import styles from './Stage.module.css'
 import { usePaintThread } from './use-paint-thread.ts'
 
 /**
- * Paints everything that moves with the playhead on a canvas, which is hidden from screen readers because the DOM has
- * the same information. During playback, a worker paints a second canvas that covers the first.
+ * Drives playback, and paints the scene on a canvas while it runs. After a moment, a worker takes over on a second
+ * canvas. Both are hidden from screen readers, because the stage's buttons have the same information.
  */
 export function AnimationCanvas({
-  plan,
-  selection,
-  hover,
-  light: highlights,
-  texts,
+  options,
+  tween,
+  isPlaying,
 }: {
-  readonly plan: StageLayoutPlan
-  readonly selection: SelectableStageItem | null
-  readonly hover: SelectableStageItem | null
-  readonly light: CaptionHighlights | null
-  readonly texts: StageTexts
+  readonly options: StageOptions
+  readonly tween: LayoutTween | null
+  readonly isPlaying: boolean
 }) {
   const session = useSession()
-  const { lang } = useT()
+  const t = useT('picture')
   const ref = useRef<HTMLCanvasElement>(null)
-  const mode = useUiModeSelector(selectPlaybackMode)
-  const [workerCanvasRef, thread] = usePaintThread(mode === 'playing')
+  const [workerCanvasRef, thread] = usePaintThread(isPlaying)
   const palette = useRef<{ readonly use: CanvasPalette; readonly plain: SerializedPalette } | null>(null)
-  const paintedMs = useRef(-Infinity)
+  const nextPaintMs = useRef(-Infinity)
   const theme = useThemeVersion()
   const [zoom, setZoom] = useState(1)
   const ratio = usePixelRatio() * zoom
-  const { size } = plan.layout
+  const { size } = options
 
-  const paint = useEffectEvent((at: number): void => {
+  /** Paints a frame, or lets the worker do it. Returns whether the worker's canvas is on screen. */
+  const paint = useEffectEvent((nowMs: number): boolean => {
     const canvas = ref.current
-    const ctx = canvas?.getContext('2d') ?? null
-    const { moment, run } = session.store.getState()
-    if (canvas === null || ctx === null || moment === null) return
+    if (!isPlaying) thread.current?.deactivate()
+    if (!isPlaying || canvas === null) return false
     palette.current ??= paletteOf(canvas)
-    const marks = buildMovingMarks(
-      {
-        world: moment.world,
-        flights: possiblyVisibleFlights(run.flights.values(), at, session),
-        at,
-        electionMicros: electionMicros(run),
-        viewMs: (time) => session.viewMs(time),
-        selection,
-        hover,
-        highlights,
-        entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
-        texts,
-      },
-      plan,
-    )
-    paintCanvas(ctx, marks, size, ratio, palette.current.use)
-    if (!session.clock().isAdvancing) canvas.setAttribute('data-marks', String(marks.length))
-  })
-
-  /** Hands painting to the worker during playback. Returns whether the worker's canvas is on screen. */
-  const syncPaintWorker = useEffectEvent((hasChanged: boolean): boolean => {
-    const { moment, run } = session.store.getState()
-    if (thread.current === null || moment === null || ref.current === null) return false
-    const { members, clients } = moment.world
-    const clock = session.clock()
-    if (!hasChanged && clock.isAdvancing && thread.current.isUpToDate(moment.world, run.flights, clock))
-      return true
-    // Below full detail, paint on the main thread: the scene is cheap, and it needs the entries' contents.
-    if (!clock.isAdvancing || !isFullDetail(plan.detail)) {
-      thread.current.deactivate(clock)
-      return false
-    }
-    palette.current ??= paletteOf(ref.current)
-    const { segments, recording } = run
+    const { entries, segments, recording } = session.store.getState().run
     const colors = palette.current.plain
-    const sceneState = {
-      plan,
-      selection,
-      hover,
-      light: highlights,
-      lang,
-      ratio,
-      colors,
-      electionMicros: electionMicros(run),
-    }
-    const world = { members, clients, clientsUntil: nextClientChangeAt(run.frames, moment) }
-    thread.current.update({ ...sceneState, ...world, segments, recording }, run.flights, clock)
-    return thread.current.isLive
-  })
-
-  const follow = useEffectEvent((at: number, nowMs: number): boolean => {
-    if (syncPaintWorker(false)) return true
-    const { flights } = session.store.getState().run
-    const isTooSoon = nowMs - paintedMs.current < IDLE_REPAINT_MS
-    if (isTooSoon && possiblyVisibleFlights(flights.values(), at, session).length === 0) return false
-    paintedMs.current = nowMs
-    paint(at)
+    thread.current?.update(
+      { options, tween, lang: t.lang, ratio, colors, segments, recording, ...entries.toData() },
+      session,
+    )
+    if (thread.current?.isLive === true) return true
+    const [ctx, moment] = [
+      canvas.getContext('2d'),
+      nowMs < nextPaintMs.current ? null : currentStageMoment(session),
+    ]
+    if (ctx === null || moment === null) return false
+    const { marks, isBusy } = buildStageScene(options, moment, t, tween)
+    nextPaintMs.current = isBusy ? -Infinity : nowMs + IDLE_REPAINT_MS
+    paintCanvas(ctx, marks, size, ratio, palette.current.use)
     return false
   })
 
-  const refresh = useEffectEvent((): void => {
-    if (!syncPaintWorker(true)) paint(session.playhead())
-  })
-
-  useEffect(() => startFrameLoop(session, (at, nowMs) => follow(at, nowMs)), [session])
-  useEffect(
-    () =>
-      session.store.subscribe((now, before) => {
-        // During playback the next frame repaints. Otherwise repaint immediately.
-        if (mode !== 'playing' && needsRepaint(now, before)) refresh()
-      }),
-    [session, mode],
-  )
+  useEffect(() => startFrameLoop(session, (nowMs) => paint(nowMs)), [session])
   useLayoutEffect(() => {
     palette.current = null
     if (ref.current !== null) resetCanvasFontCache(ref.current)
@@ -146,30 +81,20 @@ export function AnimationCanvas({
     canvas.height = Math.round(size.height * ratio)
     resetCanvasFontCache(canvas)
   }, [size.width, size.height, ratio])
-  useLayoutEffect(() => refresh(), [session, mode, plan, selection, hover, highlights, texts, theme, ratio])
+  useLayoutEffect(() => {
+    nextPaintMs.current = -Infinity
+    paint(performance.now())
+  }, [session, isPlaying, options, tween, t, theme, ratio])
 
   return (
-    <>
-      <canvas ref={ref} className={styles.layer} aria-hidden="true" />
-      <canvas ref={workerCanvasRef} className={styles.layer} style={HIDDEN} aria-hidden="true" />
-    </>
+    <div className={styles.layer} style={isPlaying ? undefined : HIDDEN} aria-hidden="true">
+      <canvas ref={ref} className={styles.layer} />
+      <canvas ref={workerCanvasRef} className={styles.layer} style={HIDDEN} />
+    </div>
   )
 }
 
-/**
- * Minimum time between repaints while no message is in flight. Only timers move then, and by less than a pixel in this
- * time.
- */
-const IDLE_REPAINT_MS = 50
 const HIDDEN = { visibility: 'hidden' } as const
-
-function needsRepaint(now: AppState, before: AppState): boolean {
-  return now.moment !== before.moment || now.run.flights !== before.run.flights
-}
-
-function electionMicros({ recording }: AppState['run']): number {
-  return (recording?.config.electionMs ?? 1000) * 1000
-}
 
 function paletteOf(canvas: HTMLCanvasElement): {
   readonly use: CanvasPalette

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect, useId, useMemo, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
 
 import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -10,7 +10,7 @@ import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import styles from './ClientForm.module.css'
-import { getStageTexts } from './scene-texts.ts'
+import { formatCommand, formatRequestState } from '../../scene/request-text.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3
@@ -199,7 +199,7 @@ function Field({
 /** Lists a client's requests and their outcomes, newest first. Elapsed times update at 10 Hz. */
 function RequestList({ client }: { readonly client: ClientView }) {
   const t = useT()
-  const texts = useMemo(() => getStageTexts(t), [t])
+  const texts = useT('picture')
   const session = useSession()
   const [at, setAt] = useState(() => session.playhead())
   usePlayheadEffect(setAt)
@@ -215,12 +215,8 @@ function RequestList({ client }: { readonly client: ClientView }) {
         .slice(0, MAX_LISTED_REQUESTS)
         .map((request) => (
           <li key={request.request}>
-            <code>{texts.request(request)}</code>
-            <span>
-              {request.outcome === null
-                ? texts.state(request, at)
-                : texts.writeOutcome(request.outcome).join(' ')}
-            </span>
+            <code>{formatCommand(request)}</code>
+            <span>{formatRequestState(request, at, texts)}</span>
           </li>
         ))}
     </ul>

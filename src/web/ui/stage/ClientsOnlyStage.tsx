@@ -1,10 +1,8 @@
-import { useMemo } from 'react'
-
 import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'
-import { getStageTexts } from './scene-texts.ts'
+import { formatCommand, formatRequestState } from '../../scene/request-text.ts'
 
 /**
  * Replaces the stage while it would give away the answer to a question, and shows only the clients' requests and
@@ -12,7 +10,7 @@ import { getStageTexts } from './scene-texts.ts'
  */
 export function ClientsOnlyStage() {
   const t = useT()
-  const texts = useMemo(() => getStageTexts(t), [t])
+  const texts = useT('picture')
   const session = useSession()
   const activeClients = useWorldWithoutTimers()?.clients.filter(({ requests }) => requests.length > 0) ?? []
   return (
@@ -22,8 +20,8 @@ export function ClientsOnlyStage() {
         <dl key={name} aria-label={clientDisplayName(name, t.lang)}>
           {requests.slice(-3).map((request) => (
             <div key={request.request}>
-              <dt>{texts.request(request)}</dt>
-              <dd>{texts.state(request, session.playhead())}</dd>
+              <dt>{formatCommand(request)}</dt>
+              <dd>{formatRequestState({ ...request, outcome: null }, session.playhead(), texts)}</dd>
             </div>
           ))}
         </dl>

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { selectArmedTool, selectPlaybackMode } from '../../session/machines/modes.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
 import {
+  useActionsLocked,
   useApp,
   useUiModeSelector,
   useSession,
@@ -11,42 +11,35 @@ import {
   useStorySelector,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/machines/story-state.ts'
-import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
-import type { EntryLookup } from '../../scene/entry-lookup.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
-import type { SelectableStageItem } from '../../scene/selection.ts'
-import {
-  buildSceneFromPlan,
-  toFlightDrawParams,
-  planStageLayout,
-  type StaticSceneParams,
-} from '../../scene/stage-scene.ts'
-import { simplifyCommitsForLesson } from '../../scene/write-ring.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
 import { useCaptionHighlights } from '../kit/use-highlights.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
-import { hitTestStage } from './hit-test.ts'
 import { LazySelectionToolbar } from './lazy-controls.ts'
 import { CrashToggleButtons } from './CrashToggleButtons.tsx'
-import { AnimationCanvas } from './AnimationCanvas.tsx'
 import { shouldDockToolbar } from './stage-breakpoints.ts'
-import { getStageTexts } from './scene-texts.ts'
-import { isWriteBurst } from './write-burst.ts'
 import { registerStageCapture } from './scene-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
 import { InFlightMessageButtons, StageHitTargets } from './StageHitTargets.tsx'
 import { StageControls } from './StageControls.tsx'
-import { StaticStageLayers } from './StaticStageLayers.tsx'
-import { useLayoutTransition } from './use-layout-transition.ts'
 import { useReservedBoxes } from './use-stage-controls.ts'
 import { useStageShortcuts } from './use-stage-shortcuts.ts'
+import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
+import type { StageOptions } from '../../scene/input.ts'
+import { listDrawnItems } from '../../scene/mark.ts'
+import { layoutSeating, seatMembers } from '../../scene/seating.ts'
+import { hitTestStage, type SelectableStageItem } from '../../scene/selection.ts'
+import { buildStageScene } from '../../scene/stage-scene.ts'
+import { currentStageMoment } from './stage-moment.ts'
+import { StagePicture } from './StagePicture.tsx'
+import { useLayoutTween } from './use-layout-tween.ts'
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
@@ -60,7 +53,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
-  const world = useShownWorld()
+  const world = useWorldWithoutTimers()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
   const [docked, dock] = useState<AppSelection | null>(null)
@@ -85,24 +78,6 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
 }
 
-/** Returns the world to draw. During a story, clients that have sent no requests are hidden. */
-function useShownWorld(): World | null {
-  const still = useWorldWithoutTimers()
-  const shown = useApp(({ view }) => view.detail)
-  const world = useMemo(
-    () => (still === null ? null : simplifyCommitsForLesson(still, shown)),
-    [still, shown],
-  )
-  const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
-  return useMemo(
-    () =>
-      world === null || !isInStory
-        ? world
-        : { ...world, clients: world.clients.filter(({ requests }) => requests.length > 0) },
-    [world, isInStory],
-  )
-}
-
 function StageScene({
   world,
   size,
@@ -118,122 +93,105 @@ function StageScene({
   readonly onCrowded: () => void
 }) {
   const t = useT()
+  const pictureTexts = useT('picture')
   const session = useSession()
-  const [detail, entries] = useApp(({ view, run }) => [view.detail, run.entries])
-  const entryAt = useMemo<EntryLookup>(
-    () => (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
-    [entries],
+  const options = useStageOptions(size, isHalf)
+  const { selection, detail } = options
+  const [selected, isReducedMotion, isEmbedded] = useApp(
+    ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
-  const [selected, hovered, motion, embed] = useApp(({ view }) => [
-    view.selection,
-    view.hover,
-    view.motion,
-    view.embed,
-  ])
-  const isInTour = useApp(({ view }) => view.tour !== null)
   const armed = useUiModeSelector(selectArmedTool)
-  const mode = useUiModeSelector(selectPlaybackMode)
-  const locked = embed?.lock === 'act' || embed?.lock === 'all'
-  const hasFullDetail = isFullDetail(detail)
-  const config = useApp(({ run }) => run.recording?.config ?? null)
-  const texts = useMemo(
-    () => getStageTexts(t, config === null || isHalf ? [] : getDisabledSafetyRules(config), detail),
-    [t, config, isHalf, detail],
-  )
-  const reserved = useReservedBoxes(size, isHalf)
-  const planned = useMemo(() => plannedGroups(armed, world), [armed, world])
-  const selection = useMemo(() => selectionToStageItem(selected), [selected])
-  const hover = useMemo(() => selectionToStageItem(hovered) ?? memberOf(selected), [hovered, selected])
-  const highlights = useCaptionHighlights()
-  const isBurst = useApp(({ moment }) =>
-    moment === null ? false : isWriteBurst(moment.events, moment.pos.at, session),
-  )
-  const input = useMemo<StaticSceneParams>(
-    () => ({
-      world,
-      size,
-      reserved,
-      plannedGroups: planned,
-      selection,
-      hover,
-      highlights,
-      isHighRate: isBurst,
-      texts,
-      detail,
-      entryAt,
-    }),
-    [world, size, reserved, planned, selection, hover, highlights, isBurst, texts, detail, entryAt],
-  )
-  const plan = useLayoutTransition(
-    useMemo(() => planStageLayout(input), [input]),
-    motion === 'reduced',
-  )
-  useStageShortcuts(world, armed, selected, locked, hasFullDetail)
+  const locked = useActionsLocked()
+  const hasMenu = hasLayer(detail, 'menu')
+  const layout = layoutSeating(seatMembers(world), options)
+  const tween = useLayoutTween(layout, isReducedMotion)
+  useStageShortcuts(world, armed, selected, locked, hasMenu)
   const section = useRef<HTMLElement>(null)
-  const drawnNow = useEffectEvent(() => {
-    const element = section.current
-    if (element === null) return null
-    const { moment, run } = session.store.getState()
-    const moving = {
-      // Use the live world, so that the timers are current.
-      world: moment?.world ?? world,
-      flights: [...run.flights.values()],
-      at: session.playhead(),
-      electionMicros: (run.recording?.config.electionMs ?? 1000) * 1000,
-      viewMs: (time: number) => session.viewMs(time),
-    }
-    return { marks: buildSceneFromPlan({ ...input, ...moving }, plan), size, element }
-  })
-  useEffect(() => registerStageCapture(() => drawnNow()), [])
+  const buildMarks = () => {
+    const moment = currentStageMoment(session)
+    return moment === null ? [] : buildStageScene(options, moment, pictureTexts, tween).marks
+  }
+  const capture = useEffectEvent(
+    () => section.current && { marks: buildMarks(), size, element: section.current },
+  )
+  useEffect(() => registerStageCapture(() => capture()), [])
 
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
-    if (event.target !== event.currentTarget || !hasFullDetail) return
-    const point = toLocalPoint(event, event.currentTarget)
-    const all = [...session.store.getState().run.flights.values()]
-    const moving = {
-      world,
-      flights: all,
-      at: session.playhead(),
-      electionMicros: 0,
-      viewMs: (time: number) => session.viewMs(time),
-      selection: null,
-      hover: null,
-      highlights: null,
-      texts,
-    }
-    session.select(hitTestStage(point, plan, all, toFlightDrawParams(moving, plan)))
+    if (event.target !== event.currentTarget || !hasMenu) return
+    session.select(
+      hitTestStage(toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks()), layout),
+    )
   }
-  const targets = { world, plan, selection: selected, armed }
+  // During playback, the buttons follow the picture only when the world changes.
+  const movingItems = useMemo(() => {
+    const moment = currentStageMoment(session)
+    const still = { ...options, isStill: true }
+    return moment === null
+      ? []
+      : listDrawnItems(buildStageScene(still, { ...moment, world }, pictureTexts).marks)
+  }, [session, options, world, pictureTexts])
   return (
     <section
       ref={section}
-      className={`${styles.layer} ${styles.ground} ${isInTour ? styles.grows : ''}`}
+      className={`${styles.layer} ${styles.ground}`}
       aria-label={t('stage.picture')}
       onClick={handleClick}
     >
-      <StaticStageLayers input={input} plan={plan}>
-        <AnimationCanvas plan={plan} selection={selection} hover={hover} light={highlights} texts={texts} />
-      </StaticStageLayers>
-      {hasFullDetail || armed !== null ? (
-        <StageHitTargets {...targets} />
-      ) : (
-        !locked && <CrashToggleButtons world={world} layout={plan.layout} />
-      )}
-      {hasFullDetail && mode === 'paused' && <InFlightMessageButtons {...targets} input={input} />}
-      <StageControls />
-      {armed !== null && !docked && embed !== null && (
+      <StagePicture options={options} tween={tween}>
+        {(stillItems) => {
+          const targets = { world, layout, items: stillItems ?? movingItems, selection: selected, armed }
+          return (
+            <>
+              {hasMenu || armed !== null ? (
+                <StageHitTargets {...targets} />
+              ) : (
+                !locked && <CrashToggleButtons world={world} layout={layout} />
+              )}
+              {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
+              <StageControls />
+              {selection !== null && armed === null && !locked && !docked && (
+                <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
+              )}
+            </>
+          )
+        }}
+      </StagePicture>
+      {armed !== null && !docked && isEmbedded && (
         <FaultToolPrompt world={world} armed={armed} placement="armed" />
       )}
-      {selection !== null && armed === null && !locked && !docked && (
-        <LazySelectionToolbar
-          world={world}
-          plan={plan}
-          target={selection}
-          texts={texts}
-          onCrowded={onCrowded}
-        />
-      )}
     </section>
+  )
+}
+
+/** Collects the view settings that the picture depends on. The result keeps its identity until one of them changes. */
+function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
+  const t = useT()
+  const [detail, selected, hovered, motion, config] = useApp(({ view, run }) => [
+    view.detail,
+    view.selection,
+    view.hover,
+    view.motion,
+    run.recording?.config,
+  ])
+  const armed = useUiModeSelector(selectArmedTool)
+  const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
+  const reserved = useReservedBoxes(size, isHalf)
+  const highlights = useCaptionHighlights()
+  return useMemo(
+    () => ({
+      size,
+      reserved,
+      detail,
+      selection: selectionToStageItem(selected),
+      hover: selectionToStageItem(hovered) ?? memberOf(selected),
+      picked: armed?.kind === 'partition' ? armed.side : [],
+      highlights,
+      rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
+      electionMicros: (config?.electionMs ?? 1000) * 1000,
+      isStill: motion === 'reduced' || highlights !== null,
+      showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
+    }),
+    [size, reserved, detail, selected, hovered, armed, highlights, config, isHalf, t, motion, isInStory],
   )
 }
 
@@ -242,11 +200,4 @@ function memberOf(selection: AppSelection | null): SelectableStageItem | null {
   return selection?.kind === 'entry' || selection?.kind === 'file'
     ? { kind: 'member', member: selection.member }
     : null
-}
-
-/** Returns the groups that the partition tool would create, or null if no member is picked yet. */
-function plannedGroups(armed: ArmedStageTool | null, world: World): StaticSceneParams['plannedGroups'] {
-  if (armed?.kind !== 'partition' || armed.side.length === 0) return null
-  const rest = world.members.map((member) => member.name).filter((name) => !armed.side.includes(name))
-  return [rest, armed.side]
 }

@@ -1,34 +1,27 @@
-import { memo, useState } from 'react'
+import { memo } from 'react'
 
 import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
+import { isInFlight, type MemberView, type World } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
-import { isFlightSelectable } from '../../scene/flights.ts'
-import { countPendingRequests } from '../../scene/client-cards.ts'
-import { boxAround, clampBoxToStage, type Box } from '../../scene/geometry.ts'
+import { boxAround, boxCenter, clampBoxToStage, type Box } from '../../scene/geometry.ts'
 import type { StageLayout } from '../../scene/layout.ts'
 import { isNetworkLinkUp } from '../../../model/protocol/view/reachability.ts'
-import { linkMidpoint } from '../../scene/selection.ts'
-import {
-  toFlightDrawParams,
-  filterFlightsForCaption,
-  type StaticSceneParams,
-  type StageLayoutPlan,
-} from '../../scene/stage-scene.ts'
-import { flightPosition } from '../../scene/tracks.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
-import { memberAriaLabel, messageAriaLabel } from './scene-texts.ts'
+import { memberAriaLabel, messageAriaLabel } from './accessible-names.ts'
 import styles from './Stage.module.css'
 import { handleMemberClick } from './use-tool.ts'
+import type { DrawnItem } from '../../scene/mark.ts'
+import { findTargetBox, messageNumberOf } from '../../scene/selection.ts'
 
 interface TargetsProps {
   readonly world: World
-  readonly plan: StageLayoutPlan
+  readonly layout: StageLayout
+  /** What is drawn on the stage. */
+  readonly items: readonly DrawnItem[]
   readonly selection: AppSelection | null
   readonly armed: ArmedStageTool | null
 }
@@ -36,7 +29,8 @@ interface TargetsProps {
 /** Invisible buttons over the drawn stage, which make it usable by pointer, keyboard and screen reader. */
 export function StageHitTargets(props: TargetsProps) {
   const t = useT()
-  const { world, plan, selection } = props
+  const { world, layout, items, selection } = props
+  const partition = findTargetBox({ kind: 'partition' }, items, layout)
   const session = useSession()
   return (
     <>
@@ -45,35 +39,39 @@ export function StageHitTargets(props: TargetsProps) {
           <MemberButton
             key={member.name}
             member={member}
-            layout={plan.layout}
+            layout={layout}
             armed={props.armed}
             pressed={isPressed(member.name, props)}
           />
         ))}
       </div>
       {selection?.kind === 'member' && <LinkButtons {...props} of={selection.member} />}
-      {plan.layout.partitionLines.length > 0 && plan.partitionLabel !== null && (
+      {partition !== null && (
         <button
           type="button"
           className={styles.target}
-          style={boxStyle(boxAround(plan.partitionLabel.at, 44, 44))}
+          style={boxStyle(clampBoxToStage(boxAround(boxCenter(partition), 44, 44), layout.size))}
           aria-label={t('stage.wallButton')}
           aria-pressed={selection?.kind === 'partition'}
           onClick={() => session.select({ kind: 'partition' })}
         />
       )}
-      {plan.cards.map((port) => {
-        const client = world.clients.find((one) => one.name === port.client)
-        const waiting = client === undefined ? 0 : countPendingRequests(client)
+      {world.clients.map(({ name, requests }) => {
+        const box = findTargetBox({ kind: 'client', client: name }, items, layout)
+        if (box === null) return null
+        // An established stream is not waiting.
+        const waiting = requests.filter(
+          ({ state, responseCount }) => state === 'waiting' && responseCount === 0,
+        ).length
         return (
           <button
-            key={port.client}
+            key={name}
             type="button"
             className={styles.target}
-            style={boxStyle(clampBoxToStage(toTouchTarget(port.box), plan.layout.size))}
-            aria-label={t('stage.clientButton', { name: clientDisplayName(port.client, t.lang), waiting })}
-            aria-expanded={selection?.kind === 'client' && selection.client === port.client}
-            onClick={() => session.select({ kind: 'client', client: port.client })}
+            style={boxStyle(clampBoxToStage(toTouchTarget(box), layout.size))}
+            aria-label={t('stage.clientButton', { name: clientDisplayName(name, t.lang), waiting })}
+            aria-expanded={selection?.kind === 'client' && selection.client === name}
+            onClick={() => session.select({ kind: 'client', client: name })}
           />
         )
       })}
@@ -81,10 +79,9 @@ export function StageHitTargets(props: TargetsProps) {
   )
 }
 
-/** Extends a box to the minimum touch target height of 44 px. */
+/** Extends a box to the minimum size of a touch target, 44 px. */
 function toTouchTarget(box: Box): Box {
-  const more = Math.max(0, 44 - box.height)
-  return { ...box, y: box.y - more / 2, height: box.height + more }
+  return boxAround(boxCenter(box), Math.max(44, box.width), Math.max(44, box.height))
 }
 
 function isPressed(name: Name, { armed, selection }: TargetsProps): boolean {
@@ -109,7 +106,7 @@ const MemberButton = memo(function MemberButton({
   const { name } = member
   const spot = layout.positions.get(name)
   if (spot === undefined) return null
-  const wide = Math.max(44, 152 * layout.k)
+  const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     const { moment } = session.store.getState()
     if (moment !== null) handleMemberClick(session, moment.world, armed, name)
@@ -130,29 +127,32 @@ const MemberButton = memo(function MemberButton({
 })
 
 /** Buttons for the selected member's links, for keyboard use. With a pointer, the line itself is clickable. */
-function LinkButtons({ world, plan, of, selection }: TargetsProps & { readonly of: string }) {
+function LinkButtons({ world, layout, items, of, selection }: TargetsProps & { readonly of: string }) {
   const t = useT()
   const session = useSession()
   return (
     <div role="group" aria-label={t('stage.links')}>
-      {plan.links
-        .filter((link) => link.a === of || link.b === of)
-        .map((link) => {
-          const other = link.a === of ? link.b : link.a
-          const open =
-            isNetworkLinkUp(world.links, link.a, link.b) && isNetworkLinkUp(world.links, link.b, link.a)
-          return (
-            <button
-              key={other}
-              type="button"
-              className={styles.target}
-              style={boxStyle(boxAround(linkMidpoint(link), 24, 24))}
-              aria-label={t(open ? 'stage.linkButton' : 'stage.linkCut', { a: of, b: other })}
-              aria-pressed={selection?.kind === 'link'}
-              onClick={() => session.select({ kind: 'link', a: link.a, b: link.b })}
-            />
-          )
-        })}
+      {[...layout.positions.keys()].map((other, i, seats) => {
+        const link = {
+          kind: 'link',
+          ...(i < seats.indexOf(of) ? { a: other, b: of } : { a: of, b: other }),
+        } as const
+        const box = other === of ? null : findTargetBox(link, items, layout)
+        if (box === null) return null
+        const open =
+          isNetworkLinkUp(world.links, link.a, link.b) && isNetworkLinkUp(world.links, link.b, link.a)
+        return (
+          <button
+            key={other}
+            type="button"
+            className={styles.target}
+            style={boxStyle(box)}
+            aria-label={t(open ? 'stage.linkButton' : 'stage.linkCut', { a: of, b: other })}
+            aria-pressed={selection?.kind === 'link'}
+            onClick={() => session.select(link)}
+          />
+        )
+      })}
     </div>
   )
 }
@@ -161,46 +161,23 @@ function LinkButtons({ world, plan, of, selection }: TargetsProps & { readonly o
  * One button for each message in flight, shown while paused. In an embed they are not tab stops, so that the user can
  * tab past quickly.
  */
-export function InFlightMessageButtons({
-  world,
-  plan,
-  selection,
-  input: { texts, highlights, entryAt },
-}: TargetsProps & { readonly input: StaticSceneParams }) {
+export function InFlightMessageButtons({ items, selection }: TargetsProps) {
   const t = useT()
   const session = useSession()
   const flights = useApp(({ run }) => run.flights)
   const isInlineEmbed = useApp(({ view }) => view.embed !== null && view.embed.controls !== 'full')
-  const [at, setAt] = useState(() => session.playhead())
-  usePlayheadEffect(setAt)
   const side = useMediaQuery('(pointer: coarse)') ? 44 : 28
-  const moving = {
-    world,
-    flights: [...flights.values()],
-    at,
-    electionMicros: 0,
-    viewMs: (time: number) => session.viewMs(time),
-    selection: selection?.kind === 'message' ? selection : null,
-    hover: null,
-    highlights,
-    entryAt,
-    texts,
-  }
-  const input = toFlightDrawParams(moving, plan)
-  const flying = filterFlightsForCaption(moving, input.labeledIds).filter((flight) =>
-    isFlightSelectable(flight, input),
-  )
   return (
     <div role="group" aria-label={t('stage.messages')}>
-      {flying.map((flight: Flight) => {
-        const point = flightPosition(flight, input)
-        if (point === null) return null
+      {items.map((item) => {
+        const flight = flights.get(messageNumberOf(item) ?? 0)
+        if (flight === undefined || !isInFlight(flight, session.playhead())) return null
         return (
           <button
             key={flight.id}
             type="button"
             className={`${styles.target} ${styles.message}`}
-            style={boxStyle(boxAround(point, side, side))}
+            style={boxStyle(boxAround(boxCenter(item.box), Math.max(side, item.box.width), side))}
             tabIndex={isInlineEmbed ? -1 : 0}
             aria-label={messageAriaLabel(t, flight)}
             aria-pressed={selection?.kind === 'message' && selection.id === flight.id}

@@ -26,6 +26,7 @@ const MarkShape = memo(
           strokeWidth={mark.stroke === null ? undefined : mark.width}
           strokeDasharray={mark.dash.length === 0 ? undefined : mark.dash.join(' ')}
           strokeLinecap={mark.round ? 'round' : undefined}
+          strokeLinejoin={mark.round ? 'round' : undefined}
         />
       )
     }

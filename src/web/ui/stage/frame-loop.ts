@@ -13,22 +13,13 @@ const MIN_SLEEP_MS = 100
 /**
  * Advances playback once per animation frame, and returns a function that stops the loop.
  *
- * `paint` is called when the playhead, the playing state, the world or the flights have changed. It returns true if the
- * paint worker is drawing, in which case the main thread sleeps until the next event or periodic tick.
+ * `paint` is called in each frame of playback. It returns true if the paint worker is drawing, in which case the main
+ * thread sleeps until the next event or periodic tick.
  */
-export function startFrameLoop(session: Session, paint: (at: number, nowMs: number) => boolean): () => void {
-  let [last, moved, world, flights]: [number, boolean, unknown, unknown] = [Number.NaN, false, null, null]
-  let isWorkerPainting = false
+export function startFrameLoop(session: Session, paint: (nowMs: number) => boolean): () => void {
   return subscribeToAnimationFrame((nowMs) => {
     session.frame(nowMs)
-    const at = session.playhead()
-    const { moment, run } = session.store.getState()
-    const { isAdvancing } = session.clock()
-    if (at !== last || isAdvancing !== moved || moment?.world !== world || run.flights !== flights) {
-      ;[last, moved, world, flights] = [at, isAdvancing, moment?.world, run.flights]
-      isWorkerPainting = paint(at, nowMs)
-    }
-    if (isAdvancing) setFrameLoopDelay(isWorkerPainting ? sleepDuration(session, nowMs) : null)
+    if (session.clock().isAdvancing) setFrameLoopDelay(paint(nowMs) ? sleepDuration(session, nowMs) : null)
     else
       setFrameLoopDelay(selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing' ? null : IDLE_POLL_MS)
   }, 'move')

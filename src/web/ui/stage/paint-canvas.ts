@@ -2,6 +2,11 @@ import type { Mark, ShapeMark, TextMark, ColorToken } from '../../scene/mark.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { SerializedPalette } from './painter/messages.ts'
 
+/**
+ * Minimum time in ms between repaints while only the timers move, which they do by less than a pixel in this time.
+ */
+export const IDLE_REPAINT_MS = 50
+
 /** A 2D context on the main thread or in a worker. */
 type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
@@ -112,7 +117,7 @@ function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
   ctx.strokeStyle = palette.color(mark.stroke)
   ctx.lineWidth = mark.width
   ctx.lineCap = mark.round ? 'round' : 'butt'
-  ctx.lineJoin = 'miter'
+  ctx.lineJoin = mark.round ? 'round' : 'miter'
   ctx.setLineDash(mark.dash.length === 0 ? SOLID : [...mark.dash])
   ctx.stroke(path)
 }

@@ -48,7 +48,7 @@ test('a member on an older release is offered an upgrade to the next one', () =>
 })
 
 test('a paused, slow and isolated member offers Resume, Normal disk and Heal', () => {
-  const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0 }
+  const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 }
   const world = createTestWorld(
     [
       createTestMemberView('n1', { status: 'paused', disk }),
@@ -116,7 +116,7 @@ test('an added member can only be started, and a removed member only shows its l
 })
 
 test('every action on a member or a message sends the input that its label names', () => {
-  const disk = { fsyncMicros: 200_000, sync: null, walBytes: 0, durableBytes: 0 }
+  const disk = { fsyncMicros: 200_000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 }
   const world = createTestWorld([
     createTestMemberView('n1'),
     createTestMemberView('n2', { status: 'paused', disk }),

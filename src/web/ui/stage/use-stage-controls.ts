@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 
-import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { useActionsLocked, useApp, useStorySelector } from '../../session/session-context.tsx'
@@ -11,7 +11,8 @@ export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
   const isLocked = useActionsLocked()
   const isOffered = useApp(
-    ({ view }) => isFullDetail(view.detail) && !view.present && (view.embed?.controls ?? 'full') === 'full',
+    ({ view }) =>
+      hasLayer(view.detail, 'menu') && !view.present && (view.embed?.controls ?? 'full') === 'full',
   )
   return isOffered && !isNarrating && !isLocked
 }

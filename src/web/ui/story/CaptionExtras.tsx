@@ -2,7 +2,7 @@ import { RotateCcw } from 'lucide-react'
 
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { isFullDetail } from '../../../model/protocol/view/layers.ts'
+import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import {
   getOfferedQuizQuestionId,
@@ -32,7 +32,7 @@ export function CaptionExtras({
   const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   // The figure uses colors and terms that the simplified lessons have not introduced.
-  const hasFigure = useApp(({ view }) => isFullDetail(view.detail))
+  const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const { context } = now
   const { source, story, answer, replied, randomQuestion } = context
   if (source === null || story === null || !now.matches('here')) return null

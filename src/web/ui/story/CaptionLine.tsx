@@ -22,6 +22,7 @@ export function CaptionLine({
   return (
     <>
       <p
+        data-narration=""
         className={styles.caption}
         data-caption=""
         data-dimmed={isDimmed || undefined}

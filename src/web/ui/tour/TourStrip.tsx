@@ -67,7 +67,7 @@ function TourCaption({ step: { captionKey, facts } }: { readonly step: TourStep 
     .slice(end)
     .map((part, i): RichTextPart => (i === 0 ? { ...part, text: part.text.trimStart() } : part))
   return (
-    <p className={styles.caption} aria-live="polite">
+    <p className={styles.caption} aria-live="polite" data-narration="">
       <span key={captionKey}>
         <RichText parts={parts.slice(0, end)} />
         <br />

@@ -1,4 +1,4 @@
-import type { EntryLookup } from '../../scene/entry-lookup.ts'
+import type { EntryLookup } from '../../../model/protocol/view/world.ts'
 import type { AppState, PlaybackFrame } from '../../session/store/app-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { frameIndexAt } from '../../session/store/reducers.ts'

@@ -7,13 +7,18 @@ import {
   type CaptionValues,
 } from '../../../model/story/caption-value.ts'
 import type { StageLayer } from '../../../model/protocol/view/layers.ts'
-import type { Flight, MemberView, ClientRequestView, World } from '../../../model/protocol/view/world.ts'
+import type {
+  EntryLookup,
+  Flight,
+  MemberView,
+  ClientRequestView,
+  World,
+} from '../../../model/protocol/view/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { EntryLookup } from '../../scene/entry-lookup.ts'
-import { findWritesInLog } from '../../scene/write-ring.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 
 /** State from which the tour picks its step: the run at one moment, without the user's history. */
 export interface TourClusterState {
@@ -88,7 +93,7 @@ const FINAL_STEP: TourStep = {
   id: 'whole',
   captionKey: 'whole',
   facts: {},
-  introduces: ['instrument'],
+  introduces: ['menu'],
   seconds: 0,
   speed: TOUR_IDLE_SPEED,
   isPrelude: false,
@@ -322,7 +327,12 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
   }
   const known = ['crown', 'votes', 'timer', 'name'] as const
   const beats = flying.some(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name)
-  const writes = findWritesInLog(leader, entryAt)
+  const writes = Array.from(
+    { length: leader.last.index - leader.firstIndex + 1 },
+    (_, i) => leader.firstIndex + i,
+  )
+    .flatMap((index) => entryAt(index, termAtIndex(leader, index), leader.name) ?? [])
+    .filter(({ kind }) => kind === 'put')
   const young = writes.findLast(({ term, index }) => term === leader.term && index <= leader.applied)
   const older = writes.findLast(({ term }) => term < leader.term)
   const oldLeader = older === undefined ? null : f.ledIn(older.term)

@@ -106,7 +106,7 @@ export function fixtureMember(name: string, of: FixtureMemberOptions): MemberVie
             recentActive: peer === 'n1',
           }))
         : null,
-    disk: { fsyncMicros: 4000, sync: null, walBytes: 4096, durableBytes: 4000 },
+    disk: { fsyncMicros: 4000, sync: null, walBytes: 4096, durableBytes: 4000, segmentFill: 0 },
     tickMicros: 100_000,
   }
 }

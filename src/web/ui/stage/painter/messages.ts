@@ -1,29 +1,37 @@
 import type { Lang } from '../../../../base/lang.ts'
-import type { PlayheadClock } from '../../../session/playback/clock.ts'
-import type { Flight } from '../../../../model/protocol/view/world.ts'
+import type { TraceEvent } from '../../../../model/events/trace.ts'
 import type { PacingSegment } from '../../../../model/pacing/episode.ts'
-import type { SimMicros } from '../../../../model/position.ts'
+import type { Flight } from '../../../../model/protocol/view/world.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import type { CaptionHighlights } from '../../../scene/highlights.ts'
-import type { SelectableStageItem } from '../../../scene/selection.ts'
-import type { MovingSceneWorld, StageLayoutPlan } from '../../../scene/stage-scene.ts'
+import type { StageOptions } from '../../../scene/input.ts'
+import type { LayoutTween } from '../../../scene/stage-scene.ts'
+import type { PlayheadClock } from '../../../session/playback/clock.ts'
+import type { PlaybackFrame } from '../../../session/store/app-state.ts'
+import type { LogEntryStoreData } from '../../../session/store/entry-store.ts'
 
-/**
- * Everything that the paint worker needs apart from flights and the clock. It changes only with events and user
- * actions.
- */
-export interface PaintWorkerScene extends Required<MovingSceneWorld> {
-  readonly plan: StageLayoutPlan
-  readonly electionMicros: SimMicros
-  readonly selection: SelectableStageItem | null
-  readonly hover: SelectableStageItem | null
-  readonly light: CaptionHighlights | null
+/** The parts of the paint worker's state that rarely change. Each is sent only when it has. */
+export interface PaintSettings extends LogEntryStoreData {
+  readonly options: StageOptions
+  readonly tween: LayoutTween | null
   readonly lang: Lang
   readonly ratio: number
   readonly colors: SerializedPalette
   readonly segments: readonly PacingSegment[]
   readonly recording: Recording | null
 }
+
+/** A short stretch of the run, from the playhead on, that the paint worker plays by itself. */
+export interface PaintClip {
+  readonly clock: PlayheadClock
+  /** The frames in ascending order, starting with the one at the playhead. Their own events are left out. */
+  readonly frames: readonly Omit<PlaybackFrame, 'events' | 'hash'>[]
+  /** The events that affect the picture, from shortly before the playhead to the last frame. */
+  readonly events: readonly TraceEvent[]
+  readonly flights: readonly Flight[]
+}
+
+/** Real milliseconds that a clip covers. Without a new one, the main thread is busy and its playhead stops too. */
+export const CLIP_MS = 500
 
 /** The current values of the color and font tokens, as plain data that can be sent to a worker. */
 export interface SerializedPalette {
@@ -43,11 +51,9 @@ export interface FontSource {
 export interface PaintWorkerRequest {
   readonly canvas?: OffscreenCanvas
   readonly fonts?: readonly FontSource[]
-  readonly scene?: Partial<PaintWorkerScene>
-  /** Whether to discard the flights received so far, because they belong to a different history. */
-  readonly resetFlights?: boolean
-  readonly flights?: readonly Flight[]
-  readonly clock?: PlayheadClock
+  readonly settings?: Partial<PaintSettings>
+  /** The clip to play, or null to stop. */
+  readonly clip?: PaintClip | null
   /** If set, the worker acknowledges with this id once the update is on screen. */
   readonly ackId?: number
 }

@@ -1,15 +1,13 @@
-import type { PlayheadClock } from '../../../session/playback/clock.ts'
-import type { Flight, MemberView } from '../../../../model/protocol/view/world.ts'
-import type { MemberTimerState } from '../../../scene/role-ring.ts'
-import type { FontSource, PaintWorkerResponse, PaintWorkerScene, PaintWorkerRequest } from './messages.ts'
+import type { Session } from '../../../session/session.ts'
+import { buildPaintClip } from './clip.ts'
+import {
+  CLIP_MS,
+  type FontSource,
+  type PaintSettings,
+  type PaintWorkerRequest,
+  type PaintWorkerResponse,
+} from './messages.ts'
 import painterUrl from './painter.ts?worker&url'
-
-/**
- * The main thread's current scene, with complete member views. Only their animated fields are sent to the paint worker.
- */
-export type MainThreadScene = Omit<PaintWorkerScene, 'members'> & { readonly members: readonly MemberView[] }
-
-const CLOCK_SYNC_MS = 300
 
 /**
  * Starts a worker that paints the animation on `canvas`, which the main thread can no longer use. Resolves to null if
@@ -47,73 +45,53 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
 }
 
 /**
- * The main thread's handle to the paint worker. The worker's canvas is visible (`isLive`) only during playback. While
- * paused or scrubbing, the main thread paints its own canvas synchronously.
+ * The main thread's handle to the paint worker. The worker's canvas is visible (`isLive`) only during playback, once it
+ * has painted. It follows the main thread's canvas in the DOM, and hides that one while it is visible.
  */
 export class PaintThread {
   isLive = false
-  private readonly worker: Worker
-  private readonly canvas: HTMLCanvasElement
-  private sent: Partial<MainThreadScene> = {}
-  private flights: ReadonlyMap<number, Flight> | null = null
-  private lastSyncMs = -Infinity
-  private isActive = false
+  private sent: Partial<PaintSettings> = {}
+  /** What the last clip depended on apart from time, and when it was cut. */
+  private clip: { readonly key: string; readonly frameMs: number } | null = null
   private lastAckId = 0
 
-  constructor(worker: Worker, canvas: HTMLCanvasElement) {
-    this.worker = worker
-    this.canvas = canvas
+  constructor(
+    private readonly worker: Worker,
+    private readonly canvas: HTMLCanvasElement,
+  ) {
     worker.addEventListener('message', ({ data }: MessageEvent<PaintWorkerResponse>) => {
-      if (data.kind === 'shown' && data.ackId === this.lastAckId && this.isActive) this.swap(true)
+      if (data.kind === 'shown' && data.ackId === this.lastAckId && this.clip !== null) this.swap(true)
     })
-    worker.addEventListener('error', () => this.deactivate())
+    worker.addEventListener('error', () => {
+      this.stop()
+      this.lastAckId = Number.NaN
+    })
   }
 
-  /** Returns whether the worker is on screen and needs no update, not even a clock sync. */
-  isUpToDate(
-    { members, clients }: Pick<MainThreadScene, 'members' | 'clients'>,
-    flights: ReadonlyMap<number, Flight>,
-    { frameMs }: PlayheadClock,
-  ): boolean {
-    const { sent } = this
-    const known = members === sent.members && clients === sent.clients && flights === this.flights
-    return this.isLive && known && frameMs - this.lastSyncMs < CLOCK_SYNC_MS
-  }
-
-  /**
-   * Sends the worker what has changed during playback, and the clock periodically. Shows its canvas once it has
-   * painted.
-   */
-  update(now: MainThreadScene, flights: ReadonlyMap<number, Flight>, clock: PlayheadClock): void {
-    const begins = !this.isActive
-    const scene = this.sceneChanges(now)
-    const resetFlights = begins || this.flights === null
-    const newFlights = resetFlights || flights !== this.flights ? this.newFlights(flights, resetFlights) : []
-    if (
-      !begins &&
-      scene === null &&
-      newFlights.length === 0 &&
-      clock.frameMs - this.lastSyncMs < CLOCK_SYNC_MS
+  /** Sends the settings that have changed, and a new clip when the last is about half played or no longer valid. */
+  update(now: PaintSettings, session: Session): void {
+    const changed = Object.entries(now).filter(
+      ([key, value]) => value !== this.sent[key as keyof PaintSettings],
     )
-      return
-    this.lastSyncMs = clock.frameMs
-    this.flights = flights
-    this.isActive = true
+    const { speed, tempo, hasHolds, restedAt, frameMs, limit } = session.clock()
+    const { epoch } = session.store.getState().run
+    const key = [epoch, speed, tempo, hasHolds, restedAt, limit].join()
+    if (changed.length === 0 && key === this.clip?.key && frameMs - this.clip.frameMs < 0.4 * CLIP_MS) return
     this.worker.postMessage({
-      clock,
-      ...(scene === null ? {} : { scene }),
-      ...(resetFlights ? { resetFlights } : {}),
-      ...(newFlights.length === 0 ? {} : { flights: newFlights }),
-      ...(begins ? { ackId: ++this.lastAckId } : {}),
+      settings: Object.fromEntries(changed),
+      clip: buildPaintClip(session),
+      ...(this.clip === null && { ackId: ++this.lastAckId }),
     } satisfies PaintWorkerRequest)
+    this.sent = now
+    this.clip = { key, frameMs }
   }
 
   /** Hands painting back to the main thread when playback stops. */
-  deactivate(clock?: PlayheadClock): void {
-    if (!this.isActive) return
-    this.isActive = false
+  deactivate(): void {
+    if (this.clip === null) return
+    this.clip = null
     this.swap(false)
-    if (clock !== undefined) this.worker.postMessage({ clock } satisfies PaintWorkerRequest)
+    this.worker.postMessage({ clip: null } satisfies PaintWorkerRequest)
   }
 
   stop(): void {
@@ -125,49 +103,8 @@ export class PaintThread {
     this.isLive = live
     this.canvas.style.visibility = live ? 'visible' : 'hidden'
     const mainCanvas = this.canvas.previousElementSibling
-    if (mainCanvas instanceof HTMLElement) mainCanvas.style.visibility = live ? 'hidden' : 'visible'
+    if (mainCanvas instanceof HTMLElement) mainCanvas.style.visibility = live ? 'hidden' : ''
   }
-
-  /** Returns the scene fields that have changed since the last update, or null if there are none. */
-  private sceneChanges(now: MainThreadScene): Partial<PaintWorkerScene> | null {
-    const changed = (Object.keys(now) as (keyof MainThreadScene)[]).filter(
-      (key) => now[key] !== this.sent[key],
-    )
-    if (changed.length === 0) return null
-    const members = this.sent.members
-    const same = members?.length === now.members.length && now.members.every((one, i) => one === members[i])
-    this.sent = now
-    const { members: all, ...deactivate } = now
-    const sceneChanges: Partial<PaintWorkerScene> = Object.fromEntries(
-      Object.entries(deactivate).filter(([key]) => changed.includes(key as keyof MainThreadScene)),
-    )
-    return same
-      ? changed.length === 1 && changed[0] === 'members'
-        ? null
-        : sceneChanges
-      : { ...sceneChanges, members: all.map(toTimedMember) }
-  }
-
-  private newFlights(flights: ReadonlyMap<number, Flight>, all: boolean): readonly Flight[] {
-    const known = this.flights
-    return all || known === null
-      ? [...flights.values()]
-      : [...flights.values()].filter((flight) => known.get(flight.id) !== flight)
-  }
-}
-
-function toTimedMember({
-  name,
-  status,
-  isVoter,
-  isLearner,
-  role,
-  term,
-  timer,
-  quorumCheck,
-  commit,
-}: MemberView): MemberTimerState {
-  return { name, status, isVoter, isLearner, role, term, timer, quorumCheck, commit }
 }
 
 /**

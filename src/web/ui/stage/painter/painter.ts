@@ -1,28 +1,32 @@
 import { type Lang, pickByLang } from '../../../../base/lang.ts'
 import type { MessageCatalog } from '../../../i18n/catalog.ts'
-import type { Translator } from '../../../i18n/translator.ts'
-import { paintCanvas, resetCanvasContextFontCache, type CanvasPalette } from '../paint-canvas.ts'
+import type { PictureTexts } from '../../../scene/input.ts'
+import {
+  IDLE_REPAINT_MS,
+  paintCanvas,
+  resetCanvasContextFontCache,
+  type CanvasPalette,
+} from '../paint-canvas.ts'
 import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
 import { SceneAnimator } from './scene-animator.ts'
 
 /**
  * Entry point of the paint worker, which draws the animation on a canvas transferred from the main thread. The main
- * thread sends scene changes and, periodically, the playhead position. Between updates, the worker advances the
- * animation itself.
+ * thread periodically sends a clip of what comes next, and the worker plays it.
  */
-const IDLE_REPAINT_MS = 50
 
-const STAGE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/stage.ts', {
+const PICTURE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/picture.ts', {
   eager: true,
-  import: 'stageTexts',
+  import: 'pictureTexts',
 })
 
 /** The worker's `FontFaceSet`, which the DOM typings do not declare. */
 const scope = self as unknown as { readonly fonts?: FontFaceSet }
-const animator = new SceneAnimator(stageTextsFor)
+const animator = new SceneAnimator(pictureTextsFor)
 let canvas: OffscreenCanvas | null = null
 let frame = 0
 let dirty = false
+let wasBusy = false
 let paintedMs = -Infinity
 let pendingAckId: number | null = null
 let palette: { readonly of: SerializedPalette; readonly use: CanvasPalette } | null = null
@@ -60,26 +64,26 @@ function scheduleFrame(): void {
 
 function next(nowMs: number): void {
   frame = 0
-  const ackToSend = pendingAckId !== null && !dirty ? pendingAckId : null
+  const ackToSend = pendingAckId !== null && (!dirty || animator.settings() === null) ? pendingAckId : null
   paint(nowMs)
   if (ackToSend !== null) {
     pendingAckId = null
     post({ kind: 'shown', ackId: ackToSend })
   }
-  if (animator.isPlaying() || pendingAckId !== null) scheduleFrame()
+  if (animator.settings() !== null || pendingAckId !== null) scheduleFrame()
 }
 
 function paint(nowMs: number): void {
-  const surface = animator.surface()
+  const settings = animator.settings()
   const ctx = canvas?.getContext('2d') ?? null
-  if (canvas === null || ctx === null || surface === null) return
-  const at = animator.at(performance.timeOrigin + nowMs)
-  const near = animator.visibleFlights(at)
-  if (!dirty && near.length === 0 && nowMs - paintedMs < IDLE_REPAINT_MS) return
+  const scene = animator.sceneAt(performance.timeOrigin + nowMs)
+  if (canvas === null || ctx === null || settings === null || scene === null) return
+  if (!dirty && !scene.isBusy && !wasBusy && nowMs - paintedMs < IDLE_REPAINT_MS) return
   dirty = false
+  wasBusy = scene.isBusy
   paintedMs = nowMs
-  const { plan, ratio, colors } = surface
-  const { size } = plan.layout
+  const { options, ratio, colors } = settings
+  const { size } = options
   const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)]
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width
@@ -89,7 +93,7 @@ function paint(nowMs: number): void {
   if (palette?.of !== colors) {
     palette = { of: colors, use: { ...colors, color: (token) => colors.byToken[token] ?? '' } }
   }
-  paintCanvas(ctx, animator.marks(at, near), size, ratio, palette.use)
+  paintCanvas(ctx, scene.marks, size, ratio, palette.use)
 }
 
 function post(report: PaintWorkerResponse): void {
@@ -97,10 +101,10 @@ function post(report: PaintWorkerResponse): void {
 }
 
 /** Returns a translate function for the stage's texts only, to keep the other catalogs out of the worker bundle. */
-function stageTextsFor(lang: Lang): Translator {
-  const area = pickByLang(STAGE_TEXTS, lang)
+function pictureTextsFor(lang: Lang): PictureTexts {
+  const area = pickByLang(PICTURE_TEXTS, lang)
   const read = (key: string, ...params: readonly unknown[]): string => {
-    const text = area[key.slice(key.indexOf('.') + 1)]
+    const text = area[key]
     return typeof text === 'function' ? text(params[0] as never) : (text ?? key)
   }
   return Object.assign(read, { lang })

@@ -1,130 +1,89 @@
-import { expect, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 
-import { getTranslator } from '../../../i18n/translator.ts'
-import { Playhead } from '../../../session/playback/playhead.ts'
-import type { ClientRequestView } from '../../../../model/protocol/view/world.ts'
-import { defaultClusterConfig } from '../../../../model/recording/config.ts'
-import { buildMovingMarks, planStageLayout } from '../../../scene/stage-scene.ts'
-import {
-  createTestFlight,
-  createTestStageScene,
-  FIXTURE_TIME,
-  createHealthyTestWorld,
-} from '../../../../../tests/support/worlds.ts'
-import { getStageTexts } from '../scene-texts.ts'
-import type { PaintWorkerScene } from './messages.ts'
+import { spawnInProcessWorker } from '../../../../../tests/support/in-process-worker.ts'
+import { defaultAppClusterConfig } from '../../../../model/recording/config.ts'
+import { createCatalogTranslator } from '../../../i18n/translator.ts'
+import { listDrawnItems } from '../../../scene/mark.ts'
+import { buildStageScene } from '../../../scene/stage-scene.ts'
+import { STILL_OPTIONS } from '../../../scene/still-scene.ts'
+import { createSession } from '../../../session/create-session.ts'
+import type { Session } from '../../../session/session.ts'
+import { currentStageMoment } from '../stage-moment.ts'
+import { buildPaintClip } from './clip.ts'
+import { CLIP_MS } from './messages.ts'
 import { SceneAnimator } from './scene-animator.ts'
 
-const stage = createTestStageScene(createHealthyTestWorld(5))
-const plan = planStageLayout(stage)
-const recording = { version: 1, seed: 1, config: defaultClusterConfig(5), inputs: [] } as const
-const flights = [createTestFlight(1), createTestFlight(2, { from: 'n1', to: 'n2' })]
-const scene: PaintWorkerScene = {
-  plan,
-  members: stage.world.members,
-  clients: stage.world.clients,
-  clientsUntil: Infinity,
+const options = {
+  ...STILL_OPTIONS,
+  isStill: false,
+  size: { width: 1200, height: 640 },
   electionMicros: 1_000_000,
-  selection: null,
-  hover: null,
-  light: null,
-  lang: 'en',
-  ratio: 1,
-  colors: { byToken: {}, ui: '', mono: '' },
-  segments: [],
-  recording,
 }
-const clock = {
-  at: FIXTURE_TIME - 3500.25,
-  frameMs: 1000,
-  isAdvancing: true,
-  speed: 0.01,
-  tempo: 1,
-  limit: FIXTURE_TIME + 1000,
-  hasHolds: false,
-  restedAt: null,
-} as const
+const texts = createCatalogTranslator('picture', 'en')
+let session: Session
+afterEach(() => session.dispose())
 
-/** Returns the marks that the main thread would draw `ms` after the clock's frame. */
-function mainThreadMarks(ms: number): ReturnType<typeof buildMovingMarks> {
-  const head = new Playhead()
-  head.setTime(clock.at)
-  head.advance(ms, clock.speed, clock.tempo, clock.limit)
-  const viewMs = (time: number): number => head.viewMs(time)
-  const shown = { world: stage.world, flights, at: head.micros(), electionMicros: 1_000_000, viewMs }
-  return buildMovingMarks(
-    { ...shown, selection: null, hover: null, highlights: null, texts: getStageTexts(getTranslator('en')) },
-    plan,
-  )
+/** Starts playing a write, and waits until the worker has simulated past it. */
+async function playWrite(): Promise<void> {
+  const recording = { version: 1, seed: 12, config: defaultAppClusterConfig(5), inputs: [] } as const
+  session = createSession({
+    spawn: spawnInProcessWorker,
+    recording,
+    at: { at: 2_500_000, seq: 0 },
+    view: {},
+    play: true,
+  })
+  await session.loaded()
+  const to = [session.store.getState().moment!.world.cluster.leader!]
+  await session.act({ kind: 'client', client: 'you', request: { verb: 'put', key: 'size', value: 'M' }, to })
+  session.frame(0)
+  await expect
+    .poll(() => session.store.getState().run.simulatedTo, { timeout: 60_000 })
+    .toBeGreaterThan(3_900_000)
 }
 
-function createAnimator(): SceneAnimator {
-  const animator = new SceneAnimator(getTranslator)
-  animator.receive({ scene, resetFlights: true, flights, clock })
+/** Returns an animator that has been sent the session's next clip, as a copy. */
+function animatorWithClip(): SceneAnimator {
+  const animator = new SceneAnimator(() => texts)
+  const { entries, segments, recording } = session.store.getState().run
+  const colors = { byToken: {}, ui: '', mono: '' }
+  const settings = {
+    options,
+    tween: null,
+    lang: 'en',
+    ratio: 1,
+    colors,
+    segments,
+    recording,
+    ...entries.toData(),
+  } as const
+  animator.receive(structuredClone({ settings, clip: buildPaintClip(session) }))
   return animator
 }
 
-test('between updates, the worker draws the same marks as the main thread would', () => {
-  const animator = createAnimator()
-  for (const ms of [0, 16, 33, 120]) {
-    const at = animator.at(1000 + ms)
-    const marks = animator.marks(at, animator.visibleFlights(at))
-    expect(marks.some(({ id }) => id.startsWith('message:1'))).toBe(true)
-    expect(marks).toEqual(mainThreadMarks(ms))
+test('throughout a write, the worker draws from a clip what the main thread draws from the store', async () => {
+  await playWrite()
+  const kinds = new Set<string>()
+  const round = (_: string, value: unknown): unknown =>
+    typeof value === 'number' ? Math.round(value) : value
+  for (let nowMs = 0; nowMs < 9000; nowMs += 300) {
+    const animator = animatorWithClip()
+    const { frameMs } = session.clock()
+    session.frame(nowMs + 300)
+    const main = listDrawnItems(buildStageScene(options, currentStageMoment(session)!, texts).marks)
+    const worker = listDrawnItems(animator.sceneAt(frameMs + 300)!.marks)
+    expect(JSON.stringify(worker, round), `at ${nowMs} ms`).toBe(JSON.stringify(main, round))
+    for (const { kind } of main) kinds.add(kind)
   }
+  expect([...kinds]).toEqual(expect.arrayContaining(['token', 'message', 'entry', 'callout']))
 })
 
-test('the animation stops when the main thread sends no update for too long', () => {
-  expect(createAnimator().at(60_000)).toBe(createAnimator().at(1200))
-})
-
-test("during fast playback, a request's elapsed time does not run past the next known client change", () => {
-  const put: ClientRequestView = {
-    request: 1,
-    what: { verb: 'put', key: 'k', value: 'v' },
-    to: 'n1',
-    byUser: false,
-    sentAt: FIXTURE_TIME,
-    deadline: FIXTURE_TIME + 5_000_000,
-    state: 'waiting',
-    doneAt: null,
-    text: '',
-    value: null,
-    revision: 0,
-    responseCount: 0,
-    outcome: null,
-  }
-  const clients = [{ name: 'app', requests: [put] }]
-  const busy = planStageLayout({ ...stage, world: { ...stage.world, clients } })
-  const animator = createAnimator()
-  const update = { plan: busy, clients, clientsUntil: FIXTURE_TIME + 300_000 }
-  animator.receive({
-    scene: update,
-    clock: { ...clock, at: FIXTURE_TIME, speed: 26, limit: FIXTURE_TIME + 10_000_000 },
-  })
-  const waits = (ms: number) => {
-    const marks = animator.marks(animator.at(1000 + ms), [])
-    return marks.flatMap((mark) => (mark.kind === 'text' && mark.id.includes(':wait:') ? [mark.text] : []))
-  }
-  expect(waits(4)).toEqual(['waiting 0.1 / 5 s'])
-  expect(waits(150)).toEqual(['waiting 0.3 / 5 s'])
-})
-
-test('a paused clock does not advance the playhead', () => {
-  const animator = createAnimator()
-  animator.receive({ clock: { ...clock, isAdvancing: false } })
-  expect(animator.at(1100)).toBe(Math.floor(clock.at))
-})
-
-test('flights of a discarded history are dropped, and old flights are evicted', () => {
-  const animator = createAnimator()
-  animator.receive({ resetFlights: true, flights: [createTestFlight(7)] })
-  expect(animator.visibleFlights(FIXTURE_TIME - 3500).map(({ id }) => id)).toEqual([7])
-  const old = Array.from({ length: 4000 }, (_, i) =>
-    createTestFlight(100 + i, { sent: { at: 10, seq: 0 }, arrivesAt: 20 }),
-  )
-  animator.receive({ flights: old })
-  const near = (): readonly number[] => animator.visibleFlights(FIXTURE_TIME - 3500).map(({ id }) => id)
-  expect(near()).toEqual([7])
-  expect(near()).toEqual([7])
+test('the worker stops at the end of its clip, and draws nothing once it is told to stop', async () => {
+  await playWrite()
+  const animator = animatorWithClip()
+  const { frameMs } = session.clock()
+  expect(animator.sceneAt(frameMs + 60_000)).toEqual(animator.sceneAt(frameMs + CLIP_MS + 1))
+  expect(animator.sceneAt(frameMs + CLIP_MS)).not.toEqual(animator.sceneAt(frameMs))
+  animator.receive({ clip: null })
+  expect(animator.sceneAt(frameMs)).toBeNull()
 })

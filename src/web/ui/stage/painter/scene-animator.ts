@@ -1,108 +1,59 @@
-import type { Translator } from '../../../i18n/translator.ts'
-import type { PlayheadClock } from '../../../session/playback/clock.ts'
+import type { Lang } from '../../../../base/lang.ts'
+import type { PictureTexts } from '../../../scene/input.ts'
+import { buildStageScene, type StageScene } from '../../../scene/stage-scene.ts'
 import { Playhead } from '../../../session/playback/playhead.ts'
-import type { Flight } from '../../../../model/protocol/view/world.ts'
-import type { Mark } from '../../../scene/mark.ts'
-import type { StageAnimationTexts } from '../../../scene/scene-texts.ts'
-import { buildMovingMarks } from '../../../scene/stage-scene.ts'
-import { possiblyVisibleFlights } from '../visible-flights.ts'
-import { animationTexts } from '../animation-texts.ts'
-import type { PaintWorkerScene, PaintWorkerRequest } from './messages.ts'
+import { entryIndexTermKey, LogEntryStore } from '../../../session/store/entry-store.ts'
+import { transitionClock } from '../stage-moment.ts'
+import { CLIP_MS, type PaintClip, type PaintSettings, type PaintWorkerRequest } from './messages.ts'
 
 /**
- * How long the worker keeps animating without an update. After that, the main thread is busy and its playhead has
- * stopped too.
- */
-const MAX_EXTRAPOLATION_MS = 200
-const MAX_FLIGHTS = 3000
-
-/**
- * The paint worker's copy of the animated part of the stage: the scene from the main thread, and a playhead that
- * advances in the same way. Invariant: for the same time, both threads draw the same marks.
+ * Plays clips in the paint worker, with a playhead that advances like the main thread's. Invariant: for the same time,
+ * both threads draw the same marks.
  */
 export class SceneAnimator {
-  private scene: Partial<PaintWorkerScene> = {}
-  private clock: PlayheadClock | null = null
-  private texts: StageAnimationTexts | null = null
+  private received: Partial<PaintSettings> = {}
+  private clip: PaintClip | null = null
   private readonly head = new Playhead()
-  private readonly flights = new Map<number, Flight>()
-  private readonly getTexts: (lang: PaintWorkerScene['lang']) => Translator
 
-  constructor(getTexts: (lang: PaintWorkerScene['lang']) => Translator) {
-    this.getTexts = getTexts
+  constructor(private readonly getTexts: (lang: Lang) => PictureTexts) {}
+
+  receive({ settings, clip }: PaintWorkerRequest): void {
+    this.received = { ...this.received, ...settings }
+    if (clip !== undefined) this.clip = clip
   }
 
-  receive({ scene, resetFlights, flights, clock }: PaintWorkerRequest): void {
-    if (scene !== undefined) this.updateScene(scene)
-    if (resetFlights === true) this.flights.clear()
-    for (const flight of flights ?? []) this.flights.set(flight.id, flight)
-    if (clock !== undefined) this.clock = clock
-    const { segments, recording } = this.scene
-    if (segments !== undefined && recording !== undefined)
-      this.head.updatePacing(segments, recording, this.clock?.hasHolds ?? false)
+  /** Returns the settings to paint with, or null while there is nothing to play. */
+  settings(): PaintSettings | null {
+    // The first clip comes with all settings.
+    return this.clip === null ? null : (this.received as PaintSettings)
   }
 
-  /** Returns the layout, pixel ratio and colors to paint with, or null until the whole scene has been received. */
-  surface(): Pick<PaintWorkerScene, 'plan' | 'ratio' | 'colors'> | null {
-    return isComplete(this.scene) ? this.scene : null
-  }
-
-  isPlaying(): boolean {
-    return this.clock?.isAdvancing ?? false
-  }
-
-  /** Returns the playhead's simulated time at a frame time, given in ms since the Unix epoch. */
-  at(nowMs: number): number {
-    const { clock, head } = this
-    if (clock === null) return 0
+  /** Returns the scene at a frame time, given in ms since the Unix epoch. Null while there is nothing to play. */
+  sceneAt(nowMs: number): StageScene | null {
+    const { clip, head } = this
+    const settings = this.settings()
+    if (clip === null || settings === null) return null
+    const { clock, frames, events, flights } = clip
+    head.updatePacing(settings.segments, settings.recording, clock.hasHolds)
     head.setTime(clock.at)
-    const ms = Math.min(MAX_EXTRAPOLATION_MS, Math.max(0, nowMs - clock.frameMs))
-    if (clock.isAdvancing) head.advance(ms, clock.speed, clock.tempo, clock.limit)
-    return head.micros()
-  }
-
-  /** Returns the flights that may be visible at time `at`, and evicts old ones if there are too many. */
-  visibleFlights(at: number): readonly Flight[] {
-    const visibleFlights = possiblyVisibleFlights(this.flights.values(), at, this.head)
-    if (this.flights.size > MAX_FLIGHTS) this.evictBefore(at)
-    return visibleFlights
-  }
-
-  marks(at: number, flights: readonly Flight[]): readonly Mark[] {
-    const { scene, texts, head } = this
-    if (!isComplete(scene) || texts === null) return []
-    const {
-      members,
-      clients,
-      clientsUntil,
-      plan,
-      electionMicros,
-      selection,
-      hover,
-      light: highlights,
-    } = scene
-    const world = { members, clients, clientsUntil }
-    const viewMs = (time: number): number => head.viewMs(time)
-    return buildMovingMarks(
-      { world, flights, at, electionMicros, viewMs, selection, hover, highlights, texts },
-      plan,
+    head.advance(Math.min(CLIP_MS, Math.max(0, nowMs - clock.frameMs)), clock.speed, clock.tempo, clock.limit)
+    const at = head.exact()
+    const frame = frames.findLast(({ pos }) => pos.at <= at) ?? frames[0]
+    if (frame === undefined) return null
+    const entries = LogEntryStore.from(settings).at(frame.eventCount ?? Infinity)
+    return buildStageScene(
+      settings.options,
+      {
+        world: frame.world,
+        events: events.filter((event) => event.at <= at),
+        flights,
+        entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
+        at,
+        restedAt: clock.restedAt,
+        viewMs: transitionClock(clock.speed, head).viewMs,
+      },
+      this.getTexts(settings.lang),
+      settings.tween,
     )
   }
-
-  private updateScene(update: Partial<PaintWorkerScene>): void {
-    this.scene = { ...this.scene, ...update }
-    const { lang } = this.scene
-    if (update.lang !== undefined && lang !== undefined) this.texts = animationTexts(this.getTexts(lang))
-  }
-
-  private evictBefore(at: number): void {
-    for (const flight of this.flights.values()) {
-      if (flight.arrivesAt < at && possiblyVisibleFlights([flight], at, this.head).length === 0)
-        this.flights.delete(flight.id)
-    }
-  }
-}
-
-function isComplete(scene: Partial<PaintWorkerScene>): scene is PaintWorkerScene {
-  return scene.plan !== undefined && scene.members !== undefined && scene.colors !== undefined
 }

@@ -1,0 +1,77 @@
+import type { StageLayer } from '../../model/protocol/view/layers.ts'
+import { clamp, type Box } from './geometry.ts'
+import { DISC_RADIUS } from './layout-constraints.ts'
+import type { StageLayout } from './layout.ts'
+
+/** Where the parts of a member go, in pixels from the center of its disc. The same for all members. */
+export interface DiscMetrics {
+  readonly radius: number
+  readonly timer: { readonly radius: number; readonly width: number }
+  /** Baselines and font sizes. There is no status line on the smallest discs. */
+  readonly name: { readonly y: number; readonly size: number }
+  readonly status: { readonly y: number; readonly size: number; readonly width: number } | null
+  /** The area for the log tail or the key list. */
+  readonly log: Box
+  readonly fontSize: number
+  /** Whether entries are index tiles side by side, because the disc is too small for rows. */
+  readonly hasTiles: boolean
+  /** The maximum number of rows or tiles. */
+  readonly slots: number
+  readonly gaugeY: number | null
+}
+
+const SLOT_GAP = 2
+
+/**
+ * Lays out the inside of a disc.
+ *
+ * @param digits The length of the highest log index, which sets the width of a tile.
+ */
+export function measureDisc(
+  { k, minFontSize }: Pick<StageLayout, 'k' | 'minFontSize'>,
+  has: (layer: StageLayer) => boolean,
+  digits: number,
+): DiscMetrics {
+  const r = DISC_RADIUS * k
+  const isSmall = r < 5.2 * minFontSize
+  const hasTiles = isSmall && has('index')
+  const hasStatus = r >= 3.2 * minFontSize
+  const hasRows = has('list') || has('log')
+  const fontSize = clamp(r * (has('index') ? 0.133 : 0.16), minFontSize, 21)
+  const statusSize = clamp(r * 0.125, minFontSize, 17)
+  const nameSize = clamp(r * (hasRows ? 0.21 : 0.32), minFontSize + 1.5, 36)
+  const hasGauge = has('wal') && !isSmall
+  const named = !has('name') ? -0.42 : !isSmall ? -0.26 : hasStatus ? (hasTiles ? 0.1 : 0.02) : 0.04
+  const [top, bottom] = [named * r, hasTiles ? named * r + 1.45 * fontSize : (hasGauge ? 0.45 : 0.54) * r]
+  const width = (hasGauge ? 1.42 : isSmall ? 1.44 : 1.36) * r
+  const statusY = hasRows ? top - clamp(0.095 * r, 4, 12) : 0.1 * r + 1.1 * statusSize
+  const nameY = hasStatus ? statusY - 1.3 * statusSize : hasRows ? top - 3 : 0.35 * nameSize
+  const slots = hasTiles
+    ? (width + SLOT_GAP) / (0.6 * fontSize * digits + 5)
+    : (bottom - top + SLOT_GAP) / (1.25 * fontSize)
+  return {
+    radius: r,
+    timer: { radius: r - clamp(0.08 * r, 3, 9), width: clamp(0.052 * r, 2.5, 6) },
+    name: { y: nameY, size: nameSize },
+    status: hasStatus ? { y: statusY, size: statusSize, width: (isSmall ? 1.66 : 1.5) * r } : null,
+    log: { x: -width / 2, y: top, width, height: bottom - top },
+    fontSize,
+    hasTiles,
+    slots: clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
+    gaugeY: hasGauge ? 0.63 * r : null,
+  }
+}
+
+/** Returns the box of a zero-based row or tile. A fractional `slot` lies between two. */
+export function slotBox({ log, slots, hasTiles }: DiscMetrics, slot: number): Box {
+  const pitch = ((hasTiles ? log.width : log.height) + SLOT_GAP) / slots
+  return hasTiles
+    ? { ...log, x: log.x + slot * pitch, width: pitch - SLOT_GAP }
+    : { ...log, y: log.y + slot * pitch, height: pitch - SLOT_GAP }
+}
+
+/** Returns the box of a leader's crown, relative to the center of its disc. */
+export function crownBox(radius: number): Box {
+  const width = Math.max(16, 0.31 * radius)
+  return { x: -width / 2, y: -radius - 2 - 0.66 * width, width, height: 0.66 * width }
+}

@@ -1,0 +1,153 @@
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { Callout } from './callout.ts'
+import {
+  appendCallout,
+  commitCallout,
+  membershipCallout,
+  truncationCallout,
+  voteCallout,
+} from './decisions.ts'
+import type { FrameContext, MemberMotion, Motion } from './frame.ts'
+import { clamp } from './geometry.ts'
+
+/** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
+interface Effect<E> {
+  /** Duration of the transition in playback milliseconds. At most `MAX_EFFECT_MS`. */
+  readonly ms?: number
+  /** Records the transition in `motion`. `progress` runs from 0 to 1. */
+  readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
+  /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
+  readonly callout?: (event: E, frame: FrameContext) => Callout | null
+}
+
+/** Playback milliseconds after which no event or finished message affects the picture. */
+export const MAX_EFFECT_MS = 1500
+/** Playback milliseconds in which a token moves from a member's rim into its log. */
+export const LANDING_MS = 320
+const GLIDE_MS = 700
+/** Playback milliseconds in which a callout opens and closes. */
+const CALLOUT_FADE_MS = 220
+
+const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
+  ms: GLIDE_MS,
+  animate: ({ before }, progress, { reseatings }) => {
+    reseatings.push({ undo: (after) => ({ ...after, groups: before }), progress })
+  },
+}
+
+/** The effect of each kind of event. To animate another kind, add it here and read its motion in a layer. */
+const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
+  appended: {
+    ms: LANDING_MS,
+    animate: ({ member, first, last }, progress, { of }) =>
+      of(member).appends.push({ first, last, progress }),
+  },
+  committed: {
+    ms: 500,
+    animate: ({ member, from, to }, progress, { of }) =>
+      of(member).commits.push({ first: from, last: to, progress }),
+    callout: commitCallout,
+  },
+  applied: {
+    ms: LANDING_MS,
+    animate: ({ member, entry }, progress, { of }) => {
+      if (entry === 'put') of(member).applying = progress
+    },
+  },
+  truncated: {
+    ms: MAX_EFFECT_MS,
+    animate: (event, progress, { of }) => (of(event.member).truncation = { event, progress }),
+    callout: truncationCallout,
+  },
+  'append-refused': { callout: appendCallout },
+  vote: { callout: voteCallout },
+  'member-refused': { callout: membershipCallout },
+  campaign: {
+    ms: 700,
+    animate: ({ member, type }, progress, { of }) => {
+      of(member).ripple = progress
+      if (type === 'pre') of(member).campaigning = progress
+    },
+  },
+  election: {
+    ms: MAX_EFFECT_MS,
+    animate: (event, _, { of }) => {
+      if (event.result === 'won' && !event.pre) of(event.member).victory = event
+    },
+  },
+  role: {
+    ms: 700,
+    animate: ({ member, from, to }, progress, { of }) => {
+      if (to === 'leader') Object.assign(of(member), { crowning: progress, ripple: progress })
+      if (from === 'leader') of(member).dethroning = progress
+    },
+  },
+  crashed: {
+    ms: 700,
+    animate: ({ member, role }, progress, { of }) => {
+      of(member).stopping = progress
+      if (role === 'leader') of(member).dethroning = progress
+    },
+  },
+  stopped: { ms: 700, animate: ({ member }, progress, { of }) => (of(member).stopping = progress) },
+  started: {
+    ms: 500,
+    animate: ({ member, at }, progress, { of }) => {
+      if (at > 0) Object.assign(of(member), { starting: progress, ripple: progress })
+    },
+  },
+  'snapshot-restored': { ms: 700, animate: ({ member }, progress, { of }) => (of(member).ripple = progress) },
+  partitioned: regroup,
+  healed: regroup,
+  configured: {
+    ms: GLIDE_MS,
+    animate: ({ subject, isNewMachine }, progress, { reseatings }, { world }) => {
+      if (isNewMachine !== true) return
+      const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
+      reseatings.push({
+        undo: (after) => ({
+          ...after,
+          members: after.members.flatMap((name) => (name === subject ? replaced : name)),
+        }),
+        progress,
+      })
+    },
+  },
+}
+
+/** Returns whether the picture depends on an event: it has an effect, or it is an acknowledgment that may be repeated. */
+export function affectsPicture(event: TraceEvent): boolean {
+  return event.kind in EFFECTS || (event.kind === 'sent' && event.type === 'MsgAppResp')
+}
+
+/** Applies the effects of all recent events at the playhead. */
+export function computeMotion(frame: FrameContext): Motion {
+  const members = new Map<Name, MemberMotion>()
+  const of = (name: Name): MemberMotion => {
+    const member = members.get(name) ?? { appends: [], commits: [] }
+    members.set(name, member)
+    return member
+  }
+  const motion: Motion = { reseatings: [], of, callout: null }
+  const { events, viewMs, at } = frame
+  const sinceMs = viewMs(at) - MAX_EFFECT_MS
+  const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
+  for (const event of events.slice(first)) {
+    const { ms = 0, animate, callout } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
+    const age = frame.age(event.at)
+    if (age < ms) animate?.(event, age / ms, motion, frame)
+    const presence = callout === undefined ? 0 : calloutPresence(event, frame)
+    const content = presence > 0 ? (callout?.(event, frame) ?? null) : null
+    if (content !== null) motion.callout = { ...content, key: `callout:${event.id}`, presence }
+  }
+  return motion
+}
+
+/** Returns how far an event's callout is open, from 0 to 1. */
+function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has }: FrameContext): number {
+  if (event.at !== Math.floor(at) || !has('decision')) return 0
+  if (event.at === restedAt) return 1
+  const leftMs = viewMs(event.at + 1) - viewMs(at)
+  return clamp(Math.min(age(event.at), leftMs - 1) / CALLOUT_FADE_MS)
+}

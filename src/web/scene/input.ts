@@ -1,0 +1,49 @@
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { StageDetailLevel } from '../../model/protocol/view/layers.ts'
+import type { EntryLookup, Flight, World } from '../../model/protocol/view/world.ts'
+import type { CatalogTranslator } from '../i18n/catalog.ts'
+import type { Box } from './geometry.ts'
+import type { CaptionHighlights } from './highlights.ts'
+import type { StageSize } from './layout-constraints.ts'
+import type { SelectableStageItem } from './selection.ts'
+
+/** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
+export interface StageOptions {
+  readonly size: StageSize
+  /** Boxes covered by the controls that float over the stage. */
+  readonly reserved: readonly Box[]
+  readonly detail: StageDetailLevel
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  /** The members picked so far for one side of a partition. */
+  readonly picked: readonly Name[]
+  /** What the caption of a story's step refers to, or null outside a step. */
+  readonly highlights: CaptionHighlights | null
+  /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
+  readonly rulesOff: readonly string[]
+  readonly electionMicros: SimMicros
+  /** Whether to skip all transitions, as for a poster, a story's step or reduced motion. */
+  readonly isStill: boolean
+  /** Whether to draw a card for a client that has sent nothing. */
+  readonly showsIdleClients: boolean
+}
+
+/** What to draw: the run at the playhead. */
+export interface StageMoment {
+  readonly world: World
+  /** Messages around the playhead. Those that are not visible are ignored. */
+  readonly flights: Iterable<Flight>
+  /** Recent events up to the playhead, oldest first. */
+  readonly events: readonly TraceEvent[]
+  readonly entryAt: EntryLookup
+  /** The playhead in simulated microseconds. Its fraction is the phase of a hold (docs/pacing.md). */
+  readonly at: number
+  /** Converts simulated time to playback milliseconds, in which all transitions are timed. */
+  readonly viewMs: (at: number) => number
+  /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
+  readonly restedAt: SimMicros | null
+}
+
+export type PictureTexts = CatalogTranslator<'picture'>

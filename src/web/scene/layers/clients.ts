@@ -1,0 +1,236 @@
+import { USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { Name } from '../../../model/name.ts'
+import type { ClientRequestView, ClientView } from '../../../model/protocol/view/world.ts'
+import { crownBox } from '../disc.ts'
+import type { Frame, FrameContext, Layer, PlacedCard } from '../frame.ts'
+import {
+  boxCenter,
+  boxPath,
+  clamp,
+  inflateBox,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  type Box,
+  type Point,
+} from '../geometry.ts'
+import { DISC_RADIUS } from '../layout-constraints.ts'
+import type { StageLayout } from '../layout.ts'
+import { shapeMark, textMark, type Mark } from '../mark.ts'
+import { outerRimPoint } from '../place-box.ts'
+import { placeBoxCached } from '../placement.ts'
+import { formatCommand, formatRequestState } from '../request-text.ts'
+import { estimateTextWidth, truncateText, wrapText } from '../text-width.ts'
+import { lineAxis } from './network.ts'
+
+/** Line height and padding, as multiples of the font size. */
+const [LEADING, PAD] = [1.45, 0.7]
+/** Below this stage width in pixels, cards are narrow and show one request. */
+const NARROW_STAGE_WIDTH = 640
+
+const NARROW_COLUMNS = 15
+
+/** How much a card shows. `columns` is its maximum width in characters. A tight card may touch the discs. */
+interface CardSize {
+  readonly requests: number
+  readonly columns: number
+  readonly commandLines: number
+  readonly isTight?: true
+}
+
+/** The sizes to try, largest first. */
+const CARD_SIZES: readonly CardSize[] = [
+  ...[3, 2, 1].map((requests) => ({ requests, columns: 34, commandLines: 4 })),
+  { requests: 1, columns: NARROW_COLUMNS, commandLines: 4 },
+  { requests: 1, columns: NARROW_COLUMNS, commandLines: 2, isTight: true },
+  { requests: 1, columns: 9, commandLines: 2, isTight: true },
+  { requests: 1, columns: 9, commandLines: 1, isTight: true },
+  { requests: 1, columns: 7, commandLines: 0, isTight: true },
+  { requests: 0, columns: 7, commandLines: 0, isTight: true },
+]
+
+/** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
+export const clientsLayer: Layer = ({ cards, world, layout }) => [
+  ...cards.flatMap(({ client, box }) => {
+    const request = world.clients.find(({ name }) => name === client)?.requests.at(-1)
+    const target = request?.state === 'waiting' ? layout.positions.get(request.to) : undefined
+    return target === undefined
+      ? []
+      : shapeMark(`client:${client}:line`, linePath(lineBetween(boxCenter(box), target)), { stroke: 'l3' })
+  }),
+  ...cards.flatMap(cardMarks),
+]
+
+function cardMarks({ client, box, lines, fontSize: size }: PlacedCard): readonly Mark[] {
+  const id = `client:${client}`
+  const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
+  const isQuiet = client === WORKLOAD_CLIENT_NAME
+  return [
+    shapeMark(id, boxPath(box, 6), { fill: isQuiet ? 'bg0' : 'bg2', stroke: isQuiet ? 'l1' : 'l2', item }),
+    ...lines.map(({ text, style }, i) =>
+      textMark(`${id}:${style}:${i}`, text, {
+        x: box.x + PAD * size,
+        y: box.y + (PAD / 2 + LEADING * (i + 0.5) + 0.35) * size,
+        anchor: 'start',
+        size,
+        mono: style === 'command',
+        weight: style === 'alert' || (style === 'command' && !isQuiet) ? 620 : 440,
+        fill: style === 'name' || isQuiet ? 'i3' : style === 'state' ? 'i2' : 'i1',
+      }),
+    ),
+  ]
+}
+
+/** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */
+export function layoutClientCards(
+  frame: FrameContext,
+  { from, to, share }: Frame['glide'],
+): readonly PlacedCard[] {
+  const cards = placeClientCards(frame, to)
+  const before = from === to ? [] : placeClientCards(frame, from)
+  return cards.map((card) => {
+    const start = before.find(({ client }) => client === card.client)?.box
+    return start === undefined
+      ? card
+      : { ...card, box: { ...card.box, ...lerpPoint(start, card.box, share) } }
+  })
+}
+
+/** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
+export function placeClientCards(frame: FrameContext, layout: StageLayout): readonly PlacedCard[] {
+  const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
+  const fontSize = clamp(10.5 * layout.k, layout.minFontSize, 17)
+  const cards: PlacedCard[] = []
+  for (const client of clientsWithCards(frame)) {
+    const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
+    const taken = [...crownBoxes(frame, layout), ...cards.map(({ box }) => box)]
+    const near = cardAnchor(client, layout)
+    const most = isNarrow || !frame.has('index') || layout.size.isPresenting === true ? 1 : isScripted ? 3 : 2
+    const sizes = CARD_SIZES.filter(
+      ({ requests, columns }) => requests <= most && (!isNarrow || columns <= NARROW_COLUMNS),
+    )
+    for (const size of client.name === WORKLOAD_CLIENT_NAME ? sizes.slice(0, 2) : sizes) {
+      const maxWidth = 0.6 * fontSize * size.columns + 1
+      const lines = cardLines(client, size, maxWidth, fontSize, frame)
+      const widths = lines.map(({ text, style }) =>
+        estimateTextWidth(text, fontSize, style === 'alert' ? 620 : 440, style === 'command'),
+      )
+      // Most requests fit the minimum width, so that the card keeps its size.
+      const minWidth =
+        size.isTight === true || client.requests.length === 0 ? 0 : Math.min(maxWidth, 10 * fontSize)
+      const width = Math.ceil(Math.max(minWidth, ...widths) + 2 * PAD * fontSize)
+      const height = Math.ceil((lines.length * LEADING + PAD) * fontSize)
+      const { box, isFree } = placeBoxCached(layout, {
+        width,
+        height,
+        near,
+        taken,
+        ...(size.isTight && { clearance: -7 }),
+      })
+      if (isFree) cards.push({ client: client.name, box, lines, fontSize })
+      if (isFree) break
+    }
+  }
+  return cards
+}
+
+/** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
+export function crownBoxes({ has }: FrameContext, { positions, k }: StageLayout): readonly Box[] {
+  const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
+  return has('crown')
+    ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
+    : []
+}
+
+/**
+ * Returns the point that a client's card is placed near. The user and the background client stay in their corners, and
+ * a story's clients stand by the member that they talk to.
+ */
+export function cardAnchor({ name, requests }: ClientView, layout: StageLayout): Point {
+  const { positions, k, size } = layout
+  const member = requests.at(-1)?.to ?? ''
+  const target = positions.get(member)
+  const hasCorner =
+    (name === USER_CLIENT_NAME && size.arrangement === undefined) || name === WORKLOAD_CLIENT_NAME
+  if (target !== undefined && !hasCorner) {
+    const axis = lineAxis(layout)
+    if (axis === null) return outerRimPoint(layout, member)
+    // Braces take the other side of a row or column.
+    return axis === 'x' ? { x: target.x, y: target.y - 130 * k } : { x: target.x - 130 * k, y: target.y }
+  }
+  const [xs, ys] = [[...positions.values()].map(({ x }) => x), [...positions.values()].map(({ y }) => y)]
+  return name === WORKLOAD_CLIENT_NAME
+    ? { x: Math.min(...xs) - 110 * k, y: Math.max(...ys) + 40 * k }
+    : { x: Math.min(...xs) + 10 * k, y: Math.min(...ys) - 20 * k }
+}
+
+/**
+ * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
+ * a request or its member fails.
+ */
+function clientsWithCards({ world, has, detail, showsIdleClients }: FrameContext): readonly ClientView[] {
+  if (!has('client')) return []
+  const active = world.clients.filter(({ name, requests }) =>
+    name === WORKLOAD_CLIENT_NAME ? has('message') : requests.length > 0 || showsIdleClients,
+  )
+  const latest = active.flatMap(({ requests }) => requests.slice(-1))
+  const isDown = (member: Name): boolean =>
+    world.members.some(({ name, status }) => name === member && status === 'down')
+  const isOver = (one: ClientRequestView | undefined): boolean =>
+    one !== undefined &&
+    (latest.some((other) => isSuperseded(one, other)) || (one.state === 'ok' && isDown(one.to)))
+  return active
+    .filter(({ requests }) => detail.arrangement === undefined || !isOver(requests.at(-1)))
+    .toSorted((a, b) => Number(a.name === WORKLOAD_CLIENT_NAME) - Number(b.name === WORKLOAD_CLIENT_NAME))
+}
+
+/** Returns whether a later request supersedes a finished one. Two writes to different members both stay, for comparison. */
+function isSuperseded(one: ClientRequestView, by: ClientRequestView): boolean {
+  if (one.doneAt === null || one === by || one.doneAt > by.sentAt) return false
+  return one.to === by.to || one.what.verb !== 'put' || by.what.verb !== 'put'
+}
+
+function cardLines(
+  client: ClientView,
+  { requests: count, commandLines, isTight }: CardSize,
+  width: number,
+  size: number,
+  { t, has, at }: FrameContext,
+): PlacedCard['lines'] {
+  const titles = [t('clientTitle', { name: client.name, isStalled: client.stalled === true }), client.name]
+  const name =
+    titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
+  const requests = requestsToShow(client, count).flatMap((request) => {
+    const { what, state, outcome } = request
+    const command = what.verb === 'put' && !has('value') ? `put ${what.key}` : formatCommand(request)
+    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')].slice(
+      has('index') ? 0 : 1,
+    )
+    // Choose by the widest digits, so that a running clock does not switch between the two.
+    const fitting =
+      states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, 620) <= width) ?? states.at(-1)
+    const isUnknown = (state === 'timeout' || state === 'lost') && outcome === null
+    return [
+      ...(commandLines === 0 ? [] : wrapText(command, width, size, commandLines, true)).map((text) => ({
+        text,
+        style: 'command' as const,
+      })),
+      ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
+        text,
+        style: isUnknown ? ('alert' as const) : ('state' as const),
+      })),
+    ]
+  })
+  return [{ text: name, style: 'name' }, ...requests]
+}
+
+/** Picks up to `count` requests, oldest first. Open ones come before failed ones, and newer before older. */
+function requestsToShow({ name, requests }: ClientView, count: number): readonly ClientRequestView[] {
+  if (name === WORKLOAD_CLIENT_NAME || count === 1) return requests.slice(-1).slice(0, count)
+  const rank = ({ state }: ClientRequestView): number => (state === 'waiting' ? 2 : state === 'ok' ? 0 : 1)
+  const earlier = requests
+    .slice(0, -1)
+    .filter((request, i) => name !== USER_CLIENT_NAME || rank(request) > (i < requests.length - 2 ? 1 : 0))
+    .toSorted((a, b) => rank(b) - rank(a) || b.request - a.request)
+  return [...requests.slice(-1), ...earlier].slice(0, count).sort((a, b) => a.request - b.request)
+}

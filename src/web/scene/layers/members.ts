@@ -1,0 +1,255 @@
+import { easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
+
+import type { SimMicros } from '../../../model/position.ts'
+import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
+import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
+import { crownBox, type DiscMetrics } from '../disc.ts'
+import type { Frame, Layer, MemberMotion } from '../frame.ts'
+import { arcPath, boxAround, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
+import { logTailMarks } from '../log-tail.ts'
+import { shapeMark, termLineColor, textMark, transformMarks, type ColorToken, type Mark } from '../mark.ts'
+import { estimateTextWidth, truncateText } from '../text-width.ts'
+
+/** A crown 22 units wide, with the middle of its base at the origin. */
+const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
+/** Opacity of a member that is down, and of one that the open callout is not about. */
+const OPACITY = { down: 0.5, dimmed: 0.4 }
+/** Playback milliseconds in which a heartbeat refills an election timer. */
+const REFILL_MS = 300
+
+/** Draws each member as a disc, and the ghost of a member that etcd refuses to add. */
+export const membersLayer: Layer = (frame) =>
+  [...frame.layout.positions].flatMap(([name, center]) => {
+    const member = frame.world.members.find((one) => one.name === name)
+    const marks = member === undefined ? ghostMarks(name, frame) : memberMarks(member, frame)
+    return transformMarks(marks, { ...center, scale: frame.layout.presence?.get(name) ?? 1 })
+  })
+
+/** Draws a member around the origin. */
+function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
+  const { name, status } = member
+  const { disc, has } = frame
+  const { callout } = frame.motion
+  const motion = frame.motion.of(name)
+  const id = `member:${name}`
+  const isOut = status === 'down' || isRemovedMember(member)
+  const gone = isOut ? easeCubicOut(motion.stopping ?? 1) : 1 - easeCubicOut(motion.starting ?? 1)
+  const isBystander = callout?.others != null && name !== callout.member && !callout.others.includes(name)
+  const opacity = Math.min(
+    lerp(1, OPACITY.down, gone),
+    isBystander ? lerp(1, OPACITY.dimmed, callout.presence) : 1,
+  )
+  const leads = member.role === 'leader' && !isOut && has('crown')
+  const hue = has('term') ? termLineColor(member.term) : 'i1'
+  const statuses = statusTexts(member, frame)
+  const outline = leads
+    ? { stroke: hue, width: clamp(0.04 * disc.radius, 2.5, 4) }
+    : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? [5, 4] : [] } as const)
+  const body = [
+    shapeMark(`${id}:face`, circlePath(disc.radius), {
+      fill: 'bg1',
+      ...outline,
+      ...(isOut && { stroke: 'i2' }),
+    }),
+    ...timerMarks(member, frame),
+    ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
+    ...logTailMarks(member, motion, disc, frame),
+    ...(member.unstarted ? [] : gaugeMarks(member, disc)),
+    ...badgeMarks(member, frame),
+  ]
+  const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
+  const text = [name, ...statuses.slice(0, 1)].join(' ')
+  return [
+    // Opaque, so that links do not show through a faded member.
+    shapeMark(id, circlePath(disc.radius), {
+      fill: 'bg0',
+      item: { kind: 'member', member: name, text, box },
+    }),
+    ...transformMarks(body, { ...ORIGIN, opacity }),
+    ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
+    ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
+  ]
+}
+
+function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
+  const id = `member:${name}`
+  const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
+  const item = { kind: 'member', member: name, text: `${name} ${t('notAdded')}`, box } as const
+  return [
+    shapeMark(id, circlePath(disc.radius), { fill: 'bg0', stroke: 'i1', width: 1.5, dash: [6, 5], item }),
+    ...transformMarks(labelMarks(id, name, [t('notAdded')], false, disc), { x: 0, y: -disc.name.y }),
+  ]
+}
+
+/** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
+function statusTexts(member: MemberView, { t, has, world }: Frame): readonly string[] {
+  if (isRemovedMember(member)) return [t('removed')]
+  if (member.unstarted) return [t('notStarted'), t('new')]
+  if (member.status === 'down') return [t('down')]
+  const { term } = member
+  const terms = has('term') ? [t('termNumber', { term }), `t${term}`] : []
+  const role = member.status === 'paused' ? t('paused') : t(member.isLearner ? 'learner' : member.role)
+  if (!has('role') && member.status !== 'paused') return terms
+  const roles = isLeaderCutOff(member, world) ? [t('cutOffLeader'), role] : [role]
+  const isPlain = member.role === 'follower' && member.status === 'running' && !member.isLearner
+  return [
+    ...roles.flatMap((one) => terms.map((text) => `${one} · ${text}`)),
+    ...(isPlain ? [] : [role]),
+    ...terms,
+    role,
+  ]
+}
+
+function labelMarks(
+  id: string,
+  name: string,
+  statuses: readonly string[],
+  isBold: boolean,
+  disc: DiscMetrics,
+): readonly Mark[] {
+  // The smallest discs have room for one line only.
+  const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
+  const weight = isBold ? 640 : 440
+  const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
+  const shortName = truncateText(name, 1.1 * disc.radius, disc.name.size)
+  return [
+    ...(name === '' ? [] : [textMark(`${id}:name`, shortName, { ...disc.name, weight: 700 })]),
+    ...(status === undefined ? [] : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2' })]),
+  ]
+}
+
+/** Returns whether a leader has heard from no majority for over a quarter of its CheckQuorum period. */
+export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {
+  if (check === null) return false
+  return check.active.length < check.quorum && at - check.startedAt > (check.checksAt - check.startedAt) / 4
+}
+
+/**
+ * Draws the time left until a member starts an election, or until CheckQuorum makes a leader step down. A full circle is
+ * twice the election timeout, so that the members' randomized timeouts can be compared.
+ */
+function timerMarks(
+  member: MemberView,
+  { at, disc, has, electionMicros, flights, age }: Frame,
+): readonly Mark[] {
+  const deadline =
+    has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
+  if (deadline === undefined || !has('timer') || member.isLearner) return []
+  const heartbeat = flights.findLast(
+    ({ type, from, to, arrivesAt, dropped }) =>
+      type === 'MsgHeartbeat' &&
+      to === member.name &&
+      from === member.lead &&
+      dropped === null &&
+      arrivesAt <= at,
+  )
+  const refilling =
+    1 - easeCubicOut(clamp(heartbeat === undefined ? 1 : age(heartbeat.arrivesAt) / REFILL_MS))
+  const left = deadline - at - refilling * member.tickMicros
+  const { radius, width } = disc.timer
+  const arc = arcPath(radius, 0, clamp((180 * left) / electionMicros, 0.1, 359.9))
+  const id = `member:${member.name}:timer`
+  return [
+    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
+    shapeMark(id, arc, { stroke: 'i2', width: width * (1 + 0.7 * refilling), round: true }),
+  ]
+}
+
+/** Draws the crown, which drops onto a new leader and tumbles off a former one. */
+function crownMarks(
+  id: string,
+  leads: boolean,
+  hue: ColorToken,
+  motion: MemberMotion,
+  { radius }: DiscMetrics,
+): readonly Mark[] {
+  const box = crownBox(radius)
+  const base = { x: 0, y: box.y + box.height, scale: box.width / 22, fill: hue }
+  if (leads) {
+    const progress = motion.crowning ?? 1
+    const y = base.y - 0.5 * radius * (1 - easeBounceOut(progress))
+    return [shapeMark(`${id}:crown`, CROWN, { ...base, y, opacity: clamp(0.2 + 5 * progress) })]
+  }
+  if (motion.dethroning === undefined) return []
+  const progress = motion.dethroning
+  const fall = {
+    x: 1.1 * radius * progress,
+    y: base.y + 0.9 * radius * easeQuadIn(progress),
+    rotate: 110 * progress,
+  }
+  return [shapeMark(`${id}:crown`, CROWN, { ...base, ...fall, opacity: clamp(2.5 - 2.5 * progress) })]
+}
+
+function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }: DiscMetrics): Mark {
+  const scale = 1 + 0.3 * easeCubicOut(progress)
+  return shapeMark(`${id}:ripple`, circlePath(radius), {
+    scale,
+    stroke,
+    width: 3,
+    opacity: 0.7 * (1 - progress),
+  })
+}
+
+/** Draws how full the member's open WAL segment is. */
+function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: DiscMetrics): readonly Mark[] {
+  if (y === null || status === null) return []
+  const id = `member:${name}:wal`
+  const size = Math.max(11, 0.88 * status.size)
+  const labelWidth = estimateTextWidth('WAL', size) + 4
+  const [width, height] = [0.92 * radius - labelWidth, 0.1 * radius]
+  const x = labelWidth - 0.46 * radius
+  const level = {
+    x: x + 1.5,
+    y: y - height / 2 + 1.5,
+    width: (width - 3) * disk.segmentFill,
+    height: height - 3,
+  }
+  return [
+    textMark(`${id}:label`, 'WAL', { x: x - 4, y: y + 0.36 * size, size, anchor: 'end', fill: 'i3' }),
+    shapeMark(id, boxPath({ x, y: y - height / 2, width, height }, 2.5), { fill: 'bg2', stroke: 'l3' }),
+    shapeMark(`${id}:level`, boxPath(level, 1.5), { fill: 'i3' }),
+  ]
+}
+
+/** Draws the badges on a member's rim: paused, its release while releases differ, and a violated invariant. */
+function badgeMarks({ name, status }: MemberView, { world, disc, layout, detail }: Frame): readonly Mark[] {
+  const id = `member:${name}`
+  const corner = { x: 0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
+  const square = boxPath(boxAround(ORIGIN, 26, 26), 4)
+  const marks: Mark[] = []
+  if (status === 'paused')
+    marks.push(
+      shapeMark(`${id}:paused`, square, { ...corner, x: -corner.x, fill: 'bg0', stroke: 'i1', width: 2 }),
+      shapeMark(`${id}:paused:bars`, 'M-5.5-6h4v12h-4ZM1.5-6h4v12h-4Z', {
+        ...corner,
+        x: -corner.x,
+        fill: 'i1',
+      }),
+    )
+  // Lessons describe violations in the caption instead. Nothing else on the stage has this color.
+  if (detail.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
+    marks.push(
+      shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: 2 }),
+      shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', { ...corner, stroke: 'bg0', width: 3 }),
+    )
+  const release = world.cluster.mixed?.byMember[name]
+  if (release !== undefined) {
+    const size = disc.fontSize
+    const isNewest = release === world.cluster.mixed?.newest
+    const pill = boxAround({ x: 0, y: disc.radius }, estimateTextWidth(release, size, 640) + size, 1.4 * size)
+    marks.push(
+      shapeMark(`${id}:release`, boxPath(pill, 4), {
+        fill: isNewest ? 'i1' : 'bg0',
+        stroke: 'i1',
+        width: 1.5,
+      }),
+      textMark(`${id}:release:text`, release, {
+        y: disc.radius + 0.36 * size,
+        size,
+        weight: 640,
+        fill: isNewest ? 'bg0' : 'i1',
+      }),
+    )
+  }
+  return marks
+}

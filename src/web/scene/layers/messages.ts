@@ -1,0 +1,286 @@
+import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
+
+import type { Name } from '../../../model/name.ts'
+import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
+import { LANDING_MS } from '../effects.ts'
+import type { Frame, Layer } from '../frame.ts'
+import {
+  boxCenter,
+  clamp,
+  distance,
+  inflateBox,
+  lerp,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  overlapArea,
+  pointToward,
+  segmentIntersection,
+  type Box,
+  type Point,
+} from '../geometry.ts'
+import { isFlightRelevantToCaption } from '../highlights.ts'
+import { findEntrySlot } from '../log-tail.ts'
+import { shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
+import { describeMessage, messageGlyph, type MessageLook } from '../message-glyph.ts'
+import { cardAnchor } from './clients.ts'
+import { findTallyCell } from './tallies.ts'
+
+/** Playback milliseconds in which a message leaves its sender, and in which a dropped one falls and fades. */
+const [LAUNCH_MS, FALL_MS] = [260, 900]
+/** Beyond this many messages, the oldest are not drawn. */
+const MAX_MESSAGES = 80
+
+/** Darkens the link under each message that is more than a dot. Discs are painted over it. */
+export const routesLayer: Layer = (frame) => {
+  const routes = new Map<string, Mark>()
+  for (const { flight, look } of visibleMessages(frame)) {
+    const [from, to] = [flight.from, flight.to].map((end) => frame.layout.positions.get(end))
+    if (
+      from === undefined ||
+      to === undefined ||
+      frame.at >= flightEnd(flight) ||
+      (look.shape === 'dot' && frame.has('link'))
+    )
+      continue
+    const id = `route:${[flight.from, flight.to].sort().join(':')}`
+    routes.set(
+      id,
+      shapeMark(id, linePath(lineBetween(from, to)), { stroke: look.shape === 'dot' ? 'l2' : 'l3' }),
+    )
+  }
+  return [...routes.values()]
+}
+
+/** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
+export const messagesLayer: Layer = (frame, below) => {
+  if (frame.isStill && frame.at === frame.restedAt) return stillMessageMarks(frame, below)
+  const { callout } = frame.motion
+  const involved = callout?.others == null ? null : [callout.member, ...callout.others]
+  return visibleMessages(frame).flatMap(({ flight, look }) => {
+    const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
+    const opacity = isBystander ? lerp(1, 0.2, callout?.presence ?? 0) : 1
+    return transformMarks(messageMarks(flight, look, frame), { x: 0, y: 0, opacity })
+  })
+}
+
+/** Shifts along a track, as shares of its length, and across it, in pixels, at which to try a still message. */
+const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
+  [0, 0.1, -0.1, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5].map((along) => ({ along, across })),
+)
+
+/**
+ * Draws the messages of a picture that is meant to be read, such as a story's step. Each is nudged until it covers no
+ * text, or else loses its own. If even that fails, it is left out.
+ */
+function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[] {
+  const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
+  const named = namedMessages(frame)
+  const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
+  const messages = visibleMessages(frame).toSorted(
+    (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
+  )
+  return messages.flatMap(({ flight, look }) => {
+    if (look.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, look, frame)
+    for (const variant of [look, withoutText(look)]) {
+      const { marks, box } = messageGlyph(flight, variant, frame)
+      const track = findTrack(flight, variant, box, frame)
+      if (track === null) break
+      const { start, end, destination } = track
+      const heading = pointToward(start, destination, 1)
+      for (const { along, across } of NUDGES) {
+        const on = lerpPoint(start, end, clamp(shareOf(flight, track, frame) + along))
+        const at = { x: on.x - (heading.y - start.y) * across, y: on.y + (heading.x - start.x) * across }
+        const covered = { ...box, x: at.x + box.x, y: at.y + box.y }
+        const isInside = overlapArea(covered, { ...frame.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
+        if (!isInside || taken.some((other) => overlapArea(covered, other) > 0)) continue
+        taken.push(covered)
+        return transformMarks(marks, at)
+      }
+    }
+    return []
+  })
+}
+
+function withoutText(look: Exclude<MessageLook, { shape: 'dot' }>): MessageLook {
+  if (look.shape === 'tag')
+    return { shape: 'tag', text: look.text.endsWith('?') || look.note !== undefined ? '?' : '' }
+  return { ...look, text: '' }
+}
+
+/** Returns the numbers of the messages that are selected or highlighted. */
+function namedMessages({ selection, highlights }: Frame): readonly number[] {
+  return [selection, ...(highlights?.targets ?? [])].flatMap((target) =>
+    target?.kind === 'message' ? target.id : [],
+  )
+}
+
+/** Returns the messages to draw, with the dots first. A story's step leaves out those that its caption cannot be about. */
+function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly look: MessageLook }[] {
+  const { flights, highlights, at, world, entryAt, age } = frame
+  const named = namedMessages(frame)
+  // A message sent at this exact moment may belong to the next caption.
+  const namedTypes = flights.filter(({ id }) => named.includes(id)).map(({ type }) => type)
+  const isShown = (flight: Flight): boolean => {
+    const end = flightEnd(flight)
+    // A step about a dropped message shows where it fell.
+    if (named.includes(flight.id) && flight.dropped !== null && highlights !== null) return true
+    if (at >= end && age(end) >= (flight.dropped === null ? LANDING_MS : FALL_MS)) return false
+    if (highlights === null || named.includes(flight.id) || !frame.has('message')) return true
+    return (
+      (flight.sent.at < at || namedTypes.includes(flight.type)) &&
+      isFlightRelevantToCaption(flight, at, world.members, entryAt)
+    )
+  }
+  return flights
+    .filter(isShown)
+    .slice(-MAX_MESSAGES)
+    .flatMap((flight) => {
+      const look = describeMessage(flight, frame)
+      return look === null ? [] : { flight, look }
+    })
+    .sort((a, b) => Number(b.look.shape === 'dot') - Number(a.look.shape === 'dot'))
+}
+
+function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly Mark[] {
+  const { at, age, viewMs, layout } = frame
+  const { marks, box } = messageGlyph(flight, look, frame)
+  const track = findTrack(flight, look, box, frame)
+  if (track === null) return []
+  const end = flightEnd(flight)
+  const point = lerpPoint(track.start, track.end, shareOf(flight, track, frame))
+  if (at < end) {
+    const launched = easeCubicOut(
+      clamp(age(flight.sent.at) / Math.min(LAUNCH_MS, Math.max(1, viewMs(end) - viewMs(flight.sent.at)))),
+    )
+    const row =
+      look.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, look.index, frame) : null
+    const origin = row ?? (look.shape === 'dot' ? point : track.origin)
+    return transformMarks(marks, {
+      ...lerpPoint(origin, point, launched),
+      scale: row === null ? lerp(0.5, 1, launched) : 1,
+      opacity: clamp(0.1 + 3 * launched),
+    })
+  }
+  if (flight.dropped !== null) {
+    const fallen = Number.isFinite(age(end)) ? age(end) / FALL_MS : 0.5
+    const opacity = clamp(2.5 - 2.5 * fallen)
+    const drop = easeQuadIn(fallen)
+    const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
+      ...point,
+      stroke: 'i1',
+      width: 2.2,
+      opacity,
+    })
+    const pose = {
+      x: point.x,
+      y: point.y + 70 * layout.k * drop,
+      rotate: (flight.id % 2 === 0 ? 40 : -40) * drop,
+      opacity,
+    }
+    return [
+      ...transformMarks(marks, pose),
+      ...(look.shape === 'dot' && flight.dropped.why === 'down' ? [] : [cross]),
+    ]
+  }
+  const progress = age(end) / LANDING_MS
+  const row = look.shape === 'token' ? rowCenter(flight.to, look.index, frame) : null
+  const cell = look.shape === 'answer' && look.counts ? findTallyCell(flight.to, frame) : null
+  const target =
+    row ?? cell ?? (look.shape === 'snapshot' ? track.destination : pointToward(point, track.destination, 12))
+  const landed = easeCubicInOut(clamp(progress / 0.8))
+  const opacity = clamp(row === null && cell === null ? 1 - progress : 4 - 4 * progress)
+  return transformMarks(marks, {
+    ...lerpPoint(point, target, landed),
+    scale: row === null ? lerp(1, 0.5, landed) : 1,
+    opacity,
+  })
+}
+
+/** Returns the center of an entry's row in a member's disc, or null if it has none. */
+function rowCenter(name: Name, index: number | null, frame: Frame): Point | null {
+  const member = frame.world.members.find((one) => one.name === name)
+  const center = frame.layout.positions.get(name)
+  const slot = member === undefined || index === null ? null : findEntrySlot(member, index, frame.disc, frame)
+  if (slot === null || center === undefined) return null
+  const { x, y } = boxCenter(slot)
+  return { x: center.x + x, y: center.y + y }
+}
+
+interface Track {
+  /** The centers of the sender and the receiver. */
+  readonly origin: Point
+  readonly destination: Point
+  /** The part between them on which the message covers neither. */
+  readonly start: Point
+  readonly end: Point
+}
+
+/** Returns a message's track, or null if its sender or receiver is not on the stage. */
+function findTrack(
+  flight: Flight,
+  look: MessageLook,
+  glyph: Box,
+  { layout, cards, world, disc }: Frame,
+): Track | null {
+  const [from, to] = [flight.from, flight.to].map((name) => {
+    const center = layout.positions.get(name)
+    if (center !== undefined) return { center, box: null }
+    const client = world.clients.find((one) => one.name === name)
+    const box = cards.find((card) => card.client === name)?.box
+    // A client without a card sends from where its card would be.
+    if (box === undefined)
+      return client && { center: keepOnStage(cardAnchor(client, layout), layout.size), box: glyph }
+    return { center: boxCenter(box), box }
+  })
+  if (from === undefined || to === undefined) return null
+  const length = Math.max(1, distance(from.center, to.center))
+  const [ux, uy] = [(to.center.x - from.center.x) / length, (to.center.y - from.center.y) / length]
+  const halfOf = ({ width, height }: Box): number =>
+    Math.min(width / 2 / Math.abs(ux), height / 2 / Math.abs(uy))
+  const [start, end] = [from, to].map(({ box }) => (box === null ? disc.radius : halfOf(box))) as [
+    number,
+    number,
+  ]
+  // On a short link, the message overlaps the discs rather than standing still.
+  const inset = Math.min(halfOf(glyph), 0.2 * Math.max(0, length - start - end))
+  // Dots keep to their right, so that requests and responses pass each other.
+  const side = look.shape === 'dot' ? 5 : 0
+  const along = (by: number): Point => ({
+    x: from.center.x + ux * by - uy * side,
+    y: from.center.y + uy * by + ux * side,
+  })
+  return {
+    origin: along(start - 10),
+    destination: to.center,
+    start: along(start + inset),
+    end: along(length - end - inset),
+  }
+}
+
+function keepOnStage(
+  { x, y }: Point,
+  { width, height }: { readonly width: number; readonly height: number },
+): Point {
+  return { x: clamp(x, 20, width - 20), y: clamp(y, 12, height - 12) }
+}
+
+/** Returns the share of its track that a message has covered. */
+function shareOf(flight: Flight, track: Track, frame: Frame): number {
+  const { at } = flight.sent
+  return clamp((frame.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, frame)
+}
+
+/** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */
+function reachOf({ dropped, sent, arrivesAt }: Flight, track: Track, { layout }: Frame): number {
+  if (dropped === null) return 1
+  if (dropped.why !== 'cut') return clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at), 0.08)
+  const crossings = layout.partitionLines.flatMap(
+    (line) => segmentIntersection(lineBetween(track.start, track.end), line) ?? [],
+  )
+  return Math.max(
+    0,
+    (crossings.length === 0 ? 0.5 : Math.min(...crossings)) -
+      10 / Math.max(1, distance(track.start, track.end)),
+  )
+}

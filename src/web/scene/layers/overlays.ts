@@ -1,0 +1,209 @@
+import { easeBackOut } from 'd3'
+
+import { calloutMarks } from '../callout.ts'
+import type { Frame, Layer } from '../frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  circlePath,
+  clamp,
+  clampBoxToStage,
+  cornerBracketsPath,
+  distance,
+  inflateBox,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  overlapArea,
+  pointToward,
+  type Box,
+} from '../geometry.ts'
+import { findHighlightedEntries } from '../highlights.ts'
+import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../mark.ts'
+import { outerRimPoint } from '../place-box.ts'
+import { placeBoxCached } from '../placement.ts'
+import { findTargetBox, type SelectableStageItem } from '../selection.ts'
+import { estimateTextWidth } from '../text-width.ts'
+import { crownBoxes } from './clients.ts'
+
+/** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
+export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {
+  const kinds = ['client', 'quorum', 'annotation', 'partition']
+  const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
+  return [...crownBoxes(frame, frame.glide.to), ...boxes]
+}
+
+/** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
+export const notesLayer: Layer = (frame, below) => {
+  const { glide, t, has, rulesOff, size } = frame
+  const taken = [...takenBoxes(frame, below)]
+  const marks: Mark[] = []
+  const note = rulesOff.find((text) => estimateTextWidth(text, 14, 560) < size.width / 2) ?? rulesOff.at(-1)
+  if (note !== undefined && glide.share === 1) {
+    const width = Math.ceil(estimateTextWidth(note, 14, 560)) + 40
+    const { box } = placeBoxCached(glide.to, { width, height: 28, near: { x: 0, y: 0 }, taken })
+    taken.push(box)
+    marks.push(
+      shapeMark('rules-off', boxPath(box, 4), {
+        fill: 'bg2',
+        stroke: 'i1',
+        width: 1.5,
+        item: { kind: 'annotation', text: note, box },
+      }),
+      shapeMark('rules-off:icon', 'M0-6L6.5 5H-6.5ZM0-2.5V1.5M0 3V3.4', {
+        x: box.x + 16,
+        y: box.y + 14,
+        stroke: 'i1',
+        width: 1.6,
+        round: true,
+      }),
+      textMark('rules-off:text', note, { x: box.x + 28, y: box.y + 19, anchor: 'start', weight: 560 }),
+    )
+  }
+  const [line] = glide.to.partitionLines
+  if (line !== undefined && glide.share === 1) {
+    const text = t(has('link') ? 'partition' : 'linkCut')
+    const near = lerpPoint(
+      { x: line.x1, y: line.y1 },
+      { x: line.x2, y: line.y2 },
+      line.y1 < line.y2 ? 0.9 : 0.1,
+    )
+    const { box, isFree } = placeBoxCached(glide.to, {
+      width: Math.ceil(estimateTextWidth(text, 14, 560)),
+      height: 18,
+      near,
+      taken,
+    })
+    const { x, y } = boxCenter(box)
+    // Without room for the label, the line itself can still be selected.
+    const target = isFree ? box : boxAround(near, 18, 18)
+    marks.push(shapeMark('partition', boxPath(target), { item: { kind: 'partition', text, box: target } }))
+    const hasBraces = below.some(({ id }) => id === 'brace:0')
+    if (isFree && !hasBraces)
+      marks.push(textMark('partition:label', text, { x, y: y + 5, weight: 560, halo: 'bg0' }))
+  }
+  return marks
+}
+
+/** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
+export const selectionLayer: Layer = (
+  { selection, hover, picked, highlights, world, layout, disc, has },
+  below,
+) => {
+  const marks = picked.flatMap((name) => {
+    const center = layout.positions.get(name)
+    const paint = { stroke: 'i1', width: 2.5, dash: [7, 5] } as const
+    return center === undefined
+      ? []
+      : shapeMark(`picked:${name}`, circlePath(disc.radius + 6), { ...center, ...paint })
+  })
+  if (selection === null && hover === null && highlights === null) return marks
+  const items = listDrawnItems(below)
+  if (!has('menu')) {
+    // A click would crash the member, so preview that.
+    const member = world.members.find(
+      ({ name, status }) => hover?.kind === 'member' && name === hover.member && status !== 'down',
+    )
+    const center = layout.positions.get(member?.name ?? '')
+    const paint = { scale: layout.k, stroke: 'i1', width: 4, round: true, opacity: 0.3 } as const
+    return center === undefined
+      ? marks
+      : [...marks, shapeMark('crash-preview', 'M-40-40L40 40M40-40L-40 40', { ...center, ...paint })]
+  }
+  const brackets = (id: string, box: Box | null | undefined, width: number): readonly Mark[] => {
+    if (box == null) return []
+    const around = clampBoxToStage(inflateBox(box, clamp(box.height / 6, 3, 6)), layout.size)
+    return [
+      shapeMark(id, cornerBracketsPath(around, clamp(around.width / 10, 6, 16)), { stroke: 'i1', width }),
+    ]
+  }
+  const emphasize = (id: string, target: SelectableStageItem | null, width: number): readonly Mark[] => {
+    if (target === null) return []
+    const [a, b] =
+      target.kind === 'link' ? [target.a, target.b].map((name) => layout.positions.get(name)) : []
+    const line = a && b && lineBetween(pointToward(a, b, disc.radius), pointToward(b, a, disc.radius))
+    return [
+      ...(line === undefined ? [] : [shapeMark(`${id}:line`, linePath(line), { stroke: 'i1', width })]),
+      ...brackets(id, findTargetBox(target, items, layout), width),
+    ]
+  }
+  return [
+    ...marks,
+    ...emphasize('selection', selection, 2),
+    ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
+    ...(highlights?.targets ?? []).flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
+    ...findHighlightedEntries(highlights, world).flatMap(({ member, index }) => {
+      const row = items.find(({ id }) => id === `entry:${member}:${index}`)
+      return row === undefined
+        ? []
+        : shapeMark(`highlight:${row.id}`, boxPath(row.box, 3), { stroke: 'i1', width: 2.2 })
+    }),
+  ]
+}
+
+/** Scales at which to try a callout. Its smallest text stays readable at the last. */
+const CALLOUT_SCALES = [1, 0.89]
+
+/** Draws the open callout beside the member that decides, with a pointer to it. */
+export const calloutLayer: Layer = (frame) => {
+  const { callout } = frame.motion
+  const { disc, highlights } = frame
+  const center = frame.layout.positions.get(callout?.member ?? '')
+  if (callout === null || center === undefined) return []
+  const layout = frame.glide.to
+  const { marks, box: natural } = calloutMarks(callout)
+  const request = {
+    near: outerRimPoint(layout, callout.member),
+    taken: [],
+    spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''],
+  }
+  const places = CALLOUT_SCALES.map((scale) => ({
+    scale,
+    ...placeBoxCached(layout, {
+      ...request,
+      width: natural.width * scale + 12,
+      height: natural.height * scale + 12,
+    }),
+  }))
+  const place = places.find(({ isFree }) => isFree) ?? places.at(-1)
+  // A story's caption explains the decision itself, and may be about a member that the callout would cover.
+  if (place === undefined || (!place.isFree && highlights !== null) || place.box.height > layout.size.height)
+    return []
+  const box = inflateBox(place.box, -6)
+  const base = nearestPointInBox(inflateBox(box, -22), center)
+  const tip = pointToward(center, base, disc.radius + 3)
+  const [nx, ny] = [(base.y - tip.y) / distance(base, tip), (tip.x - base.x) / distance(base, tip)].map(
+    (unit) => 13 * unit,
+  ) as [number, number]
+  const pointer = `M${base.x + nx} ${base.y + ny}L${tip.x} ${tip.y}L${base.x - nx} ${base.y - ny}Z`
+  const pointers = distance(center, nearestPointInBox(box, center)) > disc.radius + 3 ? [pointer] : []
+  const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
+  const outline = { stroke: 'i1', width: 3, round: true } as const
+  const all = [
+    ...pointers.map((d) => shapeMark('callout:pointer:outline', d, outline)),
+    shapeMark('callout:outline', boxPath(box, 10), outline),
+    ...pointers.map((d) => shapeMark('callout:pointer', d, { fill: 'bg2' })),
+    shapeMark(callout.key, boxPath(box, 10), {
+      fill: 'bg2',
+      item: { kind: 'callout', member: callout.member, text, box },
+    }),
+    ...transformMarks(marks, { x: box.x, y: box.y, scale: place.scale }),
+  ]
+  // The callout grows out of its member.
+  const scale = 0.6 + 0.4 * easeBackOut(callout.presence)
+  return transformMarks(all, {
+    x: tip.x * (1 - scale),
+    y: tip.y * (1 - scale),
+    scale,
+    opacity: callout.presence,
+  })
+}
+
+/** Removes the text that an open callout covers, so that no letters peek out from under its edge. */
+export function hideCoveredText(below: readonly Mark[], callout: readonly Mark[]): readonly Mark[] {
+  const [cover] = listDrawnItems(callout)
+  if (cover === undefined || (callout[0]?.opacity ?? 0) < 1) return below
+  return below.filter((mark) => mark.kind !== 'text' || overlapArea(textBox(mark), cover.box) === 0)
+}

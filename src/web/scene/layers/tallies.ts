@@ -1,0 +1,172 @@
+import { quorumSize } from '../../../base/quorum.ts'
+import type { Name } from '../../../model/name.ts'
+import { memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
+import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
+import type { Frame, Layer } from '../frame.ts'
+import { boxPath, clamp, type Box, type Point } from '../geometry.ts'
+import type { StageLayout } from '../layout.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { outerRimPoint } from '../place-box.ts'
+import { placeBoxCached, placeGlidingBox } from '../placement.ts'
+import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from '../quorum-bar.ts'
+import { estimateTextWidth } from '../text-width.ts'
+import { crownBoxes, placeClientCards } from './clients.ts'
+
+/** What a leader or candidate is counting: one bar, or two in a joint configuration. */
+interface Tally {
+  readonly member: Name
+  readonly bars: readonly [QuorumBar, ...QuorumBar[]]
+  /** Descriptions, longest first. */
+  readonly texts: readonly string[]
+  /** Whether there is nothing left to wait for, so that the tally can recede. */
+  readonly isDone: boolean
+}
+
+interface PlacedTally extends Tally {
+  readonly box: Box
+  readonly side: number
+  readonly fontSize: number
+}
+
+/** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
+export const talliesLayer: Layer = (frame) =>
+  placeTallies(frame).flatMap((tally) => {
+    const { callout } = frame.motion
+    const opacity = clamp(4 * (frame.motion.of(tally.member).campaigning ?? 1)) * (tally.isDone ? 0.55 : 1)
+    // The member's own callout replaces its tally.
+    const hidden = callout?.member === tally.member ? callout.presence : 0
+    return transformMarks(tallyMarks(tally), {
+      x: tally.box.x,
+      y: tally.box.y,
+      opacity: opacity * (1 - hidden),
+    })
+  })
+
+/** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
+export function findTallyCell(member: Name, frame: Frame): Point | null {
+  const tally = placeTallies(frame).find((one) => one.member === member)
+  if (tally === undefined) return null
+  const {
+    box,
+    side,
+    bars: [bar],
+  } = tally
+  const left = box.x + (box.width - quorumBarWidth(bar, side)) / 2
+  return { x: left + quorumCellOffset(bar, Math.max(0, bar.filled - 1), side), y: box.y + 0.85 * side }
+}
+
+function tallyMarks({ member, bars, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
+  const id = `quorum:${member}`
+  const own = { ...box, x: 0, y: 0 }
+  const text = texts.find((one) => estimateTextWidth(one, fontSize, 520) <= box.width + 4) ?? ''
+  return [
+    shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
+    ...bars.flatMap((bar, i) => {
+      const left = { x: (box.width - quorumBarWidth(bar, side)) / 2, y: (0.85 + 1.7 * i) * side }
+      return quorumBarMarks(`${id}:${i}`, bar, left, side)
+    }),
+    textMark(`${id}:text`, text, {
+      x: box.width / 2,
+      y: box.height - 0.25 * fontSize,
+      size: fontSize,
+      weight: 520,
+      fill: 'i2',
+      halo: 'bg0',
+    }),
+  ]
+}
+
+const placed = new WeakMap<Frame, readonly PlacedTally[]>()
+
+function placeTallies(frame: Frame): readonly PlacedTally[] {
+  const known = placed.get(frame)
+  if (known !== undefined) return known
+  const { k, minFontSize } = frame.glide.to
+  const fontSize = clamp(10.5 * k, minFontSize, 17)
+  const side = clamp(12 * k, 9, 19)
+  const tallies: PlacedTally[] = []
+  const taken = new Map<StageLayout, Box[]>()
+  for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
+    const barWidth = Math.max(...tally.bars.map((bar) => quorumBarWidth(bar, side)))
+    const height = Math.ceil(tally.bars.length * 1.7 * side + 1.35 * fontSize)
+    for (const columns of [12, 6]) {
+      const width = Math.ceil(Math.max(barWidth, columns * fontSize))
+      const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
+        const boxes = taken.get(layout) ?? [
+          ...crownBoxes(frame, layout),
+          ...placeClientCards(frame, layout).map((card) => card.box),
+        ]
+        const found = placeBoxCached(layout, {
+          width,
+          height,
+          near: outerRimPoint(layout, tally.member),
+          taken: boxes,
+        })
+        taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
+        return found
+      })
+      if (isFree) tallies.push({ ...tally, box, side, fontSize })
+      if (isFree) break
+    }
+  }
+  placed.set(frame, tallies)
+  return tallies
+}
+
+function tallyOf(member: MemberView, frame: Frame): Tally | null {
+  const { name, ballots } = member
+  const { has, t, world, motion, events, at, glide } = frame
+  if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
+  const votesTally = (bars: Tally['bars'], pre: boolean): Tally => {
+    const counts = { n: bars[0].filled, quorum: bars[0].quorum }
+    return {
+      member: name,
+      bars,
+      texts: [t(pre ? 'preVotes' : 'votes', counts), t('votesBrief', counts)],
+      isDone: false,
+    }
+  }
+  if (member.role !== 'leader') {
+    if (ballots === null || member.role === 'follower' || !has('votes')) return null
+    // A candidate's own vote is shown at once, although Raft counts it only when it is on disk.
+    const votes = [{ voter: name, granted: true }, ...ballots.votes.filter(({ voter }) => voter !== name)]
+    const bar = (voters: readonly Name[], quorum: number): QuorumBar => {
+      const count = (granted: boolean): number =>
+        votes.filter((vote) => vote.granted === granted && voters.includes(vote.voter)).length
+      return { voters: voters.length, quorum, filled: count(true), rejected: count(false) }
+    }
+    const { voters, outgoing, quorum } = ballots
+    return votesTally(
+      [bar(voters, quorum), ...(outgoing.length > 0 ? [bar(outgoing, quorumSize(outgoing.length))] : [])],
+      ballots.pre,
+    )
+  }
+  const [incoming, ...outgoing] = memberVoterSets(member, world)
+  const victory =
+    motion.of(name).victory ??
+    events
+      .slice(-40)
+      .find((event) => event.at === Math.floor(at) && event.kind === 'election' && event.member === name)
+  if (victory?.kind === 'election' && has('votes'))
+    return votesTally(
+      [{ voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants }],
+      false,
+    )
+  if (!has('quorum')) return null
+  // The leader waits for the oldest entry that is not committed.
+  const index = Math.min(member.last.index, member.commit + 1)
+  const matchOf = (voter: Name): number =>
+    voter === name ? member.durable : (member.progress?.find(({ peer }) => peer === voter)?.match ?? 0)
+  const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({
+    voters: names.length,
+    quorum,
+    filled: names.filter((voter) => matchOf(voter) >= index).length,
+  })
+  const counts = { index, n: bar(incoming).filled, of: incoming.names.length }
+  return {
+    member: name,
+    bars: [bar(incoming), ...outgoing.map(bar)],
+    texts: [t('acks', counts), t('entryNumber', counts)],
+    isDone: index <= member.commit && motion.of(name).commits.length === 0,
+  }
+}

@@ -1,0 +1,245 @@
+import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
+
+import type { EntryKind } from '../../model/events/trace.ts'
+import { termAtIndex } from '../../model/explain/term-at-index.ts'
+import type { EntryView, MemberView, World } from '../../model/protocol/view/world.ts'
+import { slotBox, type DiscMetrics } from './disc.ts'
+import type { EntryTransition, FrameContext, MemberMotion } from './frame.ts'
+import { boxAround, boxCenter, boxPath, clamp, hatchPath, ORIGIN, type Box } from './geometry.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+  type MarkItem,
+} from './mark.ts'
+import { estimateTextWidth, truncateText } from './text-width.ts'
+
+/** One row or tile in a member's disc: a log entry, an applied key, or the snapshot that replaces older entries. */
+interface Row {
+  readonly id: string
+  readonly kind: Extract<MarkItem['kind'], 'entry' | 'key' | 'snapshot'>
+  /** The entry's index and term, or 0 for a key. */
+  readonly index: number
+  readonly term: number
+  /** Texts for the row, longest first. */
+  readonly labels: readonly string[]
+  /** How far the row has arrived and how far it is filled, from 0 to 1. */
+  readonly arrived: number
+  readonly filled: number
+  readonly isHatched: boolean
+  readonly isFaint?: boolean
+}
+
+/** Entry kinds that come from client writes. All others are internal to the cluster. */
+const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
+/** How far back to look for writes when internal entries are hidden. */
+const MAX_SCAN = 60
+
+export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry !== undefined && WRITE_KINDS.has(entry.kind)
+}
+
+/** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
+export function putLabels(
+  { key, value }: Pick<EntryView, 'key' | 'value'>,
+  { has }: FrameContext,
+): readonly string[] {
+  if (!has('value') || value === '') return [key]
+  // A lesson is about the values, so they are what remains on a small disc.
+  return has('index') ? [`${key}=${value}`] : [`${key}=${value}`, value]
+}
+
+/** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
+export function entryLabels(entry: EntryView | undefined, frame: FrameContext): readonly string[] {
+  if (entry === undefined) return []
+  return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
+}
+
+/** Draws the last entries of a member's log, or its keys, relative to the center of its disc. New rows push old ones out. */
+export function logTailMarks(
+  member: MemberView,
+  motion: MemberMotion,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): readonly Mark[] {
+  const rows = rowsOf(member, motion, disc, frame)
+  const scrolled = (count: number): number => Math.max(0, count - disc.slots)
+  const offset = scrolled(rows.reduce((sum, { arrived }) => sum + easeCubicOut(arrived), 0))
+  const marks = rows.flatMap((row, i) => {
+    const slot = i - (row.arrived < 1 ? scrolled(rows.length) : offset)
+    // A new row waits under its token, and the oldest shrinks away as it leaves.
+    const opacity = slot < 0 ? (row.arrived < 1 ? 0 : 1 + 1.6 * slot) : clamp(row.arrived * 2 - 1)
+    const box = slotBox(disc, slot < 0 ? 0.5 * slot : slot)
+    const pose = { ...boxCenter(box), opacity, scale: 1 + 0.3 * Math.min(0, slot) }
+    return transformMarks(rowMarks(member, row, box, disc, frame), pose)
+  })
+  return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
+}
+
+/** Returns the box of the slot that holds an entry, or in which the next key will appear. Null if there is none. */
+export function findEntrySlot(
+  member: MemberView,
+  index: number,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): Box | null {
+  const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame).slice(-disc.slots)
+  if (!frame.has('log'))
+    return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
+  const slot = rows.findIndex((row) => row.index === index)
+  return slot < 0 ? null : slotBox(disc, slot)
+}
+
+/** Returns enough rows, oldest first, to fill the disc while new ones arrive. */
+function rowsOf(
+  member: MemberView,
+  motion: MemberMotion,
+  { slots }: DiscMetrics,
+  frame: FrameContext,
+): readonly Row[] {
+  const { has, entryAt, t } = frame
+  const { name, firstIndex, last } = member
+  const plain = { index: 0, term: 0, arrived: 1, filled: 1, isHatched: false }
+  if (!has('log'))
+    return (has('list') ? member.list.items : []).map((item, i, all) => ({
+      ...plain,
+      id: `key:${name}:${item.key}`,
+      kind: 'key',
+      labels: putLabels(item, frame),
+      arrived: i === all.length - 1 ? (motion.applying ?? 1) : 1,
+      // Lessons do not explain unconfirmed keys.
+      isFaint: item.unconfirmed && !has('value'),
+    }))
+  const commit =
+    frame.detail.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
+  const progressIn = (all: readonly EntryTransition[], index: number): number =>
+    all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
+  const rows: Row[] = []
+  const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
+  for (let index = last.index; index >= oldest && rows.length < 2 * slots; index--) {
+    const term = termAtIndex(member, index)
+    const entry = entryAt(index, term, name)
+    if (!has('index') && !isWriteEntry(entry)) continue
+    const isFilled = has('disk')
+      ? index <= commit && has('commit')
+      : index <= commit || member.status === 'down'
+    rows.unshift({
+      id: `entry:${name}:${index}`,
+      kind: 'entry',
+      index,
+      term,
+      labels: entryLabels(entry, frame),
+      arrived: progressIn(motion.appends, index),
+      filled: isFilled ? easeCubicInOut(progressIn(motion.commits, index)) : 0,
+      isHatched: (has('memory') || has('disk')) && index > member.durable,
+    })
+  }
+  if (firstIndex <= 1 || rows.length === 2 * slots || !has('index')) return rows
+  return [
+    { ...plain, id: `snapshot:${name}`, kind: 'snapshot', index: firstIndex - 1, labels: [t('snapshot')] },
+    ...rows,
+  ]
+}
+
+/** In a lesson, an entry counts as committed on every member that has it on disk, even if that member does not know yet. */
+function lessonCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
+  const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
+  let commit = Math.min(committed.last, member.durable)
+  while (commit > member.commit && termAtIndex(member, commit) !== termAtIndex(log, commit)) commit--
+  return Math.max(commit, member.commit)
+}
+
+/** Draws a row around the origin: hatched until it is on disk, then outlined, and filled once it is committed. */
+function rowMarks(
+  { name }: MemberView,
+  row: Row,
+  size: Box,
+  disc: DiscMetrics,
+  { has }: FrameContext,
+): readonly Mark[] {
+  const { id, kind, index, term, labels, filled } = row
+  const box = boxAround(ORIGIN, size.width, size.height)
+  const isColored = has('term') && term > 0
+  const neutral = kind === 'entry' ? 'l2' : 'bg3'
+  const [fill, line] = isColored ? [termFillColor(term), termLineColor(term)] : ([neutral, 'i2'] as const)
+  const font = { y: 0.35 * disc.fontSize, size: disc.fontSize, mono: true }
+  const number =
+    has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
+  const pad = Math.max(2, 0.4 * disc.fontSize - 2)
+  const indent =
+    number === '' ? 0 : estimateTextWidth(number, disc.fontSize, 420, true) + 0.45 * disc.fontSize
+  const room = box.width - 1.5 * pad - indent
+  const label =
+    labels.find((text) => estimateTextWidth(text, disc.fontSize, 420, true) <= room) ?? labels.at(-1)
+  const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), box }
+  const marks: Mark[] = [
+    shapeMark(id, boxPath(box, 3), { item, ...(filled < 1 ? { fill: 'bg2', stroke: line } : { fill }) }),
+  ]
+  if (filled > 0 && filled < 1)
+    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: box.width * filled }, 3), { fill }))
+  if (row.isHatched)
+    marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.6, opacity: 0.45 }))
+  if (disc.hasTiles) {
+    if (number !== '') marks.push(textMark(`${id}:index`, number, { ...font, weight: 600 }))
+    return marks
+  }
+  if (number !== '')
+    marks.push(textMark(`${id}:index`, number, { ...font, x: box.x + pad, anchor: 'start', fill: 'i2' }))
+  if (label !== undefined)
+    marks.push(
+      textMark(`${id}:label`, truncateText(label, room, disc.fontSize, true), {
+        ...font,
+        ...(number !== '' && { x: box.x + pad + indent, anchor: 'start' }),
+        weight: 620,
+        fill: row.isFaint === true ? 'i4' : 'i1',
+      }),
+    )
+  return marks
+}
+
+/** Strikes out the truncated entries in the slots where they were, and then lets them fall out of the disc. */
+function truncatedRowMarks(
+  member: MemberView,
+  { truncation }: MemberMotion,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): readonly Mark[] {
+  if (truncation === undefined || !frame.has('log')) return []
+  const { event, progress } = truncation
+  const entries = event.entries
+    .filter((entry) => frame.has('index') || isWriteEntry(entry))
+    .slice(-disc.slots)
+  return entries.flatMap((entry, i) => {
+    const box = slotBox(disc, disc.slots - entries.length + i)
+    const { index, term } = entry
+    const id = `truncated:${member.name}:${index}`
+    const row = {
+      id,
+      kind: 'entry',
+      index,
+      term,
+      labels: entryLabels(entry, frame),
+      arrived: 1,
+      filled: 0,
+      isHatched: false,
+    } as const
+    const strike = `M${-box.width / 2} 0h${box.width * clamp(progress / 0.25)}`
+    const fallen = easeQuadIn(clamp((progress - 0.4) / 0.6))
+    const { x, y } = boxCenter(box)
+    return transformMarks(
+      [
+        ...rowMarks(member, row, box, disc, frame),
+        shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 2 }),
+      ],
+      {
+        x,
+        y: y + 1.3 * disc.radius * fallen,
+        rotate: (i % 2 === 0 ? 16 : -12) * fallen,
+        opacity: clamp(3 - 3 * fallen),
+      },
+    )
+  })
+}

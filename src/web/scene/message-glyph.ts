@@ -1,0 +1,209 @@
+import type { Flight } from '../../model/protocol/view/world.ts'
+import type { Frame } from './frame.ts'
+import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geometry.ts'
+import { entryLabels, isWriteEntry, putLabels } from './log-tail.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './mark.ts'
+import { estimateTextWidth, truncateText } from './text-width.ts'
+
+/** What a message looks like. */
+export type MessageLook =
+  /** A write or another log entry. It becomes the row of entry `index`, if that is known. */
+  | {
+      readonly shape: 'token'
+      readonly text: string
+      readonly isInternal: boolean
+      readonly index: number | null
+    }
+  /** A heartbeat, or another message that changes nothing. */
+  | { readonly shape: 'dot'; readonly isResponse: boolean }
+  /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. */
+  | { readonly shape: 'answer'; readonly text: string; readonly counts: boolean }
+  | { readonly shape: 'tag'; readonly text: string; readonly note?: string; readonly isColored?: boolean }
+  | { readonly shape: 'snapshot'; readonly text: string }
+
+/** Returns what a message looks like with the frame's layers, or null if they hide it. */
+export function describeMessage(flight: Flight, frame: Frame): MessageLook | null {
+  const { has, t, world, entryAt } = frame
+  const { type, index, reject } = flight
+  const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
+  const showsAll = has('message')
+  const ifAll = (look: MessageLook): MessageLook | null => (showsAll ? look : null)
+  const showsVotes = has('votes') || has('ballot')
+  if (!showsAll && (to?.status === 'down' || (from?.status === 'down' && has('value')))) return null
+  switch (type) {
+    case 'ClientRequest':
+    case 'MsgProp': {
+      const what = world.clients
+        .flatMap(({ requests }) => requests)
+        .find(({ request }) => request === flight.request)?.what
+      if (what?.verb !== 'put')
+        return ifAll({ shape: 'tag', text: what?.verb.replace('-', ' ') ?? t('proposal') })
+      if (!has(type === 'MsgProp' ? 'value' : 'client')) return null
+      const landsAt = to?.role === 'leader' ? to.last.index : null
+      return { shape: 'token', text: putLabels(what, frame)[0] ?? '', isInternal: false, index: landsAt }
+    }
+    case 'MsgApp': {
+      if (flight.entries === 0) {
+        // The commit index rides on an empty append.
+        const isNews = flight.commit > (to?.commit ?? 0)
+        return ifAll(
+          isNews
+            ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
+            : { shape: 'dot', isResponse: false },
+        )
+      }
+      const entries = Array.from({ length: Math.min(flight.entries, 20) }, (_, back) =>
+        entryAt(index + flight.entries - back, flight.entriesTerm, flight.from),
+      ).filter((entry) => has('index') || isWriteEntry(entry))
+      const [last] = entries
+      if (entries.length === 0 || (!has('list') && !has('log'))) return null
+      const more = (has('index') ? flight.entries : entries.length) - 1
+      const label = entryLabels(last, frame)[0] ?? t('entryNumber', { index: index + flight.entries })
+      const text = more > 0 ? `${label} +${more}` : label
+      return {
+        shape: 'token',
+        text,
+        isInternal: !isWriteEntry(last),
+        index: last?.index ?? index + flight.entries,
+      }
+    }
+    case 'MsgAppResp': {
+      if (reject) return ifAll({ shape: 'answer', text: t('mismatch'), counts: false })
+      if (isRepeatedAck(flight, frame)) return ifAll({ shape: 'dot', isResponse: true })
+      // In a lesson, acknowledgments teach how a write commits, and are hidden afterward.
+      const isTaught = has('disk') && !has('commit') && isWriteEntry(entryAt(index, flight.term))
+      return showsAll || isTaught ? { shape: 'answer', text: '', counts: true } : null
+    }
+    case 'MsgPreVote':
+    case 'MsgVote':
+      if (!showsAll)
+        return showsVotes && from?.role.endsWith('candidate') ? { shape: 'tag', text: t('askVote') } : null
+      if (frame.disc.hasTiles)
+        return { shape: 'tag', text: t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), isColored: true }
+      return {
+        shape: 'tag',
+        text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
+        note: t('logEndsAt', { index }),
+        isColored: true,
+      }
+    case 'MsgPreVoteResp':
+    case 'MsgVoteResp': {
+      const counts =
+        !reject &&
+        (to?.role.endsWith('candidate') === true || frame.motion.of(flight.to).victory !== undefined)
+      return showsAll || (showsVotes && (counts || reject))
+        ? { shape: 'answer', text: t(reject ? 'no' : 'yes'), counts }
+        : null
+    }
+    case 'MsgHeartbeat':
+      if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
+      return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
+    case 'MsgHeartbeatResp':
+      return ifAll(
+        flight.reads
+          ? { shape: 'answer', text: t('yes'), counts: false }
+          : { shape: 'dot', isResponse: true },
+      )
+    case 'MsgSnap':
+      return ifAll({ shape: 'snapshot', text: t('snapshot') })
+    case 'ClientReply':
+      return ifAll({ shape: 'tag', text: t('reply') })
+    default:
+      return ifAll({ shape: 'tag', text: type.replace(/^Msg/, '') })
+  }
+}
+
+/** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
+function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): boolean {
+  return events.some(
+    (event) =>
+      event.kind === 'sent' &&
+      event.type === 'MsgAppResp' &&
+      event.msg < id &&
+      event.from === from &&
+      event.index === index &&
+      event.term === term &&
+      !event.reject,
+  )
+}
+
+const CHECK = 'M-4.6 0.4l3.4 4 6-8'
+const CROSS = 'M-4-4L4 4M4-4L-4 4'
+/** A database cylinder, 14 units wide. */
+const CYLINDER = 'M-7-6a7 3 0 0 0 14 0a7 3 0 0 0-14 0V6a7 3 0 0 0 14 0V-6M-7 0a7 3 0 0 0 14 0'
+/** The maximum length of a token's text, in characters. */
+const MAX_TOKEN_COLUMNS = 18
+
+/** Draws a message around the origin, and returns its marks and its box. */
+export function messageGlyph(
+  flight: Flight,
+  look: MessageLook,
+  { has, layout, t }: Frame,
+): { readonly marks: readonly Mark[]; readonly box: Box } {
+  const id = `message:${flight.id}`
+  const size = clamp(10 * layout.k, layout.minFontSize, 18)
+  const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
+  if (look.shape === 'dot') {
+    const radius = size * (look.isResponse ? 0.26 : 0.4)
+    const box = boxAround(ORIGIN, 2 * radius, 2 * radius)
+    const text = flight.type === 'MsgHeartbeat' ? t('heartbeat') : flight.type
+    const paint = look.isResponse ? ({ fill: 'bg0', stroke: hue, width: 1.3 } as const) : { fill: hue }
+    return {
+      box,
+      marks: [
+        shapeMark(id, circlePath(radius), { ...paint, opacity: 0.8, item: { kind: 'message', text, box } }),
+      ],
+    }
+  }
+  const mono = look.shape === 'token'
+  const text = mono ? truncateText(look.text, 0.6 * size * MAX_TOKEN_COLUMNS, size, true) : look.text
+  const note = look.shape === 'tag' ? look.note : undefined
+  const icon =
+    look.shape === 'snapshot' ? CYLINDER : look.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
+  const iconWidth = icon === null ? 0 : size * (look.shape === 'snapshot' ? 1.5 : 1.1)
+  const noteSize = Math.max(layout.minFontSize, 0.88 * size)
+  const textWidth = Math.max(
+    estimateTextWidth(text, size, 640, mono),
+    estimateTextWidth(note ?? '', noteSize),
+  )
+  const height = size * (note !== undefined ? 3 : look.shape === 'snapshot' ? 2.4 : 1.7)
+  const box = boxAround(ORIGIN, text === '' ? height : iconWidth + textWidth + size, height)
+  const isSolid = mono || look.shape === 'snapshot' || (look.shape === 'answer' && flight.reject)
+  const isColored = look.shape === 'tag' && look.isColored === true && has('term')
+  const paint = isSolid
+    ? ({ fill: mono && look.isInternal ? 'i3' : 'i1' } as const)
+    : ({
+        fill: isColored ? termFillColor(flight.term) : 'bg2',
+        stroke: isColored ? hue : 'i1',
+        width: 1.3,
+      } as const)
+  const ink = isSolid ? 'bg0' : 'i1'
+  const item = {
+    kind: mono ? 'token' : 'message',
+    text: look.text === '' && flight.type === 'MsgAppResp' ? t('ack', flight) : look.text,
+    box,
+  } as const
+  const marks: Mark[] = [
+    shapeMark(id, boxPath(box, look.shape === 'answer' ? height : 4), { ...paint, item }),
+  ]
+  if (icon !== null) {
+    const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
+    marks.push(shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: ink, width: 1.8, round: true }))
+  }
+  const y = note === undefined ? 0.35 * size : -0.25 * size
+  if (text !== '')
+    marks.push(textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: ink }))
+  if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
+  if (flight.delayed) {
+    const corner = { x: box.x + box.width, y: box.y }
+    marks.push(
+      shapeMark(`${id}:delayed`, `${circlePath(7)}M0-4V0H3.5`, {
+        ...corner,
+        fill: 'bg0',
+        stroke: 'i1',
+        width: 1.5,
+      }),
+    )
+  }
+  return { marks, box }
+}

@@ -1,0 +1,112 @@
+import type { Name } from '../../model/name.ts'
+import {
+  boxCenter,
+  circleOverlapDepth,
+  clampBoxToStage,
+  distance,
+  inflateBox,
+  lineBetween,
+  lineLengthInBox,
+  nearestPointInBox,
+  overlapArea,
+  segmentIntersection,
+  type Box,
+  type Point,
+} from './geometry.ts'
+import { DISC_RADIUS } from './layout-constraints.ts'
+import type { StageLayout } from './layout.ts'
+
+/** A request to place a box of a given size in pixels. */
+export interface BoxRequest {
+  readonly width: number
+  readonly height: number
+  /** The point that the box should be closest to. */
+  readonly near: Point
+  /** Boxes placed earlier. */
+  readonly taken: readonly Box[]
+  /** If some member has to be covered, the ones to spare. */
+  readonly spare?: readonly Name[]
+  /** The distance in pixels to keep from the discs. If negative, the box may cover that much of a rim. */
+  readonly clearance?: number
+}
+
+export interface PlacedBox {
+  readonly box: Box
+  /** Whether the box covers no member, control or earlier box. */
+  readonly isFree: boolean
+}
+
+/** Distances in pixels: between candidate positions, from the stage's edge, and from anything else. */
+const [GRID, MARGIN, GAP] = [6, 4, 6]
+/** Costs, in pixels of distance from `near`. */
+const COST = {
+  covering: 600,
+  perDiscPixel: 8,
+  spared: 12,
+  perBoxPixel: 0.2,
+  perLinkPixel: 0.5,
+  partition: 300,
+}
+
+/**
+ * Finds the position for a card, label, callout or menu. This is the stage's only placer. It prefers positions close to
+ * `near` that cover nothing, lie on the same side of a partition and stay off the links, along which messages travel.
+ * The box is always inside the stage. Takes a few milliseconds, so cache the result.
+ */
+export function placeBox(
+  layout: StageLayout,
+  { width, height, near, taken, spare = [], clearance = GAP }: BoxRequest,
+): PlacedBox {
+  const { size, positions, partitionLines, k } = layout
+  const boxes = [...layout.reserved, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
+  const discs = [...positions]
+  const links = discs.flatMap(([, a], i) => discs.slice(i + 1).map(([, b]) => lineBetween(a, b)))
+  const coverCost = (box: Box): number => {
+    let cost = 0
+    for (const other of boxes) cost += overlapArea(box, other) * COST.perBoxPixel
+    for (const [name, center] of discs) {
+      const depth = circleOverlapDepth(box, center, DISC_RADIUS * k + clearance)
+      if (depth > 0) cost += depth * COST.perDiscPixel * (spare.includes(name) ? COST.spared : 1)
+    }
+    return cost > 0 ? cost + COST.covering : 0
+  }
+  const crossingCost = (box: Box): number => {
+    const route = lineBetween(boxCenter(box), near)
+    const isCutOff = partitionLines.some(
+      (line) => lineLengthInBox(line, inflateBox(box, GAP)) > 0 || segmentIntersection(line, route) !== null,
+    )
+    const length = links.reduce((sum, link) => sum + lineLengthInBox(link, box), 0)
+    return (isCutOff ? COST.partition : 0) + length * COST.perLinkPixel
+  }
+  let best = clampBoxToStage({ x: near.x - width / 2, y: near.y - height / 2, width, height }, size)
+  let least = Infinity
+  // The coarse pass finds a bound that lets the fine pass skip most positions.
+  for (const step of [6 * GRID, GRID])
+    for (const y of offsets(size.height - height, step))
+      for (const x of offsets(size.width - width, step)) {
+        const box = { x, y, width, height }
+        let cost = distance(near, nearestPointInBox(box, near)) + 0.3 * distance(near, boxCenter(box))
+        if (cost < least) cost += coverCost(box)
+        if (cost < least) cost += crossingCost(box)
+        if (cost < least) [best, least] = [box, cost]
+      }
+  return { box: best, isFree: least < Infinity && coverCost(best) === 0 }
+}
+
+/** Returns evenly spaced offsets from one margin to the other, or none if there is no room. */
+function offsets(room: number, step: number): readonly number[] {
+  const span = room - 2 * MARGIN
+  const count = Math.max(1, Math.round(span / step))
+  return span < 0 ? [] : Array.from({ length: count + 1 }, (_, i) => Math.round(MARGIN + (span * i) / count))
+}
+
+/** Returns the point on a member's rim that faces away from the other members, where there is room for a label. */
+export function outerRimPoint({ positions, k }: StageLayout, member: Name): Point {
+  const all = [...positions.values()]
+  const center = positions.get(member) ?? { x: 0, y: 0 }
+  const dx = center.x - all.reduce((sum, { x }) => sum + x, 0) / all.length
+  const dy = center.y - all.reduce((sum, { y }) => sum + y, 0) / all.length
+  // The stage has the most room at its sides, and a crown takes the top.
+  const angle = Math.atan2(0.4 * dy, Math.abs(dx) < 20 ? Math.max(20, Math.abs(dy)) : dx)
+  return { x: center.x + DISC_RADIUS * k * Math.cos(angle), y: center.y + DISC_RADIUS * k * Math.sin(angle) }
+}

@@ -1,0 +1,54 @@
+import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import type { ClientRequestView } from '../../model/protocol/view/world.ts'
+import type { PictureTexts } from './input.ts'
+
+/** A request whose deadline is further away than this many seconds is a stream, and has none. */
+const MAX_DEADLINE_SECONDS = 3600
+
+/** Formats a request as an etcdctl command, with a member's name in place of its ID and without its peer URLs. */
+export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 'about'>): string {
+  const command = formatRequestAsEtcdctl(what).replace(/ --peer-urls=\S*/, '')
+  return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
+}
+
+/**
+ * Describes a request at simulated time `at`: `waiting 0.5 / 5 s`, `ok · revision 7`, `outcome unknown`. The brief form
+ * has no times or revisions.
+ */
+export function formatRequestState(
+  request: ClientRequestView,
+  at: number,
+  t: PictureTexts,
+  form: 'full' | 'brief' = 'full',
+): string {
+  const { what, state, revision, outcome, value } = request
+  const isBrief = form === 'brief'
+  switch (state) {
+    case 'waiting': {
+      if (isBrief) return t(request.responseCount > 0 ? 'listening' : 'waiting')
+      const spent = (Math.max(0, at - request.sentAt) / 1_000_000).toFixed(1)
+      const limit = Math.round((request.deadline - request.sentAt) / 1_000_000)
+      if (request.responseCount > 0) return t('listeningFor', { spent })
+      return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })
+    }
+    case 'ok':
+      if (what.verb === 'txn' && request.text.startsWith('FAILURE')) return t('conditionFailed')
+      if (what.verb === 'watch') return t('ended')
+      if (what.verb === 'get' && what.span === undefined && what.keysOnly !== true)
+        return `${isBrief ? '' : `${request.to}: `}${value ?? t('noSuchKey')}`
+      return !isBrief && ['put', 'del', 'get', 'txn'].includes(what.verb)
+        ? t('okRevision', { revision })
+        : t('ok')
+    case 'timeout':
+    case 'lost':
+      if (isBrief) return t('noReply')
+      if (outcome === null) return t(what.verb === 'get' ? 'timedOut' : 'outcomeUnknown')
+      return outcome.outcome === 'committed'
+        ? t('committedAnyway', outcome)
+        : t('overwritten', { term: outcome.leaderTerm })
+    case 'unavailable':
+      return t(isBrief ? 'noReply' : 'noConnection')
+    case 'error':
+      return t('refused')
+  }
+}

@@ -1,0 +1,60 @@
+import type { Name } from '../../model/name.ts'
+import {
+  isRemovedMember,
+  type MemberView,
+  type NetworkLinksView,
+  type World,
+} from '../../model/protocol/view/world.ts'
+import { lerp, lerpPoint } from './geometry.ts'
+import type { StageOptions } from './input.ts'
+import { layoutStage, type StageLayout } from './layout.ts'
+import { MemoCache } from './memo-cache.ts'
+
+/** Who sits around the ring, in clockwise order, and how they are partitioned. It determines the layout. */
+export interface Seating {
+  readonly members: readonly Name[]
+  readonly groups: NetworkLinksView['groups']
+}
+
+/** Seats the members in order. A removed member keeps its seat until a newcomer takes it, so that no one else moves. */
+export function seatMembers({ members, links }: World): Seating {
+  const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
+  const seats: MemberView[] = []
+  for (const member of members) {
+    const vacant = seats.findIndex((seat) => seat.name === member.replaces && isGone(seat))
+    seats[vacant < 0 ? seats.length : vacant] = member
+  }
+  return { members: seats.map(({ name }) => name), groups: links.groups }
+}
+
+const layouts = new MemoCache<StageLayout>(32)
+
+/** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
+export function layoutSeating(
+  seating: Seating,
+  { size, reserved, detail: { arrangement } }: Pick<StageOptions, 'size' | 'reserved' | 'detail'>,
+): StageLayout {
+  const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
+  return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
+}
+
+/** A layout in the middle of a glide. Members that are arriving or leaving have a `presence` between 0 and 1. */
+export interface GlidingLayout extends StageLayout {
+  readonly presence?: ReadonlyMap<Name, number>
+}
+
+/** Interpolates between two layouts. `share` runs from 0 to 1. */
+export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: number): GlidingLayout {
+  if (share >= 1 || from === to) return to
+  const presenceIn = ({ positions, presence }: GlidingLayout, name: Name): number =>
+    presence?.get(name) ?? Number(positions.has(name))
+  const all = [...new Map([...from.positions, ...to.positions])]
+  return {
+    ...to,
+    k: lerp(from.k, to.k, share),
+    positions: new Map(
+      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
+    ),
+    presence: new Map(all.map(([name]) => [name, lerp(presenceIn(from, name), presenceIn(to, name), share)])),
+  }
+}

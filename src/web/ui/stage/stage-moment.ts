@@ -1,0 +1,56 @@
+import type { SimMicros } from '../../../model/position.ts'
+import type { Flight } from '../../../model/protocol/view/world.ts'
+import { MAX_EFFECT_MS } from '../../scene/effects.ts'
+import type { StageMoment } from '../../scene/input.ts'
+import type { PlayheadClock } from '../../session/playback/clock.ts'
+import type { Session } from '../../session/session.ts'
+import type { PlaybackSpeed } from '../../session/store/app-state.ts'
+import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+
+/** Converts between simulated time and the milliseconds in which transitions are timed. */
+interface ViewClock {
+  viewMs(at: number): number
+  atViewMs(ms: number): number
+}
+
+/** The most messages that a moment carries. Only very fast playback has more, and cannot show them anyway. */
+const MAX_FLIGHTS = 400
+
+/** Returns the clock for transitions, which take the same real time at any playback speed. */
+export function transitionClock(speed: PlaybackSpeed, paced: ViewClock): ViewClock {
+  if (speed === 'director') return { viewMs: (at) => paced.viewMs(at), atViewMs: (ms) => paced.atViewMs(ms) }
+  // A side-by-side run has no speed while the main run is held.
+  const microsPerMs = Math.max(0.1, 1000 * speed)
+  return { viewMs: (at) => at / microsPerMs, atViewMs: (ms) => ms * microsPerMs }
+}
+
+/** Returns the messages that may be visible between the playhead and simulated time `until`. */
+export function flightsNear(
+  session: Session,
+  { at, speed }: PlayheadClock,
+  until: SimMicros = at,
+): readonly Flight[] {
+  const clock = transitionClock(speed, session)
+  const since = clock.atViewMs(clock.viewMs(at) - MAX_EFFECT_MS) - 1
+  const near: Flight[] = []
+  for (const flight of session.store.getState().run.flights.values())
+    if (flight.arrivesAt >= since && flight.sent.at <= until) near.push(flight)
+  return near.slice(-MAX_FLIGHTS)
+}
+
+/** Returns the run at the session's playhead, or null before it has loaded. */
+export function currentStageMoment(session: Session): StageMoment | null {
+  const { moment, run } = session.store.getState()
+  if (moment === null) return null
+  const clock = session.clock()
+  const { viewMs } = transitionClock(clock.speed, session)
+  return {
+    world: moment.world,
+    events: moment.events,
+    flights: flightsNear(session, clock),
+    entryAt: (index, term, member) => run.entries.get(entryIndexTermKey(index, term), member),
+    at: clock.at,
+    restedAt: clock.restedAt,
+    viewMs,
+  }
+}
