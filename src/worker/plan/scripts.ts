@@ -40,6 +40,10 @@ const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 const ELECTION_TIMEOUTS = 6
 /** Heartbeat intervals to search for a gap in the traffic. */
 const QUIET_SEARCH = 15
+/** After an input or an election, the caption is about that for up to this long, and not about heartbeats. */
+const NEWS_MICROS: SimMicros = 1_000_000
+/** Enough trace events to cover `NEWS_MICROS`. */
+const RECENT_EVENTS = 2000
 
 function requireTwoVoters({ voters, sim }: Rehearsal): PlanObstacle | null {
   return voters.length < 2 && !sim.cluster.joint ? { why: 'one-voter' } : null
@@ -48,7 +52,13 @@ function requireTwoVoters({ voters, sim }: Rehearsal): PlanObstacle | null {
 /** Skips to a round of heartbeats that no write interrupts, and slows it down. Needs no input. */
 function showHeartbeats(from: Rehearsal): PlanResult {
   const beat = from.heartbeatMicros
-  const rehearsal = skipToQuiet(from, 3 * beat)
+  const { trace } = from.sim
+  const news = trace
+    .since(trace.length - RECENT_EVENTS)
+    .findLast(({ kind }) => kind === 'input' || kind === 'election')
+  const calm = from.clone()
+  if (news !== undefined) calm.wait(Math.max(0, news.at + NEWS_MICROS - calm.now))
+  const rehearsal = skipToQuiet(calm, 3 * beat)
   const leader = rehearsal.sim.leader()?.name
   rehearsal.wait(beat / 10)
   const sent = rehearsal.waitForEvent(
