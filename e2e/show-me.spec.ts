@@ -82,7 +82,7 @@ test('an impossible event is explained, and Reset brings back a cluster that can
   await open(page, `${site}${STILL}&members=1&t=6s`)
   await showMe(page, 'An election').click()
   await expect(page.getByText('This takes at least two voting members')).toBeVisible()
-  await button(page, 'Reset the cluster').click()
+  await page.getByRole('status').getByRole('button', { name: 'Reset' }).click()
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await showMe(page, 'An election').click()
   await expect(showMe(page, 'An election')).toHaveAttribute('aria-current', 'true')

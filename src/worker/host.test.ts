@@ -11,7 +11,7 @@ import type {
 import { patchWorld } from '../web/session/store/patch-world.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
-import { DEFAULT_RECORDING } from '../model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
@@ -161,9 +161,9 @@ test('seeking back and forward again gives the same hash, world and messages', (
 })
 
 test('an action in the past forks the run and discards the later inputs', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TOUR_RECORDING)
   worker.at(seconds(4))
-  const at = { at: 1_600_000, seq: 0x7fff_ffff }
+  const at = { at: 1_350_000, seq: 0x7fff_ffff }
   expect(worker.send({ kind: 'act', at, input: { kind: 'crash', member: 'n3' } }).kind).toBe('done')
   const { window } = worker
   expect(window.reason).toBe('act')
@@ -331,10 +331,10 @@ test('an internal error produces one crash report with the recording, and no fur
 })
 
 test('pacing has a segment boundary at every input, with no gaps', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TOUR_RECORDING)
   worker.watch(4_000_000)
   const { segments } = worker.at(seconds(4))
-  expect(segments.map(({ to }) => to?.at ?? null)).toEqual([1_500_000, 1_750_000, 2_000_000, null])
+  expect(segments.map(({ to }) => to?.at ?? null)).toEqual([1_300_000, 1_400_000, 1_600_000, null])
   for (const [i, segment] of segments.slice(1).entries()) expect(segment.from).toEqual(segments[i]?.to)
 })
 

@@ -35,10 +35,10 @@ export interface PlannedActionMethods {
 const PHASE_MS: Readonly<Record<PlanPhase['kind'], readonly [number, number]>> = {
   wait: [2500, 3000],
   repair: [3000, 3000],
-  'fall-behind': [3000, 3000],
-  crash: [0, 1200],
-  idle: [0, 1200],
-  climax: [0, 3500],
+  'fall-behind': [2800, 2800],
+  crash: [0, 1100],
+  idle: [0, 900],
+  climax: [0, 3000],
   'slow-motion': [4000, 4000],
 }
 /** Fast-forwarding eases out over about this many milliseconds, so that no frame overshoots the end of a phase. */

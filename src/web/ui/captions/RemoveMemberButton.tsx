@@ -5,6 +5,7 @@ import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar } from '../stage/use-stage-controls.ts'
 import { resumePlayback } from '../stage/use-tool.ts'
+import styles from './CaptionBar.module.css'
 
 /** After etcd has refused a new member because another is down, offers to remove that one. Stays until the next input. */
 export function RemoveMemberButton() {
@@ -16,7 +17,7 @@ export function RemoveMemberButton() {
   return (
     <button
       type="button"
-      className={`${controls.button} ${controls.solid}`}
+      className={`${controls.button} ${controls.solid} ${styles.followUp}`}
       onClick={() => void session.removeMember(name).then(() => resumePlayback(session))}
     >
       {t('remove', { name })}
