@@ -21,7 +21,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440,
 const RUN = '#seed=7&set.workload=0&t=8s'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const bar = (page: Page) => page.getByRole('group', { name: 'Cluster actions' })
+const bar = (page: Page) => page.getByRole('region', { name: 'Cluster actions' })
 const quorum = (page: Page) => page.getByRole('group', { name: 'Quorum' })
 const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
 const lastInput = (page: Page) => page.evaluate<unknown>('etcdscope.recording().inputs.at(-1)?.input')

@@ -23,7 +23,7 @@ async function openInspectPanel(page: Page, url: string): Promise<void> {
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 }
 
-/** Simulates dropping a file on the Inspect panel. */
+/** Simulates dropping a file on the Inspect page. */
 async function drop(page: Page, name: string, bytes: Uint8Array): Promise<void> {
   const data = await page.evaluateHandle(
     ({ fileName, base64 }) => {

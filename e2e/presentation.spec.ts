@@ -11,7 +11,9 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
   await page.goto(`${site}#${PAUSED_HASH}&panel=members&lang=zh`)
   const table = page.getByRole('region', { name: '成员及其状态' })
   await expect(table.getByRole('cell', { name: /^3\.\d+\.\d+$/ })).toHaveCount(5)
-  expect(await table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
+  // No tab widens the panel by itself. At its full width, the table fits.
+  await page.getByRole('separator', { name: '视图宽度' }).press('Home')
+  await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
 
   await page.getByRole('button', { name: 'English' }).click()
   await page.getByRole('tab', { name: 'Disk' }).click()
@@ -171,7 +173,7 @@ test.describe('on a phone', () => {
 
   test('the Keys and Members panels show three rows below their controls', async ({ page, site }) => {
     await page.goto(`${site}#${PAUSED_HASH}&panel=members`)
-    const actions = await page.getByRole('group', { name: 'Cluster actions' }).boundingBox()
+    const actions = await page.getByRole('region', { name: 'Cluster actions' }).boundingBox()
     const spaceBelow = async (row: Locator): Promise<number> => {
       const box = await row.boundingBox()
       return (actions?.y ?? 0) - (box?.y ?? Infinity) - (box?.height ?? 0)

@@ -43,7 +43,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   useBackgroundPlayback(subject !== null || visibleArea !== null)
   const authoringMode = useAuthoringMode()
   // Exercises are solved on the stage, so their sheet starts lower.
-  const sheet = usePaneSize('sheet', sheetBounds(height, storyKind === 'exercise' ? 0.26 : 0.37))
+  const sheet = usePaneSize('sheet', sheetBounds(height, storyKind === 'exercise' ? 0.26 : 0.38))
   const hasPanels = page !== 'playground' || isDetailsOpen
   const hasSheet = !isInTour && !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
   const isTimelineOpen = hasPanels && wantsTimeline === true
@@ -74,7 +74,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           </LazyStoryFigure>
         )}
       </main>
-      {hasActions && page === 'playground' && (
+      {hasActions && page === 'playground' && !hasSheet && (
         <div className={styles.showMe}>
           <ShowMe />
         </div>
@@ -90,7 +90,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           <SidePanelBody
             showsWhyCard={showsWhyCard}
             hasSummary={page === 'playground' && !isHandheld}
-            hasEvents={sheet.value >= 320 && authoringMode === null}
+            hasEvents={sheet.value >= 340 && authoringMode === null}
           />
         </aside>
       )}
@@ -101,9 +101,9 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       )}
       {!isInTour && !isSimple && <TimelineFooter isOpen={isTimelineOpen} canOpen={hasPanels} />}
       {hasActions && isHandheld && (
-        <div className={styles.dock}>
+        <section className={styles.dock} aria-label={t('actions.selection')}>
           <StageFooter docked />
-        </div>
+        </section>
       )}
     </div>
   )

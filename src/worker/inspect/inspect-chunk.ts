@@ -7,7 +7,7 @@ import { DataDirInspector } from './inspector.ts'
 const inspector = new DataDirInspector()
 
 /**
- * Handles a request from the Inspect panel. Returns an error if a file changed after it was selected, which the browser
+ * Handles a request from the Inspect page. Returns an error if a file changed after it was selected, which the browser
  * signals by throwing.
  */
 export function handleInspectRequest(request: InspectQuery): Result<InspectResponse> {

@@ -56,7 +56,7 @@ function mutate(bytes: Uint8Array, rng: Rng): Uint8Array {
   }
 }
 
-/** Opens the files and sends every kind of request that the Inspect panel sends. */
+/** Opens the files and sends every kind of request that the Inspect page sends. */
 function inspect(files: Files, row: number): 'rejected' | 'fatal' | 'boots' {
   const inspector = new DataDirInspector()
   const opened = inspector.open(files.map(([path, bytes]) => ({ path, source: byteSourceFromArray(bytes) })))

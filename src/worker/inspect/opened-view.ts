@@ -23,7 +23,7 @@ import { compareMemberLogs } from './compare.ts'
 
 const MAX_TERMS = 100
 
-/** Builds the Inspect panel's overview of the opened files. */
+/** Builds the Inspect page's overview of the opened files. */
 export function buildInspectOverview({
   members,
   verdict,

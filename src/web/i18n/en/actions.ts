@@ -1,6 +1,7 @@
 /** Texts of the action bar and the quorum display. */
 export const actionTexts = {
   title: 'Cluster actions',
+  selection: 'Selection',
   more: 'More actions',
   write: 'Write a key',
   writeHint: 'Put a sample key and value',
@@ -24,7 +25,7 @@ export const actionTexts = {
   votersUp: (p: { up: number; voters: number; quorum: number }) =>
     `${p.up} of ${p.voters} up, ${p.quorum} needed`,
   outgoingVoters: (p: { up: number; voters: number; quorum: number }) =>
-    `old voters: ${p.up} of ${p.voters} up, ${p.quorum} needed`,
+    `old: ${p.up} of ${p.voters}, ${p.quorum} needed`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
   connected: (p: { n: number }) => `at most ${p.n} connected`,
 } as const

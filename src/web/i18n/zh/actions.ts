@@ -3,6 +3,7 @@ import type { actionTexts as en } from '../en/actions.ts'
 
 export const actionTexts: TranslatedCatalog<typeof en> = {
   title: '集群操作',
+  selection: '所选对象',
   more: '更多操作',
   write: '写入一个键',
   writeHint: '写入一对示例键值',
@@ -24,7 +25,7 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
 
   quorum: '法定人数',
   votersUp: (p) => `${p.up}/${p.voters} 在线，需要 ${p.quorum} 个`,
-  outgoingVoters: (p) => `旧配置：${p.up}/${p.voters} 在线，需要 ${p.quorum} 个`,
+  outgoingVoters: (p) => `旧配置 ${p.up}/${p.voters}，需要 ${p.quorum} 个`,
   countedBy: (p) => `以 ${p.name} 的成员列表为准`,
   connected: (p) => `最多 ${p.n} 个互通`,
 }

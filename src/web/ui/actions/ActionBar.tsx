@@ -43,10 +43,10 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
     </Menu>
   )
   return (
-    <fieldset
+    <section
       className={`${styles.bar} ${isBlock ? styles.block : styles.row}`}
       aria-label={t('actions.title')}
-      disabled={!isReady}
+      inert={!isReady}
     >
       <div>
         {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
@@ -75,7 +75,7 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
           {more}
         </div>
       )}
-    </fieldset>
+    </section>
   )
 }
 

@@ -84,9 +84,16 @@ export function useBarActions() {
   }
 }
 
+/** Background traffic starts with the first samples, so the user's writes start well after them. */
+const SAMPLE_OFFSET = 14
+
 /** Fills the client form with a sample write to the leader. The sample changes with each input in the recording. */
 export function prefillWrite(session: Session): void {
-  session.updateForm({ verb: 'put', ...samplePair(session.recording().inputs.length), to: null })
+  session.updateForm({
+    verb: 'put',
+    ...samplePair(SAMPLE_OFFSET + session.recording().inputs.length),
+    to: null,
+  })
 }
 
 /** Returns a Restart action for each member that has crashed and still belongs to the cluster. */

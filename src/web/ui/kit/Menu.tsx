@@ -1,12 +1,12 @@
 import * as DropdownMenu from 'radix-ui/dropdown-menu'
-import { createContext, use, useState, type ReactElement, type ReactNode } from 'react'
+import { createContext, use, useRef, useState, type ReactElement, type ReactNode } from 'react'
 
 import styles from './Menu.module.css'
 import { findOverlayContainer, getOverlayProps } from './overlay.ts'
 
 export { Group as MenuGroup } from 'radix-ui/dropdown-menu'
 
-const TriggerContext = createContext<HTMLElement | null>(null)
+const RestoreFocusContext = createContext<() => void>(() => undefined)
 
 /**
  * A menu of `MenuItem`s that opens from the `trigger` button. It is not modal, because Radix locks scrolling with an
@@ -26,14 +26,30 @@ export function Menu({
   readonly children: ReactNode
 }) {
   const [button, setButton] = useState<HTMLElement | null>(null)
+  // After a mouse click the trigger stays unfocused, so that Space toggles playback instead of reopening the menu.
+  const usedMouse = useRef(false)
+  const restoreFocus = (): void => {
+    if (!usedMouse.current) button?.focus()
+  }
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger asChild ref={setButton}>
         {trigger}
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal container={findOverlayContainer(button)}>
-        <DropdownMenu.Content {...getOverlayProps(className)} align={align} side={side} loop>
-          <TriggerContext value={button}>{children}</TriggerContext>
+        <DropdownMenu.Content
+          {...getOverlayProps(className)}
+          align={align}
+          side={side}
+          loop
+          onPointerDownCapture={({ pointerType }) => (usedMouse.current = pointerType === 'mouse')}
+          onKeyDownCapture={() => (usedMouse.current = false)}
+          onCloseAutoFocus={(event) => {
+            if (usedMouse.current) event.preventDefault()
+            usedMouse.current = false
+          }}
+        >
+          <RestoreFocusContext value={restoreFocus}>{children}</RestoreFocusContext>
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
@@ -41,7 +57,7 @@ export function Menu({
 }
 
 /**
- * An action of a `Menu`. Focus returns to the trigger before `onSelect` runs, so the action can move it on, and a
+ * An action of a `Menu`. Keyboard focus returns to the trigger before `onSelect` runs, so the action can move it on, and a
  * dialog that the action opens restores it there.
  */
 export function MenuItem({
@@ -49,13 +65,13 @@ export function MenuItem({
   onSelect,
   ...props
 }: DropdownMenu.DropdownMenuItemProps) {
-  const trigger = use(TriggerContext)
+  const restoreFocus = use(RestoreFocusContext)
   return (
     <DropdownMenu.Item
       {...props}
       className={className}
       onSelect={(event) => {
-        trigger?.focus()
+        restoreFocus()
         onSelect?.(event)
       }}
     />

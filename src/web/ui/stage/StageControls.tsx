@@ -67,7 +67,9 @@ function QuorumDisplay() {
         ))}
       </span>
       <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>
-      {notes.length > 0 && <small>{notes.join(' · ')}</small>}
+      {notes.map((note) => (
+        <small key={note}>{note}</small>
+      ))}
       {world.violations.length > 0 && (
         <small data-lost>
           <ViolationIcon /> {t('shell.broken', { n: world.violations.length })}

@@ -40,6 +40,13 @@ export function summarizeQuorum(world: World): QuorumSummary {
   }
 }
 
+/** Returns the number of lines that the quorum display shows below its count. */
+export function countQuorumNotes(world: World): number {
+  const { sets, countedBy, connected } = summarizeQuorum(world)
+  const notes = [sets.length > 1, countedBy !== null, connected < sets[0].up, world.violations.length > 0]
+  return notes.filter(Boolean).length
+}
+
 function memberListKey({ voterSets }: MemberView): string {
   return voterSets.map(({ names }) => names.toSorted().join()).join(' ')
 }

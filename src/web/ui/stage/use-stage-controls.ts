@@ -3,8 +3,14 @@ import { useMemo } from 'react'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
-import { useActionsLocked, useApp, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useActionsLocked,
+  useApp,
+  useStorySelector,
+  useWorldWithoutTimers,
+} from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { countQuorumNotes } from './quorum-summary.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -40,18 +46,23 @@ export function useReservedBoxes(
   const { hasQuorum, hasDetails, hasSeat } = useStageControls()
   const hasLink =
     useApp(({ view }) => !view.present && (view.embed?.controls ?? 'none') !== 'none') && !isHalf
+  const world = useWorldWithoutTimers()
+  // One line is always reserved, so that the members do not move during a membership change.
+  const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
   return useMemo(() => {
     const isSmall = width < 400 || height < 220
     const link = isSmall
       ? { x: width - 50, y: 6, width: 44, height: 44 }
       : { x: width - EMBED_LINK_WIDTH - 12, y: 10, width: EMBED_LINK_WIDTH, height: 34 }
     const quorum =
-      width < 760 ? { x: 12, y: 8, width: 150, height: 44 } : { x: 16, y: 16, width: 290, height: 48 }
+      width < 760
+        ? { x: 12, y: 8, width: 150, height: 38 + 20 * notes }
+        : { x: 16, y: 16, width: 290, height: 28 + 20 * notes }
     return [
       ...(hasLink ? [link] : []),
-      ...(hasQuorum ? [quorum] : []),
+      ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat])
+  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat, notes])
 }

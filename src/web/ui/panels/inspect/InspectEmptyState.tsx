@@ -9,7 +9,7 @@ import type { InspectSession, InspectorState, InspectError } from './inspect-ses
 import { PasteTextForm } from './PasteTextForm.tsx'
 
 /**
- * The Inspect panel while nothing is open: file pickers, a paste box, a privacy note and the error from the last
+ * The Inspect page while nothing is open: file pickers, a paste box, a privacy note and the error from the last
  * attempt.
  */
 export function InspectEmptyState({

@@ -6,7 +6,7 @@ import controls from '../../kit/controls.module.css'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 
-/** Header of the Inspect panel: names the open files or text, with controls to switch, close or open more. */
+/** Header of the Inspect page: names the open files or text, with controls to switch, close or open more. */
 export function InspectHeader({
   inspector,
   note,

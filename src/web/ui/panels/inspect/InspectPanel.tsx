@@ -21,7 +21,7 @@ import { BootVerdictPage } from './BootVerdictPage.tsx'
 export { openDroppedFiles } from './open-dropped-files.ts'
 
 /**
- * The "Inspect" panel: reads the files of a real etcd entirely in the browser. Files can be dropped anywhere on the
+ * The content of the Inspect page: reads the files of a real etcd entirely in the browser. Files can be dropped anywhere on the
  * page.
  */
 export function InspectPanel() {
@@ -74,7 +74,7 @@ export function InspectPanel() {
   )
 }
 
-/** Sends text to the Inspect panel when it is pasted while no field has focus. */
+/** Sends text to the Inspect page when it is pasted while no field has focus. */
 function usePaste(inspector: InspectSession): void {
   useEffect(() => {
     const handlePaste = (event: ClipboardEvent): void => {

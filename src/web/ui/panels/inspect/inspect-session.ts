@@ -22,7 +22,7 @@ const LEAD_IN_MICROS: SimMicros = 300_000
 /** Dry runs play in real time: their actions are seconds apart, so the whole run takes under a minute. */
 const REAL_TIME_SPEED = 1
 
-/** A set of files or a text that is open in the Inspect panel. It stays open until the user closes it. */
+/** A set of files or a text that is open on the Inspect page. It stays open until the user closes it. */
 export interface InspectDocument {
   readonly id: number
   /** Display name in the list of open documents. */
@@ -35,7 +35,7 @@ export interface InspectDocument {
   readonly location: InspectNavigationState
 }
 
-/** The user's navigation state within a document of the Inspect panel. */
+/** The user's navigation state within a document of the Inspect page. */
 export interface InspectNavigationState {
   readonly page: 'verdict' | 'records' | 'keys' | 'space' | 'compare'
   /** Index of the displayed member among the document's members. */
@@ -63,7 +63,7 @@ export interface InspectError {
 }
 
 /**
- * Holds the documents that are open in the Inspect panel. Files are parsed in workers separate from the simulation, so
+ * Holds the documents that are open on the Inspect page. Files are parsed in workers separate from the simulation, so
  * a malicious file cannot stop the cluster. While files are open, the session is marked as holding private data.
  */
 export class InspectSession {
