@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 
 import type { MemberView } from '../src/model/protocol/view/world.ts'
+import { defaultClusterConfig } from '../src/model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import { randomRecording } from '../src/sim/fuzz/random-run.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
@@ -121,14 +123,24 @@ function check(sample: PlaybackSample): { readonly pattern: RegExp | null; reado
   return { pattern: null, isTrue: event !== null }
 }
 
+/** Members that stay cut off from each other, which random runs seldom do for long enough. */
+const ISOLATED: Recording = {
+  version: RECORDING_VERSION,
+  seed: 0,
+  config: defaultClusterConfig(3),
+  inputs: [{ pos: { at: 100_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } }],
+}
+
 test('over 200 random runs, the caption is true of every sampled frame', { timeout: 600_000 }, () => {
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
-  for (const seed of fuzzSeeds(200)) {
-    for (const sample of samplePlayback(randomRecording(seed, 3_000_000), { to: 5_000_000, stepMs: 200 })) {
+  // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
+  const recordings = fuzzSeeds(200).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
+  for (const recording of [...recordings, ISOLATED]) {
+    for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       const { pattern, isTrue } = check(sample)
       seen.add(pattern)
-      if (!isTrue) falseCaptions.add(`seed ${seed}: ${sample.caption.text}`)
+      if (!isTrue) falseCaptions.add(`seed ${recording.seed}: ${sample.caption.text}`)
     }
   }
   expect([...falseCaptions]).toEqual([])

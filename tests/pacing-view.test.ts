@@ -181,7 +181,7 @@ test.each(RUNS)('%s: each first election takes 4 to 8 real seconds, or less if i
   }
 })
 
-test.each(RUNS.filter(([name]) => name !== 'nothing is done'))(
+test.each(Object.entries(SCRIPTS).filter(([name]) => name !== 'nothing is done'))(
   '%s: each first write by the user takes 4 to 6 real seconds',
   (_, recording) => {
     const run = paceRun(recording)

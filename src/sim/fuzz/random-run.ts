@@ -16,13 +16,14 @@ const MAX_GAP: SimMicros = 400_000
 
 /**
  * Generates a recording with random faults and requests of all kinds. All faults are healed at `micros`. One run in
- * four includes data loss.
+ * four includes data loss. `maxGap` is the longest time between two inputs.
  */
 export function randomRecording(
   seed: number,
   micros: SimMicros,
   rulesOff: readonly SafetyRule[] = [],
   release: EtcdRelease | null = null,
+  maxGap: SimMicros = MAX_GAP,
 ): Recording {
   const rng = Rng.fromSeed(seed).fork('why')
   const drawn = { ...randomClusterConfig(rng), ...(rng.chance(1, 6) && { quotaBytes: 28_000 }) }
@@ -38,7 +39,7 @@ export function randomRecording(
     ...(rng.chance(1, 2) ? MEMBERSHIP_CHAOS_WEIGHTS : {}),
     ...(rng.chance(1, 4) ? DAMAGE_WEIGHTS : {}),
   }
-  const chaos = new ChaosGenerator(rng, weights, MAX_GAP)
+  const chaos = new ChaosGenerator(rng, weights, maxGap)
   const inputs: RecordedInput[] = []
   const runTo = (at: SimMicros): void => {
     while ((sim.nextAt() ?? Infinity) <= at) sim.step()
