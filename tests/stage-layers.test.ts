@@ -124,12 +124,13 @@ test('lessons draw no layer before introducing it', () => {
 })
 
 /** The visual conventions that a new user has to learn, each with a test for the marks that use it. */
-const CONVENTIONS: Readonly<Record<string, (mark: Mark) => boolean>> = {
+const CONVENTIONS: Readonly<Record<string, (mark: Mark, i: number, all: readonly Mark[]) => boolean>> = {
   list: ({ item }) => item?.kind === 'key',
   crown: ({ id }) => id.endsWith(':crown'),
   brace: ({ id }) => id.startsWith('brace:'),
   hatched: ({ id }) => id.endsWith(':hatch'),
-  outlined: ({ item, fill }) => item?.kind === 'entry' && fill === 'bg2',
+  outlined: ({ item, fill }, i, all) =>
+    item?.kind === 'entry' && fill === 'bg2' && !all[i + 1]!.id.endsWith(':hatch'),
   filled: ({ item, fill }) => item?.kind === 'entry' && fill !== 'bg2',
   token: ({ item }) => item?.kind === 'token',
   'vote request': ({ item }) => item?.text === 'vote?',
