@@ -12,7 +12,7 @@ import { serveStaticFiles } from './serve.mjs'
 
 /**
  * Each strip runs lab script `lines`, presses a `button`, and starts once a drawn mark's `kind text` matches `from`.
- * `ms` are the intervals of playback between its frames. In a line, `$L` is the leader and `$F` a follower.
+ * `ms` are the intervals of playback between its frames. In a line, `$L` is the leader, `$F` a follower and `$R` all followers.
  */
 const STRIPS = {
   heartbeat: { button: 'Heartbeats', from: 'message heartbeat', ms: 160 },
@@ -20,18 +20,29 @@ const STRIPS = {
   'rejected-vote': {
     button: 'A rejected vote',
     from: 'message (PreVote|pre-vote)',
-    ms: [300, 300, 300, 300, 1500, 2000, 600],
+    ms: [300, 400, 400, 1500, 2000, 600, 1500],
   },
-  commit: { button: 'A commit', from: 'client you\\nput', ms: [500, 700, 900, 900, 700, 1200, 1800] },
+  commit: {
+    lines: ['traffic off', 'wait 200ms'],
+    button: 'A commit',
+    from: 'token',
+    ms: [500, 700, 900, 900, 700, 1200, 1800],
+  },
   truncation: {
-    lines: ['isolate $L', 'as you etcdctl --endpoints $L put lost 1 &', 'wait 4s', 'heal'],
+    lines: [
+      'traffic off',
+      'partition $L | $R',
+      'as you etcdctl --endpoints $L put lost 1 &',
+      'wait 4s',
+      'heal',
+    ],
     from: 'callout .*truncate',
     ms: [150, 250, 300, 250, 250, 1500, 1500],
   },
   'add-member': {
     button: 'Add member',
     from: 'member .*(not started|new)',
-    ms: [200, 250, 600, 1500, 1500, 1500, 2000],
+    ms: [350, 2000, 2000, 2000, 2000, 2000, 2000],
   },
   'refused-member': {
     lines: ['crash $F', 'wait 2s'],
@@ -40,10 +51,10 @@ const STRIPS = {
     ms: [80, 80, 200, 2000, 3400, 100, 200],
   },
   'replace-member': {
-    lines: ['crash $F', 'wait 2s', 'etcdctl member remove $F', 'wait 1s'],
+    lines: ['crash $F', 'wait 2s', 'etcdctl member remove $$F', 'wait 1s'],
     button: 'Add member',
     from: 'member .*(not started|new)',
-    ms: [200, 250, 600, 1500, 1500, 1500, 2000],
+    ms: [350, 2000, 2000, 2000, 2000, 2000, 2000],
   },
 }
 
@@ -71,11 +82,11 @@ async function shoot({ lines = [], button, from, ms }) {
   await page.goto(`${site.url}#seed=12&members=${values.members}&t=8s&play=0&theme=${values.theme}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const { leader, members } = await page.evaluate(() => window.etcdscope.state())
-  const follower = members.findLast(({ name }) => name !== leader).name
+  const followers = members.map(({ name }) => name).filter((name) => name !== leader)
   for (const line of lines)
     await page.evaluate(
       (text) => window.etcdscope.act(text),
-      line.replaceAll('$L', leader).replaceAll('$F', follower),
+      line.replaceAll('$L', leader).replaceAll('$F', followers.at(-1)).replaceAll('$R', followers.join(' ')),
     )
   if (button === undefined) await page.evaluate(() => window.etcdscope.play())
   else await page.getByRole('button', { name: button, exact: true }).click()

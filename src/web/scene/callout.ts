@@ -40,7 +40,7 @@ export interface LogTail {
 }
 
 /** Sizes in pixels at scale 1. */
-const [WIDTH, PAD, FONT, CELL_HEIGHT] = [284, 16, 14, 30]
+const [WIDTH, PAD, FONT, CELL_HEIGHT] = [296, 16, 14, 30]
 const INNER = WIDTH - 2 * PAD
 
 /** Draws a callout's contents with its top left corner at the origin, and returns them with their size. */
@@ -50,9 +50,9 @@ export function calloutMarks({ title, blocks, verdict }: Callout): {
 } {
   const marks: Mark[] = []
   let y = PAD - 4
-  for (const [i, line] of wrapText(title, INNER / 1.05, 15, 2).entries()) {
+  for (const [i, line] of wrapText(title, INNER / 1.04, 14.5, 2).entries()) {
     marks.push(
-      textMark(`callout:title:${i}`, line, { x: PAD, y: y + 15, anchor: 'start', size: 15, weight: 680 }),
+      textMark(`callout:title:${i}`, line, { x: PAD, y: y + 15, anchor: 'start', size: 14.5, weight: 680 }),
     )
     y += 20
   }

@@ -10,9 +10,9 @@ import type { Callout, CalloutBlock } from './callout.ts'
 import type { FrameContext } from './frame.ts'
 
 /** Explains a rejected vote or pre-vote. For a stale log, compares the two tails (Raft paper, §5.4.1). */
-export function voteCallout(event: TraceEventOf<'vote'>, { t, world }: FrameContext): Callout | null {
+export function voteCallout(event: TraceEventOf<'vote'>, { t, world }: FrameContext): Callout | undefined {
   const { member, candidate, own, theirs, reason, pre } = event
-  if (reason === null) return null
+  if (reason === null) return undefined
   const verdict = t(reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected')
   const about = { member, others: [candidate], verdict }
   if (reason !== 'stale-log') {
@@ -97,11 +97,12 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
   }
 }
 
-/** Explains a leader's commit by the acknowledgments that it has. Null in a joint configuration. */
-export function commitCallout(event: TraceEventOf<'committed'>, { t, world }: FrameContext): Callout | null {
+/** Explains a leader's commit by the acknowledgments that it has. There is none in a joint configuration. */
+export function commitCallout(event: TraceEventOf<'committed'>, { t }: FrameContext): Callout | undefined {
   const { member, stored, voters, to: index } = event
-  if (!event.leads || stored.length === 0) return null
-  const quorum = world.members.find(({ name }) => name === member)?.voterSets[0]?.quorum ?? quorumSize(voters)
+  if (!event.leads || stored.length === 0) return undefined
+  // Fewer than a majority suffice if that safety rule is off.
+  const quorum = Math.min(quorumSize(voters), stored.length)
   const bar = { voters, quorum, filled: stored.length }
   const value = t('haveAndNeed', { n: stored.length, quorum })
   return {

@@ -53,7 +53,7 @@ export function measureDisc(
     radius: r,
     timer: { radius: r - clamp(0.08 * r, 3, 9), width: clamp(0.052 * r, 2.5, 6) },
     name: { y: nameY, size: nameSize },
-    status: hasStatus ? { y: statusY, size: statusSize, width: (isSmall ? 1.66 : 1.5) * r } : null,
+    status: hasStatus ? { y: statusY, size: statusSize, width: (isSmall ? 1.6 : 1.38) * r } : null,
     log: { x: -width / 2, y: top, width, height: bottom - top },
     fontSize,
     hasTiles,

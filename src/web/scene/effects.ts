@@ -17,8 +17,11 @@ interface Effect<E> {
   readonly ms?: number
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
   readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
-  /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
-  readonly callout?: (event: E, frame: FrameContext) => Callout | null
+  /**
+   * Explains a decision. The callout is shown while playback holds or rests on the event's instant. Null closes the
+   * callout of an earlier event of that instant, and undefined leaves it open.
+   */
+  readonly callout?: (event: E, frame: FrameContext) => Callout | null | undefined
 }
 
 /** Playback milliseconds after which no event or finished message affects the picture. */
@@ -102,6 +105,8 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   healed: regroup,
   configured: {
     ms: GLIDE_MS,
+    // The change of membership matters more than the commit that causes it.
+    callout: () => null,
     animate: ({ subject, isNewMachine }, progress, { reseatings }, { world }) => {
       if (isNewMachine !== true) return
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
@@ -138,8 +143,10 @@ export function computeMotion(frame: FrameContext): Motion {
     const age = frame.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, frame)
     const presence = callout === undefined ? 0 : calloutPresence(event, frame)
-    const content = presence > 0 ? (callout?.(event, frame) ?? null) : null
-    if (content !== null) motion.callout = { ...content, key: `callout:${event.id}`, presence }
+    if (presence === 0) continue
+    const content = callout?.(event, frame)
+    if (content !== undefined)
+      motion.callout = content && { ...content, key: `callout:${event.id}`, presence }
   }
   return motion
 }

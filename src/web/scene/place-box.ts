@@ -24,7 +24,7 @@ export interface BoxRequest {
   readonly near: Point
   /** Boxes placed earlier. */
   readonly taken: readonly Box[]
-  /** If some member has to be covered, the ones to spare. */
+  /** If set, only these members must stay visible. The box may cover the others in order to be closer. */
   readonly spare?: readonly Name[]
   /** The distance in pixels to keep from the discs. If negative, the box may cover that much of a rim. */
   readonly clearance?: number
@@ -41,8 +41,8 @@ const [GRID, MARGIN, GAP] = [6, 4, 6]
 /** Costs, in pixels of distance from `near`. */
 const COST = {
   covering: 600,
-  perDiscPixel: 8,
-  spared: 12,
+  perDiscPixel: 30,
+  perBystanderPixel: 1.5,
   perBoxPixel: 0.2,
   perLinkPixel: 0.5,
   partition: 300,
@@ -55,20 +55,23 @@ const COST = {
  */
 export function placeBox(
   layout: StageLayout,
-  { width, height, near, taken, spare = [], clearance = GAP }: BoxRequest,
+  { width, height, near, taken, spare, clearance = GAP }: BoxRequest,
 ): PlacedBox {
   const { size, positions, partitionLines, k } = layout
   const boxes = [...layout.reserved, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
   const discs = [...positions]
-  const links = discs.flatMap(([, a], i) => discs.slice(i + 1).map(([, b]) => lineBetween(a, b)))
+  const links = (spare === undefined ? discs : []).flatMap(([, a], i) =>
+    discs.slice(i + 1).map(([, b]) => lineBetween(a, b)),
+  )
+  const depthIn = (box: Box, center: Point): number =>
+    Math.max(0, circleOverlapDepth(box, center, DISC_RADIUS * k + clearance))
   const coverCost = (box: Box): number => {
-    let cost = 0
+    let [cost, bystanders] = [0, 0]
     for (const other of boxes) cost += overlapArea(box, other) * COST.perBoxPixel
-    for (const [name, center] of discs) {
-      const depth = circleOverlapDepth(box, center, DISC_RADIUS * k + clearance)
-      if (depth > 0) cost += depth * COST.perDiscPixel * (spare.includes(name) ? COST.spared : 1)
-    }
-    return cost > 0 ? cost + COST.covering : 0
+    for (const [name, center] of discs)
+      if (spare === undefined || spare.includes(name)) cost += depthIn(box, center) * COST.perDiscPixel
+      else bystanders += depthIn(box, center) * COST.perBystanderPixel
+    return bystanders + (cost > 0 ? cost + COST.covering : 0)
   }
   const crossingCost = (box: Box): number => {
     const route = lineBetween(boxCenter(box), near)

@@ -55,6 +55,7 @@ export const pictureTexts = {
   // Client cards
   clientTitle: (p: { name: string; isStalled: boolean }) =>
     `${p.name === USER_CLIENT_NAME ? 'you' : `client ${p.name}`}${p.isStalled ? ', stalled' : ''}`,
+  noRequests: 'no requests yet',
   waiting: 'waiting',
   waitingFor: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,
   listening: 'listening',

@@ -49,6 +49,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   no: '拒绝',
   clientTitle: (p) =>
     `${p.name === USER_CLIENT_NAME ? '你' : `客户端 ${p.name}`}${p.isStalled ? '（卡住）' : ''}`,
+  noRequests: '还没有请求',
   waiting: '等待中',
   waitingFor: (p) => `等待 ${p.spent}${p.limit && ` / ${p.limit}`} 秒`,
   listening: '监听中',

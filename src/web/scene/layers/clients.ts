@@ -53,7 +53,10 @@ const CARD_SIZES: readonly CardSize[] = [
 export const clientsLayer: Layer = ({ cards, world, layout }) => [
   ...cards.flatMap(({ client, box }) => {
     const request = world.clients.find(({ name }) => name === client)?.requests.at(-1)
-    const target = request?.state === 'waiting' ? layout.positions.get(request.to) : undefined
+    const target =
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME
+        ? layout.positions.get(request.to)
+        : undefined
     return target === undefined
       ? []
       : shapeMark(`client:${client}:line`, linePath(lineBetween(boxCenter(box), target)), { stroke: 'l3' })
@@ -116,8 +119,7 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
         estimateTextWidth(text, fontSize, style === 'alert' ? 620 : 440, style === 'command'),
       )
       // Most requests fit the minimum width, so that the card keeps its size.
-      const minWidth =
-        size.isTight === true || client.requests.length === 0 ? 0 : Math.min(maxWidth, 10 * fontSize)
+      const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
       const width = Math.ceil(Math.max(minWidth, ...widths) + 2 * PAD * fontSize)
       const height = Math.ceil((lines.length * LEADING + PAD) * fontSize)
       const { box, isFree } = placeBoxCached(layout, {
@@ -221,7 +223,11 @@ function cardLines(
       })),
     ]
   })
-  return [{ text: name, style: 'name' }, ...requests]
+  const idle =
+    client.requests.length === 0 && isTight !== true
+      ? [{ text: t('noRequests'), style: 'name' as const }]
+      : []
+  return [{ text: name, style: 'name' }, ...requests, ...idle]
 }
 
 /** Picks up to `count` requests, oldest first. Open ones come before failed ones, and newer before older. */

@@ -40,6 +40,7 @@ export const routesLayer: Layer = (frame) => {
       from === undefined ||
       to === undefined ||
       frame.at >= flightEnd(flight) ||
+      frame.at < flight.sent.at + 1 ||
       (look.shape === 'dot' && frame.has('link'))
     )
       continue
@@ -150,9 +151,11 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
   const end = flightEnd(flight)
   const point = lerpPoint(track.start, track.end, shareOf(flight, track, frame))
   if (at < end) {
-    const launched = easeCubicOut(
-      clamp(age(flight.sent.at) / Math.min(LAUNCH_MS, Math.max(1, viewMs(end) - viewMs(flight.sent.at)))),
-    )
+    // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
+    const leavesAt = flight.sent.at + 1
+    const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
+    if (sinceMs <= 0) return []
+    const launched = easeCubicOut(clamp(sinceMs / clamp(viewMs(end) - viewMs(leavesAt), 1, LAUNCH_MS)))
     const row =
       look.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, look.index, frame) : null
     const origin = row ?? (look.shape === 'dot' ? point : track.origin)
@@ -179,8 +182,8 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
       opacity,
     }
     return [
-      ...transformMarks(marks, pose),
       ...(look.shape === 'dot' && flight.dropped.why === 'down' ? [] : [cross]),
+      ...transformMarks(marks, pose),
     ]
   }
   const progress = age(end) / LANDING_MS

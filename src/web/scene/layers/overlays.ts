@@ -143,8 +143,8 @@ export const selectionLayer: Layer = (
   ]
 }
 
-/** Scales at which to try a callout. Its smallest text stays readable at the last. */
-const CALLOUT_SCALES = [1, 0.89]
+/** A callout's scale on a small stage, at which its smallest text is still readable. */
+const SMALL_CALLOUT_SCALE = 0.89
 
 /** Draws the open callout beside the member that decides, with a pointer to it. */
 export const calloutLayer: Layer = (frame) => {
@@ -154,24 +154,17 @@ export const calloutLayer: Layer = (frame) => {
   if (callout === null || center === undefined) return []
   const layout = frame.glide.to
   const { marks, box: natural } = calloutMarks(callout)
-  const request = {
+  const scale = layout.size.width < 900 || layout.size.height < 480 ? SMALL_CALLOUT_SCALE : 1
+  const place = placeBoxCached(layout, {
+    width: natural.width * scale + 16,
+    height: natural.height * scale + 16,
     near: outerRimPoint(layout, callout.member),
     taken: [],
-    spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''],
-  }
-  const places = CALLOUT_SCALES.map((scale) => ({
-    scale,
-    ...placeBoxCached(layout, {
-      ...request,
-      width: natural.width * scale + 12,
-      height: natural.height * scale + 12,
-    }),
-  }))
-  const place = places.find(({ isFree }) => isFree) ?? places.at(-1)
-  // A story's caption explains the decision itself, and may be about a member that the callout would cover.
-  if (place === undefined || (!place.isFree && highlights !== null) || place.box.height > layout.size.height)
-    return []
-  const box = inflateBox(place.box, -6)
+    // A story's caption may be about any member.
+    ...(highlights === null && { spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''] }),
+  })
+  if ((highlights !== null && !place.isFree) || place.box.height > layout.size.height) return []
+  const box = inflateBox(place.box, -8)
   const base = nearestPointInBox(inflateBox(box, -22), center)
   const tip = pointToward(center, base, disc.radius + 3)
   const [nx, ny] = [(base.y - tip.y) / distance(base, tip), (tip.x - base.x) / distance(base, tip)].map(
@@ -189,14 +182,14 @@ export const calloutLayer: Layer = (frame) => {
       fill: 'bg2',
       item: { kind: 'callout', member: callout.member, text, box },
     }),
-    ...transformMarks(marks, { x: box.x, y: box.y, scale: place.scale }),
+    ...transformMarks(marks, { x: box.x, y: box.y, scale }),
   ]
   // The callout grows out of its member.
-  const scale = 0.6 + 0.4 * easeBackOut(callout.presence)
+  const grown = 0.6 + 0.4 * easeBackOut(callout.presence)
   return transformMarks(all, {
-    x: tip.x * (1 - scale),
-    y: tip.y * (1 - scale),
-    scale,
+    x: tip.x * (1 - grown),
+    y: tip.y * (1 - grown),
+    scale: grown,
     opacity: callout.presence,
   })
 }
