@@ -11,50 +11,48 @@ import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
 /**
- * Each strip runs lab script `lines`, presses a `button`, and starts once a drawn mark's `kind text` matches `from`.
- * `ms` are the intervals of playback between its frames. In a line, `$L` is the leader, `$F` a follower and `$R` all followers.
+ * Each strip runs its `steps`, which are lab script lines or `press BUTTON`, and starts once a drawn mark's `kind text`
+ * matches `from`. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
+ * `<followers>` stand for the members that had those roles at first.
  */
 const STRIPS = {
-  heartbeat: { button: 'Heartbeats', from: 'message heartbeat', ms: 160 },
-  election: { button: 'An election', from: 'pre-candidate|vote', ms: 1100 },
+  heartbeat: { steps: ['press Heartbeats'], from: 'message heartbeat', ms: Array(7).fill(160) },
+  election: { steps: ['press An election'], from: 'pre-candidate|vote', ms: Array(7).fill(1000) },
   'rejected-vote': {
-    button: 'A rejected vote',
+    steps: ['press A rejected vote'],
     from: 'message (PreVote|pre-vote)',
     ms: [300, 400, 400, 1500, 2000, 600, 1500],
   },
   commit: {
-    lines: ['traffic off', 'wait 200ms'],
-    button: 'A commit',
+    steps: ['traffic off', 'wait 200ms', 'press A commit'],
     from: 'token',
-    ms: [500, 700, 900, 900, 700, 1200, 1800],
+    ms: [500, 700, 700, 700, 900, 1900, 700],
   },
   truncation: {
-    lines: [
-      'traffic off',
-      'partition $L | $R',
-      'as you etcdctl --endpoints $L put lost 1 &',
-      'wait 4s',
-      'heal',
-    ],
+    steps: ['traffic off', 'partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
     from: 'callout .*truncate',
-    ms: [150, 250, 300, 250, 250, 1500, 1500],
+    ms: [250, 300, 300, 250, 250, 1500, 1800],
   },
   'add-member': {
-    button: 'Add member',
+    steps: ['press Add member'],
     from: 'member .*(not started|new)',
-    ms: [350, 2000, 2000, 2000, 2000, 2000, 2000],
+    ms: [350, ...Array(6).fill(2000)],
   },
   'refused-member': {
-    lines: ['crash $F', 'wait 2s'],
-    button: 'Add member',
-    from: 'callout',
+    steps: ['crash leader', 'wait until leader', 'crash follower', 'wait 6s', 'press Add member'],
+    from: 'callout .*etcdserver',
     ms: [80, 80, 200, 2000, 3400, 100, 200],
   },
   'replace-member': {
-    lines: ['crash $F', 'wait 2s', 'etcdctl member remove $$F', 'wait 1s'],
-    button: 'Add member',
+    steps: [
+      'crash <follower>',
+      'wait 2s',
+      'etcdctl member remove $<follower>',
+      'wait 1s',
+      'press Add member',
+    ],
     from: 'member .*(not started|new)',
-    ms: [350, 2000, 2000, 2000, 2000, 2000, 2000],
+    ms: [350, ...Array(6).fill(2000)],
   },
 }
 
@@ -77,19 +75,18 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ lines = [], button, from, ms }) {
+async function shoot({ steps, from, ms }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   await page.goto(`${site.url}#seed=12&members=${values.members}&t=8s&play=0&theme=${values.theme}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const { leader, members } = await page.evaluate(() => window.etcdscope.state())
   const followers = members.map(({ name }) => name).filter((name) => name !== leader)
-  for (const line of lines)
-    await page.evaluate(
-      (text) => window.etcdscope.act(text),
-      line.replaceAll('$L', leader).replaceAll('$F', followers.at(-1)).replaceAll('$R', followers.join(' ')),
-    )
-  if (button === undefined) await page.evaluate(() => window.etcdscope.play())
-  else await page.getByRole('button', { name: button, exact: true }).click()
+  const roles = { leader, follower: followers.at(-1), followers: followers.join(' ') }
+  for (const step of steps.map((text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])))
+    if (step.startsWith('press '))
+      await page.getByRole('button', { name: step.slice(6), exact: true }).click()
+    else await page.evaluate((line) => window.etcdscope.act(line), step)
+  await page.evaluate(() => window.etcdscope.play())
   await page.waitForFunction(
     (pattern) => {
       const isThere = window.etcdscope
@@ -99,10 +96,10 @@ async function shoot({ lines = [], button, from, ms }) {
       return isThere
     },
     from,
-    { timeout: 60_000 },
+    { timeout: 30_000 },
   )
   const frames = [await page.screenshot()]
-  for (const interval of Array.isArray(ms) ? ms : Array(7).fill(ms)) {
+  for (const interval of ms) {
     await page.evaluate(async (wait) => {
       window.etcdscope.play()
       await new Promise((resolve) => setTimeout(resolve, wait))

@@ -66,8 +66,8 @@ export function measureDisc(
 export function slotBox({ log, slots, hasTiles }: DiscMetrics, slot: number): Box {
   const pitch = ((hasTiles ? log.width : log.height) + SLOT_GAP) / slots
   return hasTiles
-    ? { ...log, x: log.x + slot * pitch, width: pitch - SLOT_GAP }
-    : { ...log, y: log.y + slot * pitch, height: pitch - SLOT_GAP }
+    ? { x: log.x + slot * pitch, y: log.y, width: pitch - SLOT_GAP, height: log.height }
+    : { x: log.x, y: log.y + slot * pitch, width: log.width, height: pitch - SLOT_GAP }
 }
 
 /** Returns the box of a leader's crown, relative to the center of its disc. */

@@ -73,7 +73,9 @@ export function logTailMarks(
     // A new row waits under its token, and the oldest shrinks away as it leaves.
     const opacity = slot < 0 ? (row.arrived < 1 ? 0 : 1 + 1.6 * slot) : clamp(row.arrived * 2 - 1)
     const box = slotBox(disc, slot < 0 ? 0.5 * slot : slot)
-    const pose = { ...boxCenter(box), opacity, scale: 1 + 0.3 * Math.min(0, slot) }
+    const { x, y } = boxCenter(box)
+    if (opacity <= 0) return []
+    const pose = { x, y, opacity, scale: 1 + 0.3 * Math.min(0, slot) }
     return transformMarks(rowMarks(member, row, box, disc, frame), pose)
   })
   return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
@@ -156,16 +158,16 @@ function lessonCommitIndex(member: MemberView, { cluster: { committed } }: World
 function rowMarks(
   { name }: MemberView,
   row: Row,
-  size: Box,
+  slot: Box,
   disc: DiscMetrics,
   { has }: FrameContext,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
-  const box = boxAround(ORIGIN, size.width, size.height)
+  const box = boxAround(ORIGIN, slot.width, slot.height)
   const isColored = has('term') && term > 0
   const neutral = kind === 'entry' ? 'l2' : 'bg3'
   const [fill, line] = isColored ? [termFillColor(term), termLineColor(term)] : ([neutral, 'i2'] as const)
-  const font = { y: 0.35 * disc.fontSize, size: disc.fontSize, mono: true }
+  const [y, size] = [0.35 * disc.fontSize, disc.fontSize]
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
   const pad = Math.max(2, 0.4 * disc.fontSize - 2)
@@ -176,23 +178,32 @@ function rowMarks(
     labels.find((text) => estimateTextWidth(text, disc.fontSize, 420, true) <= room) ?? labels.at(-1)
   const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), box }
   const marks: Mark[] = [
-    shapeMark(id, boxPath(box, 3), { item, ...(filled < 1 ? { fill: 'bg2', stroke: line } : { fill }) }),
+    shapeMark(id, boxPath(box, 3), {
+      item,
+      fill: filled < 1 ? 'bg2' : fill,
+      stroke: filled < 1 ? line : null,
+    }),
   ]
   if (filled > 0 && filled < 1)
     marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: box.width * filled }, 3), { fill }))
   if (row.isHatched)
     marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.6, opacity: 0.45 }))
   if (disc.hasTiles) {
-    if (number !== '') marks.push(textMark(`${id}:index`, number, { ...font, weight: 600 }))
+    if (number !== '') marks.push(textMark(`${id}:index`, number, { y, size, mono: true, weight: 600 }))
     return marks
   }
   if (number !== '')
-    marks.push(textMark(`${id}:index`, number, { ...font, x: box.x + pad, anchor: 'start', fill: 'i2' }))
+    marks.push(
+      textMark(`${id}:index`, number, { y, size, mono: true, x: box.x + pad, anchor: 'start', fill: 'i2' }),
+    )
   if (label !== undefined)
     marks.push(
       textMark(`${id}:label`, truncateText(label, room, disc.fontSize, true), {
-        ...font,
-        ...(number !== '' && { x: box.x + pad + indent, anchor: 'start' }),
+        y,
+        size,
+        mono: true,
+        x: number === '' ? 0 : box.x + pad + indent,
+        anchor: number === '' ? 'middle' : 'start',
         weight: 620,
         fill: row.isFaint === true ? 'i4' : 'i1',
       }),

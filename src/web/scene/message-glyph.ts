@@ -78,7 +78,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
     case 'MsgVote':
       if (!showsAll)
         return showsVotes && from?.role.endsWith('candidate') ? { shape: 'tag', text: t('askVote') } : null
-      if (frame.disc.hasTiles)
+      if (frame.layout.k < 1)
         return { shape: 'tag', text: t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), isColored: true }
       return {
         shape: 'tag',

@@ -29,14 +29,15 @@ export function quorumCellOffset({ quorum }: QuorumBar, cell: number, side: numb
 export function quorumBarMarks(id: string, bar: QuorumBar, left: Point, side: number): readonly Mark[] {
   const square = boxPath(boxAround(ORIGIN, side, side), side / 4.5)
   const cells = Array.from({ length: bar.voters }, (_, i) => {
-    const at = { x: left.x + quorumCellOffset(bar, i, side), y: left.y }
+    const [x, y] = [left.x + quorumCellOffset(bar, i, side), left.y]
     const dash = bar.hasGhost === true && i === bar.voters - 1 ? [2, 2] : []
-    const marks = [shapeMark(`${id}:${i}`, square, { ...at, fill: 'bg0', stroke: 'i2', width: 1.2, dash })]
-    if (i < bar.filled) marks.push(shapeMark(`${id}:${i}:fill`, square, { ...at, fill: 'i1' }))
+    const marks = [shapeMark(`${id}:${i}`, square, { x, y, fill: 'bg0', stroke: 'i2', width: 1.2, dash })]
+    if (i < bar.filled) marks.push(shapeMark(`${id}:${i}:fill`, square, { x, y, fill: 'i1' }))
     else if (i >= bar.voters - (bar.rejected ?? 0))
       marks.push(
         shapeMark(`${id}:${i}:cross`, 'M-4-4L4 4M4-4L-4 4', {
-          ...at,
+          x,
+          y,
           scale: side / 15,
           stroke: 'i1',
           width: 1.8,

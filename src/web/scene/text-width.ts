@@ -26,9 +26,10 @@ function advance(letter: string, mono: boolean): number {
 /** Shortens text with an ellipsis until it fits `width` pixels. */
 export function truncateText(text: string, width: number, size: number, mono = false): string {
   if (estimateTextWidth(text, size, 420, mono) <= width) return text
-  let kept = ''
+  let [kept, room] = ['', width - estimateTextWidth('…', size, 420, mono)]
   for (const letter of text) {
-    if (estimateTextWidth(`${kept}${letter}…`, size, 420, mono) > width) break
+    room -= estimateTextWidth(letter, size, 420, mono)
+    if (room < 0) break
     kept += letter
   }
   return `${kept}…`

@@ -25,7 +25,9 @@ export function buildEndedFlightView(
   delayed: boolean,
 ): Flight {
   const died: Drop = end.kind === 'dropped' ? { at: end.at, why: end.why } : null
-  return flightOf(sentEvent(sim, end.sent), end.at, died, delayed)
+  const sent = sentEvent(sim, end.sent)
+  // A dropped message keeps the time at which it would have arrived, which says how far it got.
+  return flightOf(sent, died === null ? end.at : Math.max(end.at, sent.arrivesAt), died, delayed)
 }
 
 /** Returns the messages in flight and those that ended within the last simulated second, sorted by ID. */

@@ -110,9 +110,12 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
     const near = cardAnchor(client, layout)
     const most = isNarrow || !frame.has('index') || layout.size.isPresenting === true ? 1 : isScripted ? 3 : 2
     const sizes = CARD_SIZES.filter(
-      ({ requests, columns }) => requests <= most && (!isNarrow || columns <= NARROW_COLUMNS),
+      ({ requests, columns, isTight }) =>
+        requests <= most &&
+        (!isNarrow || columns <= NARROW_COLUMNS) &&
+        (isTight !== true || client.name !== WORKLOAD_CLIENT_NAME),
     )
-    for (const size of client.name === WORKLOAD_CLIENT_NAME ? sizes.slice(0, 2) : sizes) {
+    for (const size of sizes) {
       const maxWidth = 0.6 * fontSize * size.columns + 1
       const lines = cardLines(client, size, maxWidth, fontSize, frame)
       const widths = lines.map(({ text, style }) =>
@@ -170,10 +173,18 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
  * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
  * a request or its member fails.
  */
-function clientsWithCards({ world, has, detail, showsIdleClients }: FrameContext): readonly ClientView[] {
+function clientsWithCards({
+  world,
+  has,
+  detail,
+  size,
+  showsIdleClients,
+}: FrameContext): readonly ClientView[] {
   if (!has('client')) return []
   const active = world.clients.filter(({ name, requests }) =>
-    name === WORKLOAD_CLIENT_NAME ? has('message') : requests.length > 0 || showsIdleClients,
+    name === WORKLOAD_CLIENT_NAME
+      ? has('message') && size.width >= NARROW_STAGE_WIDTH
+      : requests.length > 0 || showsIdleClients,
   )
   const latest = active.flatMap(({ requests }) => requests.slice(-1))
   const isDown = (member: Name): boolean =>

@@ -25,6 +25,7 @@ import { shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
 import { describeMessage, messageGlyph, type MessageLook } from '../message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
+import type { StageLayout } from '../layout.ts'
 
 /** Playback milliseconds in which a message leaves its sender, and in which a dropped one falls and fades. */
 const [LAUNCH_MS, FALL_MS] = [260, 900]
@@ -275,15 +276,17 @@ function shareOf(flight: Flight, track: Track, frame: Frame): number {
 }
 
 /** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */
-function reachOf({ dropped, sent, arrivesAt }: Flight, track: Track, { layout }: Frame): number {
+function reachOf({ dropped, sent, arrivesAt }: Flight, { start, end }: Track, { glide }: Frame): number {
   if (dropped === null) return 1
-  if (dropped.why !== 'cut') return clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at), 0.08)
-  const crossings = layout.partitionLines.flatMap(
-    (line) => segmentIntersection(lineBetween(track.start, track.end), line) ?? [],
-  )
-  return Math.max(
-    0,
-    (crossings.length === 0 ? 0.5 : Math.min(...crossings)) -
-      10 / Math.max(1, distance(track.start, track.end)),
-  )
+  const byTime = clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at))
+  if (dropped.why !== 'cut') return byTime
+  const reachIn = ({ partitionLines }: StageLayout): number => {
+    const crossings = partitionLines.flatMap(
+      (line) => segmentIntersection(lineBetween(start, end), line) ?? [],
+    )
+    return crossings.length === 0
+      ? byTime
+      : Math.max(0, Math.min(...crossings) - 10 / Math.max(1, distance(start, end)))
+  }
+  return lerp(reachIn(glide.from), reachIn(glide.to), glide.share)
 }

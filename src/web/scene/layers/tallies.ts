@@ -3,7 +3,18 @@ import type { Name } from '../../../model/name.ts'
 import { memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import type { Frame, Layer } from '../frame.ts'
-import { boxPath, clamp, type Box, type Point } from '../geometry.ts'
+import {
+  boxPath,
+  clamp,
+  distance,
+  inflateBox,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  pointToward,
+  type Box,
+  type Point,
+} from '../geometry.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
 import { outerRimPoint } from '../place-box.ts'
@@ -35,7 +46,7 @@ export const talliesLayer: Layer = (frame) =>
     const opacity = clamp(4 * (frame.motion.of(tally.member).campaigning ?? 1)) * (tally.isDone ? 0.55 : 1)
     // The member's own callout replaces its tally.
     const hidden = callout?.member === tally.member ? callout.presence : 0
-    return transformMarks(tallyMarks(tally), {
+    return transformMarks([...tetherMarks(tally, frame), ...tallyMarks(tally)], {
       x: tally.box.x,
       y: tally.box.y,
       opacity: opacity * (1 - hidden),
@@ -55,6 +66,20 @@ export function findTallyCell(member: Name, frame: Frame): Point | null {
   return { x: left + quorumCellOffset(bar, Math.max(0, bar.filled - 1), side), y: box.y + 0.85 * side }
 }
 
+/** Ties a tally to its member if another member is about as close. */
+function tetherMarks({ member, box }: PlacedTally, { layout, disc }: Frame): readonly Mark[] {
+  const gapTo = (center: Point): number => distance(center, nearestPointInBox(box, center))
+  const own = layout.positions.get(member)
+  if (
+    own === undefined ||
+    [...layout.positions.values()].every((other) => other === own || gapTo(other) > gapTo(own) + 30)
+  )
+    return []
+  const from = nearestPointInBox(inflateBox(box, 2), own)
+  const line = linePath(lineBetween(from, pointToward(own, from, disc.radius)))
+  return [shapeMark(`quorum:${member}:tether`, line, { x: -box.x, y: -box.y, stroke: 'i2', width: 1.2 })]
+}
+
 function tallyMarks({ member, bars, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
@@ -71,7 +96,6 @@ function tallyMarks({ member, bars, texts, box, side, fontSize }: PlacedTally): 
       size: fontSize,
       weight: 520,
       fill: 'i2',
-      halo: 'bg0',
     }),
   ]
 }
@@ -94,7 +118,9 @@ function placeTallies(frame: Frame): readonly PlacedTally[] {
       const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
         const boxes = taken.get(layout) ?? [
           ...crownBoxes(frame, layout),
-          ...placeClientCards(frame, layout).map((card) => card.box),
+          ...(frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)).map(
+            (card) => card.box,
+          ),
         ]
         const found = placeBoxCached(layout, {
           width,

@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest'
+
+import { randomRecording } from '../src/sim/fuzz/random-run.ts'
+import { boxCenter, distance } from '../src/web/scene/geometry.ts'
+import { listDrawnItems, type DrawnItem } from '../src/web/scene/mark.ts'
+import { entryIndexTermKey } from '../src/web/session/store/entry-store.ts'
+import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
+import { fuzzSeeds } from './support/seeds.ts'
+import { drawTestScene } from './support/worlds.ts'
+
+/** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
+
+/** Events after which members move. */
+const RESEATING = ['partitioned', 'healed', 'configured', 'member-refused']
+/** The furthest that a member or a token may move in one frame at 60 Hz, in pixels, on a stage 1260 pixels wide. */
+const MAX_MOVE = { member: 70, token: 260 }
+
+function draw({ world, flights, events, entries, at, viewMs }: PlaybackSample): readonly DrawnItem[] {
+  const entryAt = (index: number, term: number, member?: string) =>
+    entries.get(entryIndexTermKey(index, term), member)
+  const { marks } = drawTestScene(world, { flights: flights.values(), events, entryAt, at, viewMs })
+  if (new Set(marks.map(({ id }) => id)).size < marks.length)
+    throw new Error(`two marks share an ID at ${at}`)
+  if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity)))
+    throw new Error(`NaN at ${at}`)
+  return listDrawnItems(marks)
+}
+
+/** Returns what the caption names but the picture lacks. It reads the caption's English text, not its event. */
+function findMissing(
+  { caption, world, at }: PlaybackSample,
+  items: readonly DrawnItem[],
+  isSettled: boolean,
+): readonly string[] {
+  const { text, event } = caption
+  const named = text.split(/[\s,.:’]/).filter((word) => world.members.some(({ name }) => name === word))
+  const isDrawn = (kind: DrawnItem['kind'], member?: string, content = ''): boolean =>
+    items.some((item) => item.kind === kind && item.member === member && item.text?.includes(content))
+  const missing = named.filter((name) => isSettled && !isDrawn('member', name))
+  const [first] = named
+  const role = /elected leader|leads term/.test(text)
+    ? 'leader'
+    : /starts an? (election|pre-vote)/.test(text)
+      ? 'candidate'
+      : ''
+  if (isSettled && role !== '' && !['paused', 'removed', role].some((word) => isDrawn('member', first, word)))
+    missing.push(`${first} as ${role}`)
+  const index = /replicates .* as entry (\d+)/.exec(text)?.[1]
+  const isInTail = (world.members.find(({ name }) => name === first)?.last.index ?? 0) < Number(index) + 3
+  if (isSettled && isInTail && !isDrawn('entry', first, `${index} `)) missing.push(`entry ${index}`)
+  const isHeld = event?.at === Math.floor(at) && at % 1 > 0.3 && at % 1 < 0.7
+  if (
+    isHeld &&
+    /rejects \S+ (pre-vote|vote|AppendEntries)|truncates/.test(text) &&
+    !isDrawn('callout', first)
+  )
+    missing.push('a callout')
+  return missing
+}
+
+/** Returns the members and tokens that move too far between two frames, and the members that pop in or out. */
+function findJumps(before: readonly DrawnItem[], now: readonly DrawnItem[]): readonly string[] {
+  const jumps = now.flatMap(({ id, kind, box }) => {
+    if (kind !== 'member' && kind !== 'token') return []
+    const old = before.find((item) => item.id === id)?.box
+    if (old === undefined) return kind === 'member' && box.width > 60 ? `${id} pops in` : []
+    return distance(boxCenter(old), boxCenter(box)) > MAX_MOVE[kind] ? `${kind} jumps` : []
+  })
+  const gone = before.filter(
+    ({ id, kind, box }) => kind === 'member' && box.width > 60 && now.every((item) => item.id !== id),
+  )
+  return [...jumps, ...gone.map(({ id }) => `${id} pops out`)]
+}
+
+test(
+  'over 200 random runs, whatever the caption names is drawn, and no member or token jumps',
+  { timeout: 900_000 },
+  () => {
+    const problems = new Set<string>()
+    const kinds = new Set<string>()
+    for (const seed of fuzzSeeds(200)) {
+      const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
+      let last: PlaybackSample | null = null
+      let drawnBefore: readonly DrawnItem[] = []
+      let drawnAtMs = -Infinity
+      for (const sample of samplePlayback(recording, { to: 3_300_000, stepMs: 1000 / 60 })) {
+        const nowMs = sample.viewMs(sample.at)
+        const sinceEventMs = nowMs - sample.viewMs(sample.events.at(-1)?.at ?? 0)
+        // Compare neighboring frames at every change of seating, twice a second at events, and every two seconds in between.
+        const fresh =
+          last === null ? [] : sample.events.slice(sample.events.lastIndexOf(last.events.at(-1)!) + 1)
+        const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
+        if (isReseated || nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)) {
+          const items = draw(sample)
+          const before = last === null ? items : last.viewMs(last.at) === drawnAtMs ? drawnBefore : draw(last)
+          const isSettled =
+            sample.caption.event === null || nowMs - sample.viewMs(sample.caption.event.at) > 400
+          for (const problem of [
+            ...findJumps(before, items),
+            ...findMissing(sample, items, isSettled && sinceEventMs > 350),
+          ])
+            problems.add(
+              `seed ${seed} at ${Math.floor(sample.at)}: ${problem} (${sample.caption.text.slice(0, 60)})`,
+            )
+          for (const { kind } of items) kinds.add(kind)
+          ;[drawnBefore, drawnAtMs] = [items, nowMs]
+        }
+        last = sample
+      }
+    }
+    expect([...problems]).toEqual([])
+    expect([...kinds]).toEqual(
+      expect.arrayContaining(['member', 'entry', 'token', 'callout', 'quorum', 'partition']),
+    )
+  },
+)
