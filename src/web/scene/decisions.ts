@@ -98,9 +98,14 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
 }
 
 /** Explains a leader's commit by the acknowledgments that it has. There is none in a joint configuration. */
-export function commitCallout(event: TraceEventOf<'committed'>, { t }: FrameContext): Callout | undefined {
+export function commitCallout(
+  event: TraceEventOf<'committed'>,
+  { t, events }: FrameContext,
+): Callout | undefined {
   const { member, stored, voters, to: index } = event
   if (!event.leads || stored.length === 0) return undefined
+  // A change of membership matters more than the commit that causes it.
+  if (events.some(({ kind, at }) => kind === 'configured' && at === event.at)) return undefined
   // Fewer than a majority suffice if that safety rule is off.
   const quorum = Math.min(quorumSize(voters), stored.length)
   const bar = { voters, quorum, filled: stored.length }

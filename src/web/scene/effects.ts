@@ -17,11 +17,8 @@ interface Effect<E> {
   readonly ms?: number
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
   readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
-  /**
-   * Explains a decision. The callout is shown while playback holds or rests on the event's instant. Null closes the
-   * callout of an earlier event of that instant, and undefined leaves it open.
-   */
-  readonly callout?: (event: E, frame: FrameContext) => Callout | null | undefined
+  /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
+  readonly callout?: (event: E, frame: FrameContext) => Callout | undefined
 }
 
 /** Playback milliseconds after which no event or finished message affects the picture. */
@@ -105,8 +102,6 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   healed: regroup,
   configured: {
     ms: GLIDE_MS,
-    // The change of membership matters more than the commit that causes it.
-    callout: () => null,
     animate: ({ subject, isNewMachine }, progress, { reseatings }, { world }) => {
       if (isNewMachine !== true) return
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
@@ -145,8 +140,7 @@ export function computeMotion(frame: FrameContext): Motion {
     const presence = callout === undefined ? 0 : calloutPresence(event, frame)
     if (presence === 0) continue
     const content = callout?.(event, frame)
-    if (content !== undefined)
-      motion.callout = content && { ...content, key: `callout:${event.id}`, presence }
+    if (content !== undefined) motion.callout = { ...content, key: `callout:${event.id}`, presence }
   }
   return motion
 }
