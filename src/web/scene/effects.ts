@@ -150,5 +150,8 @@ function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has }: 
   if (event.at !== Math.floor(at) || !has('decision')) return 0
   if (event.at === restedAt) return 1
   const leftMs = viewMs(event.at + 1) - viewMs(at)
-  return clamp(Math.min(age(event.at), leftMs - 1) / CALLOUT_FADE_MS)
+  // The members have to make room for a refused one.
+  return clamp(
+    Math.min(age(event.at), leftMs - 1) / (event.kind === 'member-refused' ? GLIDE_MS : CALLOUT_FADE_MS),
+  )
 }

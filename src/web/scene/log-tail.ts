@@ -67,7 +67,12 @@ export function logTailMarks(
 ): readonly Mark[] {
   const rows = rowsOf(member, motion, disc, frame)
   const scrolled = (count: number): number => Math.max(0, count - disc.slots)
-  const offset = scrolled(rows.reduce((sum, { arrived }) => sum + easeCubicOut(arrived), 0))
+  // Entries that replace truncated ones take their slots, so nothing scrolls.
+  const arrivedRows = rows.reduce(
+    (sum, { arrived }) => sum + (motion.truncation ? 1 : easeCubicOut(arrived)),
+    0,
+  )
+  const offset = scrolled(arrivedRows)
   const marks = rows.flatMap((row, i) => {
     const slot = i - (row.arrived < 1 ? scrolled(rows.length) : offset)
     // A new row waits under its token, and the oldest shrinks away as it leaves.

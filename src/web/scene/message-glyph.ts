@@ -59,11 +59,11 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
       if (entries.length === 0 || (!has('list') && !has('log'))) return null
       const more = (has('index') ? flight.entries : entries.length) - 1
       const label = entryLabels(last, frame)[0] ?? t('entryNumber', { index: index + flight.entries })
-      const text = more > 0 ? `${label} +${more}` : label
+      const text = more > 2 ? t('entries', { n: more + 1 }) : more > 0 ? `${label} +${more}` : label
       return {
         shape: 'token',
         text,
-        isInternal: !isWriteEntry(last),
+        isInternal: !entries.some(isWriteEntry),
         index: last?.index ?? index + flight.entries,
       }
     }

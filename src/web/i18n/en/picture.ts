@@ -41,6 +41,7 @@ export const pictureTexts = {
   linkCut: 'link cut',
   // Messages
   heartbeat: 'heartbeat',
+  entries: (p: { n: number }) => `${p.n} entries`,
   proposal: 'proposal',
   reply: 'reply',
   ack: (p: { index: number }) => `ack ${p.index}`,

@@ -36,6 +36,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   partition: '网络分区',
   linkCut: '链路断开',
   heartbeat: '心跳',
+  entries: (p) => `${p.n} 个条目`,
   proposal: '提案',
   reply: '回复',
   ack: (p) => `确认 ${p.index}`,
