@@ -11,6 +11,8 @@ const SECONDS = 5
  * of the run.
  */
 const THROTTLED_SECONDS = 15
+/** Sampling time for the tour, which covers its write and its election. */
+const TOUR_SECONDS = 20
 const BUSY_CLUSTER_HASH = 'seed=3&members=9&set.latencyMs=520&set.electionMs=5000&set.workload=13'
 
 interface MainThreadLoad {
@@ -33,16 +35,20 @@ export async function run(): Promise<BenchResult[]> {
     const start = await measureStartup(browser, site.url)
     const slow = await measureStartup(browser, site.url, 6)
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    const cdp = await page.context().newCDPSession(page)
+    await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
+    await page.goto(site.url)
+    await page.waitForTimeout(4000)
+    const tour = await measureMainThread(page, cdp, TOUR_SECONDS)
+    await page.goto('about:blank')
     await page.goto(site.url)
     await page.getByRole('button', { name: 'Show everything' }).click()
     await page
       .getByRole('button', { name: /^n1, .*commit/ })
       .first()
       .waitFor()
-    const cdp = await page.context().newCDPSession(page)
-    await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
     await page.waitForTimeout(10_000)
-    const running = await measureMainThread(page, cdp)
+    const running = await measureMainThread(page, cdp, THROTTLED_SECONDS)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
     const throttled = await measureFps(page, THROTTLED_SECONDS)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 })
@@ -61,6 +67,7 @@ export async function run(): Promise<BenchResult[]> {
         max: 1000,
       },
       { name: 'page, first visit at 6x CPU throttle: layout shift', value: slow.shift, unit: '', max: 0.02 },
+      { name: 'page, tour: main thread', value: tour.task, unit: 'task ms / s', max: 80 },
       { name: 'page, 5 members running: main thread', value: running.task, unit: 'task ms / s', max: 80 },
       { name: 'page, 5 members running: script', value: running.script, unit: 'script ms / s', max: 20 },
       { name: 'page, 5 members running', value: running.frames, unit: 'frames / s', min: 55 },
@@ -141,10 +148,14 @@ async function measureBusyCluster(
   return { messages, load: await measureMainThread(page, cdp) }
 }
 
-/** Samples the page's main-thread time and layout count for five seconds, then its frame rate for five more. */
-export async function measureMainThread(page: Page, cdp: CDPSession): Promise<MainThreadLoad> {
+/** Samples the page's main-thread time and layout count for `duration` seconds, then its frame rate for five. */
+export async function measureMainThread(
+  page: Page,
+  cdp: CDPSession,
+  duration = SECONDS,
+): Promise<MainThreadLoad> {
   const before = await metrics(cdp)
-  const wall = await seconds(() => page.waitForTimeout(SECONDS * 1000))
+  const wall = await seconds(() => page.waitForTimeout(duration * 1000))
   const after = await metrics(cdp)
   const ratePerSecond = (name: string): number => ((after.get(name) ?? 0) - (before.get(name) ?? 0)) / wall
   return {

@@ -6,21 +6,18 @@ import { readFile } from 'node:fs/promises'
  * on screen.
  */
 export async function findSvgExportProblems(page: Page): Promise<readonly string[]> {
-  const { still, moving } = await page.evaluate(() => ({
-    still: [...document.querySelectorAll('main [data-mark]')].map(
-      (mark) => mark.getAttribute('data-mark') ?? '',
-    ),
-    moving: Number(document.querySelector('main canvas')?.getAttribute('data-marks') ?? Number.NaN),
-  }))
+  const onScreen = await page.evaluate(() =>
+    [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
+  )
   const text = await downloadSvg(page)
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
   const saved = new Set(ids)
   return [
-    ...still.filter((id) => !saved.has(id)).map((id) => `the file lacks ${id}`),
+    ...onScreen.filter((id) => !saved.has(id)).map((id) => `the file lacks ${id}`),
     ...(saved.size === ids.length ? [] : ['two marks in the file have the same id']),
-    ...(ids.length === still.length + moving
+    ...(ids.length === onScreen.length
       ? []
-      : [`the file holds ${ids.length} marks, the screen ${still.length} and ${moving} that move`]),
+      : [`the file holds ${ids.length} marks, the screen ${onScreen.length}`]),
     ...(/oklch|var\(/.test(text)
       ? ['the file uses a color syntax that some SVG viewers do not support']
       : []),

@@ -8,7 +8,7 @@ import { advanceTime, locateMemberButton, locateMemberButtons, readMemberStatuse
 const STILL = '#v=1&motion=reduced'
 
 function showMe(page: Page, name: string): Locator {
-  return page.getByRole('group', { name: 'Show me' }).getByRole('button', { name, exact: true })
+  return page.getByRole('region', { name: 'Show me' }).getByRole('button', { name, exact: true })
 }
 
 function button(page: Page, name: string): Locator {
@@ -90,7 +90,7 @@ test('an impossible event is explained, and Reset brings back a cluster that can
 
 test('a locked embed offers neither Show me nor Add member', async ({ page, site }) => {
   await open(page, `${site}${STILL}&t=6s&embed=stage+narration&lock=act`)
-  await expect(page.getByRole('group', { name: 'Show me' })).toHaveCount(0)
+  await expect(page.getByRole('region', { name: 'Show me' })).toHaveCount(0)
   await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0)
 })
 

@@ -43,7 +43,7 @@ export function createSessionFromUrl(): Session {
 
 /** Reads the caption and the picture from the page. */
 function drawn(): DrawnFrame {
-  const caption = document.querySelector('[data-narration]')?.textContent ?? ''
+  const caption = document.querySelector('[data-narration]')?.textContent?.trim() ?? ''
   return { caption, marks: captureDrawnItems() }
 }
 

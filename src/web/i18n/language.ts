@@ -1,4 +1,4 @@
-import type { ClusterStateClaim, WriteOutcome } from '../../model/claims/claim.ts'
+import type { ClusterStateClaim } from '../../model/claims/claim.ts'
 import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 import type { CaptionedEventKind } from '../../model/events/event-specs.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
@@ -8,12 +8,7 @@ import type { ExplainedClaimKind, WhyCardTemplate, WhyCardRuleText } from './exp
 import type { UserActionTextsByKind } from './inputs/input-texts.ts'
 import type { LocaleConventions } from './locale.ts'
 import type { PhraseFormatters } from './phrases.ts'
-import type {
-  BrandedCaptionData,
-  EventCaptionTemplate,
-  StateClaimTemplate,
-  NotableEventLabels,
-} from './text-part.ts'
+import type { EventCaptionTemplate, StateClaimTemplate, NotableEventLabels } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
 
 /** Everything that a language folder exports from its own `language.ts`. A missing text is a type error there. */
@@ -24,7 +19,6 @@ export interface LanguagePack {
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
-  readonly writeOutcomeLabel: (outcome: BrandedCaptionData<WriteOutcome>) => readonly [string, string]
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind

@@ -1,5 +1,5 @@
 import type { LanguagePack } from '../language.ts'
-import { clientCaptions, writeOutcomeLabel } from './captions/client.ts'
+import { clientCaptions } from './captions/client.ts'
 import { diskCaptions } from './captions/disk.ts'
 import { electionCaptions } from './captions/election.ts'
 import { keySpaceCaptions } from './captions/key-space.ts'
@@ -46,7 +46,6 @@ export const language: LanguagePack = {
     violation: violationCaption,
     vote: voteCaption,
   },
-  writeOutcomeLabel,
   notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,
   inputs: {

@@ -1,5 +1,3 @@
-import { pluralize } from './phrases.ts'
-
 export const stageTexts = {
   picture: 'The cluster',
   // Roles and member labels
@@ -12,22 +10,6 @@ export const stageTexts = {
   removed: 'removed',
   unstarted: 'not started',
   paused: (p: { role: string }) => `${p.role}, paused`,
-  cutOff: (p: { role: string }) => `${p.role}, cut off`,
-  termLong: (p: { n: number }) => `term ${p.n}`,
-  termShort: (p: { n: number }) => `t${p.n}`,
-  /** Label for a member that is down, showing the last entry on its disk. */
-  kept: (p: { term: number; index: number }) =>
-    p.index === 0 ? 'empty disk' : `on disk ${p.term}·${p.index}`,
-  last: (p: { term: number; index: number }) => (p.index === 0 ? 'empty log' : `last ${p.term}·${p.index}`),
-  commitAt: (p: { index: number }) => `commit ${p.index}`,
-  votedFor: (p: { name: string }) => `voted ${p.name}`,
-  handsOver: (p: { name: string }) => `transfer to ${p.name}`,
-  jointVotes: (p: { n: number; quorum: number; m: number; old: number }) =>
-    `${p.n} of ${p.quorum} and ${p.m} of ${p.old} votes`,
-  votes: (p: { n: number; quorum: number }) =>
-    `${p.n} of ${p.quorum} ${pluralize(p.quorum, 'vote', 'votes')}`,
-  believesItLeads: 'thinks it is leader',
-  hears: (p: { n: number; voters: number }) => `in touch with ${p.n} of ${p.voters}`,
   // Messages
   append: (p: { from: number; to: number }) =>
     p.to < p.from ? 'append' : p.from === p.to ? `append ${p.to}` : `append ${p.from}–${p.to}`,
@@ -49,59 +31,11 @@ export const stageTexts = {
   heartbeatAnswer: 'heartbeat reply',
   clientRequest: 'request',
   clientReply: 'reply',
-  dropped: 'dropped',
-  cableBroken: 'link cut',
-  partitionLabel: 'partition',
-  // Simplified labels and callouts for beginners
-  soMany: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
-  yourVote: 'vote?',
-  mayGoOn: 'go on',
-  mustWait: 'must wait',
-  signTimer: 'waits',
-  signVotes: 'votes',
-  meansList: 'its list',
-  meansCrown: 'leader\nthe others follow it',
-  meansLog: 'its log\nall writes, in order',
-  meansMemory: 'hatched\nonly in memory',
-  meansDisk: 'on disk\nno longer hatched',
-  meansCommit: 'committed\ncannot be lost',
-  meansTimer: 'its timer\ntime left to wait',
-  meansVotes: 'its votes\none part for each',
-  meansTerm: 'its term\neach has a color',
-  meansSnapshot: 'snapshot\nfor dropped entries',
-  meansCheck: 'time left to lead\nwithout a majority',
-  meansFounding: 'first entries\nlist the members',
-  signLog: 'its log',
-  votesOf: (p: { n: number; quorum: number }) => `${p.n} arrived, needs ${p.quorum}`,
-  yes: 'yes',
-  no: 'no',
-  ok: 'ok',
-  waitsNow: 'waiting',
-  noAnswer: 'no reply',
   // Client cards
   client: 'client',
-  stalled: 'stalled',
   stall: 'Stall',
   goOn: 'Resume',
-  noRequests: 'no requests yet',
-  waits: (p: { n: number }) => pluralize(p.n, 'waits', `${p.n} wait`),
   allThatIsKnown: 'All the client knows',
-  listens: (p: { spent: string }) => `listens, ${p.spent} s`,
-  waiting: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,
-  /** Result of a read. `value` is null if the key does not exist on that member. */
-  readValue: (p: { from: string; value: string | null }) => `${p.from}: ${p.value ?? 'no such key'}`,
-  ended: 'ended',
-  conditionFailed: 'condition not met',
-  noValue: 'nothing',
-  notMet: 'not met',
-  okRevision: (p: { revision: number }) => `ok · revision ${p.revision}`,
-  okVoter: 'ok · voter',
-  okLearner: 'ok · learner',
-  okRemoved: 'ok · removed',
-  unknown: 'outcome unknown',
-  timedOut: 'timed out',
-  unavailable: 'no connection',
-  refused: 'refused',
   clientButton: (p: { name: string; waiting: number }) =>
     p.waiting === 0 ? `${p.name}, client` : `${p.name}, client, ${p.waiting} waiting`,
   requestsOf: (p: { name: string }) => `${p.name}: requests`,

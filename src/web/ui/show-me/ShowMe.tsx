@@ -23,7 +23,7 @@ export function ShowMe() {
   const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
   const current = useThrottledSelector(selectHighlight, HIGHLIGHT_EVERY_MS)
   return (
-    <div className={styles.showMe} role="group" aria-labelledby={titleId} style={termColorStyle(term)}>
+    <div className={styles.showMe} role="region" aria-labelledby={titleId} style={termColorStyle(term)}>
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>

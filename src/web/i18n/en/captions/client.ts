@@ -1,12 +1,10 @@
 import { isKeyRequest, isStreamingRequest } from '../../../../model/input/client-request.ts'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
-import type { WriteOutcome } from '../../../../model/claims/claim.ts'
 import {
   b,
   codeTextPart,
   memberTextPart,
   p,
-  type BrandedCaptionData,
   type RichTextPart,
   type EventCaptionTable,
   type BrandedCaptionString,
@@ -83,18 +81,6 @@ export const clientCaptions = {
       ? p`${b`${memberTextPart(e.member)} can serve the read once it has applied entry ${e.index}.`} ${e.unconfirmed === true ? 'The leader assumes that it still leads, and does not check' : e.byHalf === true ? 'The leader needs no majority to confirm that it still leads' : 'ReadIndex: a majority has just confirmed the leader'}.`
       : null,
 } satisfies EventCaptionTable
-
-/** Two-line label for the eventual outcome of a write that got no response. The why-card has the full explanation. */
-export const writeOutcomeLabel: (outcome: BrandedCaptionData<WriteOutcome>) => readonly [string, string] = (
-  f,
-) => {
-  if (f.outcome === 'committed')
-    return ['it was committed,', f.revision === 0 ? 'no key changed' : `revision ${f.revision}`]
-  return [
-    'lost its place to',
-    f.leader === null ? `term ${f.leaderTerm}` : `${f.leader}’s term ${f.leaderTerm}`,
-  ]
-}
 
 /** Formats a client name with the matching English verb form: `c1 asks`, `You ask`. */
 function clientWithVerb(name: BrandedCaptionString, third: string, second: string): readonly RichTextPart[] {

@@ -1,13 +1,5 @@
 import { isKeyRequest, isStreamingRequest } from '../../../../model/input/client-request.ts'
-import type { WriteOutcome } from '../../../../model/claims/claim.ts'
-import {
-  b,
-  codeTextPart,
-  memberTextPart,
-  p,
-  type BrandedCaptionData,
-  type EventCaptionTable,
-} from '../../text-part.ts'
+import { b, codeTextPart, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
 import { clientPart, clientPossessive } from '../phrases.ts'
 import { INTERRUPTED_ERROR_TEXT, formatClientCommand } from '../../captions/caption-data.ts'
 
@@ -80,12 +72,3 @@ export const clientCaptions = {
       ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者以为自己还在领导，谁也没问' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己还在领导' : '过半成员刚刚确认，领导者还在领导（read index）'}。`
       : null,
 } satisfies EventCaptionTable
-
-/** Two-line label for the eventual outcome of a write that got no response. The why-card has the full explanation. */
-export const writeOutcomeLabel: (outcome: BrandedCaptionData<WriteOutcome>) => readonly [string, string] = (
-  f,
-) => {
-  if (f.outcome === 'committed')
-    return ['其实提交了，', f.revision === 0 ? '没有改动键' : `修订号 ${f.revision}`]
-  return ['已作废，输给', `${f.leader === null ? '' : `${f.leader} 的`}任期 ${f.leaderTerm}`]
-}

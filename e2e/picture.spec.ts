@@ -1,0 +1,69 @@
+import type { Page } from '@playwright/test'
+
+import type { DrawnFrame, Etcdscope } from '../src/embed/element/api.d.ts'
+import { expect, test } from './site.ts'
+
+declare const etcdscope: Etcdscope
+
+const drawn = (page: Page): Promise<DrawnFrame> => page.evaluate(() => etcdscope.drawn())
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url)
+  await expect(page.locator('button[data-member]')).toHaveCount(5)
+}
+
+test('drawn() gives the caption and the painted marks, in the coordinates of the viewport', async ({
+  page,
+  site,
+}) => {
+  await open(page, `${site}#seed=12&members=5&t=6.5s&play=0`)
+  const { caption, marks } = await drawn(page)
+  expect(caption).toMatch(/^n3 leads term 2\. \w/)
+  expect(marks.filter(({ kind }) => kind === 'entry')).toHaveLength(15)
+  for (const { id, box } of marks.filter(({ kind }) => kind === 'member')) {
+    const painted = await page
+      .locator(`[data-mark="${id}"]`)
+      .evaluate((path) => path.getBoundingClientRect().toJSON())
+    for (const [i, side] of ['x', 'y', 'width', 'height'].entries())
+      expect(box[i]).toBeCloseTo(painted[side], 0)
+  }
+})
+
+test('during playback, a write is a token that becomes a row of every log', async ({ page, site }) => {
+  await open(page, `${site}#seed=12&members=5&set.workload=0&t=6.5s&play=0`)
+  await page.evaluate(() => etcdscope.act('as you etcdctl put size M'))
+  await page.evaluate(() => etcdscope.seek('6.501s').then(() => etcdscope.play(0.01)))
+  await page.waitForFunction(() =>
+    etcdscope.drawn().marks.some(({ kind, text }) => kind === 'token' && text === 'size=M'),
+  )
+  await page.evaluate(() => etcdscope.play(0.1))
+  const rows = async () =>
+    (await drawn(page)).marks.filter(({ kind, text }) => kind === 'entry' && text?.endsWith('size=M'))
+  await expect.poll(rows).toHaveLength(5)
+})
+
+test('a rejected vote has a callout at the voter, which is gone one step earlier', async ({ page, site }) => {
+  await open(page, `${site}#v=1&motion=reduced`)
+  await page.getByRole('button', { name: 'A rejected vote', exact: true }).click()
+  await expect.poll(async () => (await drawn(page)).caption).toMatch(/rejects .* stale/)
+  const { caption, marks } = await drawn(page)
+  const callout = marks.find(({ kind }) => kind === 'callout')
+  expect(callout?.member).toBe(caption.split(' ')[0])
+  expect(callout?.text).toMatch(/Last index \d+ < \d+ No: pre-vote rejected$/)
+  await page.evaluate(() => etcdscope.step(-1, 'caption'))
+  expect((await drawn(page)).marks.find(({ id }) => id === callout?.id)).toBeUndefined()
+})
+
+test('the paint worker takes over during playback, and the still picture returns on pause', async ({
+  page,
+  site,
+}) => {
+  await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
+  const stage = page.getByTestId('stage')
+  await expect(stage.locator('canvas').last()).toBeVisible()
+  await expect(stage.locator('canvas').first()).toBeHidden()
+  await expect(stage.locator('[data-mark]')).toHaveCount(0)
+  await page.evaluate(() => etcdscope.pause())
+  await expect(stage.locator('[data-mark="member:n1"]')).toBeVisible()
+  await expect(stage.locator('canvas:visible')).toHaveCount(0)
+})
