@@ -64,9 +64,9 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
     >
       {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
       {hasActions && isPlayground && (
-        <div className={styles.showMe}>
+        <aside className={styles.showMe} aria-label={t('showMe.title')}>
           <ShowMe />
-        </div>
+        </aside>
       )}
       <main className={styles.stage} aria-label={t('shell.stage')}>
         <StageBody />

@@ -75,11 +75,15 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         )}
       </main>
       {hasActions && page === 'playground' && !hasSheet && (
-        <div className={styles.showMe}>
+        <aside className={styles.showMe} aria-label={t('showMe.title')}>
           <ShowMe />
-        </div>
+        </aside>
       )}
-      <section className={styles.narration} aria-label={t('shell.narration')}>
+      <section
+        className={styles.narration}
+        aria-label={t('shell.narration')}
+        tabIndex={page === 'playground' && !isInTour ? 0 : undefined}
+      >
         <CaptionArea armed={!isHandheld} />
       </section>
       {hasSheet && (

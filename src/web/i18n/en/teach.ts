@@ -3,7 +3,7 @@ export const teachTexts = {
   intro:
     'Set up a situation in the playground, then present it or turn it into an assignment or a story. Students need only a link.',
   present: 'Present',
-  presentAbout: 'Show your cluster full screen, with captions large enough for a lecture hall.',
+  presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
   assignment: 'Create an assignment',
   assignmentAbout: 'Choose a starting point and a goal. Students send their solutions back as links.',
   captions: 'Write captions',

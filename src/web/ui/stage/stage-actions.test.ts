@@ -20,9 +20,26 @@ test("a member's first action is Crash, or Restart if it is down", () => {
     createTestMemberView('n3', { status: 'down' }),
   ])
   const on = (member: string): string[] => labels({ kind: 'member', member }, world, t, 4000)
-  expect(on('n1')).toEqual(['Crash', 'Pause', 'Isolate', 'Write…', 'Campaign', 'Slow disk', 'Server log'])
-  expect(on('n2')).toEqual(['Crash', 'Pause', 'Isolate', 'Write…', 'Slow disk', 'Server log'])
-  expect(on('n3')).toEqual(['Restart', 'Isolate', 'Slow disk', 'Server log'])
+  expect(on('n1')).toEqual([
+    'Crash',
+    'Pause',
+    'Isolate',
+    'Write…',
+    'Campaign',
+    'Slow disk',
+    'Remove member',
+    'Server log',
+  ])
+  expect(on('n2')).toEqual([
+    'Crash',
+    'Pause',
+    'Isolate',
+    'Write…',
+    'Slow disk',
+    'Remove member',
+    'Server log',
+  ])
+  expect(on('n3')).toEqual(['Restart', 'Isolate', 'Slow disk', 'Remove member', 'Server log'])
 })
 
 test('a member on an older release is offered an upgrade to the next one', () => {
@@ -64,6 +81,7 @@ test('a paused, slow and isolated member offers Resume, Normal disk and Heal', (
     'Resume',
     'Heal',
     'Normal disk',
+    'Remove member',
     'Server log',
   ])
 })
@@ -94,7 +112,7 @@ test('a partition separates the picked members from all the others', () => {
   })
 })
 
-test('an added member can only be started, and a removed member only shows its log', () => {
+test('an added member can only be started or removed, and a removed member only shows its log', () => {
   const calm = createHealthyTestWorld(3)
   const standing = (name: string, over: object) => ({
     name,
@@ -111,7 +129,7 @@ test('an added member can only be started, and a removed member only shows its l
     standing('n3', { membership: 'removed' as const }),
   ]
   const world = { ...calm, cluster: { ...calm.cluster, memberships } }
-  expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2'])
+  expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2', 'Remove member'])
   expect(labels({ kind: 'member', member: 'n3' }, world, t, 4000)).toEqual(['Server log'])
 })
 
