@@ -27,7 +27,8 @@ test('the tour has a new user write a value and crash the leader, then opens the
 }) => {
   await page.addInitScript(CAPTION_RECORDER)
   await page.goto(site)
-  await expect(tour(page)).toContainText('Five servers keep one list')
+  await expect(tour(page)).toContainText(/This is etcd.*Raft/)
+  await expect(tour(page).getByRole('progressbar')).toHaveAttribute('aria-valuetext', 'Step 1 of 11')
   await expect(page.getByRole('tab')).toHaveCount(0)
   await tour(page).getByRole('textbox').fill('jam')
   expect(await axeViolations(page)).toEqual([])
@@ -42,23 +43,36 @@ test('the tour has a new user write a value and crash the leader, then opens the
   )
   for (const caption of [
     'jam is on the list.',
-    'n3 is down. It had answered you.',
+    'n3 is down. It answered your write.',
     'Who takes over?',
-    'It asks for votes.',
-    'Three of five is enough',
-    'I am here.',
-    'that is its log.',
+    'starts an election.',
+    'Three of five is a majority',
+    'sends heartbeats',
+    'in a log.',
+    'the leader commits it.',
     'A new leader, a new color: term 3.',
   ])
     expect(sentences).toContain(caption)
-  await expect(tour(page)).toContainText('Can you make them forget jam?')
+  await expect(tour(page)).toContainText(/Show me.*forget jam\?/)
   await expect(tour(page).getByRole('button', { name: /^(Lessons|Create an assignment)$/ })).toHaveCount(2)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
+  await expect(page.getByRole('tab')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Add member' }).click()
+  await expect(tour(page)).toHaveCount(0)
+  await expect(page.locator('[data-member=n6]').first()).toBeVisible({ timeout: 30_000 })
   await page.goto('about:blank')
   await page.goto(site)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(tour(page)).toHaveCount(0)
+})
+
+test('when the tour advances by itself, a demo client writes', async ({ page, site }) => {
+  await page.goto(site)
+  await expect(tour(page)).toBeVisible()
+  const drawn = () => page.evaluate<string>('JSON.stringify(etcdscope.drawn())')
+  await expect.poll(drawn, { timeout: 30_000 }).toContain('client:c1')
+  expect(await drawn()).not.toContain('client:you')
 })
 
 test('crashing three servers explains the lost quorum, and E toggles the full view', async ({
@@ -67,9 +81,9 @@ test('crashing three servers explains the lost quorum, and E toggles the full vi
 }) => {
   await page.goto(site)
   for (const name of ['n1', 'n2', 'n4']) await page.getByRole('button', { name: `Crash ${name}` }).click()
-  await expect(tour(page)).toContainText('Now no server answers, and nothing is lost.')
-  await press(page, 'Start one again')
-  await expect(tour(page)).not.toContainText('no server answers')
+  await expect(tour(page)).toContainText('No majority, so writes wait.')
+  await press(page, 'Restart one')
+  await expect(tour(page)).not.toContainText('No majority')
   await page.keyboard.press('e')
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await page.keyboard.press('e')
@@ -101,7 +115,7 @@ test.describe('with reduced motion', () => {
     await press(page, 'Crash it')
     await expect(tour(page)).toContainText('n3 is down')
     // The button keeps focus, and each still frame shows what its caption describes.
-    for (const caption of ['Who takes over?', 'say yes.', 'n4 leads.', 'I am here.']) {
+    for (const caption of ['Who takes over?', 'say yes.', 'n4 is the leader.', 'I am here.']) {
       await expect(tour(page)).not.toHaveAttribute('aria-busy')
       await page.keyboard.press('Enter')
       await expect(tour(page)).toContainText(caption)

@@ -1,4 +1,4 @@
-import { useState, type CSSProperties } from 'react'
+import type { CSSProperties } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
@@ -21,6 +21,7 @@ import { StageBody } from './StageBody.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
+import { useTourPhase } from './use-tour-phase.ts'
 import { useViewport } from './use-viewport.ts'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
@@ -37,9 +38,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const hasActions = useHasActionBar()
   const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
-  const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
-  const [wasInTour, setWasInTour] = useState(isInTour)
-  if (isInTour && !wasInTour) setWasInTour(true)
+  const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   const hasPanels =
@@ -59,7 +58,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-story-kind={storyKind}
       data-simple={isSimple || undefined}
       data-tour={isInTour ? 'led' : undefined}
-      data-entering={(wasInTour && !isInTour) || undefined}
+      data-entering={hasLeftTour || undefined}
       style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
       {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}

@@ -22,6 +22,7 @@ import { useIsSimpleLayout } from './story-layers.ts'
 import { useAreaAboveKeyboard } from './use-above-keyboard.ts'
 import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
+import { useTourPhase } from './use-tour-phase.ts'
 import { useViewport } from './use-viewport.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 
@@ -37,7 +38,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
     ({ route, view }) => [route.page, view.isDetailsOpen, view.isTimelineOpen] as const,
   )
   const hasActions = useHasActionBar()
-  const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
+  const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   useBackgroundPlayback(subject !== null || visibleArea !== null)
@@ -56,6 +57,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-timeline={isTimelineOpen ? 'open' : 'folded'}
       data-subject={subject !== null || undefined}
       data-tour={isInTour ? 'led' : undefined}
+      data-entering={hasLeftTour || undefined}
       data-keyboard={visibleArea !== null || undefined}
       style={
         {

@@ -103,7 +103,10 @@ export class PlanPlayer {
     if (outcome.kind === 'impossible')
       return this.notices.show('info', describeObstacle(this.texts, outcome.obstacle), goal.kind === 'show')
     this.stop()
-    store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+    // A plan may record no input, so it dismisses the tour's last caption itself.
+    store.setState(({ view }) => ({
+      view: { ...view, invited: false, tour: view.tour?.endedAtAction === null ? view.tour : null },
+    }))
     const { phases, target } = outcome
     if (goal.kind === 'show')
       modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })

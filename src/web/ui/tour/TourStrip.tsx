@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 
 import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import type { RichTextPart } from '../../i18n/text-part.ts'
@@ -7,10 +7,10 @@ import { type StageLayer, STAGE_LAYERS } from '../../../model/protocol/view/laye
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { buildTourClusterState } from './tour-context.ts'
+import { selectSeenTourSteps, selectTourStep } from './tour-context.ts'
 import styles from './TourStrip.module.css'
-import { selectTourKeyToWrite, TourPlayer, selectSeenTourSteps } from './tour-player.ts'
-import { pickTourStep, type TourStep } from './tour-steps.ts'
+import { selectTourKeyToWrite, TourPlayer } from './tour-player.ts'
+import { COUNTED_STEPS, type TourStep } from './tour-steps.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
 import { TourExitLinks } from './TourExitLinks.tsx'
 
@@ -23,19 +23,15 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
   const session = useSession()
   const over = useApp(({ view }) => view.tour?.endedAtAction !== null)
   const [player] = useState(() => new TourPlayer(session))
-  // A tour step is small but rebuilt on every change, so compare it as JSON.
-  const json = useApp((state) => {
-    const now = buildTourClusterState(state)
-    return now === null ? null : JSON.stringify(pickTourStep(now, selectSeenTourSteps(state)))
-  })
-  const step = useMemo(() => (json === null ? null : (JSON.parse(json) as TourStep)), [json])
+  const hasMovedOn = useApp(({ view, run }) => over && run.userActions.length !== view.tour?.endedAtAction)
+  const step = useApp((state) => (hasMovedOn ? null : selectTourStep(state)))
   const [isBusy, setBusy] = useState(false)
   useTourLayers(over ? null : step)
   useTourInteraction(player)
   useEffect(() => (over ? undefined : player.start()), [player, over])
-  const hasMovedOn = useApp(({ view, run }) => over && run.userActions.length !== view.tour?.endedAtAction)
+  if (hasMovedOn) return children
   if (step === null) return <section className={styles.strip} aria-label={t('name')} />
-  if (hasMovedOn || (over && step.id !== 'whole')) return children
+  if (over && step.id !== 'whole') return children
   return (
     <section
       className={styles.strip}
@@ -44,6 +40,7 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
       data-over={over || undefined}
       aria-busy={isBusy || undefined}
     >
+      {!over && <TourProgress step={step} />}
       <div className={styles.content}>
         <TourCaption step={step} />
         {step.id === 'write' && <p className={styles.note}>{t('note')}</p>}
@@ -53,8 +50,33 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
           </p>
         )}
       </div>
-      <TourAction step={step} player={player} onBusy={setBusy} />
+      {step.id !== 'whole' && <TourAction step={step} player={player} onBusy={setBusy} />}
     </section>
+  )
+}
+
+/** Shows one dot per step, filled up to the furthest step reached. A detour never moves it back. */
+function TourProgress({ step }: { readonly step: TourStep }) {
+  const t = useT('tour')
+  const current = useApp((state) =>
+    Math.max(...[step.id, ...selectSeenTourSteps(state)].map((id) => COUNTED_STEPS.indexOf(id) + 1)),
+  )
+  const [reached, setReached] = useState(1)
+  if (current > reached) setReached(current)
+  return (
+    <div
+      className={styles.progress}
+      role="progressbar"
+      aria-label={t('name')}
+      aria-valuemin={0}
+      aria-valuemax={COUNTED_STEPS.length}
+      aria-valuenow={reached}
+      aria-valuetext={t('progress', { step: reached, of: COUNTED_STEPS.length })}
+    >
+      {COUNTED_STEPS.map((id, i) => (
+        <span key={id} data-reached={i < reached || undefined} />
+      ))}
+    </div>
   )
 }
 
@@ -118,8 +140,6 @@ const PROMPT_KEYS = {
   stored: 'ifItFails',
   wrote: 'ifMoreFail',
   votes: 'enough',
-  term: 'theRest',
-  whole: 'example',
 } as const satisfies Partial<Record<TourCaptionKey, string>>
 
 const BUTTON_KEYS = {
@@ -150,7 +170,6 @@ interface TourActionProps {
  */
 function TourAction({ step, player, onBusy }: TourActionProps) {
   const t = useT('tour')
-  const session = useSession()
   const leader = useApp(({ moment }) => moment?.world.cluster.leader ?? null)
   const offered = useApp(selectTourKeyToWrite)
   const [typed, setTyped] = useState<string | null>(null)
@@ -163,7 +182,6 @@ function TourAction({ step, player, onBusy }: TourActionProps) {
     return () => removeEventListener('keydown', press)
   }, [])
   const { id, captionKey, action } = step
-  if (id === 'whole' && leader === null) return null
   const name = leader ?? ''
   const question = lookUp(PROMPT_KEYS, captionKey)
   const prompt = id === 'log' ? t('doesItWrite', { name }) : question && t(question)
@@ -172,10 +190,6 @@ function TourAction({ step, player, onBusy }: TourActionProps) {
   const press = async (): Promise<void> => {
     // Move the focus to close a phone's keyboard, which would hide the write in flight.
     if (document.activeElement instanceof HTMLInputElement) button.current?.focus()
-    if (id === 'whole') {
-      session.play()
-      return session.act({ kind: 'crash', member: name })
-    }
     onBusy(true)
     await player.press(step, word.trim()).finally(() => onBusy(false))
     if (writes) setTyped(null)
@@ -211,9 +225,7 @@ function TourAction({ step, player, onBusy }: TourActionProps) {
         className={`${controls.button} ${controls.solid}`}
         disabled={writes && word.trim() === ''}
       >
-        {id === 'whole'
-          ? t('crashToo', { name })
-          : t(writes ? 'write' : (lookUp(BUTTON_KEYS, captionKey) ?? 'goOn'))}
+        {t(writes ? 'write' : (lookUp(BUTTON_KEYS, captionKey) ?? 'goOn'))}
       </button>
     </form>
   )

@@ -6,17 +6,20 @@ import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import {
   tourStepKey,
-  findNextTourStep,
-  buildTourClusterState,
+  NextStepFinder,
+  selectSeenTourSteps,
+  selectTourStep,
   type UpcomingTourStep,
 } from './tour-context.ts'
 import { endTour } from './tour-mode.ts'
-import { TOUR_IDLE_SPEED, pickTourStep, type TourStep, type TourStepId } from './tour-steps.ts'
+import { DEMO_CLIENT_NAME, TOUR_IDLE_SPEED, type TourStep, type TourStepId } from './tour-steps.ts'
 
 const TICK_MS = 100
 /** Approximate time in milliseconds to reach the next step once a caption has been read. */
 const ADVANCE_MS = 350
 const MIN_SPEED = 0.0005
+/** Relative speed error that is left uncorrected, because each change of speed sends the paint worker a new clip. */
+const SPEED_TOLERANCE = 0.25
 /** Playback speed when the caption has been read and the next step has not been simulated yet. */
 const WAITING_SPEED = 0.25
 /** Maximum playback speed. At higher speeds the worker batches steps, and single ones could be missed. */
@@ -27,10 +30,6 @@ const MIN_LOOK_AHEAD_MICROS = 900_000
 const SUGGESTED_KEYS = ['bread', 'tea', 'rice', 'salt', 'figs', 'corn', 'soap', 'plums']
 /** Steps that auto-advance even after the user has interacted. */
 const AUTO_ADVANCE_STEPS: ReadonlySet<TourStepId> = new Set(['down', 'waits', 'votes'])
-
-export function selectSeenTourSteps({ view }: AppState): readonly TourStepId[] {
-  return (view.tour?.seenSteps ?? []) as readonly TourStepId[]
-}
 
 /** Returns the first suggested key that has not been written yet. */
 export function selectTourKeyToWrite({ moment }: AppState): string {
@@ -56,12 +55,7 @@ export class TourPlayer {
   private isActing = false
   private hasSentStalledWrite = false
 
-  /** Cached next step, valid for these frames and this key. */
-  private cachedNext: {
-    readonly frames: unknown
-    readonly cacheKey: string
-    readonly change: UpcomingTourStep | null
-  } | null = null
+  private readonly nextStep = new NextStepFinder()
 
   constructor(private readonly session: Session) {
     // Never act automatically on a run that the user has already changed.
@@ -101,16 +95,16 @@ export class TourPlayer {
     const { session } = this
     const isMotionReduced = session.store.getState().view.motion === 'reduced'
     if (!isMotionReduced) session.play()
-    await this.proceed(step, key)
+    await this.proceed(step, USER_CLIENT_NAME, key)
     if (isMotionReduced || step.action.kind === 'go-on') await this.jump(isMotionReduced)
   }
 
-  private write(to: Name, word: string): Promise<void> {
+  private write(client: Name, to: Name, word: string): Promise<void> {
     const { session } = this
     // Slow down first, so that the request is visible from the start.
     session.setSpeed(0.02)
     const request = { verb: 'put', key: word, value: '1' } as const
-    return session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+    return session.act({ kind: 'client', client, request, to: [to] })
   }
 
   private currentPos(): Pos {
@@ -119,9 +113,8 @@ export class TourPlayer {
 
   private current(): { readonly state: AppState; readonly step: TourStep } | null {
     const state = this.session.store.getState()
-    const context = buildTourClusterState(state)
-    if (context === null || state.view.tour?.endedAtAction !== null) return null
-    return { state, step: pickTourStep(context, selectSeenTourSteps(state)) }
+    const step = state.view.tour?.endedAtAction === null ? selectTourStep(state) : null
+    return step === null ? null : { state, step }
   }
 
   private tick(): void {
@@ -153,35 +146,24 @@ export class TourPlayer {
     if (!isPlayheadAdvancing(session.modes.getSnapshot())) return
     this.readMs += isNew ? 0 : ms
     const leftMs = 1000 * step.seconds - this.readMs
-    const change = this.changeAfter(state, stepKey)
-    this.pace(step, leftMs, change?.pos ?? null)
+    const change = this.nextStep.find(state, this.currentPos(), stepKey)
+    this.pace(step, leftMs, change)
     if (leftMs < 2 * TICK_MS) this.readSteps.add(stepKey)
     if (leftMs > 0) return
     // This step has another caption still to show.
     if (change?.step.id === step.id && !this.readSteps.has(tourStepKey(change.step))) return
     const isDone = step.action.kind === 'go-on' && AUTO_ADVANCE_STEPS.has(step.id)
     if (isDone || (!this.userTookOver && !this.isTyping && step.id !== 'silent')) {
-      void this.proceed(step)
+      void this.proceed(step, DEMO_CLIENT_NAME)
     }
   }
 
-  private changeAfter(state: AppState, stepKey: string): UpcomingTourStep | null {
-    const seenSteps = selectSeenTourSteps(state)
-    const cacheKey = `${stepKey} ${seenSteps.join(' ')}`
-    const { frames } = state.run
-    if (this.cachedNext?.frames !== frames || this.cachedNext.cacheKey !== cacheKey)
-      this.cachedNext = {
-        frames,
-        cacheKey,
-        change: findNextTourStep(state, this.currentPos(), seenSteps, stepKey),
-      }
-    return this.cachedNext.change
-  }
-
   /** Sets the playback speed so that the next step arrives just as the current caption has been read. */
-  private pace({ speed: maxSpeed }: TourStep, leftMs: number, to: Pos | null): void {
+  private pace({ speed: maxSpeed }: TourStep, leftMs: number, next: UpcomingTourStep | null): void {
     const { session } = this
-    const micros = to === null ? null : to.at - session.playhead()
+    const micros = next === null ? null : next.pos.at - session.playhead()
+    // Ease toward the next step, but never crawl more slowly than either step plays.
+    const slowest = Math.min(maxSpeed, next?.step.speed ?? maxSpeed)
     const wanted =
       leftMs > 0
         ? micros === null
@@ -189,21 +171,21 @@ export class TourPlayer {
           : Math.min(TOUR_IDLE_SPEED, micros / leftMs / 1000)
         : micros === null
           ? WAITING_SPEED
-          : micros / ADVANCE_MS / 1000
+          : Math.max(slowest, micros / ADVANCE_MS / 1000)
     const speed = Math.min(MAX_SPEED, Math.max(MIN_SPEED, wanted))
     const { speed: currentSpeed } = session.store.getState().playback
-    if (typeof currentSpeed !== 'number' || Math.abs(speed - currentSpeed) > 0.08 * currentSpeed)
+    if (typeof currentSpeed !== 'number' || Math.abs(speed - currentSpeed) > SPEED_TOLERANCE * currentSpeed)
       session.setSpeed(speed)
   }
 
   /** Performs a step's action unless one is already running, since the action changes the step. */
-  private async proceed(step: TourStep, word?: string): Promise<void> {
+  private async proceed(step: TourStep, client: Name, word?: string): Promise<void> {
     if (this.isActing) return
     this.isActing = true
-    await this.act(step, word).finally(() => (this.isActing = false))
+    await this.act(step, client, word).finally(() => (this.isActing = false))
   }
 
-  private async act({ id, action }: TourStep, word?: string): Promise<void> {
+  private async act({ id, action }: TourStep, client: Name, word?: string): Promise<void> {
     const { session } = this
     const { tour } = session.store.getState().view
     if (tour !== null && !tour.seenSteps.includes(id))
@@ -211,7 +193,7 @@ export class TourPlayer {
     this.isTyping = false
     if (action.kind === 'act') await session.act(action.input)
     if (action.kind === 'write')
-      await this.write(action.to, word ?? selectTourKeyToWrite(session.store.getState()))
+      await this.write(client, action.to, word ?? selectTourKeyToWrite(session.store.getState()))
   }
 
   /**
@@ -225,7 +207,7 @@ export class TourPlayer {
     )
     const waits = clients.some(({ requests }) => requests.some((one) => one.state === 'waiting'))
     this.hasSentStalledWrite = waits || up !== undefined
-    if (up !== undefined && !waits) void this.write(up.name, selectTourKeyToWrite(state))
+    if (up !== undefined && !waits) void this.write(DEMO_CLIENT_NAME, up.name, selectTourKeyToWrite(state))
   }
 
   /**
@@ -239,7 +221,7 @@ export class TourPlayer {
       if (seen === null) return
       const { state, step } = seen
       const isThere = step.id === 'silent' || !selectSeenTourSteps(state).includes(step.id)
-      const change = findNextTourStep(state, this.currentPos(), selectSeenTourSteps(state), tourStepKey(step))
+      const change = this.nextStep.find(state, this.currentPos(), tourStepKey(step))
       if (isThere && !(isMotionReduced && step.isPrelude)) {
         if (isMotionReduced && step.speed < TOUR_IDLE_SPEED && change !== null)
           await session.seek({ at: Math.floor((session.playhead() + change.pos.at) / 2), seq: 0 })

@@ -5,6 +5,7 @@ import { fromBinaryString } from '../../../base/binary-string.ts'
 import type { Simulation } from '../../../sim/cluster/simulation.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { CaptionValue } from '../../../model/story/caption-value.ts'
+import { BEGINNER_DETAIL_LEVEL, STAGE_LAYERS } from '../../../model/protocol/view/layers.ts'
 import type { EntryView, MemberView } from '../../../model/protocol/view/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
@@ -12,7 +13,13 @@ import { TOUR_START_POS, TOUR_RECORDING } from '../../../model/recording/default
 import { WriteOutcomeIndex } from '../../../model/explain/write-outcomes.ts'
 import { buildRecentFlightViews } from '../../../worker/views/flight.ts'
 import { buildWorldFromSim } from '../../../worker/views/world.ts'
-import { pickTourStep, type TourClusterState, type TourStep, type TourStepId } from './tour-steps.ts'
+import {
+  DEMO_CLIENT_NAME,
+  pickTourStep,
+  type TourClusterState,
+  type TourStep,
+  type TourStepId,
+} from './tour-steps.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
@@ -29,6 +36,7 @@ class Visit {
   private crashedAt: number | null = null
   tookOver: number | null = null
   written = 0
+  writer: Name = USER_CLIENT_NAME
 
   constructor(seed: number) {
     const player = RecordingPlayer.start({ ...TOUR_RECORDING, seed })
@@ -46,7 +54,7 @@ class Visit {
     const key = KEYS[this.written++ % KEYS.length] ?? ''
     this.act({
       kind: 'client',
-      client: USER_CLIENT_NAME,
+      client: this.writer,
       request: { verb: 'put', key, value: '1' },
       to: [to],
     })
@@ -65,7 +73,7 @@ class Visit {
     this.traced = sim.trace.length
     return {
       world: buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes }),
-      flights: buildRecentFlightViews(sim),
+      flights: () => buildRecentFlightViews(sim),
       at: sim.pos.at,
       failoverMicros: this.tookOver,
       entryAt: (index, term) => this.entries.get(`${index}:${term}`),
@@ -112,6 +120,9 @@ const CAPTION_CHECKS: Record<TourCaptionKey, (visit: Visit, f: ReturnType<typeof
       v.ledIn.get(term) === leader &&
       v.ledIn.get(before) === old &&
       hasKey(v, leader, word),
+    replicating: (v, f) => CAPTION_CHECKS.sent(v, f),
+    commit: (v, { word }) => running(v.sim).some((one) => hasKey(v, one, word)),
+    index: () => true,
     whole: () => true,
   }
 
@@ -242,11 +253,18 @@ test('the tour starts with the same two keys on five members that follow one lea
   }
 })
 
-test('a user who only watches sees each step once and ends at full detail', () => {
+test.each([
+  [USER_CLIENT_NAME, 'downMine'],
+  [DEMO_CLIENT_NAME, 'down'],
+])('with %s writing, each step is shown once and adds at most two layers', (writer, down) => {
   const visit = new Visit(TOUR_RECORDING.seed)
+  visit.writer = writer
+  const layers = new Set(BEGINNER_DETAIL_LEVEL.layers)
   const captions: string[] = []
   for (let i = 0; i < 4000 && captions.at(-1) !== 'whole'; i++) {
-    const { id, captionKey, action } = pickTourStep(visit.now(), visit.seenSteps)
+    const { id, captionKey, action, introduces } = pickTourStep(visit.now(), visit.seenSteps)
+    expect(introduces.filter((layer) => !layers.has(layer)).length, id).toBeLessThanOrEqual(2)
+    for (const layer of introduces) layers.add(layer)
     if (captions.at(-1) !== captionKey) {
       captions.push(captionKey)
     } else if (id !== 'sent' && i % 60 === 0) {
@@ -259,6 +277,16 @@ test('a user who only watches sees each step once and ends at full detail', () =
     visit.sim.advanceTo(until)
   }
   expect(captions.join(' ')).toMatch(
-    /^write sent storedSoon stored downMine waits votesAsked (votesOne )?votes leads(Soon leads|Soon leadsLate|Late)? beats log sent (logSoon )?term whole$/,
+    new RegExp(
+      `^write sent storedSoon stored ${down} waits votesAsked (votesOne )?votes leads(Soon leads|Soon leadsLate|Late)? beats log replicating (logSoon )?commit term index whole$`,
+    ),
   )
+  // The remaining layers add nothing to the picture of an idle cluster.
+  expect(STAGE_LAYERS.filter((layer) => !layers.has(layer))).toEqual([
+    'ballot',
+    'memory',
+    'brace',
+    'time',
+    'decision',
+  ])
 })

@@ -14,7 +14,7 @@ import type {
   ClientRequestView,
   World,
 } from '../../../model/protocol/view/world.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { SCRIPT_CLIENT_NAME, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { TourCaptionKey } from './tour-texts.ts'
@@ -23,7 +23,8 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 /** State from which the tour picks its step: the run at one moment, without the user's history. */
 export interface TourClusterState {
   readonly world: World
-  readonly flights: Iterable<Flight>
+  /** Returns the known flights, which may include past and future ones. */
+  readonly flights: () => Iterable<Flight>
   readonly at: SimMicros
   /** Simulated time from the last crash to the election that followed it, or null until both have happened. */
   readonly failoverMicros: SimMicros | null
@@ -68,8 +69,28 @@ export type TourStepId =
   | 'wrote'
   | 'beats'
   | 'log'
+  | 'commit'
   | 'term'
+  | 'index'
   | 'whole'
+
+/** The steps that the progress indicator counts, in order. The others are transitions and detours. */
+export const COUNTED_STEPS: readonly TourStepId[] = [
+  'write',
+  'stored',
+  'down',
+  'waits',
+  'votes',
+  'leads',
+  'beats',
+  'log',
+  'commit',
+  'term',
+  'index',
+]
+
+/** The client that writes when the tour advances by itself. */
+export const DEMO_CLIENT_NAME = SCRIPT_CLIENT_NAME
 
 /** A write pending for longer than this is blocked, not just in flight. */
 const IN_FLIGHT_MICROS: SimMicros = 500_000
@@ -78,7 +99,7 @@ const STALLED_MICROS: SimMicros = 900_000
 
 /** Returns the first applicable step not yet shown, or else the most recently shown one. */
 export function pickTourStep(context: TourClusterState, seenSteps: readonly TourStepId[]): TourStep {
-  const all = applicableSteps(deriveFacts(context))
+  const all = applicableSteps(deriveFacts(context), seenSteps.includes('log'))
   const again = seenSteps.findLast((id) => all.some((one) => one.id === id))
   const fresh = all.find(({ id }) => id === 'silent' || id === 'sent' || !seenSteps.includes(id))
   return fresh ?? all.find(({ id }) => id === again) ?? FINAL_STEP
@@ -106,12 +127,12 @@ function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourCluste
   const up = members.filter(({ status }) => status === 'running')
   const down = members.filter(({ status }) => status === 'down')
   const leader = up.find(({ name, role }) => name === cluster.leader && role === 'leader')
-  const mine = (world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []).filter(isPut)
-  const answered = mine.findLast(({ state }) => state === 'ok')
+  const putsBy = (client: Name): readonly Put[] =>
+    (world.clients.find(({ name }) => name === client)?.requests ?? []).filter(isPut)
+  const userPuts = putsBy(USER_CLIENT_NAME)
+  const puts = [...putsBy(DEMO_CLIENT_NAME), ...userPuts].sort((a, b) => a.sentAt - b.sentAt)
+  const answered = puts.findLast(({ state }) => state === 'ok')
   const word = answered?.what.key ?? mostUpToDate(members)?.list.items.at(-1)?.key ?? ''
-  const flying = [...flights].filter(
-    ({ sent, arrivesAt, dropped }) => sent.at <= at && at < Math.min(arrivesAt, dropped?.at ?? Infinity),
-  )
   const terms = cluster.committed.runs.filter((run) => run.leader !== null)
   return {
     at,
@@ -120,10 +141,20 @@ function deriveFacts({ world, flights, at, failoverMicros, entryAt }: TourCluste
     down,
     leader,
     quorum: quorumSize(members.length),
-    last: mine.at(-1),
+    last: puts.at(-1),
     answered,
+    /** Whether the last successful write was the user's and not the demo client's. */
+    isAnswerMine: userPuts.some((put) => put === answered),
     word,
-    flying,
+    /** Counts the matching messages in flight. Few steps need this, so it is computed on demand. */
+    countFlying: (matches: (flight: Flight) => boolean): number => {
+      let count = 0
+      for (const flight of flights()) {
+        const { sent, arrivesAt, dropped } = flight
+        if (sent.at <= at && at < Math.min(arrivesAt, dropped?.at ?? Infinity) && matches(flight)) count++
+      }
+      return count
+    },
     entryAt,
     /** Whether a new leader has been elected since the start. */
     elected: leader !== undefined && leader.term > (terms[0]?.term ?? leader.term),
@@ -150,7 +181,7 @@ export function hasConfirmedKey({ list }: MemberView, word: string): boolean {
 }
 
 /** Returns all steps that apply to the run, most important first. */
-function applicableSteps(f: RunFacts): readonly TourStep[] {
+function applicableSteps(f: RunFacts, showsLog: boolean): readonly TourStep[] {
   if (f.up.length < f.quorum) return [noQuorumStep(f)]
   if (f.leader === undefined) return leaderlessSteps(f)
   const isTargetUp = f.up.some(({ name }) => name === f.last?.to)
@@ -158,9 +189,14 @@ function applicableSteps(f: RunFacts): readonly TourStep[] {
     return [
       createStep(
         'sent',
-        'sent',
+        showsLog && f.last.to === f.leader.name ? 'replicating' : 'sent',
         { word: codeCaptionValue(f.last.what.key) },
-        { introduces: ['client'], seconds: 2.3, speed: 0.02, isPrelude: true },
+        {
+          introduces: showsLog ? ['quorum', 'disk'] : ['client'],
+          seconds: showsLog ? 3.5 : 2.3,
+          speed: 0.02,
+          isPrelude: true,
+        },
       ),
     ]
   return [
@@ -257,7 +293,7 @@ function maxFailuresSteps(
 
 /** Returns the steps for when there is no leader but enough members to elect one. */
 function leaderlessSteps(f: RunFacts): readonly TourStep[] {
-  const { up, down, word, answered, members, quorum, flying } = f
+  const { up, down, word, answered, members, quorum, countFlying } = f
   const old = down.find(({ name }) => up.some(({ lead }) => lead === name))
   const facts: CaptionValues = {
     old: memberCaptionValue(old?.name),
@@ -267,7 +303,7 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
     voters: countCaptionValue(members.length),
   }
   const everywhere = up.every((one) => hasConfirmedKey(one, word))
-  const isMine = answered !== undefined && answered.to === old?.name
+  const isMine = f.isAnswerMine && answered?.to === old?.name
   const downs =
     old === undefined
       ? []
@@ -291,11 +327,11 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
     return [...downs, waits]
   }
   const granted = (candidate.ballots?.votes ?? []).filter((vote) => vote.granted)
-  const coming = flying.filter(
+  const coming = countFlying(
     ({ type, to, reject, term }) =>
       type === 'MsgVoteResp' && !reject && to === candidate.name && term === candidate.term,
   )
-  const others = granted.filter(({ voter }) => voter !== candidate.name).length + coming.length
+  const others = granted.filter(({ voter }) => voter !== candidate.name).length + coming
   const more = {
     ...facts,
     candidate: memberCaptionValue(candidate.name),
@@ -314,9 +350,9 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
   ]
 }
 
-/** Returns the steps after an election: the new leader, its heartbeats, the log and terms. */
+/** Returns the steps after an election: the new leader, its heartbeats, the log, commits, terms and indexes. */
 function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
-  const { members, word, quorum, gap, flying, entryAt } = f
+  const { members, word, quorum, gap, countFlying, entryAt } = f
   const everywhere = members.every((one) => hasConfirmedKey(one, word))
   const facts: CaptionValues = {
     leader: memberCaptionValue(leader.name),
@@ -325,8 +361,8 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
     voters: countCaptionValue(members.length),
     seconds: countCaptionValue(gap ?? undefined),
   }
-  const known = ['crown', 'votes', 'timer', 'name'] as const
-  const beats = flying.some(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name)
+  const known = ['crown', 'role', 'votes', 'timer', 'name'] as const
+  const beats = countFlying(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name) > 0
   const writes = Array.from(
     { length: leader.last.index - leader.firstIndex + 1 },
     (_, i) => leader.firstIndex + i,
@@ -348,19 +384,25 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
     ),
     ...maxFailuresSteps(f, leader),
     createStep('beats', 'beats', facts, {
-      introduces: ['heartbeat', ...known],
+      introduces: ['heartbeat', 'link', ...known],
       seconds: beats ? 5 : 0.6,
       speed: beats ? 0.004 : TOUR_IDLE_SPEED,
       isPrelude: !beats,
     }),
     createStep('log', everywhere ? 'log' : 'logSoon', facts, {
-      introduces: ['log', 'heartbeat', ...known],
-      seconds: 5,
+      introduces: ['log', 'commit', 'heartbeat', ...known],
+      seconds: 4,
       action: { kind: 'write', to: leader.name },
     }),
     ...(young === undefined || older === undefined || oldLeader === null
       ? []
       : [
+          createStep(
+            'commit',
+            'commit',
+            { word: codeCaptionValue(young.key) },
+            { introduces: ['commit', 'message', 'quorum', 'disk'], seconds: 4 },
+          ),
           createStep(
             'term',
             'term',
@@ -371,8 +413,9 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
               before: termCaptionValue(older.term),
               old: memberCaptionValue(oldLeader),
             },
-            { introduces: ['term', 'log', 'heartbeat', ...known] },
+            { introduces: ['term', 'wal'], seconds: 4.5 },
           ),
+          createStep('index', 'index', {}, { introduces: ['index', 'value'], seconds: 3.5 }),
           { ...FINAL_STEP, facts: { word: codeCaptionValue(older.key) } },
         ]),
   ]
