@@ -22,7 +22,7 @@ test('a story’s first image and caption appear before the page script loads', 
   await serveStaticStoryPages(page, site, 'lesson-why-a-majority')
   const release = await holdHttpRequests(page, '**/assets/page-*.js')
   await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
-  await expect(page.locator('#poster svg')).toContainText('its list')
+  await expect(page.locator('#poster svg')).toContainText('its keys')
   await expect(page.locator('#poster')).toContainText('One server')
   release()
   await expect(page.locator('#poster')).toHaveCount(0)

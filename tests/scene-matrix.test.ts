@@ -11,7 +11,7 @@ import type { Mark } from '../src/web/scene/mark.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { estimateTextWidth } from '../src/web/scene/text-width.ts'
 import { pageNameToStoryRef } from '../src/model/story/source.ts'
-import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
+import { getCaptionDetailLevel } from '../src/model/story/story-layers.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
@@ -35,8 +35,9 @@ const STORIES = [...readGuide('en').cards.values()]
   .map(({ name }) => name)
 
 test.each(STORIES)('every step of %s fits every stage', (name) => {
-  const problems = buildStoryStillFrames(playBuiltInStory(name)).flatMap((still, step) =>
-    problemsOf(still, getLessonDetailLevel(name, step) ?? FULL_DETAIL_LEVEL).map(
+  const story = playBuiltInStory(name)
+  const problems = buildStoryStillFrames(story).flatMap((still, step) =>
+    problemsOf(still, getCaptionDetailLevel(story.steps[step]!)).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),
   )

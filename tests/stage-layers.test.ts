@@ -2,21 +2,17 @@ import { expect, test } from 'vitest'
 
 import { loadTranslations } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
-import { FULL_DETAIL_LEVEL, STAGE_LAYERS, type StageLayer } from '../src/model/protocol/view/layers.ts'
+import type { StageLayer } from '../src/model/protocol/view/layers.ts'
 import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
 import { textBox, type Mark } from '../src/web/scene/mark.ts'
-import { findVisibleGlyphDetails } from '../src/web/scene/layers/annotation.ts'
 import { isLeaderCutOff } from '../src/model/protocol/view/reachability.ts'
 import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
 import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
 import { parseStorySideView, SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
 import type { PlayedStory } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import {
-  getLessonDetailLevel,
-  chooseCallout,
-  STAGE_LAYERS_BY_LESSON,
-} from '../src/web/ui/kit/lesson-layers.ts'
+import { getCaptionDetailLevel } from '../src/model/story/story-layers.ts'
+import { readGuide } from '../src/node/cli/read-guide.ts'
 import { STORY_FIGURES } from '../src/web/ui/panels/subject/StoryFigure.tsx'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
@@ -29,10 +25,19 @@ const STAGES = [
 /** Stage sizes on the smallest phone, with a short caption, a long caption and a question. */
 const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
 
-/** IDs of the marks that label a layer, for layers that do not use the shared `annotation:title`. */
+/** IDs of the marks with which a layer labels itself, so that it needs no `explain` line. */
 const LABELS: Partial<Record<StageLayer, RegExp>> = {
   brace: /^brace:0:outcome$/,
   ballot: /^message:\d+:text$/,
+}
+
+/** The first lessons, in the order in which they are read. */
+const LESSONS = ['why-a-majority', 'the-life-of-a-write', 'the-leader-dies', 'who-may-lead'].map(
+  (id) => `lesson-${id}`,
+)
+
+function pagesMatching(pattern: RegExp): readonly string[] {
+  return [...readGuide('en').cards.values()].filter(({ text }) => pattern.test(text)).map(({ name }) => name)
 }
 
 const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame[] }>()
@@ -44,38 +49,45 @@ function storyWithStills(page: string) {
   return known
 }
 
-test('a step that introduces a layer labels it, on a desktop and on a phone', async () => {
-  await loadTranslations('zh')
-  for (const [page, all] of Object.entries(STAGE_LAYERS_BY_LESSON)) {
-    // The timeline is a control below the stage, so the scene has no mark for it.
-    const rows = all.filter(({ introduces }) => introduces !== undefined && introduces !== 'time')
-    if (rows.length === 0) continue
-    const stills = storyWithStills(page).stills
-    for (const { fromStep, introduces } of rows) {
-      const [still, shown] = [stills[fromStep - 1]!, getLessonDetailLevel(page, fromStep - 1)!]
-      for (const size of STAGES)
-        for (const lang of ['en', 'zh'] as const) {
-          const marks = buildStillFrameScene(still, lang, { size, detail: shown })
-          const id = LABELS[introduces!] ?? /^annotation:title$/
-          const label = marks.find((mark) => id.test(mark.id))
-          expect(
-            label?.kind === 'text' ? label.text : '',
-            `${page} ${fromStep}, ${size.width}, ${lang}`,
-          ).toMatch(/\p{L}/u)
-        }
-    }
-  }
-})
+test.each(pagesMatching(/^(layers|explain) /m))(
+  '%s labels each part that it introduces, on a desktop and on a phone',
+  async (page) => {
+    await loadTranslations('zh')
+    const { story, stills } = storyWithStills(page)
+    const problems = story.steps.flatMap((step, i) => {
+      const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
+      const ids = [
+        ...added.flatMap((layer) => LABELS[layer] ?? []),
+        ...(step.explains === null ? [] : [/^annotation:title$/]),
+      ]
+      return ids.flatMap((id) =>
+        STAGES.flatMap((size) =>
+          (['en', 'zh'] as const).flatMap((lang) => {
+            const marks = buildStillFrameScene(stills[i]!, lang, {
+              size,
+              detail: getCaptionDetailLevel(step),
+            })
+            const label = marks.find((mark) => id.test(mark.id))
+            return label?.kind === 'text' && /\p{L}/u.test(label.text)
+              ? []
+              : `step ${i + 1}, ${size.width}, ${lang}: no ${id.source}`
+          }),
+        ),
+      )
+    })
+    expect(problems).toEqual([])
+  },
+)
 
 test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
   await loadTranslations('zh')
-  const problems = Object.keys(STAGE_LAYERS_BY_LESSON)
+  const problems = pagesMatching(/^layers /m)
     .filter((page) => !page.startsWith('exercise-'))
     .flatMap((page) => {
       const { story, stills } = storyWithStills(page)
       return stills.flatMap((still, step) => {
         const [shown, highlights] = [
-          getLessonDetailLevel(page, step)!,
+          getCaptionDetailLevel(story.steps[step]!),
           buildHighlights(story.steps[step]!.highlights, []),
         ]
         return [...STAGES, ...TINY].flatMap((size) =>
@@ -115,12 +127,16 @@ function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
 }
 
 test('lessons draw no layer before introducing it', () => {
-  // These layers are text, and need no introduction.
-  const known = new Set<StageLayer>(['name', 'value', 'client'])
-  for (const { layers, introduces } of Object.values(STAGE_LAYERS_BY_LESSON).flat()) {
-    if (introduces !== undefined) known.add(introduces)
-    expect(layers.filter((sign) => !known.has(sign))).toEqual([])
-  }
+  // These layers are text or label themselves, and need no annotation.
+  const known = new Set<string>(['name', 'value', 'client', 'time', ...Object.keys(LABELS)])
+  for (const page of new Set([...LESSONS, ...pagesMatching(/^layers /m)]))
+    for (const { layers, explains } of storyWithStills(page).story.steps) {
+      if (explains !== null) known.add(explains)
+      expect(
+        layers?.filter((layer) => !known.has(layer)),
+        page,
+      ).toEqual([])
+    }
 })
 
 /** The visual conventions that a new user has to learn, each with a test for the marks that use it. */
@@ -141,52 +157,19 @@ const CONVENTIONS: Readonly<Record<string, (mark: Mark, i: number, all: readonly
 
 test('no step of the first lessons shows two new visual conventions at once', () => {
   const seen = new Set<string>()
-  const crowded = Object.keys(STAGE_LAYERS_BY_LESSON)
-    .filter((page) => page.startsWith('lesson-'))
-    .flatMap((page) =>
-      storyWithStills(page).stills.flatMap((still, step) => {
-        const shown = getLessonDetailLevel(page, step)!
-        const marks = buildStillFrameScene(still, 'en', { size: STAGES[0]!, detail: shown })
-        const fresh = Object.keys(CONVENTIONS).filter(
-          (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
-        )
-        for (const convention of fresh) seen.add(convention)
-        return fresh.length > 1 ? `${page} ${step + 1}: ${fresh.join(', ')}` : []
-      }),
-    )
+  const crowded = LESSONS.flatMap((page) =>
+    storyWithStills(page).stills.flatMap((still, step) => {
+      const shown = getCaptionDetailLevel(storyWithStills(page).story.steps[step]!)
+      const marks = buildStillFrameScene(still, 'en', { size: STAGES[0]!, detail: shown })
+      const fresh = Object.keys(CONVENTIONS).filter(
+        (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
+      )
+      for (const convention of fresh) seen.add(convention)
+      return fresh.length > 1 ? `${page} ${step + 1}: ${fresh.join(', ')}` : []
+    }),
+  )
   expect(crowded).toEqual([])
   expect([...seen].sort()).toEqual(Object.keys(CONVENTIONS).sort())
-})
-
-/** Returns the callouts shown over the steps of a story to a user who has already seen those in `met`. */
-function calloutsShown(page: string, met: readonly string[]): readonly string[] {
-  const { story, stills } = storyWithStills(page)
-  const callouts: string[] = []
-  for (const [step, { world, at }] of stills.entries()) {
-    const explains = chooseCallout(story.steps[step]!, findVisibleGlyphDetails(world, at), [
-      ...met,
-      ...callouts,
-    ])
-    if (explains === undefined) continue
-    const shown = { ...FULL_DETAIL_LEVEL, explains }
-    const marks = buildStillFrameScene(stills[step]!, 'en', {
-      size: { width: 872, height: 480 },
-      detail: shown,
-    })
-    if (marks.some(({ id }) => id === 'annotation:title')) callouts.push(explains)
-  }
-  return callouts
-}
-
-test('a later story explains each layer once, and not at all to a user who has seen it', () => {
-  const callouts = calloutsShown('lesson-the-life-of-a-write', [])
-  expect(callouts).toEqual(['log', 'disk', 'commit'])
-  expect(calloutsShown('lesson-the-life-of-a-write', callouts)).toEqual([])
-})
-
-test('the CheckQuorum arc and the snapshot row get callouts, and an arriving snapshot always does', () => {
-  expect(calloutsShown('later-term', STAGE_LAYERS)).toEqual(['check'])
-  expect(calloutsShown('away-too-long', STAGE_LAYERS)).toEqual(['snapshot', 'snapshot'])
 })
 
 test('every `show` argument has a figure, apart from three special cases', () => {

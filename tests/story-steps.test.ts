@@ -11,7 +11,6 @@ import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { allStoryCaptions } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import { getLessonDetailLevel } from '../src/web/ui/kit/lesson-layers.ts'
 import { planPresentationSidebar } from '../src/web/ui/presentation/sidebar-plan.ts'
 import { storyCommandsUpTo } from '../src/web/ui/panels/subject/TerminalFigure.tsx'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
@@ -22,7 +21,7 @@ import { formatCommand, formatRequestState } from '../src/web/scene/request-text
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'one-lecture')
   .map(({ name }) => name)
-  .filter((name) => getLessonDetailLevel(name, 0) === null)
+  .filter((name) => !/^layers /m.test(GUIDE.cards.get(name)!.text))
 const RECREATING_STORIES = [...GUIDE.cards]
   .filter(([, { text }]) => /force-new-cluster|snapshot restore|^wipe /m.test(text))
   .map(([name]) => name)

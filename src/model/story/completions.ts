@@ -1,3 +1,4 @@
+import { ANNOTATED_PARTS, STAGE_LAYERS } from '../protocol/view/layers.ts'
 import { CLUSTER_SETTING_KEYS } from '../recording/settings.ts'
 import { LAB_VERBS } from '../script/lab-script.ts'
 import { STORY_MEMBER_PREDICATES } from './predicates.ts'
@@ -13,7 +14,21 @@ export interface StoryEditorCompletions {
   readonly words: readonly string[]
 }
 
-const VERBS = ['etcdctl', 'wait until', 'check', 'goal', 'show', 'light', 'free', 'after', 'at', ...LAB_VERBS]
+const VERBS = [
+  'etcdctl',
+  'wait until',
+  'check',
+  'goal',
+  'show',
+  'light',
+  'layers',
+  'explain',
+  'button',
+  'free',
+  'after',
+  'at',
+  ...LAB_VERBS,
+]
 const SUBJECTS = ['somebody', 'everybody', 'nobody', 'the leader', 'n1']
 
 /**
@@ -21,10 +36,19 @@ const SUBJECTS = ['somebody', 'everybody', 'nobody', 'the leader', 'n1']
  * names and etcdctl arguments.
  */
 export function labLineCompletions(line: string): StoryEditorCompletions | null {
-  const [, verb, rest = ''] = /^\s*(wait until|check|goal|set|free|show) +(.*)$/.exec(line) ?? []
+  const [, verb, rest = ''] =
+    /^\s*(wait until|check|goal|set|free|show|layers|explain|button) +(.*)$/.exec(line) ?? []
   if (verb === undefined)
     return /^\s*[\w-]*$|^\s*wait \w*$/.test(line) ? completeFrom(line, line.trimStart(), VERBS) : null
   if (verb === 'show') return completeFrom(line, rest, SHOW_DIRECTIVE_EXAMPLES)
+  if (verb === 'layers') {
+    const listed = rest.split(/ +/)
+    const prefix = listed.pop() ?? ''
+    const unused = STAGE_LAYERS.filter((layer) => !listed.includes(layer))
+    return completeFrom(line, prefix, listed.length === 0 ? ['all', ...unused] : unused)
+  }
+  if (verb === 'explain') return completeFrom(line, rest, ANNOTATED_PARTS)
+  if (verb === 'button') return completeFrom(line, rest, ['put color red', 'get color'])
   if (verb === 'free') return completeFrom(line, rest, CLUSTER_SETTING_KEYS)
   if (verb === 'set')
     return completeFrom(

@@ -16,9 +16,10 @@ import {
   type StoryLineAction,
 } from './script-line.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type HighlightDirective, type StorySideViewSpec } from './side-view.ts'
+import type { CaptionLayers, RequestButton } from './story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
-export interface CaptionOutline {
+export interface CaptionOutline extends CaptionLayers {
   /** The source line number of the caption's first paragraph. */
   readonly line: number
   /** The headline. `note` is the smaller line below it, and `more` is text for reading only. */
@@ -72,6 +73,7 @@ export interface StoryOutline {
   readonly goals: readonly ParsedStoryLine[]
   readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
+  readonly buttons: readonly RequestButton[]
   readonly later: readonly ParsedStoryLine[]
   /** The paragraphs shown when the goal is reached. */
   readonly solved: readonly StoryProse[]
@@ -112,6 +114,7 @@ interface WalkState {
   steps: MutableStepOutline[]
   chapter: StoryProse | null
   highlights: HighlightDirective[]
+  explains: CaptionLayers['explains']
   last: ParsedStoryLine | null
 }
 
@@ -122,11 +125,13 @@ class Outliner {
   private readonly goals: ParsedStoryLine[] = []
   private readonly hints: StoryProse[] = []
   private readonly free: string[] = []
+  private readonly buttons: RequestButton[] = []
   private readonly later: ParsedStoryLine[] = []
   private readonly solved: StoryProse[] = []
   private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
   private readonly writes: readonly string[]
   private shown: StorySideViewSpec = DEFAULT_STORY_SIDE_VIEW
+  private layers: CaptionLayers['layers'] = null
   private seed: number | null = null
   /** The route to the latest quiz question, or to the start of the exercise. */
   private routeToQuestion: readonly PlaythroughItem[] | null = null
@@ -134,7 +139,7 @@ class Outliner {
   constructor(blocks: readonly StoryMarkdownBlock[]) {
     this.writes = writesIn(blocks)
     const steps = this.walk(blocks, [], 'told')
-    const { captions, routes, goals, hints, free, later, solved, solvedPlaceholders } = this
+    const { captions, routes, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
     this.outline = {
       seed: this.seed,
       captions,
@@ -143,6 +148,7 @@ class Outliner {
       goals,
       hints,
       free,
+      buttons,
       later,
       solved,
       solvedPlaceholders,
@@ -166,6 +172,7 @@ class Outliner {
       steps: [],
       chapter: null,
       highlights: [],
+      explains: null,
       last: null,
     }
     for (const block of blocks) this.visit(block, at)
@@ -234,6 +241,9 @@ class Outliner {
       else if (action.kind === 'free') this.free.push(action.setting)
       else if (action.kind === 'later') this.later.push(one)
       else if (action.kind === 'show') this.shown = action.shown
+      else if (action.kind === 'layers') this.layers = action.layers
+      else if (action.kind === 'explain') at.explains = action.part
+      else if (action.kind === 'button') this.buttons.push(action.request)
       else if (action.kind === 'light') at.highlights.push(action.highlight)
       else {
         at.items.push({ ...one, kind: 'line' })
@@ -282,7 +292,7 @@ class Outliner {
   ): StoryBranchOutline {
     const asking = this.captions[stop.caption]
     if (asking !== undefined) this.places(prose, line, asking.placeholders)
-    const { shown, routeToQuestion } = this
+    const { shown, layers, routeToQuestion } = this
     const hasBlock = blocks.some(({ kind }) => kind === 'lab')
     const captions = hasBlock
       ? this.walk(blocks, here, 'branch').map((one) => one.caption)
@@ -290,6 +300,7 @@ class Outliner {
     if (hasBlock && captions.length === 0)
       throw new StorySyntaxError(line, 'this run has no caption: write an indented paragraph after its block')
     this.shown = shown
+    this.layers = layers
     this.routeToQuestion = routeToQuestion
     return { line, prose, right, captions }
   }
@@ -298,7 +309,12 @@ class Outliner {
   private addInlineCaption(blocks: readonly StoryMarkdownBlock[], at: WalkState): readonly number[] {
     const paragraphs = blocks.flatMap((block) => (block.kind === 'say' ? [block] : []))
     if (paragraphs.length === 0) return []
-    const captions = this.addCaption(paragraphs, { highlights: [], last: null, hasQuestion: false })
+    const captions = this.addCaption(paragraphs, {
+      highlights: [],
+      explains: null,
+      last: null,
+      hasQuestion: false,
+    })
     at.items.push({ kind: 'said', said: captions })
     return [captions]
   }
@@ -311,6 +327,7 @@ class Outliner {
     at.step = { caption: captions, chapter: at.chapter, answers: [], asides: [] }
     at.steps.push(at.step)
     at.pending = []
+    at.explains = null
     at.fresh = false
     at.chapter = null
   }
@@ -319,9 +336,10 @@ class Outliner {
     paragraphs: readonly { readonly prose: StoryProse; readonly line: number }[],
     {
       highlights,
+      explains,
       last,
       hasQuestion,
-    }: Pick<WalkState, 'highlights' | 'last'> & { readonly hasQuestion: boolean },
+    }: Pick<WalkState, 'highlights' | 'explains' | 'last'> & { readonly hasQuestion: boolean },
   ): number {
     const [first, second, ...more] = paragraphs
     if (first === undefined) throw new Error('a caption has at least one paragraph')
@@ -342,6 +360,8 @@ class Outliner {
       more: rest.flatMap((one) => (one === undefined ? [] : [one.prose])),
       placeholders,
       shown: this.shown,
+      layers: this.layers,
+      explains,
       highlights,
       last,
     })

@@ -13,6 +13,13 @@ import {
   type HighlightDirective,
   type StorySideViewSpec,
 } from './side-view.ts'
+import {
+  parseAnnotatedPart,
+  parseLayers,
+  parseRequestButton,
+  type CaptionLayers,
+  type RequestButton,
+} from './story-layers.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
 export type StoryLineAction =
@@ -24,6 +31,9 @@ export type StoryLineAction =
   | { readonly kind: 'wait' | 'check' | 'goal'; readonly condition: StoryCondition }
   | { readonly kind: 'show'; readonly shown: StorySideViewSpec }
   | { readonly kind: 'light'; readonly highlight: HighlightDirective }
+  | { readonly kind: 'layers'; readonly layers: CaptionLayers['layers'] }
+  | { readonly kind: 'explain'; readonly part: CaptionLayers['explains'] }
+  | { readonly kind: 'button'; readonly request: RequestButton }
   /** Lets the user change a setting in an exercise. */
   | { readonly kind: 'free'; readonly setting: string }
   /** Schedules a line to run a given time after the user starts the exercise. */
@@ -91,6 +101,9 @@ function actionOf(text: string, line: number): StoryLineAction {
       `"${rest}" cannot be highlighted: write timers, quorum or log, followed by members`,
     )
   }
+  if (verb === 'layers') return { kind: verb, layers: parseLayers(words, line) }
+  if (verb === 'explain') return { kind: verb, part: parseAnnotatedPart(rest, line) }
+  if (verb === 'button') return { kind: verb, request: parseRequestButton(words, line) }
   if (verb === 'after') {
     const after = parseDurationToMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')

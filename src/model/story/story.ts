@@ -6,6 +6,7 @@ import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { StoryProse } from './page.ts'
 import type { StorySideViewSpec } from './side-view.ts'
+import type { CaptionLayers, RequestButton } from './story-layers.ts'
 import type { StoryConditionAst } from './condition-syntax.ts'
 
 /** The result of playing a story, as plain data: its recorded runs, and its captions with their positions in them. */
@@ -40,7 +41,7 @@ export interface PlayedScriptLine {
 }
 
 /** A story caption, with the run and position that it describes. */
-export interface PlayedStoryCaption {
+export interface PlayedStoryCaption extends CaptionLayers {
   /** The source line number of the caption's first paragraph. */
   readonly line: number
   /** The index into the story's `runs`. */
@@ -83,6 +84,8 @@ export interface StoryExercise {
   readonly goals: readonly GoalText[]
   readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
+  /** The requests offered as buttons while the exercise draws only some layers. */
+  readonly buttons: readonly RequestButton[]
   readonly solved: readonly StoryProse[]
   /** The position at which the user takes over. In a drill, this is when the alert fires. */
   readonly begins: Pos

@@ -15,7 +15,7 @@ import { stageLayersForEmbeddedRun } from '../../web/ui/kit/layers-for-run.ts'
  * needs, unless `isFullDetail` is set.
  */
 export function storyStepPosterContent(
-  { say, values, highlights }: StoryStep,
+  { say, values, highlights, layers }: StoryStep,
   still: StillFrame,
   isFullDetail: boolean,
   { terms, lang }: Glossary,
@@ -23,7 +23,7 @@ export function storyStepPosterContent(
   const captionParts = proseToTextParts(say, values, lang)
   const detail = isFullDetail
     ? FULL_DETAIL_LEVEL
-    : stageLayersForCaption(highlights, markGlossaryTerms(captionParts, terms, lang), still)
+    : stageLayersForCaption({ highlights, layers }, markGlossaryTerms(captionParts, terms, lang), still)
   return {
     still,
     highlights: buildHighlights(highlights, captionParts),

@@ -3,14 +3,13 @@ import { partsToPlainText } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import type { StageSize } from '../../web/scene/layout-constraints.ts'
 import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
 import { escapeXml, marksToSvg } from '../../web/scene/to-svg-string.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
-import { getLessonDetailLevel } from '../../web/ui/kit/lesson-layers.ts'
+import { getCaptionDetailLevel } from '../../model/story/story-layers.ts'
 import { formatDisabledRules } from '../../web/i18n/captions/disabled-rules.ts'
 
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
@@ -34,8 +33,6 @@ export function buildLoadingPosterScript(
   const stop = steps[step]
   const config = runs[stop?.run ?? 0]?.recording.config
   if (stop === undefined || config === undefined) throw new Error(`${name} has no step ${step + 1}`)
-  const reducedDetail = getLessonDetailLevel(name, step)
-  const shown = reducedDetail ?? FULL_DETAIL_LEVEL
   const say = proseToTextParts(stop.say, stop.values, lang)
   const rulesOff = formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang))
   const renderSvg = (size: StageSize): string => {
@@ -43,14 +40,14 @@ export function buildLoadingPosterScript(
     if (stop.sideView.view === 'only clients' || stop.beside !== null) return ''
     const marks = buildStillFrameScene(still, lang, {
       size,
-      detail: shown,
+      detail: getCaptionDetailLevel(stop),
       rulesOff,
       highlights: buildHighlights(stop.highlights, say),
     })
     return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
   }
   const hasFigure = stop.sideView.isDefault !== true && stop.sideView.view !== 'nothing'
-  const isAlone = !hasFigure && (reducedDetail !== null || stop.sideView.view === 'nothing')
+  const isAlone = !hasFigure && (stop.layers !== null || stop.sideView.view === 'nothing')
   const poster: StoryPoster = {
     title: escapeXml(title),
     sentence: escapeXml(partsToPlainText(say)),

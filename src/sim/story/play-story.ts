@@ -108,8 +108,16 @@ function toPlayedCaption(
   moment: EvaluatedStoryCaption,
   run: number,
 ): PlayedStoryCaption {
-  const { line, say, note, more, shown: sideView } = outlineCaptions[index] as CaptionOutline
-  return { line, run, say, note, more, sideView, ...moment }
+  const {
+    line,
+    say,
+    note,
+    more,
+    shown: sideView,
+    layers,
+    explains,
+  } = outlineCaptions[index] as CaptionOutline
+  return { line, run, say, note, more, sideView, layers, explains, ...moment }
 }
 
 function playOnce(
@@ -179,7 +187,7 @@ function buildAssignment(
   outline: StoryOutline,
   run: PlaythroughResult | undefined,
 ): StoryExercise | null {
-  const { goals, hints, free, solved, routes, steps } = outline
+  const { goals, hints, free, buttons, solved, routes, steps } = outline
   if (alert !== null && goals.length === 0)
     throw new StorySyntaxError(
       1,
@@ -191,6 +199,8 @@ function buildAssignment(
       idle?.line ?? 1,
       '"after" and "free" belong to an exercise, and this page has no goal',
     )
+  if (goals.length === 0 && buttons.length > 0)
+    throw new StorySyntaxError(1, '"button" belongs to an exercise, and this page has no goal')
   if (goals.length === 0 || run === undefined) return null
   if (!run.captions.has(steps.at(-1)?.caption ?? -1))
     throw new StorySyntaxError(
@@ -204,6 +214,7 @@ function buildAssignment(
       .map(({ text, syntax }) => ({ text, syntax })),
     hints,
     free,
+    buttons,
     solved,
     begins: run.ends,
     alert,

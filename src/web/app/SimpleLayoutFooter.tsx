@@ -2,9 +2,8 @@ import { useT } from '../i18n/use-t.ts'
 import { buildTimelineLaneSpans } from '../scene/timeline/lanes.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../session/session-context.tsx'
-import { storyRefToPageName } from '../../model/story/source.ts'
+import type { RequestButton } from '../../model/story/story-layers.ts'
 import controls from '../ui/kit/controls.module.css'
-import { getExerciseRequestButtons } from '../ui/kit/lesson-layers.ts'
 import { Toolbar, ToolbarButton } from '../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
 
@@ -13,28 +12,21 @@ import styles from './SimpleLayoutFooter.module.css'
  * has been introduced.
  */
 export function SimpleLayoutFooter() {
-  const page = useStorySelector(({ context: { source } }) =>
-    source === null ? '' : storyRefToPageName(source),
-  )
+  const buttons = useStorySelector(({ context }) => context.story?.task?.buttons)
   const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
-  return getExerciseRequestButtons(page).length > 0 ? (
-    <ExerciseToolbar page={page} />
-  ) : (
-    hasTime && <LeaderChangeTimeline />
-  )
+  return buttons !== undefined ? <ExerciseToolbar buttons={buttons} /> : hasTime && <LeaderChangeTimeline />
 }
 
-function ExerciseToolbar({ page }: { readonly page: string }) {
+function ExerciseToolbar({ buttons }: { readonly buttons: readonly RequestButton[] }) {
   const t = useT('guide')
   const session = useSession()
   const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
   return (
     <Toolbar className={styles.tools} aria-label={t('fewTools')}>
       <p>{t('pressServer')}</p>
-      {getExerciseRequestButtons(page).map((request) => (
+      {buttons.map((request) => (
         <ToolbarButton
-          key={request.verb}
-
+          key={`${request.verb} ${request.key} ${request.value}`}
           className={controls.button}
           onClick={() => {
             session.updateForm({ ...request, to: null })

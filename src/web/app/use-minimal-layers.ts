@@ -32,11 +32,7 @@ export function useMinimalEmbedLayers({ parts, controls, layers }: EmbedSettings
     const caption = getCurrentStoryCaption(context)
     if (caption === null) return
     show((now) =>
-      stageLayersForCaption(
-        caption.source.highlights,
-        markGlossaryTerms(caption.text, texts.terms, texts.lang),
-        now,
-      ),
+      stageLayersForCaption(caption.source, markGlossaryTerms(caption.text, texts.terms, texts.lang), now),
     )
   }, [isMinimal, context, texts])
   useLayoutEffect(() => {

@@ -47,13 +47,27 @@ export const STAGE_LAYERS = [
 export type StageLayer = (typeof STAGE_LAYERS)[number]
 
 /**
- * Parts of a member that appear only at times. A story explains each when it first appears. `snapshot` is the row that
- * replaces compacted entries, and `check` the timer of a leader that hears from no majority.
+ * The parts of the picture that have an annotation. All are layers but two: `snapshot` is the row that replaces
+ * compacted entries, and `check` the timer of a leader that hears from no majority.
  */
-export const MEMBER_GLYPH_DETAILS = ['snapshot', 'check'] as const
+export const ANNOTATED_PARTS = [
+  'list',
+  'crown',
+  'log',
+  'memory',
+  'disk',
+  'commit',
+  'timer',
+  'votes',
+  'heartbeat',
+  'term',
+  'snapshot',
+  'check',
+] as const
+export type AnnotatedPart = (typeof ANNOTATED_PARTS)[number]
 
-/** A part of the stage that an annotation can point to and explain. */
-export type CalloutTarget = StageLayer | (typeof MEMBER_GLYPH_DETAILS)[number]
+/** A part of the stage that a story or the tour can introduce. */
+export type CalloutTarget = StageLayer | AnnotatedPart
 
 /** The layers that the stage shows. `named` is the most recently added layer, which gets a label, or null. */
 export interface StageDetailLevel {

@@ -1,6 +1,5 @@
-import type { SimMicros } from '../../../model/position.ts'
-import { MEMBER_GLYPH_DETAILS, type CalloutTarget } from '../../../model/protocol/view/layers.ts'
-import { isRemovedMember, type MemberView, type World } from '../../../model/protocol/view/world.ts'
+import type { AnnotatedPart, CalloutTarget } from '../../../model/protocol/view/layers.ts'
+import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import { crownBox } from '../disc.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
@@ -38,14 +37,14 @@ const ANNOTATIONS = {
   term: 'explainTerm',
   snapshot: 'explainSnapshot',
   check: 'explainCheck',
-} as const satisfies Partial<Record<CalloutTarget, string>>
+} as const satisfies Record<AnnotatedPart, string>
 
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
 export const annotationLayer: Layer = (frame, below) => {
   const { detail, glide, world, t } = frame
   const target = detail.explains ?? detail.named
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
-  const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')
+  const [title = '', explanation = ''] = t(ANNOTATIONS[target as AnnotatedPart]).split('\n')
   const items = listDrawnItems(below)
   const messages = items.flatMap(({ kind, box }) =>
     frame.isStill && (kind === 'token' || kind === 'message') ? box : [],
@@ -147,14 +146,4 @@ function findSubject(
     default:
       return undefined
   }
-}
-
-/** Returns the occasional parts of a member that are visible at a moment and could be explained. */
-export function findVisibleGlyphDetails({ members }: World, at: SimMicros): readonly CalloutTarget[] {
-  const isVisible = {
-    snapshot: ({ firstIndex, last }: MemberView) => firstIndex > 1 && last.index - firstIndex < 2,
-    check: (member: MemberView) => isLosingQuorum(member, at),
-  }
-  const running = members.filter((member) => member.status === 'running' && !isRemovedMember(member))
-  return MEMBER_GLYPH_DETAILS.filter((detail) => running.some(isVisible[detail]))
 }

@@ -97,7 +97,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     const minimalDetail =
       storyStep === null || glossary === null
         ? stageLayersForEmbeddedRun(FULL_DETAIL_LEVEL, [], still)
-        : stageLayersForCaption(storyStep.highlights, markGlossaryTerms(caption, glossary.terms, lang), still)
+        : stageLayersForCaption(storyStep, markGlossaryTerms(caption, glossary.terms, lang), still)
     const drawn = renderPoster(
       {
         still,

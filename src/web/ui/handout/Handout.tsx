@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
-import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
+import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
 import type { PlayedStoryCaption, StoryStep, PlayedStory } from '../../../model/story/story.ts'
@@ -13,7 +13,6 @@ import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { buildHighlights } from '../kit/build-highlights.ts'
 import styles from './Handout.module.css'
-import { getLessonDetailLevel } from '../kit/lesson-layers.ts'
 import { StillFrameImage } from './StillFrameImage.tsx'
 import { useHandoutStories } from './use-handout-stories.ts'
 
@@ -52,13 +51,13 @@ export function Handout({ list }: { readonly list: string | null }) {
         </header>
         {stories === null && <p role="status">{t('preparing')}</p>}
         {stories === 'failed' && <p role="alert">{t('failed')}</p>}
-        {drawn?.map(({ name, story, stills, transition }) => (
+        {drawn?.map(({ story, stills, transition }) => (
           <section key={story.title}>
             {list !== null && <h2>{story.title}</h2>}
             <ol className={styles.steps}>
               {story.steps.map((stop, index) => (
                 <li key={stop.line}>
-                  <Step stop={stop} story={story} page={name} still={stills[index] as StillFrame} />
+                  <Step stop={stop} story={story} still={stills[index] as StillFrame} />
                 </li>
               ))}
             </ol>
@@ -95,12 +94,7 @@ interface StepProps {
   readonly story: PlayedStory
 }
 
-function Step({
-  stop,
-  story,
-  page,
-  still,
-}: StepProps & { readonly page: string; readonly still: StillFrame }) {
+function Step({ stop, story, still }: StepProps & { readonly still: StillFrame }) {
   const t = useT('handout')
   const { say, note, answers, values, highlights } = stop
   const n = story.steps.indexOf(stop) + 1
@@ -109,7 +103,7 @@ function Step({
     <>
       <StillFrameImage
         still={still}
-        detail={getLessonDetailLevel(page, n - 1) ?? FULL_DETAIL_LEVEL}
+        detail={getCaptionDetailLevel(stop)}
         highlights={buildHighlights(highlights, parts)}
         label={t('picture', { n })}
       />

@@ -6,13 +6,10 @@ import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import { getPlaylistLinks } from '../../../model/story/guide.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
-import { storyRefToPageName } from '../../../model/story/source.ts'
 import type { PlayedStory } from '../../../model/story/story.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {
-  /** Name of the story's guide page. */
-  readonly name: string
   readonly story: PlayedStory
   /** One still frame per step. */
   readonly stills: readonly StillFrame[]
@@ -29,35 +26,31 @@ export function useHandoutStories(list: string | null): {
   const session = useSession()
   const guide = useGuide(list === null ? null : lang)
   const open = useStorySelector(({ context }) => (list === null ? context.story : null))
-  const page = useStorySelector(({ context: { source } }) =>
-    source === null || list !== null ? '' : storyRefToPageName(source),
-  )
   const [stories, setStories] = useState<readonly HandoutStory[] | 'failed' | null>(null)
   useEffect(() => {
     if (open === null && guide === null) return
     let isCanceled = false
     const prepare = async (
-      name: string,
       story: PlayedStory | undefined,
       transition: StoryProse | null,
     ): Promise<HandoutStory> => {
       const stills =
         story === undefined ? undefined : (await session.queryGuide({ about: 'stills', story }))?.stills
       if (story === undefined || stills === undefined) throw new Error('the story could not be simulated')
-      return { name, story, stills, transition }
+      return { story, stills, transition }
     }
     const all =
       guide === null || list === null
-        ? [prepare(page, open ?? undefined, null)]
+        ? [prepare(open ?? undefined, null)]
         : getPlaylistLinks(guide, list).map(async ({ name, below }) => {
             const text = guide.cards.get(name)?.text ?? ''
-            return prepare(name, (await session.queryGuide({ about: 'story', text, seed: 1 }))?.story, below)
+            return prepare((await session.queryGuide({ about: 'story', text, seed: 1 }))?.story, below)
           })
     void Promise.all(all).then(
       (made) => !isCanceled && setStories(made),
       () => !isCanceled && setStories('failed'),
     )
     return () => void (isCanceled = true)
-  }, [session, page, open, guide, list])
+  }, [session, open, guide, list])
   return { title: open?.title ?? guide?.cards.get(list ?? '')?.title ?? '', stories }
 }

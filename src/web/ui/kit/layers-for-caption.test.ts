@@ -21,8 +21,16 @@ function layersFor(
 ) {
   const caption = fillCaptionTemplate(text, { n1: { kind: 'member', member: 'n1' } }, lang)
   const marked = markGlossaryTerms(caption, lang === 'en' ? en : zh, lang)
-  return stageLayersForCaption(lit, marked, { world: createTestWorld(members), flights: [] }).layers
+  return stageLayersForCaption({ highlights: lit, layers: null }, marked, {
+    world: createTestWorld(members),
+    flights: [],
+  }).layers
 }
+
+test('the layers that a story sets take precedence', () => {
+  const moment = { world: createTestWorld(lists()), flights: [] }
+  expect(stageLayersForCaption({ highlights: [], layers: ['timer'] }, [], moment).layers).toEqual(['timer'])
+})
 
 test('the stage gets the layers that its caption needs, in both languages', () => {
   expect(layersFor('Color is red.')).toEqual(['list', 'value', 'client'])

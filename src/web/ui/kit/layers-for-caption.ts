@@ -1,4 +1,5 @@
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
+import type { PlayedStoryCaption } from '../../../model/story/story.ts'
 import type { GlossaryTermId } from '../../../model/story/terms.ts'
 import type { GlossaryTextPart } from '../../i18n/mark-glossary-terms.ts'
 import {
@@ -47,19 +48,20 @@ const BY_MESSAGE: Partial<Record<Flight['type'], readonly StageLayer[]>> = {
 }
 
 /**
- * Returns the minimal layers that a caption needs, based on its text and highlights. An applied write needs the key
- * lists, an unapplied one the logs, and a highlighted disk with unsynced entries the full detail.
+ * Returns the layers that the story sets for a caption, or else the fewest that its text and highlights need. An applied
+ * write needs the key lists, an unapplied one the logs, and a highlighted disk with unsynced entries the full detail.
  */
 export function stageLayersForCaption(
-  highlighted: readonly HighlightTarget[],
+  { highlights, layers }: Pick<PlayedStoryCaption, 'highlights' | 'layers'>,
   caption: readonly GlossaryTextPart[],
   { world, flights }: CaptionMoment,
 ): StageDetailLevel {
+  if (layers !== null) return { layers, named: null }
   const types = new Map([...flights].map(({ id, type }) => [id, type]))
   const needs = new Set<StageLayer>([
     ...LISTS,
     ...caption.flatMap((part) => layersForPart(part, world)),
-    ...highlighted.flatMap((one) => layersForHighlight(one, world, types)),
+    ...highlights.flatMap((one) => layersForHighlight(one, world, types)),
   ])
   if (needs.has('menu')) return FULL_DETAIL_LEVEL
   // Names are more useful than key lists that have always been empty.

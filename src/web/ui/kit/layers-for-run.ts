@@ -24,7 +24,7 @@ export function stageLayersForEmbeddedRun(
 ): StageDetailLevel {
   if (!hasForegroundWrites(moment.world)) return FULL_DETAIL_LEVEL
   const now = stageLayersForCaption(
-    [],
+    { highlights: [], layers: null },
     caption.map((part) => ({ ...part, about: null })),
     moment,
   )

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react'
+import { useMemo, useSyncExternalStore, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import type { StageOptions } from '../../scene/input.ts'
@@ -6,7 +6,6 @@ import { listDrawnItems, type DrawnItem } from '../../scene/mark.ts'
 import { buildStageScene, type LayoutTween } from '../../scene/stage-scene.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
-import { markCalloutSeen } from '../kit/seen-callouts.ts'
 import { AnimationCanvas } from './AnimationCanvas.tsx'
 import { currentStageMoment } from './stage-moment.ts'
 import styles from './Stage.module.css'
@@ -36,12 +35,6 @@ export function StagePicture({
     return moment === null ? null : buildStageScene(options, moment, t, tween).marks
   }, [session, stillAt, version, options, t, tween])
   const items = useMemo(() => (marks === null ? null : listDrawnItems(marks)), [marks])
-  const explained =
-    items?.some(({ id }) => id === 'annotation') === true ? options.detail.explains : undefined
-  const isPresenting = options.size.isPresenting === true
-  useEffect(() => {
-    if (explained !== undefined) markCalloutSeen(explained, isPresenting)
-  }, [explained, isPresenting])
   return (
     <>
       <AnimationCanvas options={options} tween={tween} isPlaying={marks === null} />

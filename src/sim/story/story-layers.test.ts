@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+
+import { playStoryOrThrow } from '../../../tests/play-story.ts'
+import { labLineCompletions } from '../../model/story/completions.ts'
+import { allStoryCaptions } from '../../model/story/story.ts'
+import { playStory } from './play-story.ts'
+
+const lab = (...lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')
+const page = (...parts: readonly string[]): string => ['# Title', ...parts].join('\n\n')
+
+const STORY = page(
+  lab('wait 1ms'),
+  'Everything.',
+  lab('layers log name', 'explain log'),
+  'Two layers.',
+  '- And a timer?',
+  `${lab('layers timer')}\n\nOne layer.`.replaceAll(/^/gm, '  '),
+  lab('wait 1ms'),
+  'Still two layers.',
+  lab('layers all', 'explain term'),
+  'Everything again.',
+)
+
+test('`layers` applies until the next one or the end of its answer, and `explain` to one step', () => {
+  expect(allStoryCaptions(playStoryOrThrow(STORY)).map(({ layers, explains }) => [layers, explains])).toEqual(
+    [
+      [null, null],
+      [['name', 'log'], 'log'],
+      [['timer'], null],
+      [['name', 'log'], null],
+      [null, 'term'],
+    ],
+  )
+})
+
+test('`layers` and `explain` do not change the recording', () => {
+  const recordingOf = (text: string) => playStoryOrThrow(text).runs[0]?.recording
+  expect(recordingOf(STORY)).toEqual(recordingOf(STORY.replaceAll(/(layers|explain) \w.*/g, 'show log')))
+})
+
+test('an exercise lists its request buttons', () => {
+  const text = page(lab('layers name', 'button put a 1', 'button get a', 'goal n1 leads'), 'Elect n1.')
+  expect(playStoryOrThrow(text).task?.buttons).toEqual([
+    { verb: 'put', key: 'a', value: '1' },
+    { verb: 'get', key: 'a', value: '' },
+  ])
+})
+
+test.each([
+  ['layers name ring', '"ring" is not a layer: write "layers all", or choose from list, value,'],
+  ['explain ring', '"ring" cannot be explained: choose one of list, crown,'],
+  ['button put a', 'usage: button put color red'],
+  ['button get a', '"button" belongs to an exercise'],
+])('%s is an error', (line, message) => {
+  const played = playStory(page(lab(line), 'A caption.'), { seed: 1 })
+  expect(played.ok ? '' : played.error.text).toContain(message)
+})
+
+test('the editor completes layer names', () => {
+  expect(labLineCompletions('layers a')?.words).toEqual(['all'])
+  expect(labLineCompletions('layers list l')).toEqual({ from: 12, words: ['log', 'link'] })
+  expect(labLineCompletions('explain sn')?.words).toEqual(['snapshot'])
+})
