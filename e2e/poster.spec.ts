@@ -44,7 +44,9 @@ test.describe('on a first visit', () => {
         const before = await labelsIn(page, '#poster')
         release()
         await expect(page.locator('#poster')).toHaveCount(0)
-        expect(await labelsIn(page, '#root')).toEqual(before)
+        // The stage is a canvas during playback. Paused, it is SVG, whose text can be measured.
+        await page.evaluate('etcdscope.pause()')
+        await expect.poll(() => labelsIn(page, '#root')).toEqual(before)
         await expect(page.getByRole('textbox')).toBeVisible()
         await site.close()
       })

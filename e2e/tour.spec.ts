@@ -71,8 +71,8 @@ test('when the tour advances by itself, a demo client writes', async ({ page, si
   await page.goto(site)
   await expect(tour(page)).toBeVisible()
   const drawn = () => page.evaluate<string>('JSON.stringify(etcdscope.drawn())')
-  await expect.poll(drawn, { timeout: 30_000 }).toContain('client:c1')
-  expect(await drawn()).not.toContain('client:you')
+  await expect.poll(drawn, { timeout: 30_000 }).toContain('client c1')
+  expect(await drawn()).not.toMatch(/\byou\b/)
 })
 
 test('crashing three servers explains the lost quorum, and E toggles the full view', async ({
@@ -122,6 +122,28 @@ test.describe('with reduced motion', () => {
     }
     const flying = await page.evaluate<string>('JSON.stringify(etcdscope.state().inFlight)')
     expect(flying).toContain('MsgHeartbeat')
+  })
+
+  test('progress counts every step, the playground adds nothing to the picture, and Show me takes over', async ({
+    page,
+    site,
+  }) => {
+    const progress: string[] = []
+    const drawnIds = () =>
+      page.evaluate<string[]>(
+        "etcdscope.drawn().marks.filter(({ kind }) => ['member', 'entry', 'quorum'].includes(kind)).map(({ id }) => id).sort()",
+      )
+    let lastPicture: string[] = []
+    const display = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
+    for await (const step of walkTour(page, site, TOUR_WALKTHROUGHS['opening']!, display)) {
+      if (step === 'whole') break
+      progress.push((await tour(page).getByRole('progressbar').getAttribute('aria-valuetext')) ?? '')
+      if (step === 'index') lastPicture = await drawnIds()
+    }
+    expect(progress).toEqual(Array.from({ length: 11 }, (_, i) => `Step ${i + 1} of 11`))
+    await expect.poll(drawnIds).toEqual(lastPicture)
+    await page.getByRole('button', { name: 'Heartbeats' }).click()
+    await expect(tour(page)).toHaveCount(0)
   })
 })
 

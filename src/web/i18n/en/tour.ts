@@ -2,9 +2,9 @@
  * Captions of the first-visit tour. Placeholders are filled from the run, and a newline breaks the line on phones only.
  */
 export const tourCaptions = {
-  write: '**This is etcd: {voters} servers, one list.** They use Raft to agree on it, even if two fail.',
+  write: '**This is etcd:\n{voters} servers, one list.** They use Raft to agree on it, even if two fail.',
   sent: '**{word} is on its way.** One server receives it and copies it to the others.',
-  storedSoon: '**{word} is on the list.** The last server gets it soon; you need not wait.',
+  storedSoon: '**{word} is on the list.** The last server gets it soon; you don’t have to wait.',
   stored: '**{word} is on the list.** All {voters} servers have it.',
   one: '**One is down, and nothing is lost.** {word} is on all the others.',
   oneSoon: '**One is down, and nothing is lost.** The others keep working.',
@@ -21,14 +21,15 @@ export const tourCaptions = {
   waitsAll: '**Who takes over?** Each server waits for its timer to run out.',
   votesAsked: '**{candidate} starts an election.** It asks for votes and needs {quorum} of {voters}.',
   votesOne: '**{candidate} starts an election.** One server says yes so far.',
-  votes: '**{candidate} starts an election.** {yes} say yes. With its own vote, that is {votes} of {voters}.',
+  votes:
+    '**{candidate} starts an election.** {yes} say yes. With its own vote, that will be {votes} of {voters}.',
   leads:
     '**{quorum} of {voters} is a majority:\n{leader} is the leader.** One second after the crash, every list still has {word}.',
   leadsLate:
     '**{quorum} of {voters} is a majority:\n{leader} is the leader.** {seconds} seconds after the crash, every list still has {word}.',
   leadsSoon:
     '**{quorum} of {voters} is a majority:\n{leader} is the leader.** Only a server that has {word} can win.',
-  beats: '**{leader} sends heartbeats: “I am here.”** Each follower that gets one resets its timer.',
+  beats: '**{leader} sends heartbeats:\n“I am here.”** Each follower that gets one resets its timer.',
   log: '**Each server keeps its writes in a log.** {word} is in every log.',
   logSoon: '**Each server keeps its writes in a log.** The newest entry comes last.',
   replicating:

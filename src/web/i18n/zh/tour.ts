@@ -20,7 +20,7 @@ export const tourCaptions: TranslatedCatalog<typeof enSaid> = {
   waitsAll: '**谁来接手？**每台服务器都在等自己的计时器超时。',
   votesAsked: '**{candidate} 发起选举。**它请求投票，{voters}票里要拿到{quorum}票。',
   votesOne: '**{candidate} 发起选举。**目前有一台同意。',
-  votes: '**{candidate} 发起选举。**{yes}台同意，加上它自己，{voters}票里有了{votes}票。',
+  votes: '**{candidate} 发起选举。**{yes}台同意，加上它自己，{voters}票里将有{votes}票。',
   leads: '**{quorum}票就是多数：{leader}\u00a0当选领导者。**宕机才过了一秒，每份清单上都还有 {word}。',
   leadsLate:
     '**{quorum}票就是多数：{leader}\u00a0当选领导者。**宕机才过了{seconds}秒，每份清单上都还有 {word}。',

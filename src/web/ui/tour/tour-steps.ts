@@ -361,7 +361,7 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
     voters: countCaptionValue(members.length),
     seconds: countCaptionValue(gap ?? undefined),
   }
-  const known = ['crown', 'role', 'votes', 'timer', 'name'] as const
+  const known = ['role', 'crown', 'votes', 'timer', 'name'] as const
   const beats = countFlying(({ type, from }) => type === 'MsgHeartbeat' && from === leader.name) > 0
   const writes = Array.from(
     { length: leader.last.index - leader.firstIndex + 1 },
@@ -401,7 +401,7 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
             'commit',
             'commit',
             { word: codeCaptionValue(young.key) },
-            { introduces: ['commit', 'message', 'quorum', 'disk'], seconds: 4 },
+            { introduces: ['commit', 'wal', 'quorum', 'disk'], seconds: 4 },
           ),
           createStep(
             'term',
@@ -413,9 +413,9 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
               before: termCaptionValue(older.term),
               old: memberCaptionValue(oldLeader),
             },
-            { introduces: ['term', 'wal'], seconds: 4.5 },
+            { introduces: ['term', 'value'], seconds: 4.5 },
           ),
-          createStep('index', 'index', {}, { introduces: ['index', 'value'], seconds: 3.5 }),
+          createStep('index', 'index', {}, { introduces: ['index', 'message'], seconds: 3.5 }),
           { ...FINAL_STEP, facts: { word: codeCaptionValue(older.key) } },
         ]),
   ]
