@@ -27,7 +27,7 @@ test('the tour has a new user write a value and crash the leader, then opens the
 }) => {
   await page.addInitScript(CAPTION_RECORDER)
   await page.goto(site)
-  await expect(tour(page)).toContainText(/This is etcd.*Raft/)
+  await expect(tour(page)).toContainText(/This is etcd.*Raft/s)
   await expect(tour(page).getByRole('progressbar')).toHaveAttribute('aria-valuetext', 'Step 1 of 11')
   await expect(page.getByRole('tab')).toHaveCount(0)
   await tour(page).getByRole('textbox').fill('jam')
