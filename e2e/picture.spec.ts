@@ -21,11 +21,11 @@ test('drawn() gives the caption and the painted marks, in the coordinates of the
   expect(caption).toMatch(/^n3 leads term 2\. \w/)
   expect(marks.filter(({ kind }) => kind === 'entry')).toHaveLength(15)
   for (const { id, box } of marks.filter(({ kind }) => kind === 'member')) {
-    const painted = await page
-      .locator(`[data-mark="${id}"]`)
-      .evaluate((path) => path.getBoundingClientRect().toJSON())
-    for (const [i, side] of ['x', 'y', 'width', 'height'].entries())
-      expect(box[i]).toBeCloseTo(painted[side], 0)
+    const painted = await page.locator(`[data-mark="${id}"]`).evaluate((path) => {
+      const { x, y, width, height } = path.getBoundingClientRect()
+      return [x, y, width, height]
+    })
+    for (const [i, side] of painted.entries()) expect(box[i]).toBeCloseTo(side, 0)
   }
 })
 

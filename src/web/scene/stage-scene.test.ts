@@ -190,10 +190,8 @@ describe('a callout', () => {
     )
 
   test('compares the last index of a stale log, or its last term if that is what decides', () => {
-    expect(calloutOf(stale)).toMatchObject({
-      member: 'n1',
-      text: expect.stringMatching(/Last term 3 = 3 Last index 17 < 19 No: pre-vote rejected$/),
-    })
+    expect(calloutOf(stale)?.member).toBe('n1')
+    expect(calloutOf(stale)?.text).toMatch(/Last term 3 = 3 Last index 17 < 19 No: pre-vote rejected$/)
     expect(calloutOf(happened({ ...vote, pre: false, theirs: { index: 30, term: 2 } }))?.text).toMatch(
       /Last term 2 < 3 No: vote rejected$/,
     )

@@ -17,7 +17,10 @@ interface ViewClock {
 const MAX_FLIGHTS = 400
 
 /** Returns the clock for transitions, which take the same real time at any playback speed. */
-export function transitionClock(speed: PlaybackSpeed, paced: ViewClock): ViewClock {
+export function transitionClock(
+  speed: PlaybackSpeed,
+  paced: ViewClock,
+): Readonly<Record<keyof ViewClock, (time: number) => number>> {
   if (speed === 'director') return { viewMs: (at) => paced.viewMs(at), atViewMs: (ms) => paced.atViewMs(ms) }
   // A side-by-side run has no speed while the main run is held.
   const microsPerMs = Math.max(0.1, 1000 * speed)
