@@ -31,7 +31,7 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   expect(ids.length).toBeGreaterThanOrEqual(
     staticMarkCount - (await page.locator('main button svg path').count()),
   )
-  for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(ids).toContain(`member:${name}:core`)
+  for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(ids).toContain(`member:${name}`)
   expect(ids).toContain('member:n1:timer')
   expect(ids).toContain('selection:selected')
   expect(text).not.toMatch(/oklch|var\(/)

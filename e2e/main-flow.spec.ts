@@ -92,7 +92,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await page.getByRole('button', { name: 'Heal', exact: true }).first().click()
     await advanceTime(page, 2)
     const feed = page.getByRole('region', { name: 'Events' })
-    await expect(feed.getByText(/ strikes /).first()).toBeAttached()
+    await expect(feed.getByText(/ truncates /).first()).toBeAttached()
     await page.getByRole('button', { name: 'All events' }).click()
     await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
     await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)

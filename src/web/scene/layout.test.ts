@@ -141,3 +141,20 @@ test('presentation mode draws members larger than the normal layout on the same 
     ))
       expect(laidOut(count, presented, groups).k * zoom).toBeGreaterThan(laidOut(count, page, groups).k)
 })
+
+test.each([3, 5, 9])('%i members stay clear of controls in three corners of a short stage', (count) => {
+  for (const [width, height] of [
+    [660, 330],
+    [840, 380],
+    [560, 300],
+  ] as const) {
+    const reserved = [
+      { x: 12, y: 8, width: 150, height: 44 },
+      { x: width - 104, y: 8, width: 96, height: 44 },
+      { x: width - 120, y: height - 112, width: 104, height: 96 },
+    ]
+    const layout = layoutStage({ members: names(count), groups: null, size: { width, height }, reserved })
+    expect(layoutProblems(layout), `${width}×${height}`).toEqual([])
+    expect(layout.k).toBeGreaterThan(0.4)
+  }
+})

@@ -29,6 +29,12 @@ export interface StageLayout {
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
 const MIN_FONT_SIZE = { page: 11.5, presentation: 14 }
 
+/** Pixels to leave free at the left and right of the ring, in order of preference, to avoid the floating controls. */
+const SIDE_INSETS = [
+  [0, 0],
+  [0, 120],
+  [160, 120],
+] as const
 const K_MIN = 0.2
 const K_STEP = 0.025
 /** Glyphs may shrink by up to this factor so that no link passes through a third member. */
@@ -108,10 +114,13 @@ function arrange(
 ): MemberPlacement | null {
   if (groups.length === 2) return layoutTwoWayPartition(groups, input, k)
   if (groups.length > 2) return layoutMultiWayPartition(groups, input, k)
-  for (const lift of memberRingTopOffsets(input)) {
-    const positions = arrangeMembersInRing(input.members.length, input, k, lift)
-    if (membersFitOnStage(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
-  }
+  for (const lift of memberRingTopOffsets(input))
+    for (const [left, right] of input.reserved.length === 0 ? SIDE_INSETS.slice(0, 1) : SIDE_INSETS) {
+      const size = { ...input.size, width: input.size.width - left - right }
+      const ring = arrangeMembersInRing(input.members.length, { ...input, size }, k, lift)
+      const positions = ring.map(({ x, y }) => ({ x: x + left, y }))
+      if (membersFitOnStage(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
+    }
   return null
 }
 

@@ -194,7 +194,7 @@ function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }
 function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: DiscMetrics): readonly Mark[] {
   if (y === null || status === null) return []
   const id = `member:${name}:wal`
-  const size = Math.max(11, 0.88 * status.size)
+  const { size } = status
   const labelWidth = estimateTextWidth('WAL', size) + 4
   const [width, height] = [0.92 * radius - labelWidth, 0.1 * radius]
   const x = labelWidth - 0.46 * radius
