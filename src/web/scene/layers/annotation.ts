@@ -63,14 +63,18 @@ export const annotationLayer: Layer = (frame, below) => {
       const subject = center && findSubject(target, member, frame, items, below)
       if (center === undefined || subject === undefined) return []
       const rim = outerRimPoint(glide.to, member.name)
-      const near =
-        target === 'votes'
-          ? boxCenter(subject)
-          : pointToward(center, rim, frame.disc.radius + 0.45 * width + 24)
-      const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken })
-      // A heartbeat moves, so its annotation must not depend on where it is.
-      const cost = distance(boxCenter(box), target === 'heartbeat' ? center : boxCenter(subject))
-      return isFree ? { box, subject, cost } : []
+      const reach = frame.disc.radius + 0.45 * width + 24
+      const { x, y } = boxCenter(subject)
+      const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * frame.disc.radius
+      const sides = isInside ? [-1, 1].map((side) => ({ x: center.x + side * reach, y })) : []
+      return [target === 'votes' ? { x, y } : pointToward(center, rim, reach), ...sides].flatMap((near) => {
+        const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken })
+        // A heartbeat moves, so its annotation must not depend on where it is.
+        const length = distance(boxCenter(box), target === 'heartbeat' ? center : { x, y })
+        // A line from above or below would cross the member's name or its other rows.
+        const slant = isInside ? 4 * Math.abs(boxCenter(box).y - y) : 0
+        return isFree ? { box, subject, cost: length + slant } : []
+      })
     })
     const [best] = places.sort((a, b) => a.cost - b.cost)
     if (best === undefined) continue
