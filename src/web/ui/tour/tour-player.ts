@@ -148,10 +148,13 @@ export class TourPlayer {
     const leftMs = 1000 * step.seconds - this.readMs
     const change = this.nextStep.find(state, this.currentPos(), stepKey)
     this.pace(step, leftMs, change)
-    if (leftMs < 2 * TICK_MS) this.readSteps.add(stepKey)
+    // The next step may arrive a little early, and that must not make this one repeat.
+    if (leftMs < Math.max(2 * TICK_MS, SPEED_TOLERANCE * 1000 * step.seconds)) this.readSteps.add(stepKey)
     if (leftMs > 0) return
     // This step has another caption still to show.
-    if (change?.step.id === step.id && !this.readSteps.has(tourStepKey(change.step))) return
+    const next = change?.step
+    const isRepeat = next?.isPrelude === true && next.captionKey === step.captionKey
+    if (next?.id === step.id && !isRepeat && !this.readSteps.has(tourStepKey(next))) return
     const isDone = step.action.kind === 'go-on' && AUTO_ADVANCE_STEPS.has(step.id)
     if (isDone || (!this.userTookOver && !this.isTyping && step.id !== 'silent')) {
       void this.proceed(step, DEMO_CLIENT_NAME)
