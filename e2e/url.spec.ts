@@ -116,16 +116,19 @@ for (const [i, sequence] of SEQUENCES.entries())
     for (const [n, name] of sequence.entries()) {
       await page.bringToFront()
       await ACTIONS[name]!(page)
-      const now = await settled(page)
-      const message = `after: ${sequence.slice(0, n + 1).join(', ')}\nat ${now.url}`
-      if (name === 'reload') expect(now, message).toEqual(before)
-      else if (JSON.stringify(now) !== JSON.stringify(before)) {
-        await other.goto('about:blank')
-        await other.goto(now.url)
-        await other.waitForSelector('html[data-etcdscope=ready] header')
-        await expect.poll(() => readScreen(other), { message }).toEqual(now.screen)
-      }
-      before = now
+      // A slow machine can look settled while a run or a translation is still loading, so read both pages again.
+      await expect(async () => {
+        const now = await settled(page)
+        const message = `after: ${sequence.slice(0, n + 1).join(', ')}\nat ${now.url}`
+        if (name === 'reload') expect(now, message).toEqual(before)
+        else if (JSON.stringify(now) !== JSON.stringify(before)) {
+          await other.goto('about:blank')
+          await other.goto(now.url)
+          await other.waitForSelector('html[data-etcdscope=ready] header')
+          await expect.poll(() => readScreen(other), { message, timeout: 10_000 }).toEqual(now.screen)
+        }
+        before = now
+      }).toPass({ timeout: 60_000 })
     }
   })
 

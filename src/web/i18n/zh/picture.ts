@@ -81,7 +81,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   termAt: (p) => `条目 ${p.index} 的任期`,
   appendRejected: '否：拒绝追加',
   matchesLeader: (p) => `我的条目 ${p.index} 和领导者的一致吗？`,
-  truncate: (p) => `否：截断条目 ${p.from === p.to ? p.from : `${p.from}–${p.to}`}`,
+  truncate: (p) => `否：截掉条目 ${p.from === p.to ? p.from : `${p.from}–${p.to}`}`,
   isOnQuorum: (p) => `过半成员有条目 ${p.index} 了吗？`,
   storedOn: (p) => `已落盘：${p.names.join('、')}`,
   haveAndNeed: (p) => `已有 ${p.n} 台，需要 ${p.quorum} 台`,

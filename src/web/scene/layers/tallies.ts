@@ -179,8 +179,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
       false,
     )
   if (!has('quorum')) return null
-  // The leader waits for the oldest entry that is not committed.
-  const index = Math.min(member.last.index, member.commit + 1)
+  const { index } = member.last
   const matchOf = (voter: Name): number =>
     voter === name ? member.durable : (member.progress?.find(({ peer }) => peer === voter)?.match ?? 0)
   const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({

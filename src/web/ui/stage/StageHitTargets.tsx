@@ -161,7 +161,7 @@ function LinkButtons({ world, layout, items, of, selection }: TargetsProps & { r
  * One button for each message in flight, shown while paused. In an embed they are not tab stops, so that the user can
  * tab past quickly.
  */
-export function InFlightMessageButtons({ items, selection }: TargetsProps) {
+export function InFlightMessageButtons({ items, layout, selection }: TargetsProps) {
   const t = useT()
   const session = useSession()
   const flights = useApp(({ run }) => run.flights)
@@ -177,7 +177,12 @@ export function InFlightMessageButtons({ items, selection }: TargetsProps) {
             key={flight.id}
             type="button"
             className={`${styles.target} ${styles.message}`}
-            style={boxStyle(boxAround(boxCenter(item.box), Math.max(side, item.box.width), side))}
+            style={boxStyle(
+              clampBoxToStage(
+                boxAround(boxCenter(item.box), Math.max(side, item.box.width), side),
+                layout.size,
+              ),
+            )}
             tabIndex={isInlineEmbed ? -1 : 0}
             aria-label={messageAriaLabel(t, flight)}
             aria-pressed={selection?.kind === 'message' && selection.id === flight.id}
