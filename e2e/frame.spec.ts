@@ -82,8 +82,16 @@ for (const [width, height, least] of [
       await chooseFromMenu(page, 'More actions', `Restart ${leader}`)
       await expect(quorum(page)).toContainText('6 of 6 up')
       await button(page, 'Edit the request').click()
-      await expect(page.getByRole('textbox', { name: 'Key' })).toHaveValue(/\w/)
+      const key = page.getByRole('textbox', { name: 'Key' })
+      await expect(key).toHaveValue(/\w/)
       expect(await stageBox(page)).toEqual(before)
+      // A request that was typed but not sent survives closing the form.
+      await key.fill('draft')
+      await page.keyboard.press('Escape')
+      await button(page, 'Write a key').click()
+      await expect.poll(() => lastInput(page)).toMatchObject({ request: { verb: 'put' } })
+      await button(page, 'Edit the request').click()
+      await expect(key).toHaveValue('draft')
     })
 
     test('Details are closed at first and part of the URL, and their tabs never resize the stage', async ({

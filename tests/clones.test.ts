@@ -14,6 +14,7 @@ import { MINOR_VERSIONS } from '../src/model/releases/release-name.ts'
 import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
 import { RunAnalyzer } from '../src/worker/run-analyzer.ts'
 import { parseGoldenRecording, readGoldenRecordings } from './recordings/play.ts'
+import { Rehearsal } from '../src/worker/plan/rehearsal.ts'
 
 const RECORDINGS = readGoldenRecordings().filter((_, index) => index % 40 === 0)
 
@@ -48,7 +49,19 @@ test('every class with a clone method copies all of its fields', () => {
     run.runTo(posAtEndOfInstant(5_000_000))
     return run
   })
-  const all = reachable([...runs, new CommittedLog(), new AlertEvaluator()])
+  const all = reachable([
+    ...runs,
+    new CommittedLog(),
+    new AlertEvaluator(),
+    new Rehearsal(
+      RecordingPlayer.start({
+        version: RECORDING_VERSION,
+        seed: 1,
+        config: defaultClusterConfig(3),
+        inputs: [],
+      }).sim,
+    ),
+  ])
   const found = new Map<string, Cloneable>()
   for (const object of all) if (isCloneable(object)) found.set(object.constructor.name, object)
   found.delete(ObservedRun.name)

@@ -7,13 +7,16 @@ import { entryIndexTermKey } from '../src/web/session/store/entry-store.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
 import { drawTestScene } from './support/worlds.ts'
+import { flightEnd } from '../src/model/protocol/view/world.ts'
 
 /** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
 
 /** Events after which members move. */
 const RESEATING = ['partitioned', 'healed', 'configured', 'member-refused']
-/** The furthest that a member or a token may move in one frame at 60 Hz, in pixels, on a stage 1260 pixels wide. */
-const MAX_MOVE = { member: 70, token: 260 }
+/** The furthest that anything may glide in one frame at 60 Hz, in pixels. A token's travel along its link comes on top. */
+const MAX_GLIDE = 70
+/** The longest link on the stage, in pixels. */
+const MAX_LINK = 1000
 
 function draw({ world, flights, events, entries, at, viewMs }: PlaybackSample): readonly DrawnItem[] {
   const entryAt = (index: number, term: number, member?: string) =>
@@ -59,12 +62,20 @@ function findMissing(
 }
 
 /** Returns the members and tokens that move too far between two frames, and the members that pop in or out. */
-function findJumps(before: readonly DrawnItem[], now: readonly DrawnItem[]): readonly string[] {
+function findJumps(
+  before: readonly DrawnItem[],
+  now: readonly DrawnItem[],
+  { flights }: PlaybackSample,
+  elapsedMicros: number,
+): readonly string[] {
   const jumps = now.flatMap(({ id, kind, box }) => {
     if (kind !== 'member' && kind !== 'token') return []
     const old = before.find((item) => item.id === id)?.box
     if (old === undefined) return kind === 'member' && box.width > 60 ? `${id} pops in` : []
-    return distance(boxCenter(old), boxCenter(box)) > MAX_MOVE[kind] ? `${kind} jumps` : []
+    const flight = kind === 'token' ? flights.get(Number(id.split(':')[1])) : undefined
+    const travel =
+      flight === undefined ? 0 : (MAX_LINK * elapsedMicros) / (flightEnd(flight) - flight.sent.at)
+    return distance(boxCenter(old), boxCenter(box)) > MAX_GLIDE + travel ? `${id} jumps` : []
   })
   const gone = before.filter(
     ({ id, kind, box }) => kind === 'member' && box.width > 60 && now.every((item) => item.id !== id),
@@ -82,21 +93,26 @@ test(
       const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
       let last: PlaybackSample | null = null
       let drawnBefore: readonly DrawnItem[] = []
-      let drawnAtMs = -Infinity
+      let [drawnAtMs, reseatedMs] = [-Infinity, -Infinity]
       for (const sample of samplePlayback(recording, { to: 3_300_000, stepMs: 1000 / 60 })) {
         const nowMs = sample.viewMs(sample.at)
         const sinceEventMs = nowMs - sample.viewMs(sample.events.at(-1)?.at ?? 0)
-        // Compare neighboring frames at every change of seating, twice a second at events, and every two seconds in between.
+        // Check every frame of every glide and of one run in forty. Elsewhere, check two pairs of frames per second.
         const fresh =
           last === null ? [] : sample.events.slice(sample.events.lastIndexOf(last.events.at(-1)!) + 1)
         const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
-        if (isReseated || nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)) {
+        if (isReseated) reseatedMs = nowMs
+        if (
+          seed % 40 === 0 ||
+          nowMs - reseatedMs < 750 ||
+          nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)
+        ) {
           const items = draw(sample)
           const before = last === null ? items : last.viewMs(last.at) === drawnAtMs ? drawnBefore : draw(last)
           const isSettled =
             sample.caption.event === null || nowMs - sample.viewMs(sample.caption.event.at) > 400
           for (const problem of [
-            ...findJumps(before, items),
+            ...findJumps(before, items, sample, sample.at - (last?.at ?? 0)),
             ...findMissing(sample, items, isSettled && sinceEventMs > 350),
           ])
             problems.add(

@@ -1,5 +1,5 @@
 import type { Name } from '../../model/name.ts'
-import { boxPath, type Box } from './geometry.ts'
+import { boxPath, clamp, type Box } from './geometry.ts'
 import { shapeMark, termFillColor, textMark, type Mark } from './mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
 import { estimateTextWidth, truncateText, wrapText } from './text-width.ts'
@@ -81,7 +81,14 @@ export function calloutMarks({ title, blocks, verdict }: Callout): {
 
 function factMarks(id: string, block: Exclude<CalloutBlock, { kind: 'logs' }>, top: number): readonly Mark[] {
   const style = { size: FONT, weight: block.decides ? 680 : 440, fill: block.decides ? 'i1' : 'i2' } as const
-  const label = textMark(`${id}:label`, block.label, { ...style, x: PAD, y: top + 14, anchor: 'start' })
+  const labelRoom =
+    INNER - (block.kind === 'fact' ? estimateTextWidth(block.value, FONT, style.weight) + 6 : 0)
+  const label = textMark(`${id}:label`, truncateText(block.label, labelRoom / 1.05, FONT), {
+    ...style,
+    x: PAD,
+    y: top + 14,
+    anchor: 'start',
+  })
   const value = { ...style, x: WIDTH - PAD, anchor: 'end' } as const
   if (block.kind === 'fact') return [label, textMark(`${id}:value`, block.value, { ...value, y: top + 14 })]
   const room = INNER - estimateTextWidth(block.value, FONT, style.weight) - 8
@@ -98,7 +105,8 @@ function logsMarks(
   { indexes, rows }: Extract<CalloutBlock, { kind: 'logs' }>,
   top: number,
 ): readonly Mark[] {
-  const left = PAD + 42
+  const nameWidth = clamp(Math.max(...rows.map(({ member }) => estimateTextWidth(member, FONT, 680))), 36, 84)
+  const left = PAD + nameWidth + 6
   const pitch = (WIDTH - PAD - left + 3) / Math.max(5, indexes.length)
   const center = (column: number): number => left + column * pitch + (pitch - 3) / 2
   const header = indexes.map((index, column) =>
@@ -113,7 +121,8 @@ function logsMarks(
   const cell = boxPath({ x: (3 - pitch) / 2, y: -CELL_HEIGHT / 2, width: pitch - 3, height: CELL_HEIGHT }, 4)
   const tails = rows.flatMap(({ member, terms, compared, truncatedFrom = Infinity }, row) => {
     const y = top + 19 + row * (CELL_HEIGHT + 6) + CELL_HEIGHT / 2
-    const name = truncateText(member, 38, FONT)
+    // Members' names tend to differ at the end.
+    const name = estimateTextWidth(member, FONT, 680) <= nameWidth ? member : `…${member.slice(-7)}`
     const cells = indexes.flatMap((index, column): readonly Mark[] => {
       const [cellId, term, at] = [`${id}:${row}:${column}`, terms[column] ?? null, { x: center(column), y }]
       if (index === null || term === null) return []

@@ -100,14 +100,15 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
 /** Explains a leader's commit by the acknowledgments that it has. There is none in a joint configuration. */
 export function commitCallout(
   event: TraceEventOf<'committed'>,
-  { t, events }: FrameContext,
+  { t, events, world }: FrameContext,
 ): Callout | undefined {
   const { member, stored, voters, to: index } = event
   if (!event.leads || stored.length === 0) return undefined
   // A change of membership matters more than the commit that causes it.
   if (events.some(({ kind, at }) => kind === 'configured' && at === event.at)) return undefined
-  // Fewer than a majority suffice if that safety rule is off.
-  const quorum = Math.min(quorumSize(voters), stored.length)
+  // The configured quorum is less than a majority if that safety rule is off.
+  const [voterSet] = world.members.find(({ name }) => name === member)?.voterSets ?? []
+  const quorum = voterSet?.names.length === voters ? voterSet.quorum : quorumSize(voters)
   const bar = { voters, quorum, filled: stored.length }
   const value = t('haveAndNeed', { n: stored.length, quorum })
   return {
@@ -145,7 +146,9 @@ export function membershipCallout(
     if (!isAdd) blocks.push(row(t('without', { name }), after, up - Number(connected.includes(name))))
     else if (up < quorumSize(after)) blocks.push(row(t('withNew', { name }), after, up, { hasGhost: true }))
     else blocks.push(fact(t('connectedNeeded'), comparison(up, event.needs)))
-    if (isAdd && dead !== undefined)
+    // Older releases add a member only while all voters are connected.
+    const neededAfterRemoval = event.needs === voters ? voters - 1 : quorumSize(voters)
+    if (isAdd && dead !== undefined && up >= neededAfterRemoval)
       blocks.push(row(t('removeFirst', dead), after - 1, up, { hasGhost: true }))
   }
   if (reason === 'not-enough-started') blocks.push(row(t('startedAfter'), after, event.started))

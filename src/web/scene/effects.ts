@@ -10,6 +10,8 @@ import {
 } from './decisions.ts'
 import type { FrameContext, MemberMotion, Motion } from './frame.ts'
 import { clamp } from './geometry.ts'
+import { getCaptionPriority } from '../../model/events/event-display.ts'
+import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -28,6 +30,9 @@ export const LANDING_MS = 320
 const GLIDE_MS = 700
 /** Playback milliseconds in which a callout opens and closes. */
 const CALLOUT_FADE_MS = 220
+
+/** The smallest stage, in pixels, that has room for every callout. On a smaller one, the caption explains alone. */
+const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
 
 const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
   ms: GLIDE_MS,
@@ -133,21 +138,30 @@ export function computeMotion(frame: FrameContext): Motion {
   const { events, viewMs, at } = frame
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
   const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
+  let bestRank = Infinity
   for (const event of events.slice(first)) {
     const { ms = 0, animate, callout } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
     const age = frame.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, frame)
     const presence = callout === undefined ? 0 : calloutPresence(event, frame)
-    if (presence === 0) continue
-    const content = callout?.(event, frame)
-    if (content !== undefined) motion.callout = { ...content, key: `callout:${event.id}`, presence }
+    // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
+    const rank = event.at === frame.restedAt ? -event.seq : rankOf(event)
+    const content = presence > 0 && rank < bestRank ? callout?.(event, frame) : undefined
+    if (content === undefined) continue
+    motion.callout = { ...content, key: `callout:${event.id}`, presence }
+    bestRank = rank
   }
   return motion
 }
 
+function rankOf(event: TraceEvent): number {
+  return CAPTION_PRIORITIES.indexOf(getCaptionPriority(event) ?? 'other')
+}
+
 /** Returns how far an event's callout is open, from 0 to 1. */
-function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has }: FrameContext): number {
+function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has, size }: FrameContext): number {
   if (event.at !== Math.floor(at) || !has('decision')) return 0
+  if (size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height) return 0
   if (event.at === restedAt) return 1
   const leftMs = viewMs(event.at + 1) - viewMs(at)
   // The members have to make room for a refused one.

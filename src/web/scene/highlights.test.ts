@@ -29,8 +29,8 @@ test('highlights never dim a member, which would make it look crashed', () => {
 test('during a caption, a message sent at that exact moment is hidden unless it is highlighted', () => {
   const flight = createTestFlight(7, { type: 'MsgProp' })
   const isDrawn = (highlights: CaptionHighlights | null, at: number): boolean =>
-    drawTestScene(createHealthyTestWorld(5), { highlights, flights: [flight], at }).marks.some(({ id }) =>
-      id.startsWith('message:7'),
+    drawTestScene(createHealthyTestWorld(5), { highlights, flights: [flight], at, restedAt: at }).marks.some(
+      ({ id }) => id.startsWith('message:7'),
     )
   const { at } = flight.sent
   expect(isDrawn(null, at)).toBe(true)

@@ -4,6 +4,7 @@ import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geome
 import { entryLabels, isWriteEntry, putLabels } from './log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './mark.ts'
 import { estimateTextWidth, truncateText } from './text-width.ts'
+import { termAtIndex } from '../../model/explain/term-at-index.ts'
 
 /** What a message looks like. */
 export type MessageLook =
@@ -52,9 +53,15 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
             : { shape: 'dot', isResponse: false },
         )
       }
-      const entries = Array.from({ length: Math.min(flight.entries, 20) }, (_, back) =>
-        entryAt(index + flight.entries - back, flight.entriesTerm, flight.from),
-      ).filter((entry) => has('index') || isWriteEntry(entry))
+      const entries = Array.from({ length: Math.min(flight.entries, 20) }, (_, back) => {
+        // An append can span terms, and the message records only the last.
+        const at = index + flight.entries - back
+        return entryAt(
+          at,
+          (back > 0 && from !== undefined && termAtIndex(from, at)) || flight.entriesTerm,
+          flight.from,
+        )
+      }).filter((entry) => has('index') || isWriteEntry(entry))
       const [last] = entries
       if (entries.length === 0 || (!has('list') && !has('log'))) return null
       const more = (has('index') ? flight.entries : entries.length) - 1

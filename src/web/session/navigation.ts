@@ -21,7 +21,7 @@ export interface PageNavigator {
   openStory(source: StoryUrlRef, step?: number): void
   /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording, at?: Pos): Promise<void>
-  /** Starts over with the current seed and settings, or with the default run after the tour. Back undoes it. */
+  /** Starts over with the current seed and settings, or with the default run after the tour or a private run. Back undoes it. */
   resetRun(): Promise<void>
 }
 
@@ -59,7 +59,8 @@ export function createPageNavigator(
       return play(recording, at)
     },
     resetRun: async () => {
-      const { recording } = store.getState().run
+      const { run, view } = store.getState()
+      const { recording } = run
       if (recording === null) return
       navigate(PLAYGROUND_ROUTE, true)
       const isPreset = [DEFAULT_RECORDING, TOUR_RECORDING].some(
@@ -67,7 +68,11 @@ export function createPageNavigator(
           seed === recording.seed && JSON.stringify(config) === JSON.stringify(recording.config),
       )
       const { version, seed, config } = recording
-      await play(isPreset ? DEFAULT_RECORDING : { version, seed, config, inputs: [] }, PLAYGROUND_START_POS)
+      const isPrivate = view.isRunPrivate || config.dataDirs !== undefined
+      await play(
+        isPreset || isPrivate ? DEFAULT_RECORDING : { version, seed, config, inputs: [] },
+        PLAYGROUND_START_POS,
+      )
     },
   }
 }

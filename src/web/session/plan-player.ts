@@ -116,6 +116,8 @@ export class PlanPlayer {
       return
     }
     if (goal.kind !== 'show' && phases.length === 0) return
+    // Going straight to the event would be a seek.
+    if (store.getState().view.embed?.lock === 'seek') return modes.send({ type: 'PLAY' })
     await run.seek({ kind: 'pos', pos: target })
     const first = phases.find(({ kind }) => kind === 'wait' || kind === 'repair')
     if (first !== undefined) this.announce(first)

@@ -6,7 +6,7 @@ export const showMeTexts = {
   election: 'An election',
   'rejected-vote': 'A rejected vote',
   commit: 'A commit',
-  reset: 'Reset',
+  reset: 'Reset to defaults',
   'wait-leader': 'A membership change needs a leader, so the request waits for the election.',
   'wait-connections':
     'etcd counts a member as healthy only after it has been connected for 5 seconds, so the request waits until then.',

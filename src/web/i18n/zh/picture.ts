@@ -82,7 +82,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   appendRejected: '否：拒绝追加',
   matchesLeader: (p) => `我的条目 ${p.index} 和领导者的一致吗？`,
   truncate: (p) => `否：截掉条目 ${p.from === p.to ? p.from : `${p.from}–${p.to}`}`,
-  isOnQuorum: (p) => `过半成员有条目 ${p.index} 了吗？`,
+  isOnQuorum: (p) => `条目 ${p.index} 达到法定人数了吗？`,
   storedOn: (p) => `已落盘：${p.names.join('、')}`,
   haveAndNeed: (p) => `已有 ${p.n} 台，需要 ${p.quorum} 台`,
   committed: (p) => `是：条目 ${p.index} 已提交`,

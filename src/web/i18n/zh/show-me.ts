@@ -7,7 +7,7 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   election: '选举',
   'rejected-vote': '拒绝投票',
   commit: '提交',
-  reset: '重置',
+  reset: '恢复默认集群',
   'wait-leader': '成员变更需要领导者，等选举结束再发送请求。',
   'wait-connections': '成员连接满 5 秒，etcd 才认为它健康，到时再发送请求。',
   repairing: (p) => `先修复集群：${p.repairs.join('，')}。`,

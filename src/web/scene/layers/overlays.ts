@@ -163,7 +163,7 @@ export const calloutLayer: Layer = (frame) => {
     // A story's caption may be about any member.
     ...(highlights === null && { spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''] }),
   })
-  if ((highlights !== null && !place.isFree) || place.box.height > layout.size.height) return []
+  if (highlights !== null && !place.isFree) return []
   const box = inflateBox(place.box, -8)
   const base = nearestPointInBox(inflateBox(box, -22), center)
   const tip = pointToward(center, base, disc.radius + 3)

@@ -11,13 +11,15 @@ import {
   lineBetween,
   linePath,
   nearestPointInBox,
+  ORIGIN,
   pointToward,
   type Box,
   type Point,
 } from '../geometry.ts'
+import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
-import { outerRimPoint } from '../place-box.ts'
+import { outerRimPoint, type PlacedBox } from '../place-box.ts'
 import { placeBoxCached, placeGlidingBox } from '../placement.ts'
 import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from '../quorum-bar.ts'
 import { estimateTextWidth } from '../text-width.ts'
@@ -113,30 +115,42 @@ function placeTallies(frame: Frame): readonly PlacedTally[] {
   for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
     const barWidth = Math.max(...tally.bars.map((bar) => quorumBarWidth(bar, side)))
     const height = Math.ceil(tally.bars.length * 1.7 * side + 1.35 * fontSize)
-    for (const columns of [12, 6]) {
-      const width = Math.ceil(Math.max(barWidth, columns * fontSize))
-      const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
-        const boxes = taken.get(layout) ?? [
-          ...crownBoxes(frame, layout),
-          ...(frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)).map(
-            (card) => card.box,
-          ),
-        ]
-        const found = placeBoxCached(layout, {
-          width,
-          height,
-          near: outerRimPoint(layout, tally.member),
-          taken: boxes,
-        })
-        taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
-        return found
-      })
-      if (isFree) tallies.push({ ...tally, box, side, fontSize })
-      if (isFree) break
-    }
+    const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
+    const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
+      const cards = frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)
+      const boxes = taken.get(layout) ?? [...crownBoxes(frame, layout), ...cards.map((card) => card.box)]
+      const found = placeBeside(tally.member, layout, widths, height, boxes)
+      taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
+      return found
+    })
+    if (isFree) tallies.push({ ...tally, box, side, fontSize })
   }
   placed.set(frame, tallies)
   return tallies
+}
+
+/** Places a box of the first width that fits right beside a member, or else of the last width wherever it fits. */
+function placeBeside(
+  member: Name,
+  layout: StageLayout,
+  [width = 0, ...narrower]: readonly number[],
+  height: number,
+  taken: readonly Box[],
+): PlacedBox {
+  const center = layout.positions.get(member) ?? ORIGIN
+  const isLast = narrower.length === 0
+  // As a last resort, the box may lie on the links.
+  const near = outerRimPoint(layout, member)
+  const found = placeBoxCached(layout, {
+    width,
+    height,
+    near,
+    taken,
+    ...(isLast && { spare: [...layout.positions.keys()] }),
+  })
+  const isBeside =
+    found.isFree && distance(center, nearestPointInBox(found.box, center)) < DISC_RADIUS * layout.k + 30
+  return isBeside || isLast ? found : placeBeside(member, layout, narrower, height, taken)
 }
 
 function tallyOf(member: MemberView, frame: Frame): Tally | null {

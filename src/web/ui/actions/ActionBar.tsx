@@ -25,7 +25,7 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
   const restarts = useRestartActions()
   const isBlock = layout === 'block'
   const openForm = (): void => {
-    prefillWrite(session)
+    if (session.store.getState().view.clientForm.key === '') prefillWrite(session)
     session.select({ kind: 'client', client: USER_CLIENT_NAME })
   }
   const more = (
@@ -85,7 +85,17 @@ function BarButton({ className = '', ...props }: ComponentProps<'button'>) {
 
 function ActionButtons({ actions }: { readonly actions: readonly BarAction[] }) {
   return actions.map(({ id, label, hint, isDisabled, run }) => (
-    <BarButton key={id} title={hint} disabled={isDisabled} onClick={run}>
+    <BarButton
+      key={id}
+      title={hint}
+      aria-disabled={isDisabled}
+      onClick={({ currentTarget: button }) => {
+        // The last Restart removes its button, and the focus must not go with it. A disabled button would lose it too.
+        const next = button.nextElementSibling
+        if (id === 'restart' && next instanceof HTMLElement && button.matches(':focus-visible')) next.focus()
+        if (isDisabled !== true) run()
+      }}
+    >
       {label}
     </BarButton>
   ))

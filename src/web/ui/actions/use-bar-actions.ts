@@ -40,9 +40,13 @@ export function useBarActions() {
     label,
     run: () => session.armTool(tool),
   })
-  const write = act('write', t('actions.write'), () => {
+  const write = act('write', t('actions.write'), async () => {
+    // Keep a request that the user has typed but not sent.
+    const draft = session.store.getState().view.clientForm
     prefillWrite(session)
-    return session.sendForm()
+    const sent = session.sendForm()
+    session.updateForm(draft)
+    await sent
   })
   const partition = arm(t('stage.partition'), { kind: 'partition', side: [] })
   const heal = act('partition', t('stage.heal'), () => session.act({ kind: 'heal' }))

@@ -52,7 +52,17 @@ export function AnimationCanvas({
     const { entries, segments, recording } = session.store.getState().run
     const colors = palette.current.plain
     thread.current?.update(
-      { options, tween, lang: t.lang, ratio, colors, segments, recording, ...entries.toData() },
+      {
+        options,
+        tweenFrom: tween?.from ?? null,
+        tweenShare: tween?.share ?? 1,
+        lang: t.lang,
+        ratio,
+        colors,
+        segments,
+        recording,
+        ...entries.toData(),
+      },
       session,
     )
     if (thread.current?.isLive === true) return true

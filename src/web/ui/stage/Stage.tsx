@@ -40,6 +40,7 @@ import { buildStageScene } from '../../scene/stage-scene.ts'
 import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
+import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
@@ -104,7 +105,13 @@ function StageScene({
   const locked = useActionsLocked()
   const hasMenu = hasLayer(detail, 'menu')
   const layout = layoutSeating(seatMembers(world), options)
-  const tween = useLayoutTween(layout, isReducedMotion)
+  // A story stops at its events, which cuts the renderer's glides short.
+  const recording = useApp(({ run }) => run.recording)
+  const tween = useLayoutTween(
+    layout,
+    useStorySelector(isStoryNarrating) ? layout : recording,
+    isReducedMotion,
+  )
   useStageShortcuts(world, armed, selected, locked, hasMenu)
   const section = useRef<HTMLElement>(null)
   const buildMarks = () => {

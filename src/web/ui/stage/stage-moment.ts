@@ -13,8 +13,8 @@ interface ViewClock {
   atViewMs(ms: number): number
 }
 
-/** The most messages that a moment carries. Only very fast playback has more, and cannot show them anyway. */
-const MAX_FLIGHTS = 400
+/** The most past and future messages to keep. Only very fast playback has more, and cannot show them anyway. */
+const MAX_FLIGHTS = 250
 
 /** Returns the clock for transitions, which take the same real time at any playback speed. */
 export function transitionClock(
@@ -38,7 +38,10 @@ export function flightsNear(
   const near: Flight[] = []
   for (const flight of session.store.getState().run.flights.values())
     if (flight.arrivesAt >= since && flight.sent.at <= until) near.push(flight)
-  return near.slice(-MAX_FLIGHTS)
+  return [
+    ...near.filter(({ sent }) => sent.at <= at).slice(-MAX_FLIGHTS),
+    ...near.filter(({ sent }) => sent.at > at).slice(0, MAX_FLIGHTS),
+  ]
 }
 
 /** Returns the run at the session's playhead, or null before it has loaded. */

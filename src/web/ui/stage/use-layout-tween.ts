@@ -5,20 +5,32 @@ import type { LayoutTween } from '../../scene/stage-scene.ts'
 
 const TWEEN_MS = 320
 
+interface TweenState {
+  readonly to: StageLayout
+  readonly cause: unknown
+  readonly tween: LayoutTween | null
+}
+
 /**
- * Animates, in real time, the changes of layout that playback does not: a resize, a jump, or an action while paused.
- * Returns null when there is none, and always with reduced motion.
+ * Animates, in real time, the changes of layout that playback does not: a resize, or one that comes with a new `cause`,
+ * such as an action while paused. Returns null when there is none, and always with reduced motion.
  */
-export function useLayoutTween(layout: StageLayout, isReducedMotion: boolean): LayoutTween | null {
-  const [state, setState] = useState<{ readonly to: StageLayout; readonly tween: LayoutTween | null }>({
-    to: layout,
-    tween: null,
-  })
+export function useLayoutTween(
+  layout: StageLayout,
+  cause: unknown,
+  isReducedMotion: boolean,
+): LayoutTween | null {
+  const [state, setState] = useState<TweenState>({ to: layout, cause, tween: null })
   if (state.to !== layout) {
+    // When only the playhead has moved, the renderer's own glide applies, in either direction.
+    const isPlayback =
+      state.cause === cause &&
+      state.to.size.width === layout.size.width &&
+      state.to.size.height === layout.size.height
     // While the window is being dragged to a new size, follow it directly.
-    const isInstant = isReducedMotion || state.tween !== null || !fitsStage(state.to, layout)
-    setState({ to: layout, tween: isInstant ? null : { from: state.to, share: 0 } })
-  }
+    const isInstant = isReducedMotion || isPlayback || state.tween !== null || !fitsStage(state.to, layout)
+    setState({ to: layout, cause, tween: isInstant ? null : { from: state.to, share: 0 } })
+  } else if (state.cause !== cause) setState({ ...state, cause })
   const from = state.tween?.from
   useEffect(() => {
     if (from === undefined) return

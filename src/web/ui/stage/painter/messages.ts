@@ -4,7 +4,7 @@ import type { PacingSegment } from '../../../../model/pacing/episode.ts'
 import type { Flight } from '../../../../model/protocol/view/world.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import type { StageOptions } from '../../../scene/input.ts'
-import type { LayoutTween } from '../../../scene/stage-scene.ts'
+import type { StageLayout } from '../../../scene/layout.ts'
 import type { PlayheadClock } from '../../../session/playback/clock.ts'
 import type { PlaybackFrame } from '../../../session/store/app-state.ts'
 import type { LogEntryStoreData } from '../../../session/store/entry-store.ts'
@@ -12,7 +12,9 @@ import type { LogEntryStoreData } from '../../../session/store/entry-store.ts'
 /** The parts of the paint worker's state that rarely change. Each is sent only when it has. */
 export interface PaintSettings extends LogEntryStoreData {
   readonly options: StageOptions
-  readonly tween: LayoutTween | null
+  /** The two parts of a `LayoutTween`. The layout is sent only once, because placements are cached by its identity. */
+  readonly tweenFrom: StageLayout | null
+  readonly tweenShare: number
   readonly lang: Lang
   readonly ratio: number
   readonly colors: SerializedPalette

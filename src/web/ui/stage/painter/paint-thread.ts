@@ -51,8 +51,13 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
 export class PaintThread {
   isLive = false
   private sent: Partial<PaintSettings> = {}
-  /** What the last clip depended on apart from time, and when it was cut. */
-  private clip: { readonly key: string; readonly frameMs: number } | null = null
+  /** What the last clip depended on apart from time, when it was cut, and the simulated times that it covers. */
+  private clip: {
+    readonly key: string
+    readonly frameMs: number
+    readonly from: number
+    readonly to: number
+  } | null = null
   private lastAckId = 0
 
   constructor(
@@ -73,17 +78,20 @@ export class PaintThread {
     const changed = Object.entries(now).filter(
       ([key, value]) => value !== this.sent[key as keyof PaintSettings],
     )
-    const { speed, tempo, hasHolds, restedAt, frameMs, limit } = session.clock()
+    const { at, speed, tempo, hasHolds, restedAt, frameMs, limit } = session.clock()
     const { epoch } = session.store.getState().run
     const key = [epoch, speed, tempo, hasHolds, restedAt, limit].join()
-    if (changed.length === 0 && key === this.clip?.key && frameMs - this.clip.frameMs < 0.4 * CLIP_MS) return
+    const { clip } = this
+    const isValid =
+      key === clip?.key && at >= clip.from && at <= clip.to && frameMs - clip.frameMs < 0.4 * CLIP_MS
+    if (changed.length === 0 && isValid) return
     this.worker.postMessage({
       settings: Object.fromEntries(changed),
       clip: buildPaintClip(session),
       ...(this.clip === null && { ackId: ++this.lastAckId }),
     } satisfies PaintWorkerRequest)
     this.sent = now
-    this.clip = { key, frameMs }
+    this.clip = { key, frameMs, from: at, to: session.playheadIn(0.4 * CLIP_MS) }
   }
 
   /** Hands painting back to the main thread when playback stops. */

@@ -49,7 +49,8 @@ function animatorWithClip(): SceneAnimator {
   const colors = { byToken: {}, ui: '', mono: '' }
   const settings = {
     options,
-    tween: null,
+    tweenFrom: null,
+    tweenShare: 1,
     lang: 'en',
     ratio: 1,
     colors,

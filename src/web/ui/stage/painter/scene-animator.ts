@@ -53,7 +53,7 @@ export class SceneAnimator {
         viewMs: transitionClock(clock.speed, head).viewMs,
       },
       this.getTexts(settings.lang),
-      settings.tween,
+      settings.tweenFrom && { from: settings.tweenFrom, share: settings.tweenShare },
     )
   }
 }
