@@ -26,14 +26,13 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   const text = svg.bytes.toString('utf8')
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id)
   expect(new Set(ids).size).toBe(ids.length)
-  // The page draws static marks in SVG and moving marks on a canvas. The exported file has both.
   const staticMarkCount = await page.locator('main svg[aria-hidden=true] :is(path, text)').count()
   expect(ids.length).toBeGreaterThanOrEqual(
     staticMarkCount - (await page.locator('main button svg path').count()),
   )
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(ids).toContain(`member:${name}`)
   expect(ids).toContain('member:n1:timer')
-  expect(ids).toContain('selection:selected')
+  expect(ids).toContain('selection')
   expect(text).not.toMatch(/oklch|var\(/)
 
   const png = await savePicture(page, 'PNG')

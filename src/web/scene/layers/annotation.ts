@@ -9,6 +9,7 @@ import {
   clamp,
   distance,
   inflateBox,
+  lerpPoint,
   lineBetween,
   linePath,
   nearestPointInBox,
@@ -67,10 +68,13 @@ export const annotationLayer: Layer = (frame, below) => {
       const { x, y } = boxCenter(subject)
       const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * frame.disc.radius
       const sides = isInside ? [-1, 1].map((side) => ({ x: center.x + side * reach, y })) : []
-      return [target === 'votes' ? { x, y } : pointToward(center, rim, reach), ...sides].flatMap((near) => {
+      // A heartbeat moves, so its annotation stays by the middle of its link.
+      const midway = lerpPoint(center, frame.layout.positions.get(member.lead ?? '') ?? center, 0.5)
+      const anchor = target === 'heartbeat' ? midway : { x, y }
+      const isOutside = target === 'votes' || target === 'crown' || target === 'heartbeat'
+      return [isOutside ? anchor : pointToward(center, rim, reach), ...sides].flatMap((near) => {
         const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken })
-        // A heartbeat moves, so its annotation must not depend on where it is.
-        const length = distance(boxCenter(box), target === 'heartbeat' ? center : { x, y })
+        const length = distance(boxCenter(box), anchor)
         // A line from above or below would cross the member's name or its other rows.
         const slant = isInside ? 4 * Math.abs(boxCenter(box).y - y) : 0
         return isFree ? { box, subject, cost: length + slant } : []

@@ -29,6 +29,8 @@ const [LEADING, PAD] = [1.45, 0.7]
 const NARROW_STAGE_WIDTH = 640
 
 const NARROW_COLUMNS = 15
+/** The background client's card goes this many simulated microseconds after its last write. */
+const WORKLOAD_CARD_MICROS = 1_500_000
 
 /** How much a card shows. `columns` is its maximum width in characters. A tight card may touch the discs. */
 interface CardSize {
@@ -178,12 +180,15 @@ function clientsWithCards({
   has,
   detail,
   size,
+  at,
   showsIdleClients,
 }: FrameContext): readonly ClientView[] {
   if (!has('client')) return []
   const active = world.clients.filter(({ name, requests }) =>
     name === WORKLOAD_CLIENT_NAME
-      ? has('message') && size.width >= NARROW_STAGE_WIDTH
+      ? has('message') &&
+        size.width >= NARROW_STAGE_WIDTH &&
+        requests.some(({ sentAt }) => at - sentAt < WORKLOAD_CARD_MICROS)
       : requests.length > 0 || showsIdleClients,
   )
   const latest = active.flatMap(({ requests }) => requests.slice(-1))

@@ -65,11 +65,13 @@ export const notesLayer: Layer = (frame, below) => {
   const [line] = glide.to.partitionLines
   if (line !== undefined && glide.share === 1) {
     const text = t(has('link') ? 'partition' : 'linkCut')
-    const near = lerpPoint(
+    const on = lerpPoint(
       { x: line.x1, y: line.y1 },
       { x: line.x2, y: line.y2 },
       line.y1 < line.y2 ? 0.9 : 0.1,
     )
+    // The label goes beside the line, so it must pick a side.
+    const near = { x: on.x + 2, y: on.y + 1 }
     const { box, isFree } = placeBoxCached(glide.to, {
       width: Math.ceil(estimateTextWidth(text, 14, 560)),
       height: 18,
@@ -78,7 +80,7 @@ export const notesLayer: Layer = (frame, below) => {
     })
     const { x, y } = boxCenter(box)
     // Without room for the label, the line itself can still be selected.
-    const target = isFree ? box : boxAround(near, 18, 18)
+    const target = isFree ? box : boxAround(on, 18, 18)
     marks.push(shapeMark('partition', boxPath(target), { item: { kind: 'partition', text, box: target } }))
     const hasBraces = below.some(({ id }) => id === 'brace:0')
     if (isFree && !hasBraces)

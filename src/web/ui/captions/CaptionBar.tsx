@@ -75,7 +75,7 @@ export function CaptionBar() {
                 </span>
               )}
               <RichText parts={headline} />
-            </span>{' '}
+            </span>
             <span className={styles.detail}>
               <RichText parts={detail} />
             </span>
