@@ -120,7 +120,7 @@ async function shoot(page, name, sizes) {
   console.log(name)
 }
 
-/** Takes the README's screenshot: a partition with two leaders, one of them stale, and both logs visible. */
+/** Takes the README's screenshot: a partition with two leaders, one of them stale. */
 async function captureReadmeImage() {
   const moment = VISUAL_SCENARIOS.find(({ name }) => name === (values.only ?? 'partition'))
   const page = await openVisualTestPage(browser)

@@ -45,8 +45,8 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
     }
     case 'MsgApp': {
       if (flight.entries === 0) {
-        // The commit index rides on an empty append.
-        const isNews = flight.commit > (to?.commit ?? 0)
+        // The commit index rides on an empty append. Between small discs, there is no room to say so.
+        const isNews = flight.commit > (to?.commit ?? 0) && !frame.disc.hasTiles
         return ifAll(
           isNews
             ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
@@ -85,7 +85,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
     case 'MsgVote':
       if (!showsAll)
         return showsVotes && from?.role.endsWith('candidate') ? { shape: 'tag', text: t('askVote') } : null
-      if (frame.layout.k < 1)
+      if (frame.layout.k < 1 || world.members.length > 6)
         return { shape: 'tag', text: t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), isColored: true }
       return {
         shape: 'tag',
