@@ -79,20 +79,22 @@ async function shoot({ steps, from, ms }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   await page.goto(`${site.url}#seed=12&members=${values.members}&t=8s&play=0&theme=${values.theme}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
-  const { leader, members } = await page.evaluate(() => window.etcdscope.state())
+  const state = await page.evaluate(() => window.etcdscope?.state())
+  if (!state) throw new Error('The page has no scripting API.')
+  const { leader, members } = state
   const followers = members.map(({ name }) => name).filter((name) => name !== leader)
   const roles = { leader, follower: followers.at(-1), followers: followers.join(' ') }
   for (const step of steps.map((text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])))
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()
-    else await page.evaluate((line) => window.etcdscope.act(line), step)
-  await page.evaluate(() => window.etcdscope.play())
+    else await page.evaluate((line) => window.etcdscope?.act(line), step)
+  await page.evaluate(() => window.etcdscope?.play())
   await page.waitForFunction(
     (pattern) => {
       const isThere = window.etcdscope
-        .drawn()
+        ?.drawn()
         .marks.some(({ kind, text }) => new RegExp(pattern).test(`${kind} ${text}`))
-      if (isThere) window.etcdscope.pause()
+      if (isThere) window.etcdscope?.pause()
       return isThere
     },
     from,
@@ -101,9 +103,9 @@ async function shoot({ steps, from, ms }) {
   const frames = [await page.screenshot()]
   for (const interval of ms) {
     await page.evaluate(async (wait) => {
-      window.etcdscope.play()
+      window.etcdscope?.play()
       await new Promise((resolve) => setTimeout(resolve, wait))
-      window.etcdscope.pause()
+      window.etcdscope?.pause()
     }, interval)
     frames.push(await page.screenshot())
   }
