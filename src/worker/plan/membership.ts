@@ -57,16 +57,22 @@ function startIfAdded(rehearsal: Rehearsal, member: Name): void {
     rehearsal.act({ kind: 'start', member })
 }
 
-/** Waits for the user's pending membership changes, because Raft accepts only one at a time. */
+/**
+ * Waits for the user's pending membership changes, because Raft accepts only one at a time. The wait is an idle phase,
+ * so that a hold on the previous change's callout does not delay the next one.
+ */
 function awaitMemberChanges(rehearsal: Rehearsal): void {
   const isPending = ({ state, what }: SimRequest): boolean =>
     state === 'waiting' && what.verb.startsWith('member-')
+  if (!rehearsal.requests.some(isPending)) return
   rehearsal.waitUntil(() => !rehearsal.requests.some(isPending), REQUEST_LIMIT)
+  rehearsal.endPhase({ kind: 'idle' })
 }
 
 /**
  * Sends a membership request now, unless it fails only because an election is under way or connections are younger than
- * etcd's health interval. In that case it is sent once that has passed.
+ * etcd's health interval. In that case it is sent once that has passed. A request that stays unhealthy waits too, so that
+ * the refusal names only the members that cause it.
  */
 function requestChange(from: Rehearsal, request: MembershipRequest) {
   const now = tryRequest(from, request)
@@ -93,6 +99,7 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
     waited.endPhase({ kind: 'wait', reason: 'connections' })
     const attempt = tryRequest(waited, request)
     if (attempt.state === 'ok') return attempt
+    if (best.isUnhealthy && attempt.isUnhealthy) best = attempt
   }
   return best
 }
@@ -101,8 +108,12 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
 function tryRequest(from: Rehearsal, request: MembershipRequest) {
   const rehearsal = from.clone()
   const { at, seq } = rehearsal.sim.pos
+  const { length } = rehearsal.sim.trace
   const state = rehearsal.call(request, contactMember(rehearsal), REQUEST_LIMIT)?.state
-  return { rehearsal, state, sentAt: { at, seq: seq + 1 } }
+  const isUnhealthy = rehearsal.sim.trace
+    .since(length)
+    .some((event) => event.kind === 'member-refused' && event.reason === 'unhealthy')
+  return { rehearsal, state, isUnhealthy, sentAt: { at, seq: seq + 1 } }
 }
 
 /** Returns the member that receives membership requests: the leader, or else preferably a running voter. */

@@ -113,6 +113,38 @@ describe('adding and removing members', () => {
     expect(player.sim.member(leader).membershipStatus).toBe('removed')
     expect(countRunning(player)).toBe(3)
   })
+
+  it('a refusal in a young cluster names only the member that is down', () => {
+    const player = RecordingPlayer.start({
+      ...DEFAULT_RECORDING,
+      config: defaultClusterConfig(3),
+      inputs: [],
+    })
+    player.runTo(posAtEndOfInstant(3 * SECOND))
+    const leader = defined(player.sim.leader(), 'there is a leader').name
+    const member = leader === 'n1' ? 'n2' : 'n1'
+    const crash = { pos: player.sim.pos, input: { kind: 'crash', member } } as const
+    const crashed = player.fork({ ...player.recording, inputs: [crash] }, player.sim.pos)
+    crashed.runTo(posAtEndOfInstant(3.1 * SECOND))
+    expect(perform(crashed, ADD).later).toContainEqual(
+      expect.objectContaining({ kind: 'member-refused', missing: [member] }),
+    )
+  })
+
+  it('a change requested at a refusal skips the rest of its hold', () => {
+    const config = defaultClusterConfig(3)
+    const member = open(config).sim.leader()?.name === 'n1' ? 'n2' : 'n1'
+    const crashed = open(config, [{ kind: 'crash', member }])
+    const refused = perform(crashed, ADD)
+    const refusal = defined(
+      refused.later.find(({ kind }) => kind === 'member-refused'),
+      'the change is refused',
+    )
+    const { player } = replay(crashed, { ...refused, target: posAtEndOfInstant(refusal.at) })
+    const [first] = perform(player, { kind: 'remove-member', member }).phases
+    expect(first?.kind).toBe('idle')
+    expect(first?.until).toBeGreaterThan(refusal.at)
+  })
 })
 
 describe('Show me', () => {
