@@ -122,6 +122,8 @@ describe('a write', () => {
     expect(find(draw(worldWith({ n2: { commit: 18, progress } })), 'quorum:n2').text).toBe(
       'entry 19: 2 of 5 acks',
     )
+    // Only an earlier configuration can have committed it with so few, so the count would mislead.
+    expect(find(draw(worldWith({ n2: { commit: 19, progress } })), 'quorum:n2')).toBeUndefined()
   })
 
   test('is shown whole on its client’s card, which covers no member', () => {

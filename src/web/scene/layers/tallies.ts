@@ -201,10 +201,13 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     quorum,
     filled: names.filter((voter) => matchOf(voter) >= index).length,
   })
-  const counts = { index, n: bar(incoming).filled, of: incoming.names.length }
+  const bars: Tally['bars'] = [bar(incoming), ...outgoing.map(bar)]
+  // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.
+  if (index <= member.commit && bars.some(({ filled, quorum }) => filled < quorum)) return null
+  const counts = { index, n: bars[0].filled, of: incoming.names.length }
   return {
     member: name,
-    bars: [bar(incoming), ...outgoing.map(bar)],
+    bars,
     texts: [t('acks', counts), t('entryNumber', counts)],
     isDone: index <= member.commit && motion.of(name).commits.length === 0,
   }
