@@ -120,14 +120,15 @@ async function shoot(page, name, sizes) {
   console.log(name)
 }
 
-/** Takes the README's screenshot: a partition with two leaders, one of them stale. */
+/** Takes the README's screenshot: the playground at the commit of a write. */
 async function captureReadmeImage() {
-  const moment = VISUAL_SCENARIOS.find(({ name }) => name === (values.only ?? 'partition'))
+  const moment = VISUAL_SCENARIOS.find(({ name }) => name === (values.only ?? 'write'))
   const page = await openVisualTestPage(browser)
   if (moment === undefined) throw new Error(`there is no moment ${values.only}`)
+  const { select: _, ...scenario } = { ...moment, hidesDetails: true }
   /** @type {import('../e2e/visual-page.ts').DisplaySettings} */
   const look = { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' }
-  await showVisualScenario(page, site.url, moment, await resolveVisualScenario(moment), look)
+  await showVisualScenario(page, site.url, scenario, await resolveVisualScenario(scenario), look)
   await page.screenshot({ path: `${root}docs/picture.png` })
   console.log('docs/picture.png is drawn')
 }
