@@ -86,7 +86,10 @@ export function logTailMarks(
   return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
 }
 
-/** Returns the box of the slot that holds an entry, or in which the next key will appear. Null if there is none. */
+/**
+ * Returns the box of the slot that holds an entry, or in which the next key will appear. An entry that has scrolled out
+ * gets the top slot, through which it left. Null if there is none.
+ */
 export function findEntrySlot(
   member: MemberView,
   index: number,
@@ -96,7 +99,7 @@ export function findEntrySlot(
   const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame).slice(-disc.slots)
   if (!frame.has('log'))
     return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
-  const slot = rows.findIndex((row) => row.index === index)
+  const slot = index < (rows[0]?.index ?? 0) ? 0 : rows.findIndex((row) => row.index === index)
   return slot < 0 ? null : slotBox(disc, slot)
 }
 

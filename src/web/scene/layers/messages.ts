@@ -242,10 +242,10 @@ function findTrack(
   const [ux, uy] = [(to.center.x - from.center.x) / length, (to.center.y - from.center.y) / length]
   const halfOf = ({ width, height }: Box): number =>
     Math.min(width / 2 / Math.abs(ux), height / 2 / Math.abs(uy))
-  const [start, end] = [from, to].map(({ box }) => (box === null ? disc.radius : halfOf(box))) as [
-    number,
-    number,
-  ]
+  const rimOf = ({ box }: typeof from): number => (box === null ? disc.radius : halfOf(box))
+  // Members that swap seats may overlap on the way. The track then shrinks to a point, so that it can turn around.
+  const squeeze = Math.min(1, length / (rimOf(from) + rimOf(to)))
+  const [start, end] = [squeeze * rimOf(from), squeeze * rimOf(to)]
   // On a short link, the message overlaps the discs rather than standing still.
   const inset = Math.min(halfOf(glyph), 0.2 * Math.max(0, length - start - end))
   // Dots keep to their right, so that requests and responses pass each other.
