@@ -91,7 +91,7 @@ export const pictureTexts = {
   matchesLeader: (p: { index: number }) => `Is my entry ${p.index} the leader’s?`,
   truncate: (p: { from: number; to: number }) =>
     p.from === p.to ? `No: truncate entry ${p.from}` : `No: truncate entries ${p.from}–${p.to}`,
-  isOnQuorum: (p: { index: number }) => `Does a quorum have entry ${p.index}?`,
+  isOnQuorum: (p: { index: number }) => `Does a majority have entry ${p.index}?`,
   storedOn: (p: { names: readonly string[] }) => `On disk at ${p.names.join(', ')}`,
   haveAndNeed: (p: { n: number; quorum: number }) =>
     `${p.n} ${pluralize(p.n, 'has', 'have')} it, ${p.quorum} needed`,
