@@ -43,9 +43,9 @@ async function openEach(): Promise<readonly string[]> {
     opened.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }))
     await nextFrame()
     if (opened.isConnected) problems.push(`Escape does not close ${name}`)
+    // Closing moves the focus to the button, in a timer. That would dismiss the next menu if it were already open.
+    await new Promise((resolve) => setTimeout(resolve))
   }
-  // Closing moves the focus to the button, in a timer.
-  await new Promise((resolve) => setTimeout(resolve))
   if (document.activeElement !== focused && document.activeElement instanceof HTMLElement)
     document.activeElement.blur()
   if (focused instanceof HTMLElement) focused.focus({ preventScroll: true })
