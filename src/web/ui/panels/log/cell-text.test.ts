@@ -11,6 +11,8 @@ test.each([
   ['x', 'a long value', 9, 'x=a long…'],
   ['a-long-key', '1', 9, 'a-long…=1'],
   ['颜色/背景', '深红色', 9, '颜…=深红…'],
+  ['颜色/背景', '深红色', 6, '颜=深…'],
+  ['颜色/背景', '深红色', 5, '颜=深'],
 ])(
   '%s=%s in %i characters keeps the start of both the key and the value',
   (key, value, maxChars, expected) => {

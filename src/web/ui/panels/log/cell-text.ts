@@ -44,7 +44,10 @@ export function abbreviateKeyValue(key: string, value: string, maxChars: number)
   const room = Math.max(4, maxChars - 1)
   const forValue = Math.max(2, Math.min(Math.ceil(room * 0.6), room - 2), room - textWidth(key))
   const shown = truncate(value, forValue)
-  return `${truncate(key, Math.max(2, room - textWidth(shown)))}=${shown}`
+  const text = `${truncate(key, Math.max(2, room - textWidth(shown)))}=${shown}`
+  // Even one CJK character on each side may be too wide, and then the ellipses have to go.
+  const shorter = text.replace('…=', '=')
+  return [text, shorter].find((one) => textWidth(one) <= room + 1) ?? shorter.replace(/…$/, '')
 }
 
 /** Shortens `key=value`, favoring the value: `color=red` is `c…=red` in six characters, and `…=red` in five. */
