@@ -26,6 +26,7 @@ for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
       page,
       site,
     }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' })
       await page.goto(`${site}#page=learn`)
       await press(page.getByRole('button', { name: /06:14/ }))
       await expect(alert(page)).toContainText('etcdNoLeader')
@@ -37,10 +38,11 @@ for (const { name, use, press, type } of INPUT_DEVICE_DRIVERS)
       await expect(page.getByText(/not available while you are on call/)).toBeVisible()
       await type(page, 'restart n2')
       await expect(page.getByRole('heading', { name: /^Solved 0:\d\d after the alert/ })).toBeVisible()
-      expect(await findVisualProblems(page, name === 'by touch')).toEqual([])
       const steps = page.getByRole('list').filter({ hasText: 'alert fires' })
       await press(steps.getByRole('button', { name: /restart n2/ }))
       await expect(page.getByRole('button', { name: /^n2, / })).toBeVisible()
+      // The step pauses the replay. Before that, the check would catch messages halfway through growing or fading.
+      expect(await findVisualProblems(page, name === 'by touch')).toEqual([])
 
       await page.goBack()
       await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
