@@ -29,7 +29,7 @@ const running = ({ world }: Reading): readonly MemberView[] =>
   world.members.filter(({ status }) => status === 'running')
 const hasNoLeader = (reading: Reading): boolean => running(reading).every(({ role }) => role !== 'leader')
 
-/** What each caption claims. The first matching pattern applies. */
+/** The claim that each caption makes. The first matching pattern applies. */
 const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
   [/starts a pre-vote for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'pre-candidate', term - 1)],
   [/starts an election for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'candidate', term)],

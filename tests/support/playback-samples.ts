@@ -12,7 +12,7 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { UndoHistory } from '../../src/worker/undo-history.ts'
 import { buildRunResetMessage } from '../../src/worker/window.ts'
 
-/** What the page knows in one frame of playback. */
+/** The page's state in one frame of playback. */
 export interface PlaybackSample {
   readonly world: World
   /** Messages by number, including ones that have not been sent yet or have already arrived. */

@@ -19,7 +19,7 @@ export interface StageOptions {
   readonly hover: SelectableStageItem | null
   /** The members picked so far for one side of a partition. */
   readonly picked: readonly Name[]
-  /** What the caption of a story's step refers to, or null outside a step. */
+  /** The items that a story step's caption refers to, or null outside a step. */
   readonly highlights: CaptionHighlights | null
   /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
   readonly rulesOff: readonly string[]
@@ -30,7 +30,7 @@ export interface StageOptions {
   readonly showsIdleClients: boolean
 }
 
-/** What to draw: the run at the playhead. */
+/** The state of the run at the playhead. */
 export interface StageMoment {
   readonly world: World
   /** Messages around the playhead. Those that are not visible are ignored. */

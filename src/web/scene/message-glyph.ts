@@ -6,7 +6,7 @@ import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './
 import { estimateTextWidth, truncateText } from './text-width.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 
-/** What a message looks like. */
+/** The appearance of a message. */
 export type MessageLook =
   /** A write or another log entry. It becomes the row of entry `index`, if that is known. */
   | {

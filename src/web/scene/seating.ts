@@ -10,7 +10,7 @@ import type { StageOptions } from './input.ts'
 import { layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from './memo-cache.ts'
 
-/** Who sits around the ring, in clockwise order, and how they are partitioned. It determines the layout. */
+/** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
   readonly members: readonly Name[]
   readonly groups: NetworkLinksView['groups']

@@ -25,7 +25,7 @@ import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from
 import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 
-/** What a leader or candidate is counting: one bar, or two in a joint configuration. */
+/** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
 interface Tally {
   readonly member: Name
   readonly bars: readonly [QuorumBar, ...QuorumBar[]]

@@ -20,7 +20,7 @@ import { findTargetBox, messageNumberOf } from '../../scene/selection.ts'
 interface TargetsProps {
   readonly world: World
   readonly layout: StageLayout
-  /** What is drawn on the stage. */
+  /** The items drawn on the stage. */
   readonly items: readonly DrawnItem[]
   readonly selection: AppSelection | null
   readonly armed: ArmedStageTool | null

@@ -51,7 +51,7 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
 export class PaintThread {
   isLive = false
   private sent: Partial<PaintSettings> = {}
-  /** What the last clip depended on apart from time, when it was cut, and the simulated times that it covers. */
+  /** The last clip's inputs other than time, its creation time, and the simulated times that it covers. */
   private clip: {
     readonly key: string
     readonly frameMs: number
