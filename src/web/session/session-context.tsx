@@ -1,11 +1,11 @@
 import { useSelector } from '@xstate/react'
-import { createContext, use, type ReactNode } from 'react'
+import { createContext, use, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 
 import type { World } from '../../model/protocol/view/world.ts'
 import type { AppState } from './store/app-state.ts'
-import { memoizeWorldIgnoringTimers } from './store/stable-world.ts'
+import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import type { UiModesSnapshot } from './machines/modes.ts'
 import type { Session } from './session.ts'
 import type { StoryMachineState } from './machines/story-machine.ts'
@@ -35,6 +35,12 @@ export function useSession(): Session {
  */
 export function useWorldWithoutTimers(): World | null {
   return useApp(({ moment }) => (moment === null ? null : memoizeWorldIgnoringTimers(moment.world)))
+}
+
+/** Like `useWorldWithoutTimers`, but during playback the logs may be up to a simulated second old. */
+export function useCoarseWorld(): World | null {
+  const [selector] = useState(createCoarseWorldSelector)
+  return useStore(useSession().store, selector)
 }
 
 /** Subscribes to a slice of the app state, compared shallowly. The selector must not create nested objects. */

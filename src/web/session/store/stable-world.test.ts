@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
-import { memoizeWorldIgnoringTimers } from './stable-world.ts'
+import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './stable-world.ts'
 
 const member = (name: string, over: Partial<MemberView> = {}): MemberView =>
   ({
@@ -60,4 +60,19 @@ test('the same world always gives the same result, regardless of calls in betwee
   const result = memoizeWorldIgnoringTimers(one)
   memoizeWorldIgnoringTimers(world([member('n1', { term: 8 })]))
   expect(memoizeWorldIgnoringTimers(one)).toBe(result)
+})
+
+test('during playback, the coarse world follows roles at once and logs once per simulated second', () => {
+  const select = createCoarseWorldSelector()
+  const show = (at: number, over: Partial<MemberView>, reason = 'calm') =>
+    select({
+      moment: { pos: { at, seq: 0 }, world: world([member('n1', over)]) },
+      playback: { pace: { speed: 1, reason } },
+      run: { epoch: 1 },
+    } as never)?.members[0]
+  expect(show(0, { commit: 1 })).toMatchObject({ commit: 1 })
+  expect(show(10, { commit: 2 })).toMatchObject({ commit: 1 })
+  expect(show(20, { commit: 2, role: 'leader' })).toMatchObject({ commit: 2, role: 'leader' })
+  expect(show(1_000_000, { commit: 3, role: 'leader' })).toMatchObject({ commit: 3 })
+  expect(show(1_000_010, { commit: 4, role: 'leader' }, 'paused')).toMatchObject({ commit: 4 })
 })

@@ -1,4 +1,12 @@
-import type { MemberView, PeerProgressView, World } from '../../../model/protocol/view/world.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type {
+  ClusterView,
+  DiskView,
+  MemberView,
+  PeerProgressView,
+  World,
+} from '../../../model/protocol/view/world.ts'
+import type { AppState } from './app-state.ts'
 
 /**
  * Returns a world whose identity, and that of its members, changes only when something other than a timer does.
@@ -21,6 +29,56 @@ const TIMER_FIELDS: ReadonlySet<string> = new Set<keyof MemberView | keyof PeerP
   'recentActive',
 ])
 
+/** Fields that every write changes. */
+const LOG_FIELDS: ReadonlySet<string> = new Set([
+  ...TIMER_FIELDS,
+  ...([
+    'runs',
+    'firstIndex',
+    'last',
+    'durable',
+    'commit',
+    'applied',
+    'revision',
+    'list',
+    'progress',
+  ] satisfies (keyof MemberView)[]),
+  ...(['sync', 'walBytes', 'durableBytes', 'segmentFill'] satisfies (keyof DiskView)[]),
+  'committed' satisfies keyof ClusterView,
+])
+
+/** Simulated microseconds for which a coarse world may show old logs. */
+const COARSE_MICROS = 1_000_000
+
+/**
+ * Creates a selector for the world as controls need it. While paused, it is exact except for timers. During playback,
+ * `LOG_FIELDS` and the background client may be up to a simulated second old, so that traffic re-renders little.
+ */
+export function createCoarseWorldSelector(): (
+  state: Pick<AppState, 'moment' | 'playback' | 'run'>,
+) => World | null {
+  let kept: { readonly world: World; readonly period: string } | null = null
+  let checked: World | null = null
+  const outline = (world: World): World => ({
+    ...world,
+    clients: world.clients.filter(({ name }) => name !== WORKLOAD_CLIENT_NAME),
+  })
+  return ({ moment, playback, run }) => {
+    if (moment === null) return null
+    const { world, pos } = moment
+    const period = `${run.epoch} ${Math.floor(pos.at / COARSE_MICROS)}`
+    if (
+      playback.pace.speed === 0 ||
+      playback.pace.reason === 'paused' ||
+      kept?.period !== period ||
+      (world !== checked && !isEqualIgnoring(LOG_FIELDS, outline(kept.world), outline(world), 6))
+    )
+      kept = { world: memoizeWorldIgnoringTimers(world), period }
+    checked = world
+    return kept.world
+  }
+}
+
 const seen = new WeakMap<World, World>()
 let last: World | null = null
 
@@ -28,18 +86,18 @@ function reuseUnchanged(before: World | null, world: World): World {
   if (before === null) return world
   const members = world.members.map((member, i) => {
     const was = before.members[i]
-    return was !== undefined && isEqualIgnoringTimers(was, member, 3) ? was : member
+    return was !== undefined && isEqualIgnoring(TIMER_FIELDS, was, member, 3) ? was : member
   })
   const same =
     members.length === before.members.length && members.every((one, i) => one === before.members[i])
   const rest = (['links', 'clients', 'cluster', 'violations'] as const).every((key) =>
-    isEqualIgnoringTimers(before[key], world[key], 3),
+    isEqualIgnoring(TIMER_FIELDS, before[key], world[key], 3),
   )
   return same && rest ? before : { ...world, members }
 }
 
-/** Compares two values up to `depth` levels deep, ignoring timer fields. */
-function isEqualIgnoringTimers(a: unknown, b: unknown, depth: number): boolean {
+/** Compares two values up to `depth` levels deep, ignoring `fields` at every level. */
+function isEqualIgnoring(fields: ReadonlySet<string>, a: unknown, b: unknown, depth: number): boolean {
   if (a === b) return true
   if (depth === 0 || typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   const [one, other] = [a as Record<string, unknown>, b as Record<string, unknown>]
@@ -47,8 +105,7 @@ function isEqualIgnoringTimers(a: unknown, b: unknown, depth: number): boolean {
   return (
     keys.length === Object.keys(other).length &&
     keys.every(
-      (key) =>
-        TIMER_FIELDS.has(key) || (key in other && isEqualIgnoringTimers(one[key], other[key], depth - 1)),
+      (key) => fields.has(key) || (key in other && isEqualIgnoring(fields, one[key], other[key], depth - 1)),
     )
   )
 }

@@ -2,7 +2,7 @@ import { Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import { summarizeQuorum } from './quorum-summary.ts'
@@ -50,7 +50,7 @@ export const StageControls = memo(function StageControls() {
 /** Shows how many voters are up and how many are needed, with one pip per voter and a notch at the quorum. */
 function QuorumDisplay() {
   const t = useT()
-  const world = useWorldWithoutTimers()
+  const world = useCoarseWorld()
   if (world === null) return null
   const { sets, countedBy, connected } = summarizeQuorum(world)
   const [{ up, voters, quorum }, outgoing] = sets

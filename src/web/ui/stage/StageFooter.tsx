@@ -1,10 +1,5 @@
 import { selectArmedTool } from '../../session/machines/modes.ts'
-import {
-  useApp,
-  useUiModeSelector,
-  useSession,
-  useWorldWithoutTimers,
-} from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../scene/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
@@ -17,7 +12,7 @@ import { LazyClientForm, LazyDockedSelectionToolbar } from './lazy-controls.ts'
  */
 export function StageFooter({ docked }: { readonly docked: boolean }) {
   const session = useSession()
-  const world = useWorldWithoutTimers()
+  const world = useCoarseWorld()
   const [selection, embed] = useApp(({ view }) => [view.selection, view.embed])
   const armed = useUiModeSelector(selectArmedTool)
   const isPlayground = useApp(

@@ -4,6 +4,7 @@ import { END_OF_INSTANT_SEQ } from '../../../model/position.ts'
 import { frameIndexAt } from '../../session/store/reducers.ts'
 import { subscribeToAnimationFrame, setFrameLoopDelay } from '../kit/frame-loop.ts'
 import { PLAYHEAD_UPDATE_MS } from '../kit/use-playhead-effect.ts'
+import { isInEventLog } from '../../../model/events/event-display.ts'
 
 /** Polling interval while nothing moves or the next frame is not loaded yet. */
 const IDLE_POLL_MS = 50
@@ -26,16 +27,19 @@ export function startFrameLoop(session: Session, paint: (nowMs: number) => boole
 }
 
 function sleepDuration(session: Session, nowMs: number): number {
+  // A plan changes the tempo at the end of each phase, which is not an event.
+  if (session.clock().tempo !== 1) return MIN_SLEEP_MS
   const beat = PLAYHEAD_UPDATE_MS - (nowMs % PLAYHEAD_UPDATE_MS)
   const due = Math.max(MIN_SLEEP_MS, msUntilNextFrame(session))
   return Math.min(due, beat < MIN_SLEEP_MS ? beat + PLAYHEAD_UPDATE_MS : beat)
 }
 
-/** Returns the real time in ms until the playhead reaches the next simulation frame. */
+/** Returns the real time in ms until the playhead reaches the next frame that has more than heartbeats. */
 function msUntilNextFrame(session: Session): number {
   const { at, speed, tempo } = session.clock()
   const { frames } = session.store.getState().run
-  const next = frames[frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT_SEQ }) + 1]
+  const coming = frames.slice(frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT_SEQ }) + 1)
+  const next = coming.find(({ events }) => events.some(isInEventLog)) ?? coming.at(-1)
   if (next === undefined) return IDLE_POLL_MS
   return speed === 'director'
     ? (session.viewMs(next.pos.at) - session.viewMs(at)) / tempo

@@ -67,7 +67,8 @@ export function paintCanvas(
   palette: CanvasPalette,
 ): void {
   ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
-  ctx.clearRect(0, 0, size.width, size.height)
+  ctx.fillStyle = palette.color('bg0')
+  ctx.fillRect(0, 0, size.width + 1, size.height + 1)
   for (const mark of marks) {
     const turn = (mark.rotate * Math.PI) / 180
     const [cos, sin] = [Math.cos(turn) * mark.scale * pixelRatio, Math.sin(turn) * mark.scale * pixelRatio]

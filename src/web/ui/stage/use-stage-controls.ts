@@ -3,12 +3,7 @@ import { useMemo } from 'react'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
-import {
-  useActionsLocked,
-  useApp,
-  useStorySelector,
-  useWorldWithoutTimers,
-} from '../../session/session-context.tsx'
+import { useActionsLocked, useApp, useStorySelector, useCoarseWorld } from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 
@@ -46,7 +41,7 @@ export function useReservedBoxes(
   const { hasQuorum, hasDetails, hasSeat } = useStageControls()
   const hasLink =
     useApp(({ view }) => !view.present && (view.embed?.controls ?? 'none') !== 'none') && !isHalf
-  const world = useWorldWithoutTimers()
+  const world = useCoarseWorld()
   // One line is always reserved, so that the members do not move during a membership change.
   const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
   return useMemo(() => {

@@ -99,7 +99,7 @@ export function SimTimeDisplay() {
     const text = formatClock(at)
     setText(digits.current, text)
     if (sizer.current?.textContent.length !== text.length) setText(sizer.current, text)
-  })
+  }, 2)
   return (
     <div className={styles.clock} role="timer" aria-label={t('timeline.virtual')} aria-live="off">
       <span className={styles.digits}>

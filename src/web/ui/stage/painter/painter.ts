@@ -45,7 +45,8 @@ self.addEventListener('message', ({ data }: MessageEvent<PaintWorkerRequest>) =>
 async function begin(fonts: readonly FontSource[]): Promise<void> {
   try {
     await Promise.all(fonts.map(loadFont))
-    if (typeof requestAnimationFrame !== 'function' || canvas?.getContext('2d') == null)
+    // An opaque canvas is cheaper to composite.
+    if (typeof requestAnimationFrame !== 'function' || canvas?.getContext('2d', { alpha: false }) == null)
       throw new Error('no canvas')
     post({ kind: 'ready' })
   } catch {
