@@ -129,7 +129,7 @@ test('the quorum display names the member list that it counts by while members d
   await expect(page.getByRole('toolbar')).toHaveCount(0)
   await locateMemberButton(page, removed).click()
   await expect(page.getByRole('toolbar').getByRole('button').first()).toHaveText('Crash')
-  await button(page, 'Remove member').click()
+  await chooseFromMenu(page, 'Other actions', 'Remove member')
   await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'client' })
   await advanceTime(page, 3)
   await expect(quorum(page)).toContainText('4 of 4 up, 3 needed')

@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
 import {
+  chooseFromMenu,
   advanceTime,
   waitForCommitOnAll,
   readMemberStatuses,
@@ -338,10 +339,7 @@ test('by pointer: a member’s action row opens its server log, and a log line s
   await page.goto(`${site}#${RUN}`)
   const leader = await waitForLeader(page)
   await locateMemberButton(page, leader).click()
-  await page
-    .getByRole('toolbar', { name: /^Actions/ })
-    .getByRole('button', { name: 'Server log' })
-    .click()
+  await chooseFromMenu(page, 'Other actions', 'Server log')
   const log = page.getByRole('list', { name: `Server log of ${leader}` })
   const elected = log.getByRole('listitem').filter({ hasText: /became leader at term 2$/ })
   await expect(elected).toBeVisible()

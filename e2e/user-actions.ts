@@ -73,10 +73,10 @@ export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach
   return page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
 }
 
-/** Chooses an item from the header's menu (`More`) or the action bar's (`More actions`). */
+/** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or a member's (`Other actions`). */
 export async function chooseFromMenu(
   page: Page,
-  menu: 'More' | 'More actions',
+  menu: 'More' | 'More actions' | 'Other actions',
   item: string | RegExp,
 ): Promise<void> {
   await page.getByRole('button', { name: menu, exact: true }).click()

@@ -134,6 +134,19 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): bo
   )
 }
 
+/**
+ * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
+ * its index, as its row does. Returns null for any other message.
+ */
+function shortLabel({ type, from, to }: Flight, look: MessageLook, { disc, layout }: Frame): string | null {
+  const seats = [...layout.positions.keys()]
+  if (!disc.hasTiles || seats.length <= 5) return null
+  // The copy that crosses the ring has the most room.
+  if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
+  if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
+  return type === 'MsgApp' && look.shape === 'token' ? String(look.index) : null
+}
+
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
 const CROSS = 'M-4-4L4 4M4-4L-4 4'
 /** A database cylinder, 14 units wide. */
@@ -145,8 +158,9 @@ const MAX_TOKEN_COLUMNS = 18
 export function messageGlyph(
   flight: Flight,
   look: MessageLook,
-  { has, layout, t }: Frame,
+  frame: Frame,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
+  const { has, layout, t } = frame
   const id = `message:${flight.id}`
   const size = clamp(10 * layout.k, layout.minFontSize, 18)
   const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
@@ -163,7 +177,8 @@ export function messageGlyph(
     }
   }
   const mono = look.shape === 'token'
-  const text = mono ? truncateText(look.text, 0.6 * size * MAX_TOKEN_COLUMNS, size, true) : look.text
+  const label = shortLabel(flight, look, frame) ?? look.text
+  const text = mono ? truncateText(label, 0.6 * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = look.shape === 'tag' ? look.note : undefined
   const icon =
     look.shape === 'snapshot' ? CYLINDER : look.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null

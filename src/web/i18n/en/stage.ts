@@ -48,6 +48,7 @@ export const stageTexts = {
   toLeaderNow: (p: { name: string }) => `the leader (${p.name})`,
   send: 'Send',
   close: 'Close',
+  otherActions: 'Other actions',
   requests: 'Requests',
   // Accessible names for screen readers
   memberButton: (p: { name: string; role: string; term: number; last: number; commit: number }) =>

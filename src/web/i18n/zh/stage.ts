@@ -47,6 +47,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   toLeaderNow: (p) => `领导者（${p.name}）`,
   send: '发送',
   close: '关闭',
+  otherActions: '其他操作',
   requests: '请求',
   memberButton: (p) => `${p.name}，${p.role}，任期 ${p.term}，日志到 ${p.last}，提交到 ${p.commit}`,
   memberDown: (p) => `${p.name}，${p.role}，磁盘上：任期 ${p.term}，日志到 ${p.last}，提交到 ${p.commit}`,

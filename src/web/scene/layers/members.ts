@@ -13,7 +13,7 @@ import { estimateTextWidth, truncateText } from '../text-width.ts'
 /** A crown 22 units wide, with the middle of its base at the origin. */
 const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
 /** Opacity of a member that is down, and of one that the open callout is not about. */
-const OPACITY = { down: 0.5, dimmed: 0.4 }
+const OPACITY = { down: 0.5, dimmed: 0.68 }
 /** Playback milliseconds in which a heartbeat refills an election timer. */
 const REFILL_MS = 300
 

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react'
+import { Ellipsis, X } from 'lucide-react'
 import { useLayoutEffect, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
@@ -18,9 +18,13 @@ import type { DrawnItem } from '../../scene/mark.ts'
 import { outerRimPoint } from '../../scene/place-box.ts'
 import { placeBoxCached } from '../../scene/placement.ts'
 import { findTargetBox, type SelectableStageItem } from '../../scene/selection.ts'
+import { Menu, MenuItem } from '../kit/Menu.tsx'
 
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
+
+/** The number of actions that get a button. The rest are in a menu. */
+const MAX_BUTTONS = 4
 
 interface ToolbarProps {
   readonly world: World
@@ -42,7 +46,9 @@ export function SelectionToolbar({
 }) {
   const actionSet = useTargetActions({ world, target })
   const own = findTargetBox(target, items, layout)
-  const labels = (actionSet?.actions ?? []).map(({ label }) => label)
+  const labels = (actionSet?.actions ?? [])
+    .map(({ label }, i) => (i < MAX_BUTTONS ? label : '…'))
+    .slice(0, MAX_BUTTONS + 1)
   const placement =
     own &&
     placeBoxCached(layout, {
@@ -137,15 +143,29 @@ function ActionToolbar({
     <Toolbar
       className={docked ? styles.docked : styles.row}
       style={style}
-
       aria-label={actionSet.name}
       data-actions=""
     >
-      {actionSet.actions.map((action) => (
+      {actionSet.actions.slice(0, MAX_BUTTONS).map((action) => (
         <ToolbarButton key={action.id} className={styles.act} onClick={() => run(action)}>
           {action.label}
         </ToolbarButton>
       ))}
+      {actionSet.actions.length > MAX_BUTTONS && (
+        <Menu
+          trigger={
+            <ToolbarButton className={styles.act} aria-label={t('stage.otherActions')}>
+              <Ellipsis size={16} aria-hidden />
+            </ToolbarButton>
+          }
+        >
+          {actionSet.actions.slice(MAX_BUTTONS).map((action) => (
+            <MenuItem key={action.id} onSelect={() => run(action)}>
+              {action.label}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
       <ToolbarButton
         className={styles.act}
         aria-label={t('stage.close')}

@@ -7,7 +7,7 @@ import {
   useApp,
   useUiModeSelector,
   useSession,
-  useWorldWithoutTimers,
+  useCoarseWorld,
   useStorySelector,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/machines/story-state.ts'
@@ -23,7 +23,6 @@ import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { LazySelectionToolbar } from './lazy-controls.ts'
 import { CrashToggleButtons } from './CrashToggleButtons.tsx'
-import { shouldDockToolbar } from './stage-breakpoints.ts'
 import { registerStageCapture } from './scene-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
@@ -42,6 +41,9 @@ import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 
+/** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
+const MIN_FLOATING_WIDTH = 440
+
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
  * both sides get the same layout.
@@ -54,13 +56,13 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
-  const world = useWorldWithoutTimers()
+  const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
   const [docked, dock] = useState<AppSelection | null>(null)
-  const low = size.width > 0 && world !== null && shouldDockToolbar(size.width, world.members.length)
+  const isNarrow = size.width > 0 && size.width < MIN_FLOATING_WIDTH
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !embed
-  const shouldDock = isHandheld || low || (docked !== null && docked === selected)
+  const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
       <div ref={ref} className={styles.stage} data-testid="stage">
