@@ -9,9 +9,10 @@ import type { BrandedCaptionData } from '../text-part.ts'
 /** Error text of a request canceled with Ctrl-C. It gets no caption, because the user action already has one. */
 export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
 
-/** Formats a client request in etcdctl syntax, such as `put a 1`. */
+/** Formats a client request in etcdctl syntax, such as `put a 1`, but without a member's ID or peer URLs. */
 export function formatClientCommand(what: ClientRequest): string {
-  return formatRequestAsEtcdctl(what)
+  const command = formatRequestAsEtcdctl(what).replace(/ --peer-urls=\S*/, '')
+  return what.verb.startsWith('member-') && 'id' in what ? command.replace(` ${what.id}`, '') : command
 }
 
 export function pathBaseName(path: string): string {

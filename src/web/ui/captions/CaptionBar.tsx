@@ -9,7 +9,6 @@ import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { memoizeWorldIgnoringTimers } from '../../session/store/stable-world.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
@@ -22,6 +21,8 @@ import { RemoveMemberButton } from './RemoveMemberButton.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
+import { getIdleClusterStatus } from '../../../model/explain/idle-status.ts'
+import type { World } from '../../../model/protocol/view/world.ts'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 
@@ -109,10 +110,20 @@ function isLong(parts: readonly RichTextPart[] | null): boolean {
 /** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
 function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
   const t = useT()
-  const world = useApp(({ moment }) =>
-    isIdle && moment !== null ? memoizeWorldIgnoringTimers(moment.world) : null,
-  )
+  const [select] = useState(createIdleWorldSelector)
+  const world = useApp(({ moment }) => (isIdle && moment !== null ? select(moment.world) : null))
   return world === null ? null : formatIdleCaption(world, t.lang)
+}
+
+/** Creates a function that returns the same world for as long as its idle caption stays the same. */
+function createIdleWorldSelector(): (world: World) => World {
+  let [checked, kept, keptStatus]: [World | null, World | null, string] = [null, null, '']
+  return (world) => {
+    const status = world === checked ? keptStatus : JSON.stringify(getIdleClusterStatus(world))
+    if (kept === null || status !== keptStatus) [kept, keptStatus] = [world, status]
+    checked = world
+    return kept
+  }
 }
 
 /**
@@ -179,10 +190,11 @@ function NoteLine() {
   )
 }
 
-/** Returns the user's last action, or null if there is none or the playhead is before it. */
-function lastActionBeforePlayhead({ run: { lastAction }, moment }: AppState): AppState['run']['lastAction'] {
-  const future = lastAction === null || moment === null || comparePos(lastAction.pos, moment.pos) > 0
-  return future ? null : lastAction
+/** Returns the input of the user's last action that the playhead passed last, or null if it has passed none. */
+function lastActionBeforePlayhead({ run, moment }: AppState): AppState['run']['lastAction'] {
+  const { lastAction, recording } = run
+  if (lastAction === null || moment === null || comparePos(lastAction.pos, moment.pos) > 0) return null
+  return recording?.inputs.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0) ?? lastAction
 }
 
 const ANNOUNCE_PLAYING_MS = 4000

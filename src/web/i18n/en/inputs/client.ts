@@ -1,10 +1,9 @@
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
-import { formatRequestAsEtcdctl } from '../../../../model/input/command-text.ts'
 import type { Name } from '../../../../model/name.ts'
 import { b, codeTextPart, p } from '../../text-part.ts'
 import { clientPart } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
-import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
+import { ETCDUTL_COMMANDS, formatClientCommand } from '../../captions/caption-data.ts'
 
 /** Picks the English verb form for a client: "you stall", but "c1 stalls". */
 function conjugate(
@@ -16,8 +15,8 @@ function conjugate(
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
-    done: (i) => p`${clientPart(i.client)}: ${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
+    label: (i) => codeTextPart(formatClientCommand(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}: ${codeTextPart(formatClientCommand(i.request))}`,
   },
   traffic: {
     label: (i) => `traffic ${i.on ? 'on' : 'off'}`,

@@ -1,13 +1,12 @@
-import { formatRequestAsEtcdctl } from '../../../../model/input/command-text.ts'
 import { b, codeTextPart, p } from '../../text-part.ts'
 import { clientPart } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
-import { ETCDUTL_COMMANDS } from '../../captions/caption-data.ts'
+import { ETCDUTL_COMMANDS, formatClientCommand } from '../../captions/caption-data.ts'
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codeTextPart(formatRequestAsEtcdctl(i.request)).text,
-    done: (i) => p`${clientPart(i.client)}：${codeTextPart(formatRequestAsEtcdctl(i.request))}`,
+    label: (i) => codeTextPart(formatClientCommand(i.request)).text,
+    done: (i) => p`${clientPart(i.client)}：${codeTextPart(formatClientCommand(i.request))}`,
   },
   traffic: {
     label: (i) => `${i.on ? '开启' : '关闭'}后台写入`,
