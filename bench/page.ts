@@ -42,7 +42,7 @@ export async function run(): Promise<BenchResult[]> {
     const tour = await measureMainThread(page, cdp, TOUR_SECONDS)
     await page.goto('about:blank')
     await page.goto(site.url)
-    await page.getByRole('button', { name: 'Show everything' }).click()
+    await page.getByRole('button', { name: 'Playground' }).click()
     await page
       .getByRole('button', { name: /^n1, .*commit/ })
       .first()

@@ -90,6 +90,18 @@ test('crashing three servers explains the lost quorum, and E toggles the full vi
   await expect(servers(page)).toHaveCount(5)
 })
 
+test('skipping the tour opens the default playground, which accepts a write from the keyboard', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site)
+  await page.getByRole('button', { name: 'Playground' }).click()
+  await expect(page.getByRole('button', { name: 'Traffic: on' })).toBeVisible()
+  expect(await page.evaluate('parseFloat(etcdscope.state().at)')).toBeGreaterThan(5)
+  await page.keyboard.press('n')
+  await expect(page.getByText(/^you: put/)).toBeVisible()
+})
+
 test('the first screen links to the first lesson', async ({ page, site }) => {
   await page.goto(site)
   await page.getByRole('button', { name: 'Lessons' }).click()

@@ -16,7 +16,11 @@ import { serveStaticFiles } from './serve.mjs'
  * `<followers>` stand for the members that had those roles at first.
  */
 const STRIPS = {
-  heartbeat: { steps: ['press Heartbeats'], from: 'message heartbeat', ms: Array(7).fill(160) },
+  heartbeat: {
+    steps: ['traffic off', 'wait 1050ms', 'press Heartbeats'],
+    from: 'message heartbeat',
+    ms: Array(7).fill(450),
+  },
   election: { steps: ['press An election'], from: 'pre-candidate|vote', ms: Array(7).fill(1000) },
   'rejected-vote': {
     steps: ['press A rejected vote'],
@@ -34,11 +38,13 @@ const STRIPS = {
     ms: [250, 300, 300, 250, 250, 1500, 1800],
   },
   'add-member': {
+    maxMembers: 8,
     steps: ['press Add member'],
     from: 'member .*(not started|new)',
     ms: [350, ...Array(6).fill(2000)],
   },
   'refused-member': {
+    maxMembers: 8,
     steps: ['crash leader', 'wait until leader', 'crash follower', 'wait 6s', 'press Add member'],
     from: 'callout .*etcdserver',
     ms: [80, 80, 200, 2000, 3400, 100, 200],
@@ -75,9 +81,11 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ steps, from, ms }) {
+async function shoot({ steps, from, ms, maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
-  await page.goto(`${site.url}#seed=12&members=${values.members}&t=8s&play=0&theme=${values.theme}`)
+  await page.goto(
+    `${site.url}#seed=12&members=${Math.min(Number(values.members), maxMembers)}&t=8s&play=0&theme=${values.theme}`,
+  )
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
   if (!state) throw new Error('The page has no scripting API.')

@@ -46,3 +46,8 @@ export const TOUR_RECORDING: Recording = {
  * The position in the tour's run by which the election is over and every member has both keys. A test verifies this.
  */
 export const TOUR_START_POS: Pos = { at: 1_900_000, seq: 0 }
+
+/** Returns whether two recordings have the same seed and configuration, whatever their inputs. */
+export function hasSameSetup(a: Recording, b: Recording): boolean {
+  return a.seed === b.seed && JSON.stringify(a.config) === JSON.stringify(b.config)
+}

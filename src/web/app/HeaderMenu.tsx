@@ -90,8 +90,8 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
         </MenuItem>
       )}
       {hasTour && (
-        <MenuItem title={`${t('shell.showLessHint')} ( E )`} onSelect={() => restartTour(session)}>
-          {t('shell.showLess')}
+        <MenuItem title="E" onSelect={() => restartTour(session)}>
+          {t('shell.takeTour')}
         </MenuItem>
       )}
       <MenuSeparator />

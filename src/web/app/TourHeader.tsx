@@ -3,13 +3,13 @@ import { PanelsTopLeft } from 'lucide-react'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { endTour } from '../ui/tour/tour-mode.ts'
+import { skipTour } from '../ui/tour/tour-mode.ts'
 import { TourExitLinks } from '../ui/tour/TourExitLinks.tsx'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
 import styles from './Header.module.css'
 
-/** Reduced header for the tour: the logo, a link to the lessons, the language switch and "Show everything". */
+/** Reduced header for the tour: the logo, a link to the lessons, the language switch and a way to the playground. */
 export function TourHeader() {
   const t = useT()
   const session = useSession()
@@ -27,12 +27,12 @@ export function TourHeader() {
           className={kit.quiet}
           type="button"
           aria-keyshortcuts="e"
-          title={`${t('shell.showAllHint')} ( E )`}
+          title={`${t('shell.skipTourHint')} ( E )`}
           disabled={!ready}
-          onClick={() => endTour(session)}
+          onClick={() => skipTour(session)}
         >
           <PanelsTopLeft size={17} strokeWidth={1.8} aria-hidden />
-          {t('shell.showAll')}
+          {t('shell.playground')}
         </button>
       </div>
     </header>

@@ -51,6 +51,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       session.setView({ panel: 'console' })
       return requestConsoleFocus()
     }
+    if (event.key === 'n') return document.querySelector<HTMLElement>('[aria-keyshortcuts=n]')?.click()
     if (event.key === 'j') {
       const menu = document.querySelector<HTMLElement>('[aria-keyshortcuts=j]')
       menu?.focus()

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand'
 import type { Pos } from '../../model/position.ts'
 import {
   DEFAULT_RECORDING,
+  hasSameSetup,
   PLAYGROUND_START_POS,
   TOUR_RECORDING,
 } from '../../model/recording/default-recordings.ts'
@@ -63,10 +64,7 @@ export function createPageNavigator(
       const { recording } = run
       if (recording === null) return
       navigate(PLAYGROUND_ROUTE, true)
-      const isPreset = [DEFAULT_RECORDING, TOUR_RECORDING].some(
-        ({ seed, config }) =>
-          seed === recording.seed && JSON.stringify(config) === JSON.stringify(recording.config),
-      )
+      const isPreset = hasSameSetup(recording, DEFAULT_RECORDING) || hasSameSetup(recording, TOUR_RECORDING)
       const { version, seed, config } = recording
       const isPrivate = view.isRunPrivate || config.dataDirs !== undefined
       await play(

@@ -11,6 +11,7 @@ import { useStageControls } from '../stage/use-stage-controls.ts'
 import { resumePlayback } from '../stage/use-tool.ts'
 import styles from './ActionBar.module.css'
 import { prefillWrite, useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
+import type { Name } from '../../../model/name.ts'
 
 /**
  * The user's actions on the cluster. Write, Crash and Add member are always in view. A `block` has a second row with
@@ -55,7 +56,12 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
           <CrashItems />
         </Menu>
         <span className={styles.write}>
-          <BarButton className={controls.solid} title={write.hint} onClick={write.run}>
+          <BarButton
+            className={controls.solid}
+            title={`${write.hint} ( N )`}
+            aria-keyshortcuts="n"
+            onClick={write.run}
+          >
             {write.label}
           </BarButton>
           <BarButton
@@ -84,11 +90,12 @@ function BarButton({ className = '', ...props }: ComponentProps<'button'>) {
 }
 
 function ActionButtons({ actions }: { readonly actions: readonly BarAction[] }) {
-  return actions.map(({ id, label, hint, isDisabled, run }) => (
+  return actions.map(({ id, label, hint, isDisabled, isPressed, run }) => (
     <BarButton
       key={id}
       title={hint}
       aria-disabled={isDisabled}
+      aria-pressed={isPressed}
       onClick={({ currentTarget: button }) => {
         // The last Restart removes its button, and the focus must not go with it. A disabled button would lose it too.
         const next = button.nextElementSibling
@@ -109,7 +116,7 @@ function ActionItems({ actions }: { readonly actions: readonly BarAction[] }) {
   ))
 }
 
-/** One item for each member that can crash, the leader first, followed by those that can be restarted. */
+/** An item for the leader, one for each member that can crash, in a fixed order, and one for each that can restart. */
 function CrashItems() {
   const t = useT()
   const session = useSession()
@@ -117,15 +124,18 @@ function CrashItems() {
   const restarts = useRestartActions()
   // An election must not reorder the items under the pointer.
   usePlaybackHold(true)
-  const leader = world?.cluster.leader
-  const crashes = (world?.members ?? [])
-    .filter(({ status }) => status !== 'down')
-    .toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader))
-    .map(({ name }) => ({
-      id: name,
-      label: t(name === leader ? 'actions.crashLeader' : 'actions.crashMember', { name }),
-      run: () => void session.act({ kind: 'crash', member: name }).then(() => resumePlayback(session)),
-    }))
+  const leader = world?.cluster.leader ?? null
+  const crash = (label: 'actions.crashLeader' | 'actions.crashMember', name: Name): BarAction => ({
+    id: label,
+    label: t(label, { name }),
+    run: () => void session.act({ kind: 'crash', member: name }).then(() => resumePlayback(session)),
+  })
+  const crashes = [
+    ...(leader === null ? [] : [crash('actions.crashLeader', leader)]),
+    ...(world?.members ?? []).flatMap(({ name, status }) =>
+      status === 'down' ? [] : crash('actions.crashMember', name),
+    ),
+  ]
   return (
     <>
       <ActionItems actions={crashes} />

@@ -1,10 +1,11 @@
 import { samplePair } from '../../../model/input/sample-pairs.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn } from '../../session/store/traffic.ts'
 import { resumePlayback } from '../stage/use-tool.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {
@@ -13,6 +14,8 @@ export interface BarAction {
   readonly label: string
   readonly hint?: string
   readonly isDisabled?: boolean
+  /** Set for a tool, which a second press puts away. */
+  readonly isPressed?: boolean
   readonly run: () => void
 }
 
@@ -30,6 +33,7 @@ export function useBarActions() {
       state.run.redoable,
     ]
   })
+  const armed = useUiModeSelector(selectArmedTool)
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
     label,
@@ -38,7 +42,8 @@ export function useBarActions() {
   const arm = (label: string, tool: ArmedStageTool): BarAction => ({
     id: tool.kind,
     label,
-    run: () => session.armTool(tool),
+    isPressed: armed?.kind === tool.kind,
+    run: () => session.armTool(armed?.kind === tool.kind ? null : tool),
   })
   const write = act('write', t('actions.write'), async () => {
     // Keep a request that the user has typed but not sent.

@@ -1,8 +1,14 @@
 import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
-import { TOUR_START_POS, TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
+import {
+  DEFAULT_RECORDING,
+  hasSameSetup,
+  TOUR_START_POS,
+  TOUR_RECORDING,
+} from '../../../model/recording/default-recordings.ts'
 import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 
 /** Returns whether the user has finished or skipped the tour in this browser. */
 export function hasCompletedTour(): boolean {
@@ -24,7 +30,16 @@ export function endTour(session: Session, keepCaption = false): void {
   session.setSpeed('director')
 }
 
-/** Restarts the tour with the key-list view. Keeps the run unless it is partitioned or no longer has five members. */
+/** Leaves the tour for the playground. Unless the user has written to the tour's cluster, opens the default one. */
+export function skipTour(session: Session): void {
+  const hasWritten = session
+    .recording()
+    .inputs.some(({ input }) => input.kind === 'client' && input.client === USER_CLIENT_NAME)
+  endTour(session)
+  if (!hasWritten) void session.resetRun()
+}
+
+/** Restarts the tour with the key-list view. Keeps the tour's own run unless it is partitioned or no longer has five members. */
 export function restartTour(session: Session): void {
   writeBrowserStorage('shows', 'less')
   const { moment } = session.store.getState()
@@ -32,17 +47,19 @@ export function restartTour(session: Session): void {
   const fits = members.length === 5 && links?.groups === null && links.cuts.length === 0
   session.select(null)
   session.setView({ detail: BEGINNER_DETAIL_LEVEL, tour: { seenSteps: [], endedAtAction: null } })
-  if (!fits) void session.load(TOUR_RECORDING, TOUR_START_POS)
+  if (!fits || !hasSameSetup(session.recording(), TOUR_RECORDING))
+    void session.load(TOUR_RECORDING, TOUR_START_POS)
   session.play()
 }
 
-/** Returns whether the playground runs the tour's seed and configuration. The tour's captions fit no other run. */
-export function canRestartTour({ route, view, run: { recording } }: AppState): boolean {
+/** Returns whether the playground shows the tour's run, or an untouched default run that the tour may replace. */
+export function canRestartTour({ route, view, run: { recording, userActions } }: AppState): boolean {
   return (
     route.page === 'playground' &&
     view.embed === null &&
     !view.present &&
-    recording?.seed === TOUR_RECORDING.seed &&
-    JSON.stringify(recording.config) === JSON.stringify(TOUR_RECORDING.config)
+    recording !== null &&
+    (hasSameSetup(recording, TOUR_RECORDING) ||
+      (hasSameSetup(recording, DEFAULT_RECORDING) && userActions.length === 0))
   )
 }
