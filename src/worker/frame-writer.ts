@@ -12,6 +12,8 @@ import { belongsInEventLog } from './views/event-log.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './views/flight.ts'
 import { isEmptyWorldPatch, diffWorlds, buildWorldFromSim } from './views/world.ts'
 import { reuseIfEqual } from './views/reuse-if-equal.ts'
+import type { StorageStep } from '../model/protocol/view/storage.ts'
+import type { StorageRecorder } from './views/storage-steps.ts'
 
 /**
  * Converts a run's steps into frames for the page: state patches plus events. Starts from a window and never emits a
@@ -26,6 +28,7 @@ export class SimFrameBuilder {
   private segments: number
   private frames: SimFrame[] = []
   private eventLog: EventLogEntry[] = []
+  private storageSteps: StorageStep[] = []
   private readonly flights = new Map<number, Flight>()
   /** Messages in flight, as last sent to the page. */
   private readonly live = new Map<number, Flight>()
@@ -34,7 +37,12 @@ export class SimFrameBuilder {
   private readonly epoch: number
   private readonly run: SeekableRun
 
-  constructor(epoch: number, run: SeekableRun, world: World) {
+  constructor(
+    epoch: number,
+    run: SeekableRun,
+    world: World,
+    private readonly storage: StorageRecorder | null = null,
+  ) {
     this.epoch = epoch
     this.run = run
     this.world = world
@@ -71,7 +79,9 @@ export class SimFrameBuilder {
     const events =
       grain > 0 ? happened.filter(isInEventLog) : happened.filter(({ kind }) => kind !== 'log-line')
     const violations = this.newViolationEvents(sim, happened)
-    if (events.length === 0 && violations.length === 0 && isEmptyWorldPatch(patch)) return
+    const step = this.storage?.observe(sim, happened) ?? null
+    if (step !== null) this.storageSteps.push(step)
+    if (step === null && events.length === 0 && violations.length === 0 && isEmptyWorldPatch(patch)) return
     this.world = world
     this.frames.push({
       pos: sim.pos,
@@ -85,7 +95,7 @@ export class SimFrameBuilder {
   /** Returns everything not yet sent to the page, and clears the buffers. */
   flush(simulatedTo: SimMicros): SimFrameBatch {
     const { history } = this.run
-    const segments = this.run.segments
+    const segments = this.run.segmentsFor(this.storage?.member ?? null)
     const report: SimFrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
@@ -95,8 +105,10 @@ export class SimFrameBuilder {
       marks: history.marks.slice(this.marks),
       eventLog: this.eventLog,
       segments: segments.slice(this.segments),
+      storage: this.storageSteps,
       simulatedTo,
     }
+    this.storageSteps = []
     this.frames = []
     this.eventLog = []
     this.flights.clear()

@@ -35,6 +35,7 @@ import type { handlePanelQuery } from './panels/handle-panel-query.ts'
 import { PLAYBACK_STEP_PREDICATES } from '../model/events/event-display.ts'
 import { findEventPosition, findViolationPosition, jumpToEventPredicate } from './find-position.ts'
 import { buildRunResetMessage } from './window.ts'
+import { StorageRecorder } from './views/storage-steps.ts'
 
 /** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
 const STEPS_PER_SLICE = 400
@@ -90,6 +91,8 @@ export class WorkerHost {
   private undoHistory: UndoHistory | null = null
   private frames: SimFrameBuilder | null = null
   private readAhead: ReadAhead | null = null
+  /** The member that the inside view shows, or null. */
+  private inside: Name | null = null
   private epoch = 0
   private running = false
   private sliceSteps = FIRST_SLICE_STEPS
@@ -185,6 +188,9 @@ export class WorkerHost {
     switch (message.kind) {
       case 'seek':
         return this.seek(run, message.to)
+      case 'open':
+        this.inside = message.member
+        return this.seek(run, { kind: 'pos', pos: message.at })
       case 'act':
         return this.act(run, undoHistory, message.at, message.input)
       case 'plan':
@@ -229,6 +235,7 @@ export class WorkerHost {
     recording,
     at,
     undo,
+    inside = null,
   }: Extract<WorkerRequest, { kind: 'load' }>): Result<WorkerResponse, UserError> {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
@@ -240,6 +247,7 @@ export class WorkerHost {
       void this.loadCheckersLazily()
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
+    this.inside = inside
     this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
     if (undo !== undefined) this.undoHistory.restoreActions(undo)
     return this.postWindow('load')
@@ -396,8 +404,9 @@ export class WorkerHost {
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
     this.readAhead = null
-    const window = buildRunResetMessage(this.epoch, reason, run, undoHistory)
-    this.frames = new SimFrameBuilder(this.epoch, run, window.world)
+    const storage = this.inside === null ? null : new StorageRecorder(run, this.inside)
+    const window = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
+    this.frames = new SimFrameBuilder(this.epoch, run, window.world, storage)
     this.options.post(window)
     return ok({ kind: 'moved', to: window.pos })
   }

@@ -11,6 +11,8 @@ import { buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
 import type { WriteOutcomeIndex } from '../model/explain/write-outcomes.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
+import type { Name } from '../model/name.ts'
+import { selectKeyEvents } from '../model/pacing/key-events.ts'
 
 const SECOND = 1_000_000
 /** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */
@@ -91,6 +93,14 @@ export class SeekableRun {
   get segments(): readonly PacingSegment[] {
     const from = this.closed.at(-1)?.to ?? START_POS
     return [...this.closed, buildPacingSegment(this.analyzer.episodes, from, null, this.analyzer.pos.at)]
+  }
+
+  /** Returns the segments with the key events for one view: the inside of a member, or with null the cluster. */
+  segmentsFor(inside: Name | null): readonly PacingSegment[] {
+    return this.segments.map((segment) => ({
+      ...segment,
+      keyEvents: selectKeyEvents(segment.keyEvents, inside),
+    }))
   }
 
   get closedSegments(): number {

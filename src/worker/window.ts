@@ -8,6 +8,7 @@ import { violationsToTraceEvents } from './views/violation-events.ts'
 import { eventLogUpTo } from './views/event-log.ts'
 import { buildRecentFlightViews } from './views/flight.ts'
 import { buildWorldFromSim } from './views/world.ts'
+import type { StorageRecorder } from './views/storage-steps.ts'
 
 const RECENT = 200
 
@@ -17,6 +18,7 @@ export function buildRunResetMessage(
   reason: RunResetMessage['reason'],
   run: SeekableRun,
   undoHistory: UndoHistory,
+  storage: StorageRecorder | null = null,
 ): RunResetMessage {
   const { sim, history, recording } = run
   return {
@@ -38,7 +40,8 @@ export function buildRunResetMessage(
     recent: recentOf(run),
     marks: [...history.marks],
     eventLog: eventLogUpTo(history.eventLog, sim.pos),
-    segments: run.segments,
+    segments: run.segmentsFor(storage?.member ?? null),
+    storage: storage?.recent ?? [],
   }
 }
 

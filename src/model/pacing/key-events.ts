@@ -2,6 +2,7 @@ import { getCaptionPriority } from '../events/event-display.ts'
 import type { CaptionPriority } from '../events/event-spec.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../input/input.ts'
+import type { StoragePart } from '../protocol/view/storage.ts'
 
 /** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
 export interface KeyEvent {
@@ -10,6 +11,16 @@ export interface KeyEvent {
   readonly holdMs: number
   /** The minimum playback ms between this event and the next key event. The hold is extended to reach it. */
   readonly readMs: number
+  /**
+   * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
+   * shows the half that has the last of them.
+   */
+  readonly inside?: { readonly member: Name; readonly parts: readonly StoragePart[] }
+}
+
+/** Returns the key events for one view: the inside of a member, or with null the cluster. */
+export function selectKeyEvents(all: readonly KeyEvent[], member: Name | null): readonly KeyEvent[] {
+  return all.filter(({ inside }) => inside === undefined || inside.member === member)
 }
 
 /** How an event is timed the first time that its `group` occurs after a user action. */

@@ -21,6 +21,8 @@ import type {
   InvariantViolationView,
   World,
 } from './view/world.ts'
+import type { StorageStep } from './view/storage.ts'
+import type { Name } from '../name.ts'
 
 /**
  * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
@@ -44,7 +46,11 @@ export type WorkerRequest =
       readonly at: Pos | null
       /** The user actions in the recording that can be undone. */
       readonly undo?: readonly UndoPoint[]
+      /** The member that the inside view shows, as for `open`. */
+      readonly inside?: Name | null
     }
+  /** Reports the storage of `member` from now on, or of no member. The worker replies with a new `window` at `at`. */
+  | { readonly kind: 'open'; readonly request: number; readonly at: Pos; readonly member: Name | null }
   /**
    * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
    * `grain` is 0.
@@ -188,6 +194,8 @@ export interface RunResetMessage {
   /** The most recent server log lines and membership requests up to `pos`. */
   readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
+  /** The opened member's recent storage steps up to `pos`, oldest first. Empty if no member is open. */
+  readonly storage: readonly StorageStep[]
 }
 
 /** A batch of frames that the worker has simulated since its last message. */
@@ -202,6 +210,7 @@ export interface SimFrameBatch {
   readonly eventLog: readonly EventLogEntry[]
   /** Updated pacing segments, which replace the trailing ones with the same `from`. Earlier segments are unchanged. */
   readonly segments: readonly PacingSegment[]
+  readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
 }
 

@@ -66,6 +66,10 @@ export function createSession(options: SessionOptions): Session {
       void run.seek({ kind: 'pos', pos: frames.currentPos() })
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
+  const stopFollowingView = store.subscribe(({ view }, before) => {
+    if (view.inside !== before.view.inside)
+      void run.change(() => ({ kind: 'open', at: frames.currentPos(), member: store.getState().view.inside }))
+  })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
   const plans = new PlanPlayer(store, frames, run, modes, notices)
   const story = createStoryActor(store, frames, run, modes, client)
@@ -150,6 +154,7 @@ export function createSession(options: SessionOptions): Session {
     traceHash: () => store.getState().moment?.hash ?? '',
     dispose: () => {
       stopActivityTracking()
+      stopFollowingView()
       modesSubscription.unsubscribe()
       story.stop()
       if (mainSession === undefined) modes.stop()

@@ -115,7 +115,8 @@ export class WorkerRunManager {
   ): PendingResponse {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
-    return this.client.request({ kind: 'load', recording: parsed.value, at, ...(undo && { undo }) })
+    const { inside } = this.store.getState().view
+    return this.client.request({ kind: 'load', recording: parsed.value, at, inside, ...(undo && { undo }) })
   }
 
   private fail(error: UserError): void {

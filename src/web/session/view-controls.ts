@@ -18,6 +18,7 @@ export interface ViewStateMethods {
   hover(selection: AppSelection | null): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
+    inside?: UiViewState['inside']
     panel?: PanelId
     serverLog?: UiViewState['serverLog']
     theme?: ThemeSetting

@@ -14,6 +14,7 @@ import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { Route } from '../route.ts'
+import type { StorageStep } from '../../../model/protocol/view/storage.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -55,6 +56,8 @@ export interface RunState {
   /** The event log, oldest first. May include events after the displayed moment. */
   readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
+  /** The storage steps of the member that was opened last, oldest first. May include steps after the displayed moment. */
+  readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
   /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros
@@ -142,6 +145,8 @@ export type AppSelection =
   | { readonly kind: 'key'; readonly key: string }
 
 export interface UiViewState {
+  /** The member that the stage shows from the inside, or null for the cluster view. */
+  readonly inside: Name | null
   readonly panel: PanelId
   /** Whether the Keys panel shows the pages of the `db` file instead of the revision history. */
   readonly showsDbPages: boolean

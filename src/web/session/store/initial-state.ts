@@ -34,6 +34,7 @@ export const EMPTY_RUN_STATE: RunState = {
   marks: [],
   eventLog: [],
   segments: [],
+  storage: [],
   simulatedTo: 0,
   seenTo: 0,
   branches: [],
@@ -42,6 +43,7 @@ export const EMPTY_RUN_STATE: RunState = {
 export const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
 export const DEFAULT_VIEW_STATE: UiViewState = {
+  inside: null,
   panel: 'log',
   serverLog: null,
   selection: null,

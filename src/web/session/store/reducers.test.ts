@@ -98,6 +98,7 @@ function windowAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMess
     marks: [],
     eventLog: [],
     segments: [],
+    storage: [],
     ...change,
   }
 }
@@ -115,6 +116,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
     marks: [],
     eventLog: [],
     segments: [],
+    storage: [],
     simulatedTo: 40,
     ...change,
   }

@@ -55,6 +55,8 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
     marks: window.marks,
     eventLog: window.eventLog,
     segments: window.segments,
+    // The cutaway keeps its contents while it closes.
+    storage: window.storage.length === 0 && state.view.inside === null ? before.storage : window.storage,
     simulatedTo: window.pos.at,
     seenTo,
     branches: updateAbandonedBranches(before, window),
@@ -89,6 +91,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
     marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
     segments: withSegments(state.run.segments, report.segments),
+    storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
   }
   return { ...state, run }
@@ -178,6 +181,21 @@ function withFlights(flights: RunState['flights'], more: readonly Flight[]): Run
     for (const id of [...out.keys()].slice(0, surplus)) out.delete(id)
   }
   return out
+}
+
+/** Appends storage steps, and drops those that are well before the first frame. */
+function withStorage({ storage, frames }: RunState, more: RunState['storage']): RunState['storage'] {
+  if (more.length === 0) return storage
+  const since = (frames[0]?.pos.at ?? 0) - 1_000_000
+  return [
+    ...storage.slice(
+      Math.max(
+        0,
+        storage.findLastIndex(({ pos }) => pos.at < since),
+      ),
+    ),
+    ...more,
+  ]
 }
 
 function withEventLog(eventLog: RunState['eventLog'], more: SimFrameBatch['eventLog']): RunState['eventLog'] {
