@@ -97,6 +97,17 @@ export function linePath({ x1, y1, x2, y2 }: Line): string {
   return `M${formatCoord(x1)} ${formatCoord(y1)}L${formatCoord(x2)} ${formatCoord(y2)}`
 }
 
+/** Returns the SVG path of a quadratic Bézier curve. */
+export function curvePath(from: Point, control: Point, to: Point): string {
+  const [a, b, c] = [from, control, to].map(({ x, y }) => `${formatCoord(x)} ${formatCoord(y)}`)
+  return `M${a}Q${b} ${c}`
+}
+
+/** Returns a point on a quadratic Bézier curve. `share` runs from 0 to 1. */
+export function pointOnCurve(from: Point, control: Point, to: Point, share: number): Point {
+  return lerpPoint(lerpPoint(from, control, share), lerpPoint(control, to, share), share)
+}
+
 export function boxPath({ x, y, width, height }: Box, radius = 0): string {
   const r = Math.floor(Math.min(radius, width / 2, height / 2) * 100) / 100
   const [w, h] = [formatCoord(width - 2 * r), formatCoord(height - 2 * r)]

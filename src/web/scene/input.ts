@@ -8,6 +8,8 @@ import type { Box } from './geometry.ts'
 import type { CaptionHighlights } from './highlights.ts'
 import type { StageSize } from './layout-constraints.ts'
 import type { SelectableStageItem } from './selection.ts'
+import type { StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
+import type { CutawayHalf } from './inside/cutaway.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
 export interface StageOptions {
@@ -28,7 +30,24 @@ export interface StageOptions {
   readonly isStill: boolean
   /** Whether to draw a card for a client that has sent nothing. */
   readonly showsIdleClients: boolean
+  /** Set to show one member from the inside. */
+  readonly inside?: InsideOptions | undefined
 }
+
+export interface InsideOptions {
+  readonly member: Name
+  /** The half that the user chose on a narrow stage, or null to follow the captions. */
+  readonly half: CutawayHalf | null
+  /** The index of the selected log entry, and the selected key. */
+  readonly entry: number | null
+  readonly key: string | null
+  readonly line: RevisionLine | null
+}
+
+/** A line across the key index that the user is moving, just after `revision`. */
+export type RevisionLine =
+  | { readonly kind: 'read'; readonly revision: number; readonly key: string }
+  | { readonly kind: 'compact'; readonly revision: number }
 
 /** The state of the run at the playhead. */
 export interface StageMoment {
@@ -44,6 +63,15 @@ export interface StageMoment {
   readonly viewMs: (at: number) => number
   /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
   readonly restedAt: SimMicros | null
+  /** For the inside view: the member's recent storage steps up to the playhead, and what the recent captions were about. */
+  readonly storage?: readonly StorageStep[]
+  readonly subjects?: readonly Subject[]
+}
+
+/** The quadrants that a caption is about, from the instant of its event. */
+export interface Subject {
+  readonly at: SimMicros
+  readonly parts: readonly StoragePart[]
 }
 
 export type PictureTexts = CatalogTranslator<'picture'>

@@ -11,6 +11,7 @@ import {
   type StageSize,
 } from './layout-constraints.ts'
 import { layoutMultiWayPartition } from './spokes-layout.ts'
+import { layoutCutaway, type Cutaway, type CutawayHalf } from './inside/cutaway.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {
@@ -24,6 +25,8 @@ export interface StageLayout {
   readonly reserved: readonly Box[]
   /** Minimum font size in pixels for text inside a member glyph. */
   readonly minFontSize: number
+  /** The opened member. While the view changes, there may be one that closes and one that opens. */
+  readonly cutaways?: readonly Cutaway[]
 }
 
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
@@ -72,6 +75,15 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
     crossed: 0,
   }
   return toStageLayout(input, placement, k)
+}
+
+/** Lays out the inside view of `member`. */
+export function layoutInside(input: StageLayoutParams, member: Name, half: CutawayHalf | null): StageLayout {
+  const { k, positions, cutaway } = layoutCutaway(input.members, member, half, input.size)
+  const { size } = input
+  const covered = [{ x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 }, cutaway.box]
+  const reserved = [...input.reserved, ...covered]
+  return { ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k), positions, reserved, cutaways: [cutaway] }
 }
 
 function toStageLayout(

@@ -54,8 +54,19 @@ export interface MarkItem {
     | 'callout'
     | 'annotation'
     | 'partition'
+    | 'wal-segment'
+    | 'wal-record'
+    | 'torn-record'
+    | 'revision'
+    | 'db-row'
+    | 'db-page'
+    | 'watch'
+    | 'lease'
+    | 'line'
   readonly member?: Name
   readonly text?: string
+  /** Inside a member, the log entry that the thing is, holds or results from. */
+  readonly entry?: { readonly index: number; readonly term: number } | undefined
   readonly box: Box
 }
 

@@ -162,7 +162,7 @@ export function messageGlyph(
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame
   const id = `message:${flight.id}`
-  const size = clamp(10 * layout.k, layout.minFontSize, 18)
+  const size = clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
   const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
   if (look.shape === 'dot') {
     const radius = size * (look.isResponse ? 0.26 : 0.4)

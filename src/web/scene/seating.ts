@@ -7,8 +7,9 @@ import {
 } from '../../model/protocol/view/world.ts'
 import { lerp, lerpPoint } from './geometry.ts'
 import type { StageOptions } from './input.ts'
-import { layoutStage, type StageLayout } from './layout.ts'
+import { layoutInside, layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from './memo-cache.ts'
+import { blendCutaways } from './inside/cutaway.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
@@ -32,9 +33,13 @@ const layouts = new MemoCache<StageLayout>(32)
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
 export function layoutSeating(
   seating: Seating,
-  { size, reserved, detail: { arrangement } }: Pick<StageOptions, 'size' | 'reserved' | 'detail'>,
+  { size, reserved, detail: { arrangement }, inside }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside'>,
 ): StageLayout {
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
+  if (inside !== undefined && seating.members.includes(inside.member)) {
+    const { member, half } = inside
+    return layouts.getOrCompute(JSON.stringify([params, member, half]), () => layoutInside(params, member, half))
+  }
   return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
 }
 
@@ -52,6 +57,7 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
   return {
     ...to,
     k: lerp(from.k, to.k, share),
+    cutaways: blendCutaways(from, to, share),
     positions: new Map(
       all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
     ),

@@ -15,6 +15,8 @@ import { talliesLayer } from './layers/tallies.ts'
 import type { StageLayout } from './layout.ts'
 import type { Mark } from './mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
+import { cutawayLayer } from './inside/cutaway-layer.ts'
+import type { StageLayer } from '../../model/protocol/view/layers.ts'
 
 /** The layers in paint order. The callout is painted over all of them. */
 const LAYERS: readonly Layer[] = [
@@ -22,6 +24,7 @@ const LAYERS: readonly Layer[] = [
   linksLayer,
   routesLayer,
   clientsLayer,
+  cutawayLayer,
   membersLayer,
   talliesLayer,
   notesLayer,
@@ -29,6 +32,9 @@ const LAYERS: readonly Layer[] = [
   selectionLayer,
   annotationLayer,
 ]
+
+/** The layers for which there is no room beside an opened member. */
+const CLUSTER_LAYERS: ReadonlySet<StageLayer> = new Set(['decision', 'votes', 'quorum'])
 
 /** One frame of the stage. */
 export interface StageScene {
@@ -66,7 +72,7 @@ export function buildStageScene(
         flight.sent.at <= at &&
         (flightEnd(flight) >= Math.floor(at) || nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
     ),
-    has: (layer) => options.detail.layers.includes(layer),
+    has: (layer) => options.detail.layers.includes(layer) && (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(context)
@@ -83,6 +89,8 @@ export function buildStageScene(
     layout,
     isBusy:
       callout.length > 0 ||
+      // Transitions inside a member may last as long as a hold.
+      moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
       marks.some(({ id }) => id.startsWith('message:')) ||
       moment.events.slice(-1).some((event) => isRecent(event.at)),
   }

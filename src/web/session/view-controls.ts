@@ -19,6 +19,8 @@ export interface ViewStateMethods {
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
+    half?: UiViewState['half']
+    line?: UiViewState['line']
     panel?: PanelId
     serverLog?: UiViewState['serverLog']
     theme?: ThemeSetting

@@ -104,7 +104,7 @@ export function layoutClientCards(
 /** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
 export function placeClientCards(frame: FrameContext, layout: StageLayout): readonly PlacedCard[] {
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
-  const fontSize = clamp(10.5 * layout.k, layout.minFontSize, 17)
+  const fontSize = clamp(10.5 * (layout.cutaways === undefined ? layout.k : 1.2), layout.minFontSize, 17)
   const cards: PlacedCard[] = []
   for (const client of clientsWithCards(frame)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
@@ -142,9 +142,9 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
 }
 
 /** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
-export function crownBoxes({ has }: FrameContext, { positions, k }: StageLayout): readonly Box[] {
+export function crownBoxes({ has }: FrameContext, { positions, k, cutaways }: StageLayout): readonly Box[] {
   const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
-  return has('crown')
+  return has('crown') && cutaways === undefined
     ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
     : []
 }
@@ -155,6 +155,9 @@ export function crownBoxes({ has }: FrameContext, { positions, k }: StageLayout)
  */
 export function cardAnchor({ name, requests }: ClientView, layout: StageLayout): Point {
   const { positions, k, size } = layout
+  const cutaway = layout.cutaways?.at(-1)
+  if (cutaway !== undefined)
+    return cutaway.isNarrow ? { x: size.width - 20, y: cutaway.box.y - 40 } : { x: cutaway.box.x / 2, y: name === WORKLOAD_CLIENT_NAME ? cutaway.box.y + 96 : cutaway.box.y }
   const member = requests.at(-1)?.to ?? ''
   const target = positions.get(member)
   const hasCorner =
@@ -182,11 +185,13 @@ function clientsWithCards({
   size,
   at,
   showsIdleClients,
+  inside,
 }: FrameContext): readonly ClientView[] {
   if (!has('client')) return []
   const active = world.clients.filter(({ name, requests }) =>
     name === WORKLOAD_CLIENT_NAME
       ? has('message') &&
+        inside === undefined &&
         size.width >= NARROW_STAGE_WIDTH &&
         requests.some(({ sentAt }) => at - sentAt < WORKLOAD_CARD_MICROS)
       : requests.length > 0 || showsIdleClients,

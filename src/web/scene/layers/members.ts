@@ -5,13 +5,14 @@ import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import { crownBox, type DiscMetrics } from '../disc.ts'
 import type { Frame, Layer, MemberMotion } from '../frame.ts'
-import { arcPath, boxAround, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
+import { arcPath, boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
 import { logTailMarks } from '../log-tail.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type ColorToken, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
+import { currentCutawayBox } from '../inside/cutaway.ts'
 
 /** A crown 22 units wide, with the middle of its base at the origin. */
-const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
+export const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
 /** Opacity of a member that is down, and of one that the open callout is not about. */
 const OPACITY = { down: 0.5, dimmed: 0.68 }
 /** Playback milliseconds in which a heartbeat refills an election timer. */
@@ -21,7 +22,11 @@ const REFILL_MS = 300
 export const membersLayer: Layer = (frame) =>
   [...frame.layout.positions].flatMap(([name, center]) => {
     const member = frame.world.members.find((one) => one.name === name)
+    const cutaway = frame.layout.cutaways?.find((one) => one.member === name)
+    if (cutaway !== undefined && cutaway.openness >= 0.5) return []
     const marks = member === undefined ? ghostMarks(name, frame) : memberMarks(member, frame)
+    if (cutaway !== undefined)
+      return transformMarks(marks, { ...boxCenter(currentCutawayBox(cutaway)), opacity: 1 - 2 * cutaway.openness })
     return transformMarks(marks, { ...center, scale: frame.layout.presence?.get(name) ?? 1 })
   })
 
@@ -82,7 +87,7 @@ function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
 }
 
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
-function statusTexts(member: MemberView, { t, has, world }: Frame): readonly string[] {
+export function statusTexts(member: MemberView, { t, has, world }: Frame): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]

@@ -12,7 +12,8 @@ import {
   lerp,
   lerpPoint,
   lineBetween,
-  linePath,
+  curvePath,
+  pointOnCurve,
   overlapArea,
   pointToward,
   segmentIntersection,
@@ -26,9 +27,13 @@ import { describeMessage, messageGlyph, type MessageLook } from '../message-glyp
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
 import type { StageLayout } from '../layout.ts'
+import { findCutawayPoint } from '../inside/cutaway-layer.ts'
+import { linkControlPoint } from '../inside/cutaway.ts'
 
 /** Playback milliseconds in which a message leaves its sender, and in which a dropped one falls and fades. */
 const [LAUNCH_MS, FALL_MS] = [260, 900]
+/** Playback milliseconds in which a message crosses an opened member, between its edge and its log. */
+const CROSSING_MS = 520
 /** Beyond this many messages, the oldest are not drawn. */
 const MAX_MESSAGES = 80
 
@@ -48,7 +53,7 @@ export const routesLayer: Layer = (frame) => {
     const id = `route:${[flight.from, flight.to].sort().join(':')}`
     routes.set(
       id,
-      shapeMark(id, linePath(lineBetween(from, to)), { stroke: look.shape === 'dot' ? 'l2' : 'l3' }),
+      shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), { stroke: look.shape === 'dot' ? 'l2' : 'l3' }),
     )
   }
   return [...routes.values()]
@@ -91,7 +96,7 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
       const { start, end, destination } = track
       const heading = pointToward(start, destination, 1)
       for (const { along, across } of NUDGES) {
-        const on = lerpPoint(start, end, clamp(shareOf(flight, track, frame) + along))
+        const on = pointOnCurve(start, track.control, end, clamp(shareOf(flight, track, frame) + along))
         const at = { x: on.x - (heading.y - start.y) * across, y: on.y + (heading.x - start.x) * across }
         const covered = { ...box, x: at.x + box.x, y: at.y + box.y }
         const isInside = overlapArea(covered, { ...frame.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
@@ -127,7 +132,7 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
     const end = flightEnd(flight)
     // A step about a dropped message shows where it fell.
     if (named.includes(flight.id) && flight.dropped !== null && highlights !== null) return true
-    if (at >= end && age(end) >= (flight.dropped === null ? LANDING_MS : FALL_MS)) return false
+    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : FALL_MS)) return false
     if (highlights === null || named.includes(flight.id) || !frame.has('message')) return true
     return (
       (flight.sent.at < at || namedTypes.includes(flight.type)) &&
@@ -150,16 +155,17 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
   const track = findTrack(flight, look, box, frame)
   if (track === null) return []
   const end = flightEnd(flight)
-  const point = lerpPoint(track.start, track.end, shareOf(flight, track, frame))
+  const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, frame))
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
     const leavesAt = flight.sent.at + 1
     const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
     if (sinceMs <= 0) return []
-    const launched = easeCubicOut(clamp(sinceMs / clamp(viewMs(end) - viewMs(leavesAt), 1, LAUNCH_MS)))
+    const launched = easeCubicOut(clamp(sinceMs / clamp(viewMs(end) - viewMs(leavesAt), 1, frame.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS)))
     const row =
       look.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, look.index, frame) : null
-    const origin = row ?? (look.shape === 'dot' ? point : track.origin)
+    const db = look.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
+    const origin = row ?? db ?? (look.shape === 'dot' ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
@@ -187,11 +193,11 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
       ...transformMarks(marks, pose),
     ]
   }
-  const progress = age(end) / LANDING_MS
+  const progress = age(end) / landingMs(flight, frame)
   const row = look.shape === 'token' ? rowCenter(flight.to, look.index, frame) : null
-  const cell = look.shape === 'answer' && look.counts ? findTallyCell(flight.to, frame) : null
+  const cell = look.shape === 'answer' && look.counts ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, frame)) : null
   const target =
-    row ?? cell ?? (look.shape === 'snapshot' ? track.destination : pointToward(point, track.destination, 12))
+    row ?? cell ?? (look.shape === 'snapshot' ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination) : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(clamp(progress / 0.8))
   const opacity = clamp(row === null && cell === null ? 1 - progress : 4 - 4 * progress)
   return transformMarks(marks, {
@@ -201,8 +207,13 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
   })
 }
 
-/** Returns the center of an entry's row in a member's disc, or null if it has none. */
+function landingMs({ to }: Flight, { inside }: Frame): number {
+  return inside?.member === to ? CROSSING_MS : LANDING_MS
+}
+
+/** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
 function rowCenter(name: Name, index: number | null, frame: Frame): Point | null {
+  if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
   const member = frame.world.members.find((one) => one.name === name)
   const center = frame.layout.positions.get(name)
   const slot = member === undefined || index === null ? null : findEntrySlot(member, index, frame.disc, frame)
@@ -218,6 +229,8 @@ interface Track {
   /** The part between them on which the message covers neither. */
   readonly start: Point
   readonly end: Point
+  /** The control point of the quadratic curve from `start` to `end`. */
+  readonly control: Point
 }
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
@@ -225,7 +238,7 @@ function findTrack(
   flight: Flight,
   look: MessageLook,
   glyph: Box,
-  { layout, cards, world, disc }: Frame,
+  { layout, cards, world, disc, inside }: Frame,
 ): Track | null {
   const [from, to] = [flight.from, flight.to].map((name) => {
     const center = layout.positions.get(name)
@@ -238,6 +251,12 @@ function findTrack(
     return { center: boxCenter(box), box }
   })
   if (from === undefined || to === undefined) return null
+  if (inside !== undefined && from.box === null && to.box === null) {
+    const control = linkControlPoint(layout, from.center, to.center)
+    const rimOf = (name: Name, center: Point): Point => pointToward(center, control, name === inside.member ? 0 : disc.radius + 6)
+    const [start, end] = [rimOf(flight.from, from.center), rimOf(flight.to, to.center)]
+    return { origin: start, destination: to.center, start, end, control }
+  }
   const length = Math.max(1, distance(from.center, to.center))
   const [ux, uy] = [(to.center.x - from.center.x) / length, (to.center.y - from.center.y) / length]
   const halfOf = ({ width, height }: Box): number =>
@@ -259,6 +278,7 @@ function findTrack(
     destination: to.center,
     start: along(start + inset),
     end: along(length - end - inset),
+    control: along((start + length - end) / 2),
   }
 }
 

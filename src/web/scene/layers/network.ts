@@ -6,6 +6,8 @@ import { isRemovedMember } from '../../../model/protocol/view/world.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   clamp,
+  curvePath,
+  pointOnCurve,
   formatCoord,
   lerpPoint,
   lineBetween,
@@ -16,6 +18,7 @@ import {
 } from '../geometry.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { linkControlPoint } from '../inside/cutaway.ts'
 
 /** Draws the partition, which fades in and out as the members glide, with its side without a quorum shaded. */
 export const partitionLayer: Layer = (frame) => {
@@ -40,18 +43,24 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
   const seats = [...layout.positions].filter(([name]) => !removed.includes(name))
   const presence = (name: Name): number => layout.presence?.get(name) ?? 1
+  const opennessOf = (name: Name): number => layout.cutaways?.find(({ member }) => member === name)?.openness ?? 0
+  const openness = seats.reduce((sum, [name]) => sum + opennessOf(name), 0)
   return seats.flatMap(([a, from], i) =>
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {
       const isUp = isNetworkLinkUp(world.links, a, b) && isNetworkLinkUp(world.links, b, a)
-      const link = shapeMark(`link:${a}:${b}`, linePath(lineBetween(from, to)), {
-        stroke: isRow || !isUp ? 'l3' : 'l1',
+      const control = linkControlPoint(layout, from, to)
+      // Beside an opened member, only its own links are drawn.
+      const opacity = Math.min(presence(a), presence(b), 1 - openness + opennessOf(a) + opennessOf(b))
+      if (opacity <= 0) return []
+      const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
+        stroke: isRow || !isUp ? 'l3' : openness > 0.5 ? 'l2' : 'l1',
         width: isRow ? 2.5 : 1,
         dash: isUp ? [] : [2, 6],
-        opacity: Math.min(presence(a), presence(b)),
+        opacity,
       })
       const cuts = world.links.cuts.flatMap((cut) => {
-        if (cut.from === a && cut.to === b) return cutMark(`link:${a}:${b}:cut`, from, to)
-        return cut.from === b && cut.to === a ? cutMark(`link:${b}:${a}:cut`, to, from) : []
+        if (cut.from === a && cut.to === b) return cutMark(`link:${a}:${b}:cut`, from, control, to)
+        return cut.from === b && cut.to === a ? cutMark(`link:${b}:${a}:cut`, to, control, from) : []
       })
       return [link, ...cuts]
     }),
@@ -59,10 +68,10 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
 }
 
 /** Draws a one-way cut as an arrowhead that runs into a bar. */
-function cutMark(id: string, from: Point, to: Point): Mark {
+function cutMark(id: string, from: Point, control: Point, to: Point): Mark {
   const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return shapeMark(id, 'M0-9V9M-13-5L-6 0L-13 5', {
-    ...lerpPoint(from, to, 0.5),
+    ...pointOnCurve(from, control, to, 0.5),
     rotate,
     stroke: 'i1',
     width: 2,

@@ -181,7 +181,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
       ballots.pre,
     )
   }
-  const [incoming, ...outgoing] = memberVoterSets(member, world)
+  const [incoming] = memberVoterSets(member, world)
   const victory =
     motion.of(name).victory ??
     events
@@ -192,7 +192,13 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
       [{ voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants }],
       false,
     )
-  if (!has('quorum')) return null
+  return has('quorum') ? countAcks(member, frame) : null
+}
+
+/** Counts the voters that a leader knows to have its last entry on disk. Null if the count would mislead. */
+export function countAcks(member: MemberView, { t, world, motion }: Frame): Tally | null {
+  const { name } = member
+  const [incoming, ...outgoing] = memberVoterSets(member, world)
   const { index } = member.last
   const matchOf = (voter: Name): number =>
     voter === name ? member.durable : (member.progress?.find(({ peer }) => peer === voter)?.match ?? 0)

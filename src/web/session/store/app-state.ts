@@ -15,6 +15,7 @@ import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { Route } from '../route.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
+import type { InsideOptions } from '../../scene/input.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -147,6 +148,10 @@ export type AppSelection =
 export interface UiViewState {
   /** The member that the stage shows from the inside, or null for the cluster view. */
   readonly inside: Name | null
+  /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */
+  readonly half: InsideOptions['half']
+  /** The read or compaction line that the user is moving, or null. */
+  readonly line: InsideOptions['line']
   readonly panel: PanelId
   /** Whether the Keys panel shows the pages of the `db` file instead of the revision history. */
   readonly showsDbPages: boolean

@@ -44,6 +44,8 @@ export const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value
 
 export const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
+  half: null,
+  line: null,
   panel: 'log',
   serverLog: null,
   selection: null,

@@ -40,6 +40,8 @@ import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { InsideControls } from './InsideControls.tsx'
+import { hitTestInside, useInsideOptions } from './inside-selection.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -127,9 +129,8 @@ function StageScene({
 
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
-    session.select(
-      hitTestStage(toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks()), layout),
-    )
+    const [point, items] = [toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())]
+    session.select(layout.cutaways === undefined ? hitTestStage(point, items, layout) : hitTestInside(point, items))
   }
   // During playback, the buttons follow the picture only when the world changes.
   const movingItems = useMemo(() => {
@@ -156,6 +157,7 @@ function StageScene({
               ) : (
                 !locked && <CrashToggleButtons world={world} layout={layout} />
               )}
+              {layout.cutaways?.[0] !== undefined && hasMenu && <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />}
               {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
               <StageControls />
               {selection !== null && armed === null && !locked && !docked && (
@@ -186,21 +188,23 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
   const reserved = useReservedBoxes(size, isHalf)
   const highlights = useCaptionHighlights()
+  const inside = useInsideOptions()
   return useMemo(
     () => ({
       size,
       reserved,
       detail,
       selection: selectionToStageItem(selected),
-      hover: selectionToStageItem(hovered) ?? memberOf(selected),
+      hover: selectionToStageItem(hovered) ?? (inside === undefined ? memberOf(selected) : null),
       picked: armed?.kind === 'partition' ? armed.side : [],
       highlights,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
       isStill: motion === 'reduced' || highlights !== null,
       showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
+      inside,
     }),
-    [size, reserved, detail, selected, hovered, armed, highlights, config, isHalf, t, motion, isInStory],
+    [size, reserved, detail, selected, hovered, armed, highlights, config, isHalf, t, motion, isInStory, inside],
   )
 }
 

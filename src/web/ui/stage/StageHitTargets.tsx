@@ -16,6 +16,7 @@ import styles from './Stage.module.css'
 import { handleMemberClick } from './use-tool.ts'
 import type { DrawnItem } from '../../scene/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../scene/selection.ts'
+import { titleBox } from '../../scene/inside/cutaway.ts'
 
 interface TargetsProps {
   readonly world: World
@@ -45,7 +46,7 @@ export function StageHitTargets(props: TargetsProps) {
           />
         ))}
       </div>
-      {selection?.kind === 'member' && <LinkButtons {...props} of={selection.member} />}
+      {selection?.kind === 'member' && layout.cutaways === undefined && <LinkButtons {...props} of={selection.member} />}
       {partition !== null && (
         <button
           type="button"
@@ -105,22 +106,24 @@ const MemberButton = memo(function MemberButton({
   const session = useSession()
   const { name } = member
   const spot = layout.positions.get(name)
+  const opened = layout.cutaways?.at(-1)
   if (spot === undefined) return null
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     const { moment } = session.store.getState()
-    if (moment !== null) handleMemberClick(session, moment.world, armed, name)
+    if (opened !== undefined && armed === null && opened.member !== name) session.setView({ inside: name, selection: null, hover: null })
+    else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
   }
   return (
     <button
       type="button"
-      className={`${styles.target} ${styles.round} ${armed === null ? '' : styles.aimed}`}
-      style={boxStyle(clampBoxToStage(boxAround(spot, wide, wide), layout.size))}
+      className={`${styles.target} ${opened?.member === name ? '' : styles.round} ${armed === null ? '' : styles.aimed}`}
+      style={boxStyle(opened?.member === name ? titleBox(opened) : clampBoxToStage(boxAround(spot, wide, wide), layout.size))}
       aria-label={memberAriaLabel(t, member)}
       aria-pressed={pressed}
       data-member={name}
       onClick={choose}
-      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
+      onPointerEnter={() => session.hover(opened?.member === name ? null : { kind: 'member', member: name })}
       onPointerLeave={() => session.hover(null)}
     />
   )
@@ -196,6 +199,6 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
   )
 }
 
-function boxStyle({ x, y, width, height }: Box): Record<string, string> {
+export function boxStyle({ x, y, width, height }: Box): Record<string, string> {
   return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
 }

@@ -28,7 +28,7 @@ export function StagePicture({
   const session = useSession()
   const stillAt = useStillPlayhead()
   const version = useApp(({ moment, run, playback }) =>
-    stillAt === null ? [] : [moment, run.flights, run.entries, run.segments, playback.speed],
+    stillAt === null ? [] : [moment, run.flights, run.entries, run.segments, run.storage, playback.speed],
   )
   const marks = useMemo(() => {
     const moment = stillAt === null || version.length === 0 ? null : currentStageMoment(session)

@@ -1,4 +1,4 @@
-import type { SimMicros } from '../../../model/position.ts'
+import { comparePos, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Flight } from '../../../model/protocol/view/world.ts'
 import { MAX_EFFECT_MS } from '../../scene/effects.ts'
 import type { StageMoment } from '../../scene/input.ts'
@@ -6,6 +6,8 @@ import type { PlayheadClock } from '../../session/playback/clock.ts'
 import type { Session } from '../../session/session.ts'
 import type { PlaybackSpeed } from '../../session/store/app-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+import type { StorageStep } from '../../../model/protocol/view/storage.ts'
+import { listRecentSubjects } from '../../scene/inside/subject.ts'
 
 /** Converts between simulated time and the milliseconds in which transitions are timed. */
 interface ViewClock {
@@ -15,6 +17,7 @@ interface ViewClock {
 
 /** The most past and future messages to keep. Only very fast playback has more, and cannot show them anyway. */
 const MAX_FLIGHTS = 250
+const MAX_STORAGE_STEPS = 40
 
 /** Returns the clock for transitions, which take the same real time at any playback speed. */
 export function transitionClock(
@@ -44,6 +47,16 @@ export function flightsNear(
   ]
 }
 
+/** Returns the storage steps up to `until` that may still be in transition at the playhead, and the one before them. */
+export function storageNear(session: Session, { at, speed }: PlayheadClock, until: Pos): readonly StorageStep[] {
+  const clock = transitionClock(speed, session)
+  const since = clock.atViewMs(clock.viewMs(at) - MAX_EFFECT_MS) - 2
+  const { storage } = session.store.getState().run
+  const end = storage.findLastIndex(({ pos }) => comparePos(pos, until) <= 0) + 1
+  const start = storage.findLastIndex(({ pos }) => pos.at < since)
+  return storage.slice(Math.max(0, Math.min(start, end - 1), end - MAX_STORAGE_STEPS), end)
+}
+
 /** Returns the run at the session's playhead, or null before it has loaded. */
 export function currentStageMoment(session: Session): StageMoment | null {
   const { moment, run } = session.store.getState()
@@ -58,5 +71,7 @@ export function currentStageMoment(session: Session): StageMoment | null {
     at: clock.at,
     restedAt: clock.restedAt,
     viewMs,
+    storage: storageNear(session, clock, moment.pos),
+    subjects: listRecentSubjects(run.segments, clock.at),
   }
 }

@@ -3,7 +3,8 @@ import { useEffect, useState } from 'react'
 import type { StageLayout } from '../../scene/layout.ts'
 import type { LayoutTween } from '../../scene/stage-scene.ts'
 
-const TWEEN_MS = 320
+/** Milliseconds of a glide, and of one in which a member opens or closes. */
+const [TWEEN_MS, OPEN_MS] = [320, 600]
 
 interface TweenState {
   readonly to: StageLayout
@@ -25,6 +26,7 @@ export function useLayoutTween(
     // When only the playhead has moved, the renderer's own glide applies, in either direction.
     const isPlayback =
       state.cause === cause &&
+      cutawayKey(state.to) === cutawayKey(layout) &&
       state.to.size.width === layout.size.width &&
       state.to.size.height === layout.size.height
     // While the window is being dragged to a new size, follow it directly.
@@ -32,19 +34,24 @@ export function useLayoutTween(
     setState({ to: layout, cause, tween: isInstant ? null : { from: state.to, share: 0 } })
   } else if (state.cause !== cause) setState({ ...state, cause })
   const from = state.tween?.from
+  const ms = from?.cutaways === undefined && layout.cutaways === undefined ? TWEEN_MS : OPEN_MS
   useEffect(() => {
     if (from === undefined) return
     const startMs = performance.now()
     let frame = requestAnimationFrame(function next(nowMs) {
-      const share = Math.max(0, (nowMs - startMs) / TWEEN_MS)
+      const share = Math.max(0, (nowMs - startMs) / ms)
       setState((now) =>
         now.tween?.from === from ? { ...now, tween: share < 1 ? { from, share } : null } : now,
       )
       if (share < 1) frame = requestAnimationFrame(next)
     })
     return () => cancelAnimationFrame(frame)
-  }, [from])
+  }, [from, ms])
   return state.tween
+}
+
+function cutawayKey({ cutaways = [] }: StageLayout): string {
+  return cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`).join()
 }
 
 /** Returns whether a layout was for a stage of about the same size, so that gliding from it keeps the members in view. */

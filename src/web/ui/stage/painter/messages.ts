@@ -8,6 +8,7 @@ import type { StageLayout } from '../../../scene/layout.ts'
 import type { PlayheadClock } from '../../../session/playback/clock.ts'
 import type { PlaybackFrame } from '../../../session/store/app-state.ts'
 import type { LogEntryStoreData } from '../../../session/store/entry-store.ts'
+import type { StorageStep } from '../../../../model/protocol/view/storage.ts'
 
 /** The parts of the paint worker's state that rarely change. Each is sent only when it has. */
 export interface PaintSettings extends LogEntryStoreData {
@@ -30,6 +31,7 @@ export interface PaintClip {
   /** The events that affect the picture, from shortly before the playhead to the last frame. */
   readonly events: readonly TraceEvent[]
   readonly flights: readonly Flight[]
+  readonly storage: readonly StorageStep[]
 }
 
 /** Real milliseconds that a clip covers. Without a new one, the main thread is busy and its playhead stops too. */

@@ -5,6 +5,7 @@ import { Playhead } from '../../../session/playback/playhead.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../../session/store/entry-store.ts'
 import { transitionClock } from '../stage-moment.ts'
 import { CLIP_MS, type PaintClip, type PaintSettings, type PaintWorkerRequest } from './messages.ts'
+import { listRecentSubjects } from '../../../scene/inside/subject.ts'
 
 /**
  * Plays clips in the paint worker, with a playhead that advances like the main thread's. Invariant: for the same time,
@@ -33,7 +34,7 @@ export class SceneAnimator {
     const { clip, head } = this
     const settings = this.settings()
     if (clip === null || settings === null) return null
-    const { clock, frames, events, flights } = clip
+    const { clock, frames, events, flights, storage } = clip
     head.updatePacing(settings.segments, settings.recording, clock.hasHolds)
     head.setTime(clock.at)
     head.advance(Math.min(CLIP_MS, Math.max(0, nowMs - clock.frameMs)), clock.speed, clock.tempo, clock.limit)
@@ -51,6 +52,8 @@ export class SceneAnimator {
         at,
         restedAt: clock.restedAt,
         viewMs: transitionClock(clock.speed, head).viewMs,
+        storage: storage.filter(({ pos }) => pos.at <= at),
+        subjects: listRecentSubjects(settings.segments, at),
       },
       this.getTexts(settings.lang),
       settings.tweenFrom && { from: settings.tweenFrom, share: settings.tweenShare },

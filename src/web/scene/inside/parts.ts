@@ -1,0 +1,172 @@
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import type { Frame } from '../frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  curvePath,
+  hatchPath,
+  ORIGIN,
+  pointOnCurve,
+  type Box,
+  type Point,
+} from '../geometry.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark, type MarkItem, type TextMark } from '../mark.ts'
+import { estimateTextWidth, truncateText } from '../text-width.ts'
+import type { Pose } from './pieces.ts'
+import type { Quadrants } from './quadrants.ts'
+import type { LivePiece, Machine, Passage } from './transitions.ts'
+
+/** Everything that a quadrant is drawn from. */
+export interface Interior {
+  readonly frame: Frame
+  readonly quadrants: Quadrants
+  readonly machine: Machine
+  /** The index of the selected entry, or null. */
+  readonly selected: number | null
+  /** Collects the marks that cross between quadrants. They are painted over all of them, and never dimmed. */
+  readonly overlay: Mark[]
+}
+
+/** Font sizes in pixels. */
+export const FONT = { small: 12, label: 13, title: 15 } as const
+
+/** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
+export function fittingLabel(
+  id: string,
+  texts: readonly string[],
+  room: number,
+  style: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
+): readonly Mark[] {
+  const { size = FONT.label, weight = 440, opacity = 1 } = style
+  const text = texts.find((one) => estimateTextWidth(one, size, weight) <= room)
+  return text === undefined || opacity <= 0 ? [] : [textMark(id, text, { anchor: 'start', fill: 'i3', ...style, size, weight })]
+}
+
+/** Draws a cell around the origin in its term's color. `lines` are stacked, and the last one is bold. */
+export function cellMarks(
+  id: string,
+  { width, height, hatch, fill }: Pose,
+  term: number,
+  lines: readonly string[],
+  item: Omit<MarkItem, 'box'> | null,
+  isSelected = false,
+): readonly Mark[] {
+  const box = boxAround(ORIGIN, Math.round(width), Math.round(height))
+  const [d, solid] = [boxPath(box, 4), clamp(fill) * (1 - clamp(hatch))]
+  const size = width >= 56 ? FONT.label : FONT.small
+  const leading = Math.min(20, (height - 6) / lines.length)
+  const marks: Mark[] = [
+    shapeMark(id, d, {
+      fill: solid > 0.99 ? termFillColor(term) : 'bg2',
+      stroke: solid > 0.99 ? null : termLineColor(term),
+      item: item === null ? undefined : { ...item, box },
+    }),
+  ]
+  if (solid > 0 && solid <= 0.99) marks.push(shapeMark(`${id}:fill`, d, { fill: termFillColor(term), opacity: solid }))
+  if (hatch > 0)
+    marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: termLineColor(term), width: 1.6, opacity: 0.4 * clamp(hatch) }))
+  if (isSelected) marks.push(shapeMark(`${id}:selected`, d, { stroke: 'i1', width: 2.5 }))
+  for (const [i, line] of lines.entries())
+    marks.push(
+      textMark(`${id}:${i}`, truncateText(line, Math.max(width, 20), size, true), {
+        y: (i - (lines.length - 1) / 2) * leading + 0.35 * size,
+        size,
+        mono: true,
+        weight: i > 0 && i === lines.length - 1 ? 680 : 440,
+      }),
+    )
+  return marks
+}
+
+/** Draws the dashed outline of a place that a piece is about to take, or has just left. */
+export function slotMarks(id: string, box: Box, opacity: number, item?: Omit<MarkItem, 'box'>, radius = 4): readonly Mark[] {
+  const paint = { stroke: 'l3', dash: [3, 3], opacity: Math.max(opacity, 0.01), item: item && { ...item, box } } as const
+  return opacity <= 0 && item === undefined ? [] : [shapeMark(id, boxPath(box, radius), paint)]
+}
+
+/** Moves marks that are drawn around the origin to `at`, and lets them tumble down as `progress` runs from 0 to 1. */
+export function fallMarks(marks: readonly Mark[], at: Point, progress: number, opacity: number, tilt = 24): readonly Mark[] {
+  const fallen = easeQuadIn(clamp(progress))
+  return transformMarks(marks, {
+    x: at.x,
+    y: at.y + 90 * fallen,
+    rotate: (Math.round(at.x / 40) % 2 === 0 ? tilt : -tilt) * fallen,
+    opacity: opacity * clamp(1.6 - 1.6 * fallen),
+  })
+}
+
+/** Returns the opacity of the outline that a fallen piece leaves behind until its neighbors close up. */
+export function outlineOpacity({ transition }: Passage): number {
+  return transition.isStill ? 1 : 1 - (transition.phases.get('settle') ?? 1)
+}
+
+/** Draws a write's token around the origin, as it looks between members. */
+export function tokenMarks(id: string, label: string): readonly Mark[] {
+  const text = truncateText(label, 140, FONT.label, true)
+  const box = boxAround(ORIGIN, estimateTextWidth(text, FONT.label, 640, true) + 14, 24)
+  return [
+    shapeMark(id, boxPath(box, 4), { fill: 'i1', item: { kind: 'token', text: label, box } }),
+    textMark(`${id}:text`, text, { y: 4.5, size: FONT.label, weight: 640, mono: true, fill: 'bg0' }),
+  ]
+}
+
+/** Draws a dotted arrow along a quadratic curve. */
+export function arrowMarks(id: string, from: Point, control: Point, to: Point, opacity: number): readonly Mark[] {
+  if (opacity <= 0) return []
+  const rotate = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI
+  const paint = { stroke: 'i1', width: 1.6, round: true, opacity } as const
+  return [
+    shapeMark(id, curvePath(from, control, to), { ...paint, dash: [2, 5] }),
+    shapeMark(`${id}:head`, 'M-7-4.5L0 0L-7 4.5', { ...paint, ...to, rotate }),
+  ]
+}
+
+/**
+ * Carries a token from one piece to another, along a dotted arrow between their rims. In a still picture, only the arrow is
+ * drawn. Returns how far the receiving piece has appeared, from 0 to 1.
+ */
+export function carry({ overlay }: Interior, id: string, label: string, from: Box, to: Box, { progress, transition }: Passage): number {
+  const [start, end] = [boxCenter(from), boxCenter(to)]
+  const isAcross = Math.abs(end.x - start.x) > 2.5 * Math.abs(end.y - start.y)
+  const control = isAcross ? { x: (start.x + end.x) / 2, y: end.y - 36 } : { x: end.x, y: (start.y + end.y) / 2 }
+  const down = Math.sign(end.y - start.y)
+  const [tail, head] = isAcross
+    ? [{ ...start, x: from.x + from.width + 4 }, { x: to.x - 3, y: end.y - 5 }]
+    : [{ ...start, y: start.y + down * (from.height / 2 + 3) }, { ...end, y: end.y - down * (to.height / 2 + 3) }]
+  const visible = clamp(Math.min(progress, 1 - progress) * 7)
+  overlay.push(...arrowMarks(`${id}:arrow`, tail, control, head, transition.isStill ? 1 : 0.6 * visible))
+  const at = pointOnCurve(start, control, end, easeCubicInOut(clamp(progress / 0.9)))
+  overlay.push(...transformMarks(tokenMarks(`${id}:token`, label), { ...at, opacity: visible, scale: 0.7 + 0.3 * visible }))
+  return clamp((progress - 0.8) * 5)
+}
+
+/** Returns the opacity of a piece that fades in and out. */
+export function fadeOf({ pose, enter, exit }: LivePiece): number {
+  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+}
+
+/** A flag whose pole stands on the origin, 20 units high. */
+export const FLAG = 'M-1 0V-20L12-15L1-10.5V0Z'
+
+/** Draws a file name from the origin, with its leading zeros faint. `fade` hides the digits after the hyphen. */
+export function fileNameMarks(id: string, name: string, size: number, fade = 0): readonly Mark[] {
+  let column = 0
+  return (name.match(/0+(?=[\da-f])|[\da-f]+-|[\da-f]+(?=\.)|.+/g) ?? []).map((text, i, all) => {
+    const x = 0.6 * size * column
+    column += text.length
+    const isPadding = /^0+$/.test(text) && all[i + 1]?.startsWith('.') !== true
+    const opacity = !isPadding && all[i + 1]?.startsWith('.') === true ? 1 - fade : 1
+    const paint = isPadding ? ({ fill: 'i4' } as const) : { weight: 680 }
+    return textMark(`${id}:${i}`, text, { x, size, mono: true, anchor: 'start', opacity, ...paint })
+  })
+}
+
+/** Formats a size as etcdctl does, in powers of 1,000. */
+export function formatSize(bytes: number): string {
+  const power = clamp(Math.floor(Math.log10(Math.max(1, bytes)) / 3), 0, 3)
+  const value = bytes / 1000 ** power
+  return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${['B', 'kB', 'MB', 'GB'][power]}`
+}

@@ -1,0 +1,261 @@
+import type { EntrySummary } from '../../../model/events/trace.ts'
+import type {
+  DbRowView,
+  DbView,
+  MemoryView,
+  StorageRead,
+  StorageView,
+  WalRecordView,
+  WalSegmentView,
+  WalView,
+} from '../../../model/protocol/view/storage.ts'
+import { clamp, type Box } from '../geometry.ts'
+import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
+
+/** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
+export interface Pose extends Box {
+  /** 0 for a piece that is folded away. */
+  readonly opacity: number
+  /** How far the piece is hatched, because it would not survive a crash. */
+  readonly hatch: number
+  /** How far it has its full color: an entry is committed, a segment still needed, a page in use. */
+  readonly fill: number
+}
+
+/** The data of each kind of piece. */
+export interface PieceData {
+  readonly entry: { readonly entry: EntrySummary }
+  readonly marker: object
+  readonly tray: { readonly segment: WalSegmentView }
+  /** Its `x` is relative to its tray, whose height it takes. */
+  readonly record: { readonly record: WalRecordView; readonly tray: string }
+  readonly lane: { readonly key: string }
+  readonly bar: { readonly row: DbRowView }
+  readonly dot: { readonly row: DbRowView; readonly label: string; readonly isRecreated: boolean }
+  readonly row: { readonly row: DbRowView; readonly label: string; readonly followsGap: boolean }
+  readonly leaf: { readonly page: number }
+  readonly older: { readonly rows: number; readonly leaves: number }
+  readonly page: { readonly use: DbView['pages'][number] }
+  readonly snapshot: NonNullable<StorageView['snapshot']>
+  readonly watch: MemoryView['watches'][number]
+  readonly read: { readonly read: StorageRead }
+}
+
+export type PieceKind = keyof PieceData
+
+/** One thing in the cutaway. Its `id` is the same in every state that has it. */
+export type Piece<K extends PieceKind = PieceKind> = {
+  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: Pose } & PieceData[Kind]
+}[K]
+
+const cache = new WeakMap<StorageView, readonly [Quadrants, ReadonlyMap<string, Piece>]>()
+
+/** Places the pieces of one state, by ID. Those that do not fit are folded away at the edge through which they left. */
+export function layoutPieces(view: StorageView, quadrants: Quadrants): ReadonlyMap<string, Piece> {
+  const known = cache.get(view)
+  if (known?.[0] === quadrants) return known[1]
+  const { memory, wal, db, snapshot } = view
+  const { storeX, footerY, width } = quadrants
+  const all: readonly Piece[] = [
+    ...(memory === null ? [] : logPieces(memory, quadrants)),
+    ...walPieces(wal, quadrants),
+    ...(db === null ? [] : [...storePieces(db, memory, quadrants), ...pagePieces(db, quadrants)]),
+    ...(snapshot === null
+      ? []
+      : [
+          {
+            kind: 'snapshot' as const,
+            id: `snapshot:${snapshot.name}`,
+            pose: pose({ x: storeX, y: footerY - 14, width, height: 18 }),
+            ...snapshot,
+          },
+        ]),
+  ]
+  const pieces = new Map(all.map((piece) => [piece.id, piece]))
+  cache.set(view, [quadrants, pieces])
+  return pieces
+}
+
+function pose(box: Box, { opacity = 1, hatch = 0, fill = 1 }: Partial<Pose> = {}): Pose {
+  return { x: box.x, y: box.y, width: box.width, height: box.height, opacity, hatch, fill }
+}
+
+/** Returns the cell of a log index, given the log's last. An index that has scrolled out lies left of the first cell. */
+export function logCellBox(index: number, lastIndex: number, { log }: Quadrants): Box {
+  const pitch = (log.width + 4) / log.cells
+  const slot = Math.max(-0.3, index - 1 - Math.max(0, lastIndex - log.cells))
+  return { x: log.x + slot * pitch, y: log.y, width: pitch - 4, height: log.height }
+}
+
+function logPieces({ entries, lastIndex, durable, commit }: MemoryView, quadrants: Quadrants): readonly Piece[] {
+  const { log } = quadrants
+  const cells = entries.map((entry): Piece => {
+    const box = logCellBox(entry.index, lastIndex, quadrants)
+    const levels = { hatch: Number(entry.index > durable), fill: Number(entry.index <= commit) }
+    return {
+      kind: 'entry',
+      id: `log:${entry.index}:${entry.term}`,
+      pose: pose(box, { ...levels, opacity: Number(box.x >= log.x) }),
+      entry,
+    }
+  })
+  const x = Math.max(log.x, logCellBox(commit + 1, lastIndex, quadrants).x) - 2
+  return [...cells, { kind: 'marker', id: 'log:commit', pose: pose({ ...log, x, width: 0 }) }]
+}
+
+/** The height in pixels of the line with a segment's name, and the width of the narrowest readable record per digit. */
+export const [NAME_HEIGHT, DIGIT_WIDTH] = [20, 7]
+
+/** Stacks the segments with the newest on top. Those for which there is no room keep only their name. */
+function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): readonly Piece[] {
+  const named = Math.min(segments.length, Math.floor((wal.height - wal.trayHeight) / NAME_HEIGHT))
+  const spare = wal.height - named * NAME_HEIGHT
+  const opened = clamp(Math.floor(spare / (wal.trayHeight + 2)), 1, 4)
+  const gap = clamp(spare / opened - wal.trayHeight, 2, 12)
+  let { y } = wal
+  return segments.toReversed().flatMap((segment, i): readonly Piece[] => {
+    const id = `wal:${segment.name}`
+    const box = { ...wal, y: y + NAME_HEIGHT, height: i < opened ? wal.trayHeight : 0 }
+    if (i + 1 < named) y += NAME_HEIGHT + (i < opened ? wal.trayHeight + gap : 0)
+    const levels = { opacity: Number(i < Math.max(1, named)), fill: Number(segment.state !== 'released') }
+    return [
+      { kind: 'tray', id, pose: pose(box, levels), segment },
+      ...recordPieces(id, segment, segmentBytes, wal.width - 8),
+    ]
+  })
+}
+
+/**
+ * Gives each entry its share of the segment's bytes, including the bookkeeping records before it, so that a full segment
+ * fills its tray. If the entries would be too narrow to read, shows the last few at a fixed width instead.
+ */
+function recordPieces(tray: string, segment: WalSegmentView, limit: number, room: number): readonly Piece[] {
+  const { records, olderRecords, state, bytes } = segment
+  const cells = records.filter(({ type }) => type !== 'snapshot')
+  const least = DIGIT_WIDTH * String(Math.max(10, ...cells.map(({ index }) => index))).length + 6
+  const endOf = (record: WalRecordView | undefined): number => (record === undefined ? 0 : record.offset + record.bytes)
+  const scale = room / (state === 'open' ? Math.max(limit, bytes) : Math.max(1, endOf(cells.at(-1))))
+  const shares = cells.map((record, i) => (endOf(record) - endOf(cells[i - 1])) * scale)
+  const fits = olderRecords === 0 && cells.length * least <= room
+  // Widen the narrow entries at the expense of the empty space, and then of the wide ones.
+  const wanted = shares.map((share) => Math.max(least, share))
+  const excess = wanted.reduce((sum, width) => sum + width - least, 0)
+  const squeeze = Math.min(1, (room - cells.length * least) / Math.max(1, excess))
+  const slots = Math.floor(room / (least + 10)) - (state === 'open' ? 2 : 1)
+  const hidden = fits ? 0 : Math.max(0, cells.length - slots)
+  let x = fits ? 4 : 4 + least + 10
+  let seen = 0
+  return records.map((record) => {
+    const isCell = record.type !== 'snapshot'
+    const isShown = seen + Number(!isCell) > hidden || hidden === 0 || (isCell && seen === hidden)
+    const full = fits ? least + ((wanted[seen] ?? least) - least) * squeeze : least + 10
+    const box = { x, y: 0, width: isCell ? full : 0, height: 0 }
+    if (isCell && isShown) x += full
+    seen += Number(isCell)
+    const levels = { opacity: Number(isShown), hatch: Number(!record.isSynced), fill: Number(!record.isOverwritten) }
+    const id = `${tray}:${record.offset}:${record.type}:${record.index}:${record.term}`
+    return { kind: 'record', id, pose: pose(box, levels), record, tray }
+  })
+}
+
+/** The least distance in pixels between two lanes, and the gap between the rows of two leaves. */
+const [MIN_LANE_PITCH, LEAF_GAP] = [20, 16]
+
+/** Returns the newest rows that fit the columns and whose keys fit the lanes, and the row that a read has found. */
+function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes, leaves }: Quadrants) {
+  const maxLanes = Math.max(2, Math.floor(lanes.height / MIN_LANE_PITCH))
+  const found = rows.filter(({ main, sub }) => main === read?.found?.main && sub === read.found.sub)
+  const shown = new Set(found)
+  const keys = new Set(read === null ? [] : [read.key])
+  for (const row of rows.toReversed()) {
+    if (!keys.has(row.key) && keys.size === maxLanes) break
+    if (shown.size < leaves.columns) shown.add(row)
+    else if (keys.size >= 4) break
+    keys.add(row.key)
+  }
+  return { shown: rows.filter((row) => shown.has(row)), keys: [...keys].sort() }
+}
+
+/** Gives each revision a column, with its dot in its key's lane and its row in a leaf. */
+function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants): readonly Piece[] {
+  const { lanes, leaves, storeX } = quadrants
+  const { rows } = db
+  const { shown, keys } = pickRows(rows, memory?.read ?? null, quadrants)
+  const groups = [...new Set(shown.map(({ leaf }) => leaf))]
+  const pitch = (leaves.width - 8 - LEAF_GAP * Math.max(0, groups.length - 1)) / leaves.columns
+  const lanePitch = Math.min(44, lanes.height / Math.max(1, keys.length))
+  const laneY = (key: string): number => lanes.y + (Math.max(0, keys.indexOf(key)) + 0.5) * lanePitch
+  const cellOf = (row: DbRowView): Box => {
+    const column = shown.indexOf(row)
+    const x = column < 0 ? leaves.x - 0.6 * pitch : leaves.x + 6 + column * pitch + LEAF_GAP * groups.indexOf(row.leaf)
+    return { x, y: leaves.y + 6, width: pitch - 4, height: leaves.height - 12 }
+  }
+  const axisX = (row: DbRowView | undefined): number =>
+    row === undefined ? lanes.x + lanes.width : shown.includes(row) ? cellOf(row).x + (pitch - 4) / 2 : lanes.x
+  const pieces: Piece[] = []
+  for (const [i, row] of rows.entries()) {
+    const { main, sub, key, value } = row
+    const [id, opacity] = [`${main}:${sub}`, Number(shown.includes(row))]
+    const label = sub > 0 || rows[i + 1]?.main === main ? `${main}.${sub}` : String(main)
+    const followsGap = row.position - (shown[shown.indexOf(row) - 1]?.position ?? Infinity) > 1
+    pieces.push({
+      kind: 'row',
+      id: `db:${id}`,
+      pose: pose(cellOf(row), { opacity, hatch: Number(!row.isCommitted) }),
+      row,
+      label,
+      followsGap,
+    })
+    if (!row.isIndexed) continue
+    const history = rows.filter((other) => other.key === key && other.isIndexed)
+    const [previous, next] = [-1, 1].map((by) => history[history.indexOf(row) + by])
+    const [x, y, height] = [axisX(row), laneY(key), Math.min(28, lanePitch - 1)]
+    const isRecreated = previous?.value === null
+    pieces.push({ kind: 'dot', id: `index:${id}`, pose: pose({ x, y, width: 0, height }, { opacity }), row, label, isRecreated })
+    // A generation that began before the listed rows comes in from the left edge, unless compaction has cut it.
+    const from = previous === undefined && row.version !== 1 && main > db.compacted && db.rowCount > rows.length ? lanes.x : x
+    const width = Math.max(0, (value === null ? x : axisX(next)) - from)
+    const levels = { opacity: Number(keys.includes(key)) }
+    pieces.push({ kind: 'bar', id: `bar:${id}`, pose: pose({ x: from, y, width, height: 0.36 * height }, levels), row })
+  }
+  const [first] = shown
+  const older = { x: storeX, y: leaves.y, width: KEY_LABEL_WIDTH - 10, height: leaves.height }
+  for (const [i, leaf] of (groups.length === 0 ? [0] : groups).entries()) {
+    const own = shown.filter((row) => row.leaf === leaf)
+    const [left, right] = [own[0], own.at(-1)].map((row) => (row === undefined ? leaves : cellOf(row))) as [Box, Box]
+    // The older rows are in the same leaf if there is no other.
+    const x = leaf === 0 ? storeX : left.x - 6
+    const end = i + 1 >= groups.length ? leaves.x + leaves.width : right.x + right.width + 6
+    pieces.push({ kind: 'leaf', id: `leaf:${leaf}`, pose: pose({ ...leaves, x, width: end - x }), page: own[0]?.page ?? 0 })
+  }
+  const olderRows = first?.position ?? 0
+  const olderLevels = { opacity: Number(olderRows > 0), fill: Number((first?.leaf ?? 0) > 0) }
+  pieces.push({ kind: 'older', id: 'db:older', pose: pose(older, olderLevels), rows: olderRows, leaves: first?.leaf ?? 0 })
+  if (memory === null) return pieces
+  const laneBox = (key: string): Box => ({ ...lanes, y: laneY(key), height: 0 })
+  const { read, watches } = memory
+  return [
+    ...pieces,
+    ...keys.map((key): Piece => ({ kind: 'lane', id: `lane:${key}`, pose: pose(laneBox(key)), key })),
+    ...watches.slice(-3).map((watch, i): Piece => {
+      const y = keys.includes(watch.key) ? laneY(watch.key) : quadrants.memoryTitleY - 5
+      const box = { x: lanes.x + lanes.width + (keys.includes(watch.key) ? 2 : -20 * i), y, width: 0, height: 0 }
+      return { kind: 'watch', id: `watch:${watch.request}`, pose: pose(box), ...watch }
+    }),
+    ...(read === null ? [] : [{ kind: 'read' as const, id: `read:${read.request}`, pose: pose(laneBox(read.key)), read }]),
+  ]
+}
+
+function pagePieces({ pages }: DbView, { storeX, pagesY, width, isCompact }: Quadrants): readonly Piece[] {
+  const height = isCompact ? 14 : 18
+  const pitch = Math.min(height + 3, (0.4 * width) / pages.length)
+  return pages.map((use, i) => ({
+    kind: 'page',
+    id: `page:${i}`,
+    pose: pose(
+      { x: storeX + i * pitch, y: pagesY - 4 - height / 2, width: Math.max(3, pitch - 3), height },
+      { fill: Number(use !== 'free') },
+    ),
+    use,
+  }))
+}

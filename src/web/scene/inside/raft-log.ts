@@ -1,0 +1,129 @@
+import { easeCubicOut } from 'd3'
+
+import type { EntrySummary } from '../../../model/events/trace.ts'
+import type { StorageView } from '../../../model/protocol/view/storage.ts'
+import { boxCenter, clamp, type Box, type Point } from '../geometry.ts'
+import { countAcks } from '../layers/tallies.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { quorumBarMarks, quorumBarWidth } from '../quorum-bar.ts'
+import { estimateTextWidth } from '../text-width.ts'
+import { carry, cellMarks, fadeOf, fallMarks, fittingLabel, FONT, slotMarks, type Interior } from './parts.ts'
+import { logCellBox } from './pieces.ts'
+import type { Quadrants } from './quadrants.ts'
+import type { LivePiece } from './transitions.ts'
+
+/** Draws the Raft log: its last entries, the commit marker and, on a leader, the acknowledgments of the last entry. */
+export function raftLogMarks(interior: Interior): readonly Mark[] {
+  const { machine, quadrants, frame } = interior
+  const { log } = quadrants
+  const y = log.y + log.height + 19
+  const markers = machine.all('marker').flatMap((marker) => {
+    const { x } = marker.pose
+    const [text, opacity] = [frame.t('commitMarker'), fadeOf(marker)]
+    const width = estimateTextWidth(text, FONT.label, 640)
+    const dropped = (machine.view.memory?.firstIndex ?? 1) - 1
+    return [
+      shapeMark(marker.id, `M0 -4V${log.height + 23}`, { x, y: log.y, stroke: 'i1', width: 2.5, opacity }),
+      // The label changes sides only as far as the left edge forces it to.
+      textMark(`${marker.id}:label`, text, {
+        x: x - 6 < log.x + width ? x + 6 + width : x - 6,
+        y,
+        anchor: 'end',
+        size: FONT.label,
+        weight: 640,
+        opacity,
+      }),
+      ...fittingLabel('log:dropped', dropped > 0 ? [frame.t('droppedUpTo', { index: dropped }), frame.t('droppedBrief', { index: dropped })] : [], x - width - 18 - log.x, { x: log.x, y, opacity }),
+    ]
+  })
+  return [...machine.all('entry').flatMap((piece) => entryMarks(piece, interior)), ...markers, ...ackMarks(interior)]
+}
+
+/** Returns the text of an entry's token, such as `city=oslo`. */
+export function entryLabel({ machine, frame }: Interior, index: number): string {
+  const entry = machine.all('entry').findLast((piece) => piece.entry.index === index)?.entry
+  return entry === undefined ? String(index) : frame.t('entry', entry)
+}
+
+/** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
+export function findEntryBox({ machine, quadrants }: Interior, index: number): Box {
+  const piece = machine.all('entry').findLast(({ entry, exit }) => entry.index === index && exit === undefined)
+  return piece?.pose ?? logCellBox(0, Infinity, quadrants)
+}
+
+/** Returns the share of a replay, from 0 to 1, after which the read head reaches an entry. */
+export function replayShare({ memory, snapshot }: StorageView, index: number): number {
+  const from = snapshot?.index ?? 0
+  return (0.72 * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
+}
+
+function entryLines(entry: EntrySummary, { frame }: Interior): readonly string[] {
+  if (entry.kind === 'put') return [entry.key, entry.value]
+  const [first = '', ...rest] = frame.t('entry', entry).split(' ')
+  return rest.length === 0 ? [first] : [first, rest.join(' ')]
+}
+
+function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
+  const { id, entry, pose, enter, exit } = piece
+  const { index, term } = entry
+  const { machine, frame } = interior
+  const opacity = clamp(pose.opacity)
+  if (opacity === 0) return []
+  const center = boxCenter(pose)
+  const isSelected = index === interior.selected && exit === undefined
+  const item = { kind: 'entry', member: machine.view.member, text: `${index} ${frame.t('entry', entry)}`, entry: { index, term } } as const
+  const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
+  const cell = (isListed: boolean): readonly Mark[] => [
+    ...cellMarks(id, pose, term, entryLines(entry, interior), isListed ? item : null, isSelected),
+    textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
+  ]
+  if (exit?.phase === 'truncate') {
+    const strike = shapeMark(`${id}:strike`, `M${-pose.width / 2} 0h${pose.width * clamp(exit.progress / 0.3)}`, { stroke: 'i1', width: 2 })
+    return fallMarks([...cell(false), strike], center, (exit.progress - 0.35) / 0.65, opacity)
+  }
+  if (exit !== undefined) {
+    // A crash dissolves the entry where it is. After a snapshot, it leaves to the left.
+    const x = center.x - (exit.phase === 'settle' ? 26 * exit.progress : 0)
+    return transformMarks(cell(false), { ...center, x, scale: 1 - 0.5 * exit.progress, opacity: fadeOf(piece) })
+  }
+  let shown = enter === undefined ? 1 : easeCubicOut(clamp(2 * enter.progress - 1))
+  if (enter?.phase === 'replay') {
+    const replayed = (enter.transition.phases.get('replay') ?? 1) - replayShare(enter.transition.after, index)
+    const from = findRecordBox(interior, index)
+    const passage = { ...enter, progress: clamp(replayed / 0.28) }
+    shown = from === null ? passage.progress : carry(interior, id, String(index), from, pose, passage)
+  }
+  return [
+    ...(shown < 1 ? slotMarks(`${id}:slot`, pose, opacity * (1 - shown), shown === 0 ? item : undefined) : []),
+    ...transformMarks(cell(true), { ...center, opacity: opacity * shown }),
+  ]
+}
+
+/** Returns the box of the record that holds an entry, or null if it is folded away. */
+export function findRecordBox({ machine }: Interior, index: number): Box | null {
+  const piece = machine.all('record').findLast(({ record }) => record.type === 'entry' && record.index === index && !record.isOverwritten)
+  const tray = machine.all('tray').find(({ id }) => id === piece?.tray)?.pose
+  if (piece === undefined || tray === undefined) return null
+  return { x: tray.x + piece.pose.x, y: tray.y + 4, width: piece.pose.width, height: Math.max(0, tray.height - 8) }
+}
+
+/** Returns the right end of the leader's acknowledgment bar. */
+export function ackBarEnd({ log, isCompact }: Quadrants): Point {
+  return { x: log.x + log.width, y: log.y + log.height + (isCompact ? 35 : 42) }
+}
+
+function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
+  const member = frame.world.members.find(({ name }) => name === machine.view.member)
+  const tally = member?.role === 'leader' && member.status !== 'down' ? countAcks(member, frame) : null
+  if (member === undefined || tally === null) return []
+  const { x, y } = ackBarEnd(quadrants)
+  const [bar] = tally.bars
+  const side = quadrants.isCompact ? 10 : 13
+  const box = { x: x - quorumBarWidth(bar, side), y: y - side, width: quorumBarWidth(bar, side), height: 2 * side }
+  const id = `quorum:${member.name}`
+  return [
+    shapeMark(id, '', { item: { kind: 'quorum', member: member.name, text: tally.texts[0] ?? '', box } }),
+    ...quorumBarMarks(`${id}:0`, bar, { x: box.x, y }, side),
+    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - 8, { x: box.x - 8, y: y + 4.5, anchor: 'end', fill: 'i2' }),
+  ]
+}

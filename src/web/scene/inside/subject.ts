@@ -1,0 +1,42 @@
+import { easeCubicInOut } from 'd3'
+
+import type { PacingSegment } from '../../../model/pacing/episode.ts'
+import type { StoragePart } from '../../../model/protocol/view/storage.ts'
+import type { FrameContext } from '../frame.ts'
+import { clamp, lerp } from '../geometry.ts'
+import type { Subject } from '../input.ts'
+
+/** Playback milliseconds in which the other quadrants dim, for which they stay dim after a hold, and of a pan. */
+const [DIM_MS, LINGER_MS, PAN_MS] = [300, 1000, 650]
+
+/** Returns the subjects of the last few instants up to `at` that have one, oldest first. */
+export function listRecentSubjects(segments: readonly PacingSegment[], at: number): readonly Subject[] {
+  const subjects: Subject[] = []
+  for (const [i, { keyEvents }] of [...segments.entries()].toReversed()) {
+    // A segment also has the events that would have followed without the next input.
+    const until = Math.min(at, segments[i + 1]?.from.at ?? at)
+    for (const { event, inside } of keyEvents.toReversed()) {
+      if (inside === undefined || event.at > until) continue
+      const [next] = subjects
+      if (next?.at === event.at) subjects[0] = { ...next, parts: [...inside.parts, ...next.parts] }
+      else if (subjects.unshift({ at: event.at, parts: inside.parts }) > 4) return subjects.slice(1)
+    }
+  }
+  return subjects
+}
+
+/** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
+export function dimmingOf(part: StoragePart, { subjects = [], age, at, viewMs }: FrameContext): number {
+  return subjects.reduce((before, subject) => {
+    const isOver = age(subject.at) === Infinity ? Number(Math.floor(at) > subject.at) : clamp((viewMs(at) - viewMs(subject.at + 1) - LINGER_MS) / DIM_MS)
+    return lerp(before, subject.parts.includes(part) ? 0 : 1 - isOver, clamp(age(subject.at) / DIM_MS))
+  }, 0)
+}
+
+/** Returns the half that the captions are about, from 0 (log) to 1 (store). */
+export function panOf({ subjects = [], age }: Pick<FrameContext, 'subjects' | 'age'>): number {
+  return subjects.reduce((before, { at, parts }) => {
+    const target = Number(parts.at(-1) === 'index' || parts.at(-1) === 'db')
+    return lerp(before, target, easeCubicInOut(clamp(age(at) / PAN_MS)))
+  }, 0)
+}

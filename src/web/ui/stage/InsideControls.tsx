@@ -1,0 +1,162 @@
+import { X } from 'lucide-react'
+import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react'
+
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { boxCenter, clamp } from '../../scene/geometry.ts'
+import type { RevisionLine } from '../../scene/input.ts'
+import type { Cutaway } from '../../scene/inside/cutaway.ts'
+import { layoutPieces } from '../../scene/inside/pieces.ts'
+import { measureQuadrants } from '../../scene/inside/quadrants.ts'
+import { listRecentSubjects, panOf } from '../../scene/inside/subject.ts'
+import type { DrawnItem } from '../../scene/mark.ts'
+import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { toLocalPoint } from '../kit/local-point.ts'
+import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
+import { usePlaybackHold } from '../kit/use-playback-hold.ts'
+import { selectionOf, selectStorage } from './inside-selection.ts'
+import styles from './InsideControls.module.css'
+import { boxStyle } from './StageHitTargets.tsx'
+import { resumePlayback } from './use-tool.ts'
+
+/** The controls on an opened member. `items` are those of the still picture, or null during playback. */
+export function InsideControls({ cutaway, items }: { readonly cutaway: Cutaway; readonly items: readonly DrawnItem[] | null }) {
+  const line = useApp(({ view }) => view.line)
+  const isLocked = useActionsLocked()
+  return (
+    <>
+      {items !== null && line === null && <PartButtons member={cutaway.member} items={items} />}
+      {cutaway.isNarrow && line === null && <HalfSwitch cutaway={cutaway} />}
+      {line !== null && !isLocked && <LineSlider cutaway={cutaway} line={line} />}
+    </>
+  )
+}
+
+const PART_KINDS = ['entry', 'wal-segment', 'key', 'db-row'] as const
+
+/** One tab stop that lets the keyboard and a screen reader go through the entries, segments, keys and rows. */
+function PartButtons({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
+  const t = useT()
+  const session = useSession()
+  const selected = useApp(({ view }) => JSON.stringify(view.selection))
+  return (
+    <Toolbar aria-label={t('stage.insideOf', { name: member })}>
+      {PART_KINDS.flatMap((kind) =>
+        items
+          .filter((item) => item.kind === kind && item.member === member)
+          .map((item) => (
+            <ToolbarButton
+              key={item.id}
+              className={styles.part}
+              style={boxStyle(item.box)}
+              aria-label={t(`stage.part ${kind}`, { text: item.text ?? '' })}
+              aria-pressed={JSON.stringify(selectionOf(item)) === selected}
+              onClick={() => session.select(selectionOf(item))}
+            />
+          )),
+      )}
+    </Toolbar>
+  )
+}
+
+/** Chooses the half of a narrow cutaway, until the user's next action. */
+function HalfSwitch({ cutaway: { box } }: { readonly cutaway: Cutaway }) {
+  const t = useT()
+  const session = useSession()
+  const shown = useApp(({ view, run, moment }) => {
+    const subjects = listRecentSubjects(run.segments, moment?.pos.at ?? 0)
+    return view.half ?? (panOf({ subjects, age: () => Infinity }) === 0 ? 'log' : 'store')
+  })
+  return (
+    <div className={styles.halves} style={{ top: box.y }} role="group" aria-label={t('stage.halves')}>
+      {(['log', 'store'] as const).map((half) => (
+        <button key={half} type="button" aria-pressed={half === shown} onClick={() => session.setView({ half })}>
+          {t(`stage.${half}Half`)}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10, Home: -Infinity, End: Infinity }
+
+/**
+ * Moves the read line or the compaction line, while playback waits. The whole key index is its track. Releasing the read
+ * line sends the request. A compaction cannot be reversed in etcd, so it takes the button or Enter.
+ */
+function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly line: RevisionLine }) {
+  const t = useT()
+  const session = useSession()
+  const storage = useApp(selectStorage)
+  const slider = useRef<HTMLDivElement>(null)
+  usePlaybackHold(true)
+  useEffect(() => slider.current?.focus({ preventScroll: true }), [line.kind])
+  const quadrants = measureQuadrants(cutaway)
+  const { lanes, dividerY, box, isNarrow, storeX, width } = quadrants
+  const shift = isNarrow ? box.width : 0
+  const min = Math.max(1, (storage?.db?.compacted ?? 0) + Number(line.kind === 'compact'))
+  const max = Math.max(min, storage?.memory?.revision ?? 0)
+  const close = (): void => session.setView({ line: null })
+  const send = (sent: RevisionLine): void => {
+    const request =
+      sent.kind === 'read'
+        ? ({ verb: 'get', key: sent.key, revision: sent.revision, serializable: true } as const)
+        : ({ verb: 'compaction', revision: sent.revision, physical: false } as const)
+    void session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [cutaway.member] }).then(() => {
+      session.setView({ line: null, half: 'store' })
+      resumePlayback(session)
+    })
+  }
+  const lineAt = (event: PointerEvent<HTMLDivElement>): RevisionLine => {
+    const point = toLocalPoint(event, event.currentTarget)
+    const [x, y] = [point.x + storeX, point.y + lanes.y]
+    const pieces = storage === null ? [] : [...layoutPieces(storage, quadrants).values()].filter(({ pose }) => pose.opacity > 0)
+    const rows = pieces.flatMap((piece) => (piece.kind === 'row' ? piece : []))
+    const revision = rows.findLast(({ pose }) => boxCenter(pose).x <= x)?.row.main ?? (rows[0]?.row.main ?? min) - 1
+    const lane = pieces.find(({ kind, pose }) => kind === 'lane' && Math.abs(pose.y - y) < 12)
+    return { ...line, revision: clamp(revision, min, max), ...(line.kind === 'read' && lane?.kind === 'lane' && { key: lane.key }) }
+  }
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    const step = KEY_STEPS[event.key]
+    if (step !== undefined) session.setView({ line: { ...line, revision: clamp(line.revision + step, min, max) } })
+    else if (event.key === 'Enter') send(line)
+    else if (event.key === 'Escape') close()
+    else return
+    event.preventDefault()
+  }
+  const confirm = t(`stage.confirm ${line.kind}`, { key: '', ...line })
+  return (
+    <>
+      <div
+        ref={slider}
+        className={styles.slider}
+        style={boxStyle({ x: storeX - shift, y: lanes.y, width, height: dividerY - lanes.y })}
+        role="slider"
+        tabIndex={0}
+        aria-label={t(`stage.line ${line.kind}`)}
+        aria-valuemin={min}
+        aria-valuemax={max}
+        aria-valuenow={line.revision}
+        aria-valuetext={confirm}
+        onKeyDown={handleKeyDown}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId)
+          session.setView({ line: lineAt(event) })
+        }}
+        onPointerMove={(event) => {
+          if (event.currentTarget.hasPointerCapture(event.pointerId)) session.setView({ line: lineAt(event) })
+        }}
+        onPointerUp={(event) => (line.kind === 'read' ? send(lineAt(event)) : undefined)}
+      />
+      <div className={styles.confirm} style={{ top: isNarrow ? box.y : box.y - 48, right: isNarrow ? 8 : 130 }}>
+        <button type="button" className={`${controls.button} ${controls.solid}`} onClick={() => send(line)}>
+          {confirm}
+        </button>
+        <button type="button" className={controls.quiet} aria-label={t('stage.close')} onClick={close}>
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+    </>
+  )
+}

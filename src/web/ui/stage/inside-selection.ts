@@ -1,0 +1,54 @@
+import { useMemo } from 'react'
+
+import type { StorageView } from '../../../model/protocol/view/storage.ts'
+import { comparePos } from '../../../model/position.ts'
+import { distance, nearestPointInBox, type Point } from '../../scene/geometry.ts'
+import type { InsideOptions, RevisionLine } from '../../scene/input.ts'
+import type { DrawnItem } from '../../scene/mark.ts'
+import { useApp } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
+import type { AppSelection, AppState } from '../../session/store/app-state.ts'
+
+/** Returns the renderer's options for the inside view, or undefined in the cluster view. */
+export function useInsideOptions(): InsideOptions | undefined {
+  const [member, half, line, selection] = useApp(({ view }) => [view.inside, view.half, view.line, view.selection] as const)
+  const entry = selection?.kind === 'entry' ? selection.index : null
+  const key = line?.kind === 'read' ? line.key : selection?.kind === 'key' ? selection.key : null
+  return useMemo(() => (member === null ? undefined : { member, half, line, entry, key }), [member, half, line, entry, key])
+}
+
+/** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
+export function selectStorage({ run, moment, view }: AppState): StorageView | null {
+  const storage = moment && run.storage.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)?.view
+  return storage?.member === view.inside ? storage : null
+}
+
+/** Returns what a click on a drawn item selects, or null if it selects nothing. */
+export function selectionOf({ kind, member = '', entry, text = '' }: DrawnItem): AppSelection | null {
+  if (entry !== undefined) return { kind: 'entry', member, ...entry }
+  if (kind === 'wal-segment') return { kind: 'file', member, path: `member/wal/${text}`, offset: null }
+  return kind === 'key' ? { kind: 'key', key: text } : null
+}
+
+/** Finds the topmost entry, record, revision, key or segment at a point of the inside view. */
+export function hitTestInside(point: Point, items: readonly DrawnItem[]): AppSelection | null {
+  const hits = items.filter(({ box }) => distance(point, nearestPointInBox(box, point)) < 3)
+  return hits.map(selectionOf).findLast((selection) => selection !== null) ?? null
+}
+
+/**
+ * Lets the user place the read line or the compaction line. A read is of the selected key, or else of the one with the most
+ * recent history. The line starts where it shows something: before that key's last change. Does nothing without revisions.
+ */
+export function startRevisionLine(session: Session, kind: RevisionLine['kind']): void {
+  const state = session.store.getState()
+  const { rows = [], compacted = 0 } = selectStorage(state)?.db ?? {}
+  const recent = rows.slice(-6)
+  const { selection } = state.view
+  const count = (key: string): number => recent.filter((row) => row.key === key).length
+  const key = selection?.kind === 'key' ? selection.key : recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
+  const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
+  if (key === undefined || last === undefined) return
+  const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)
+  session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision }, half: 'store' })
+}
