@@ -81,9 +81,17 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
 export function layoutInside(input: StageLayoutParams, member: Name, half: CutawayHalf | null): StageLayout {
   const { k, positions, cutaway } = layoutCutaway(input.members, member, half, input.size)
   const { size } = input
-  const covered = [{ x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 }, cutaway.box]
+  const covered = [
+    { x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 },
+    cutaway.box,
+  ]
   const reserved = [...input.reserved, ...covered]
-  return { ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k), positions, reserved, cutaways: [cutaway] }
+  return {
+    ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k),
+    positions,
+    reserved,
+    cutaways: [cutaway],
+  }
 }
 
 function toStageLayout(

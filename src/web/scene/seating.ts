@@ -33,12 +33,19 @@ const layouts = new MemoCache<StageLayout>(32)
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
 export function layoutSeating(
   seating: Seating,
-  { size, reserved, detail: { arrangement }, inside }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside'>,
+  {
+    size,
+    reserved,
+    detail: { arrangement },
+    inside,
+  }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside'>,
 ): StageLayout {
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (inside !== undefined && seating.members.includes(inside.member)) {
     const { member, half } = inside
-    return layouts.getOrCompute(JSON.stringify([params, member, half]), () => layoutInside(params, member, half))
+    return layouts.getOrCompute(JSON.stringify([params, member, half]), () =>
+      layoutInside(params, member, half),
+    )
   }
   return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
 }

@@ -72,7 +72,8 @@ export function buildStageScene(
         flight.sent.at <= at &&
         (flightEnd(flight) >= Math.floor(at) || nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
     ),
-    has: (layer) => options.detail.layers.includes(layer) && (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
+    has: (layer) =>
+      options.detail.layers.includes(layer) && (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(context)

@@ -36,6 +36,7 @@ export interface ViewStateMethods {
     showsDbPages?: boolean
     handout?: boolean | string
     selection?: AppSelection | null
+    hover?: AppSelection | null
   }): void
   /** Arms a stage tool to wait for its target, or disarms with null. */
   armTool(tool: ArmedStageTool | null): void

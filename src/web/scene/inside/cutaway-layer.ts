@@ -27,7 +27,8 @@ const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'sn
 const [CORNER, VEIL] = [18, 0.58]
 
 /** Draws the opened member: memory above the line and disk below it, the log on the left and the store on the right. */
-export const cutawayLayer: Layer = (frame) => (frame.layout.cutaways ?? []).flatMap((cutaway) => cutawayMarks(cutaway, frame))
+export const cutawayLayer: Layer = (frame) =>
+  (frame.layout.cutaways ?? []).flatMap((cutaway) => cutawayMarks(cutaway, frame))
 
 /** Returns the point in an opened member at which a message about an entry, an acknowledgment or a snapshot ends. */
 export function findCutawayPoint(frame: Frame, name: Name, what: number | 'ack' | 'db'): Point | null {
@@ -35,7 +36,12 @@ export function findCutawayPoint(frame: Frame, name: Name, what: number | 'ack' 
   const last = frame.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
   const quadrants = measureQuadrants(cutaway)
-  const { x, y } = what === 'ack' ? ackBarEnd(quadrants) : what === 'db' ? dbCenter(quadrants) : boxCenter(logCellBox(Math.min(what, last), last, quadrants))
+  const { x, y } =
+    what === 'ack'
+      ? ackBarEnd(quadrants)
+      : what === 'db'
+        ? dbCenter(quadrants)
+        : boxCenter(logCellBox(Math.min(what, last), last, quadrants))
   return { x: x - (what === 'ack' ? 30 : 0) - shiftOf(cutaway, frame), y }
 }
 
@@ -58,15 +64,30 @@ function cutawayMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
   const item = openness >= 0.5 ? ({ kind: 'member', member: name, text, box } as const) : undefined
   const scale = Math.min(box.width / cutaway.box.width, box.height / cutaway.box.height)
   const [from, to] = [boxCenter(cutaway.box), boxCenter(box)]
-  const contents = [...(machine === null ? [] : contentMarks(cutaway, { frame, quadrants, machine })), ...titleMarks(cutaway, frame)]
+  const contents = [
+    ...(machine === null ? [] : contentMarks(cutaway, { frame, quadrants, machine })),
+    ...titleMarks(cutaway, frame),
+  ]
   return [
     shapeMark(item === undefined ? id : `member:${name}`, outline, { fill: 'bg1', item }),
-    ...transformMarks(contents, { x: to.x - from.x * scale, y: to.y - from.y * scale, scale, opacity: clamp(2.5 * openness - 1.5) }),
-    shapeMark(`${id}:outline`, outline, { stroke: 'i1', width: 1.5, dash: member?.status === 'down' ? [7, 5] : [] }),
+    ...transformMarks(contents, {
+      x: to.x - from.x * scale,
+      y: to.y - from.y * scale,
+      scale,
+      opacity: clamp(2.5 * openness - 1.5),
+    }),
+    shapeMark(`${id}:outline`, outline, {
+      stroke: 'i1',
+      width: 1.5,
+      dash: member?.status === 'down' ? [7, 5] : [],
+    }),
   ]
 }
 
-function contentMarks(cutaway: Cutaway, base: Pick<Interior, 'frame' | 'quadrants' | 'machine'>): readonly Mark[] {
+function contentMarks(
+  cutaway: Cutaway,
+  base: Pick<Interior, 'frame' | 'quadrants' | 'machine'>,
+): readonly Mark[] {
   const { frame, quadrants, machine } = base
   const { box, dividerY, isNarrow } = quadrants
   const interior: Interior = { ...base, selected: frame.inside?.entry ?? null, overlay: [] }
@@ -78,14 +99,23 @@ function contentMarks(cutaway: Cutaway, base: Pick<Interior, 'frame' | 'quadrant
     if (isNarrow && shift === (isLog ? box.width : 0)) return []
     const isMemory = part === 'log' || part === 'index'
     const dimming = dimmingOf(part, frame) * (isMemory ? 1 - dark : 1)
-    const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), { fill: isMemory ? 'bg2' : 'bg1', opacity: VEIL * dimming })
+    const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), {
+      fill: isMemory ? 'bg2' : 'bg1',
+      opacity: VEIL * dimming,
+    })
     return [
       ...transformMarks(headingMarks(part, interior), { ...ORIGIN, opacity: isMemory ? 1 - dark : 1 }),
       ...QUADRANT_MARKS[part](interior),
       ...(dimming > 0 ? [veil] : []),
     ]
   })
-  const empty = { x: box.x + box.width / 2, y: (quadrants.memoryTitleY + dividerY) / 2, anchor: 'middle', size: 20, opacity: clamp(3 * dark - 2) } as const
+  const empty = {
+    x: box.x + box.width / 2,
+    y: (quadrants.memoryTitleY + dividerY) / 2,
+    anchor: 'middle',
+    size: 20,
+    opacity: clamp(3 * dark - 2),
+  } as const
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
@@ -104,9 +134,18 @@ function darknessOf(machine: Machine): number {
   return 1 - clamp(3 * starting)
 }
 
-function quadrantBox(part: StoragePart, { logX, storeX, width, dividerY, memoryTitleY, footerY }: Quadrants): Box {
-  const [top, bottom] = part === 'log' || part === 'index' ? [memoryTitleY - 16, dividerY - 1] : [dividerY + 1, footerY + 6]
-  return { x: (part === 'log' || part === 'wal' ? logX : storeX) - 6, y: top, width: width + 17, height: bottom - top }
+function quadrantBox(
+  part: StoragePart,
+  { logX, storeX, width, dividerY, memoryTitleY, footerY }: Quadrants,
+): Box {
+  const [top, bottom] =
+    part === 'log' || part === 'index' ? [memoryTitleY - 16, dividerY - 1] : [dividerY + 1, footerY + 6]
+  return {
+    x: (part === 'log' || part === 'wal' ? logX : storeX) - 6,
+    y: top,
+    width: width + 17,
+    height: bottom - top,
+  }
 }
 
 /** Draws a quadrant's directory, its name and, if there is room, what it holds. */
@@ -114,14 +153,20 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
   const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
   const left = part === 'log' || part === 'wal' ? logX : storeX
   const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
-  const style = { y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY, anchor: 'start', size: isCompact ? 14 : FONT.title } as const
+  const style = {
+    y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY,
+    anchor: 'start',
+    size: isCompact ? 14 : FONT.title,
+  } as const
   const title = frame.t(`${part}Title`)
   const x = left + (directory === undefined ? 0 : estimateTextWidth(`${directory} `, 14, 680, true))
   const after = x + estimateTextWidth(title, style.size, 680) + 6
   // In a compact cutaway, the labels for memory and disk share a line with the store's headings.
   const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 : 0)
   return [
-    ...(directory === undefined ? [] : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
+    ...(directory === undefined
+      ? []
+      : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
     textMark(`${part}:title`, title, { ...style, x, weight: 680 }),
     ...fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after }),
   ]
@@ -132,9 +177,13 @@ function mediumMarks({ frame, quadrants }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [frame.t(`${medium}Name`), frame.t(`${medium}Note`)]
-    const widths = [estimateTextWidth(name, FONT.small, 700) + 5, estimateTextWidth(note, FONT.small, 440)] as const
+    const widths = [
+      estimateTextWidth(name, FONT.small, 700) + 5,
+      estimateTextWidth(note, FONT.small, 440),
+    ] as const
     const x = isCompact ? 2 * box.x + box.width - logX - widths[0] - widths[1] : logX
-    const y = medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
+    const y =
+      medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
     const style = { y, anchor: 'start', size: FONT.small } as const
     return [
       textMark(`${medium}:name`, name, { ...style, x, weight: 700 }),
@@ -143,7 +192,10 @@ function mediumMarks({ frame, quadrants }: Interior): readonly Mark[] {
   })
 }
 
-function applyArrowMarks({ frame, quadrants: { log, storeX, isNarrow } }: Interior, opacity: number): readonly Mark[] {
+function applyArrowMarks(
+  { frame, quadrants: { log, storeX, isNarrow } }: Interior,
+  opacity: number,
+): readonly Mark[] {
   if (isNarrow) return []
   const marks = [
     shapeMark('apply:arrow', 'M-26 0H24M17-4.5L24 0L17 4.5', { stroke: 'l3', width: 1.4, round: true }),
@@ -163,8 +215,22 @@ function titleMarks({ member: name, box, isNarrow }: Cutaway, frame: Frame): rea
   const shortName = truncateText(name, isNarrow ? 80 : 200, size)
   const after = x + estimateTextWidth(shortName, size, 700) + 0.35 * size
   return [
-    ...(leads ? [shapeMark(`cutaway:${name}:crown`, CROWN, { x: left + 0.6 * size, y, scale: size / 19, fill: termLineColor(member.term) })] : []),
+    ...(leads
+      ? [
+          shapeMark(`cutaway:${name}:crown`, CROWN, {
+            x: left + 0.6 * size,
+            y,
+            scale: size / 19,
+            fill: termLineColor(member.term),
+          }),
+        ]
+      : []),
     textMark(`cutaway:${name}:name`, shortName, { x, y, anchor: 'start', size, weight: 700 }),
-    ...fittingLabel(`cutaway:${name}:status`, statusTexts(member, frame), box.x + box.width - after - 140, { x: after, y, size, fill: 'i2' }),
+    ...fittingLabel(`cutaway:${name}:status`, statusTexts(member, frame), box.x + box.width - after - 140, {
+      x: after,
+      y,
+      size,
+      fill: 'i2',
+    }),
   ]
 }

@@ -36,7 +36,10 @@ export function layoutCutaway(
   const isNarrow = width < MIN_WIDE_WIDTH
   // The clients' cards are above the peers.
   const start = isNarrow ? 6 : TOP + clamp(0.24 * height, 100, 170)
-  const pitch = Math.min(isNarrow ? 72 : 128, ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length))
+  const pitch = Math.min(
+    isNarrow ? 72 : 128,
+    ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length),
+  )
   const radius = clamp(pitch / 2 - (isNarrow ? 3 : 8), 12, isNarrow ? 20 : 44)
   const top = isNarrow ? TOP + 2 * radius + 14 : TOP
   const box = isNarrow
@@ -74,10 +77,18 @@ interface Seats {
 export function blendCutaways(from: Seats, to: Seats, share: number): readonly Cutaway[] {
   const [before, after] = [from.cutaways?.at(-1), to.cutaways?.at(-1)]
   if (before !== undefined && before.member === after?.member) {
-    const pan = lerp(before.panWeight > 0 ? before.pan : after.pan, after.panWeight > 0 ? after.pan : before.pan, share)
+    const pan = lerp(
+      before.panWeight > 0 ? before.pan : after.pan,
+      after.panWeight > 0 ? after.pan : before.pan,
+      share,
+    )
     return [{ ...after, pan, panWeight: lerp(before.panWeight, after.panWeight, share) }]
   }
-  const partly = (cutaway: Cutaway | undefined, { k, positions }: Seats, openness: number): readonly Cutaway[] => {
+  const partly = (
+    cutaway: Cutaway | undefined,
+    { k, positions }: Seats,
+    openness: number,
+  ): readonly Cutaway[] => {
     const center = positions.get(cutaway?.member ?? '')
     if (cutaway === undefined || center === undefined) return []
     return [{ ...cutaway, openness, seat: boxAround(center, 2 * DISC_RADIUS * k, 2 * DISC_RADIUS * k) }]

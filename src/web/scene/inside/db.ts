@@ -49,25 +49,44 @@ function branchMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
   const children = [...machine.all('older').filter(({ leaves: count }) => count > 0), ...machine.all('leaf')]
   const grown = machine.all('leaf').find(({ id }) => id === 'leaf:1')?.enter?.progress ?? 1
   const text = frame.t(depth > 2 ? 'deepRoot' : 'root', { depth, leaves: leafCount })
-  const box = { x: storeX, y: diskTitleY + (quadrants.isCompact ? 7 : 14), width: estimateTextWidth(text, FONT.small) + 20, height: 22 }
+  const box = {
+    x: storeX,
+    y: diskTitleY + (quadrants.isCompact ? 7 : 14),
+    width: estimateTextWidth(text, FONT.small) + 20,
+    height: 22,
+  }
   const from = { x: box.x + 28, y: box.y + box.height }
   if (depth < 2 || leaves.y - from.y < 6) return []
   const marks = [
     ...children.map((child) => {
       const to = { x: child.pose.x + 18, y: leaves.y }
-      return shapeMark(`${child.id}:edge`, curvePath(from, { x: to.x, y: from.y + 4 }, to), { stroke: 'l3', opacity: fadeOf(child) })
+      return shapeMark(`${child.id}:edge`, curvePath(from, { x: to.x, y: from.y + 4 }, to), {
+        stroke: 'l3',
+        opacity: fadeOf(child),
+      })
     }),
-    shapeMark('db:root', boxPath(box, 4), { fill: 'bg2', stroke: 'l3', item: { kind: 'db-page', text, box } }),
-    textMark('db:root:text', text, { x: box.x + box.width / 2, y: box.y + 15.5, size: FONT.small, fill: 'i2' }),
+    shapeMark('db:root', boxPath(box, 4), {
+      fill: 'bg2',
+      stroke: 'l3',
+      item: { kind: 'db-page', text, box },
+    }),
+    textMark('db:root:text', text, {
+      x: box.x + box.width / 2,
+      y: box.y + 15.5,
+      size: FONT.small,
+      fill: 'i2',
+    }),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity: leafCount === 2 ? grown : 1 })
 }
 
 function leafMarks(leaf: LivePiece<'leaf'>, { frame, quadrants }: Interior): readonly Mark[] {
   const { id, page, pose, exit } = leaf
-  const texts = page === 0 ? [frame.t('inlineLeaf')] : [frame.t('leafPage', { page }), frame.t('pageNumber', { page })]
+  const texts =
+    page === 0 ? [frame.t('inlineLeaf')] : [frame.t('leafPage', { page }), frame.t('pageNumber', { page })]
   const left = Math.max(pose.x, quadrants.leaves.x)
-  const item = exit === undefined ? ({ kind: 'db-page', text: texts[0] ?? '', box: pose } as const) : undefined
+  const item =
+    exit === undefined ? ({ kind: 'db-page', text: texts[0] ?? '', box: pose } as const) : undefined
   const marks = [
     shapeMark(id, boxPath(pose, 5), { fill: 'bg2', stroke: 'l3', item }),
     ...fittingLabel(`${id}:label`, texts, pose.x + pose.width - left + 4, {
@@ -84,9 +103,16 @@ function leafMarks(leaf: LivePiece<'leaf'>, { frame, quadrants }: Interior): rea
 function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): readonly Mark[] {
   const { id, rows, pose } = older
   const count = Math.min(rows, 11)
-  const d = Array.from({ length: count }, (_, i) => `M${pose.width - 8 - 4.8 * i} 7v${pose.height - 14}`).join('')
+  const d = Array.from(
+    { length: count },
+    (_, i) => `M${pose.width - 8 - 4.8 * i} 7v${pose.height - 14}`,
+  ).join('')
   const marks = [
-    shapeMark(id, boxPath({ ...pose, ...ORIGIN }, 5), { fill: 'bg2', stroke: 'l3', opacity: clamp(pose.fill) }),
+    shapeMark(id, boxPath({ ...pose, ...ORIGIN }, 5), {
+      fill: 'bg2',
+      stroke: 'l3',
+      opacity: clamp(pose.fill),
+    }),
     shapeMark(`${id}:rows`, d, { stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0), width: 3 }),
     ...fittingLabel(`${id}:label`, [frame.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
       x: pose.width / 2,
@@ -105,29 +131,60 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
   if (opacity === 0) return []
   const center = boxCenter(pose)
   const entry = row.index > 0 ? { index: row.index, term: row.term } : undefined
-  const item = { kind: 'db-row', member: machine.view.member, text: `${label} ${rowLabel(row, interior)}`, entry } as const
+  const item = {
+    kind: 'db-row',
+    member: machine.view.member,
+    text: `${label} ${rowLabel(row, interior)}`,
+    entry,
+  } as const
   const lines = [label, elide(row.key, pose.width, FONT.small), row.value ?? '×']
   const isSelected = isFound || (entry !== undefined && row.index === selected)
   const cell = [
     ...cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected),
     // Rows that are folded away lie between this one and the one before it.
-    ...(piece.followsGap ? [shapeMark(`${id}:gap`, `M0 ${-pose.height / 2}v${pose.height}`, { x: -pose.width / 2 - 2, stroke: 'i1', width: 2, dash: [2, 4] })] : []),
+    ...(piece.followsGap
+      ? [
+          shapeMark(`${id}:gap`, `M0 ${-pose.height / 2}v${pose.height}`, {
+            x: -pose.width / 2 - 2,
+            stroke: 'i1',
+            width: 2,
+            dash: [2, 4],
+          }),
+        ]
+      : []),
   ]
   if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })
   if (exit !== undefined) {
     const fallen = exit.phase === 'sweep' ? sweptShare(piece, interior) : exit.progress
-    return [...slotMarks(`${id}:slot`, pose, opacity * outlineOpacity(exit)), ...fallMarks(cell, center, fallen, opacity)]
+    return [
+      ...slotMarks(`${id}:slot`, pose, opacity * outlineOpacity(exit)),
+      ...fallMarks(cell, center, fallen, opacity),
+    ]
   }
   if (enter?.phase === 'restore') {
     const unpacked = easeCubicInOut(enter.progress)
-    return transformMarks(cell, { ...lerpPoint(dbCenter(quadrants), center, unpacked), scale: 0.3 + 0.7 * unpacked, opacity: opacity * clamp(0.01 + 4 * unpacked) })
+    return transformMarks(cell, {
+      ...lerpPoint(dbCenter(quadrants), center, unpacked),
+      scale: 0.3 + 0.7 * unpacked,
+      opacity: opacity * clamp(0.01 + 4 * unpacked),
+    })
   }
   const dot = machine.all('dot').find((one) => one.row.main === row.main && one.row.sub === row.sub)
-  const shown = enter?.phase === 'store' && dot !== undefined ? carry(interior, id, rowLabel(row, interior), dotBox(dot), pose, enter) : (enter?.progress ?? 1)
+  const shown =
+    enter?.phase === 'store' && dot !== undefined
+      ? carry(interior, id, rowLabel(row, interior), dotBox(dot), pose, enter)
+      : (enter?.progress ?? 1)
   // The slot appears as its neighbors make room.
   const room = enter?.transition.phases.get('apply') ?? 1
   return [
-    ...(shown < 1 ? slotMarks(`${id}:slot`, pose, opacity * (1 - shown) * clamp(3 * room - 2), shown === 0 ? item : undefined) : []),
+    ...(shown < 1
+      ? slotMarks(
+          `${id}:slot`,
+          pose,
+          opacity * (1 - shown) * clamp(3 * room - 2),
+          shown === 0 ? item : undefined,
+        )
+      : []),
     ...transformMarks(cell, { ...center, opacity: opacity * shown }),
   ]
 }
@@ -141,32 +198,59 @@ function pageMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
   const color = termFillColor(db.rows.at(-1)?.term ?? 0)
   const right = Math.max(storeX, ...pages.map((page) => page.pose.x + page.pose.width * fadeOf(page))) + 10
   const sizes = { size: formatSize(db.bytes), used: formatSize(db.bytesInUse), index: db.consistentIndex }
-  const texts = [`${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`, `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`, frame.t('dbSize', sizes)]
+  const texts = [
+    `${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`,
+    `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`,
+    frame.t('dbSize', sizes),
+  ]
   return [
     ...pages.flatMap((page) => {
       const { id, use, pose, exit } = page
       const d = boxPath({ ...pose, x: -pose.width / 2, y: -pose.height / 2 }, 2.5)
       const marks = [
         ...(pose.fill < 1 ? [shapeMark(id, d, { stroke: 'i3', dash: [2, 2] })] : []),
-        ...(pose.fill > 0 ? [shapeMark(`${id}:fill`, d, { fill: use === 'key' ? color : 'l2', opacity: clamp(pose.fill) })] : []),
+        ...(pose.fill > 0
+          ? [shapeMark(`${id}:fill`, d, { fill: use === 'key' ? color : 'l2', opacity: clamp(pose.fill) })]
+          : []),
       ]
-      return exit === undefined ? transformMarks(marks, { ...boxCenter(pose), opacity: fadeOf(page) }) : fallMarks(marks, boxCenter(pose), exit.progress, 1)
+      return exit === undefined
+        ? transformMarks(marks, { ...boxCenter(pose), opacity: fadeOf(page) })
+        : fallMarks(marks, boxCenter(pose), exit.progress, 1)
     }),
-    ...fittingLabel('db:size', texts, storeX + width - right, { x: right, y: pagesY, size: FONT.small, fill: 'i2' }),
+    ...fittingLabel('db:size', texts, storeX + width - right, {
+      x: right,
+      y: pagesY,
+      size: FONT.small,
+      fill: 'i2',
+    }),
   ]
 }
 
 function snapshotMarks(file: LivePiece<'snapshot'>, { frame, machine }: Interior): readonly Mark[] {
   const { id, name, index, pose, enter, exit } = file
   const size = pose.width < 400 ? 11.5 : FONT.small
-  const item = { kind: 'snapshot', member: machine.view.member, text: name, box: { x: 0, y: -14, width: pose.width, height: 18 } } as const
+  const item = {
+    kind: 'snapshot',
+    member: machine.view.member,
+    text: name,
+    box: { x: 0, y: -14, width: pose.width, height: 18 },
+  } as const
   const marks = [
     shapeMark(id, '', { item: exit === undefined ? item : undefined }),
     shapeMark(`${id}:flag`, FLAG, { x: 1, y: 3, scale: 0.85, fill: 'i1' }),
     ...transformMarks(fileNameMarks(`${id}:name`, name, size), { x: 18, y: 0 }),
-    ...fittingLabel(`${id}:label`, [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index })], pose.width - 26 - 0.6 * size * name.length, { x: pose.width, anchor: 'end', size }),
+    ...fittingLabel(
+      `${id}:label`,
+      [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index })],
+      pose.width - 26 - 0.6 * size * name.length,
+      { x: pose.width, anchor: 'end', size },
+    ),
   ]
   // The new file pushes the previous one out.
   const shift = 14 * ((exit?.progress ?? 0) + (enter?.progress ?? 1) - 1)
-  return transformMarks(marks, { x: pose.x, y: pose.y + 14 + shift, opacity: Math.max(exit === undefined ? 0.01 : 0, fadeOf(file) ** 2) })
+  return transformMarks(marks, {
+    x: pose.x,
+    y: pose.y + 14 + shift,
+    opacity: Math.max(exit === undefined ? 0.01 : 0, fadeOf(file) ** 2),
+  })
 }

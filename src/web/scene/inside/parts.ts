@@ -13,7 +13,16 @@ import {
   type Box,
   type Point,
 } from '../geometry.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark, type MarkItem, type TextMark } from '../mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+  type MarkItem,
+  type TextMark,
+} from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
 import type { Pose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
@@ -42,7 +51,9 @@ export function fittingLabel(
 ): readonly Mark[] {
   const { size = FONT.label, weight = 440, opacity = 1 } = style
   const text = texts.find((one) => estimateTextWidth(one, size, weight) <= room)
-  return text === undefined || opacity <= 0 ? [] : [textMark(id, text, { anchor: 'start', fill: 'i3', ...style, size, weight })]
+  return text === undefined || opacity <= 0
+    ? []
+    : [textMark(id, text, { anchor: 'start', fill: 'i3', ...style, size, weight })]
 }
 
 /** Draws a cell around the origin in its term's color. `lines` are stacked, and the last one is bold. */
@@ -65,9 +76,16 @@ export function cellMarks(
       item: item === null ? undefined : { ...item, box },
     }),
   ]
-  if (solid > 0 && solid <= 0.99) marks.push(shapeMark(`${id}:fill`, d, { fill: termFillColor(term), opacity: solid }))
+  if (solid > 0 && solid <= 0.99)
+    marks.push(shapeMark(`${id}:fill`, d, { fill: termFillColor(term), opacity: solid }))
   if (hatch > 0)
-    marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: termLineColor(term), width: 1.6, opacity: 0.4 * clamp(hatch) }))
+    marks.push(
+      shapeMark(`${id}:hatch`, hatchPath(box), {
+        stroke: termLineColor(term),
+        width: 1.6,
+        opacity: 0.4 * clamp(hatch),
+      }),
+    )
   if (isSelected) marks.push(shapeMark(`${id}:selected`, d, { stroke: 'i1', width: 2.5 }))
   for (const [i, line] of lines.entries())
     marks.push(
@@ -82,13 +100,30 @@ export function cellMarks(
 }
 
 /** Draws the dashed outline of a place that a piece is about to take, or has just left. */
-export function slotMarks(id: string, box: Box, opacity: number, item?: Omit<MarkItem, 'box'>, radius = 4): readonly Mark[] {
-  const paint = { stroke: 'l3', dash: [3, 3], opacity: Math.max(opacity, 0.01), item: item && { ...item, box } } as const
+export function slotMarks(
+  id: string,
+  box: Box,
+  opacity: number,
+  item?: Omit<MarkItem, 'box'>,
+  radius = 4,
+): readonly Mark[] {
+  const paint = {
+    stroke: 'l3',
+    dash: [3, 3],
+    opacity: Math.max(opacity, 0.01),
+    item: item && { ...item, box },
+  } as const
   return opacity <= 0 && item === undefined ? [] : [shapeMark(id, boxPath(box, radius), paint)]
 }
 
 /** Moves marks that are drawn around the origin to `at`, and lets them tumble down as `progress` runs from 0 to 1. */
-export function fallMarks(marks: readonly Mark[], at: Point, progress: number, opacity: number, tilt = 24): readonly Mark[] {
+export function fallMarks(
+  marks: readonly Mark[],
+  at: Point,
+  progress: number,
+  opacity: number,
+  tilt = 24,
+): readonly Mark[] {
   const fallen = easeQuadIn(clamp(progress))
   return transformMarks(marks, {
     x: at.x,
@@ -114,7 +149,13 @@ export function tokenMarks(id: string, label: string): readonly Mark[] {
 }
 
 /** Draws a dotted arrow along a quadratic curve. */
-export function arrowMarks(id: string, from: Point, control: Point, to: Point, opacity: number): readonly Mark[] {
+export function arrowMarks(
+  id: string,
+  from: Point,
+  control: Point,
+  to: Point,
+  opacity: number,
+): readonly Mark[] {
   if (opacity <= 0) return []
   const rotate = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI
   const paint = { stroke: 'i1', width: 1.6, round: true, opacity } as const
@@ -128,18 +169,39 @@ export function arrowMarks(id: string, from: Point, control: Point, to: Point, o
  * Carries a token from one piece to another, along a dotted arrow between their rims. In a still picture, only the arrow is
  * drawn. Returns how far the receiving piece has appeared, from 0 to 1.
  */
-export function carry({ overlay }: Interior, id: string, label: string, from: Box, to: Box, { progress, transition }: Passage): number {
+export function carry(
+  { overlay }: Interior,
+  id: string,
+  label: string,
+  from: Box,
+  to: Box,
+  { progress, transition }: Passage,
+): number {
   const [start, end] = [boxCenter(from), boxCenter(to)]
   const isAcross = Math.abs(end.x - start.x) > 2.5 * Math.abs(end.y - start.y)
-  const control = isAcross ? { x: (start.x + end.x) / 2, y: end.y - 36 } : { x: end.x, y: (start.y + end.y) / 2 }
+  const control = isAcross
+    ? { x: (start.x + end.x) / 2, y: end.y - 36 }
+    : { x: end.x, y: (start.y + end.y) / 2 }
   const down = Math.sign(end.y - start.y)
   const [tail, head] = isAcross
-    ? [{ ...start, x: from.x + from.width + 4 }, { x: to.x - 3, y: end.y - 5 }]
-    : [{ ...start, y: start.y + down * (from.height / 2 + 3) }, { ...end, y: end.y - down * (to.height / 2 + 3) }]
+    ? [
+        { ...start, x: from.x + from.width + 4 },
+        { x: to.x - 3, y: end.y - 5 },
+      ]
+    : [
+        { ...start, y: start.y + down * (from.height / 2 + 3) },
+        { ...end, y: end.y - down * (to.height / 2 + 3) },
+      ]
   const visible = clamp(Math.min(progress, 1 - progress) * 7)
   overlay.push(...arrowMarks(`${id}:arrow`, tail, control, head, transition.isStill ? 1 : 0.6 * visible))
   const at = pointOnCurve(start, control, end, easeCubicInOut(clamp(progress / 0.9)))
-  overlay.push(...transformMarks(tokenMarks(`${id}:token`, label), { ...at, opacity: visible, scale: 0.7 + 0.3 * visible }))
+  overlay.push(
+    ...transformMarks(tokenMarks(`${id}:token`, label), {
+      ...at,
+      opacity: visible,
+      scale: 0.7 + 0.3 * visible,
+    }),
+  )
   return clamp((progress - 0.8) * 5)
 }
 

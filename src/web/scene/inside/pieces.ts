@@ -87,7 +87,10 @@ export function logCellBox(index: number, lastIndex: number, { log }: Quadrants)
   return { x: log.x + slot * pitch, y: log.y, width: pitch - 4, height: log.height }
 }
 
-function logPieces({ entries, lastIndex, durable, commit }: MemoryView, quadrants: Quadrants): readonly Piece[] {
+function logPieces(
+  { entries, lastIndex, durable, commit }: MemoryView,
+  quadrants: Quadrants,
+): readonly Piece[] {
   const { log } = quadrants
   const cells = entries.map((entry): Piece => {
     const box = logCellBox(entry.index, lastIndex, quadrants)
@@ -133,7 +136,8 @@ function recordPieces(tray: string, segment: WalSegmentView, limit: number, room
   const { records, olderRecords, state, bytes } = segment
   const cells = records.filter(({ type }) => type !== 'snapshot')
   const least = DIGIT_WIDTH * String(Math.max(10, ...cells.map(({ index }) => index))).length + 6
-  const endOf = (record: WalRecordView | undefined): number => (record === undefined ? 0 : record.offset + record.bytes)
+  const endOf = (record: WalRecordView | undefined): number =>
+    record === undefined ? 0 : record.offset + record.bytes
   const scale = room / (state === 'open' ? Math.max(limit, bytes) : Math.max(1, endOf(cells.at(-1))))
   const shares = cells.map((record, i) => (endOf(record) - endOf(cells[i - 1])) * scale)
   const fits = olderRecords === 0 && cells.length * least <= room
@@ -152,7 +156,11 @@ function recordPieces(tray: string, segment: WalSegmentView, limit: number, room
     const box = { x, y: 0, width: isCell ? full : 0, height: 0 }
     if (isCell && isShown) x += full
     seen += Number(isCell)
-    const levels = { opacity: Number(isShown), hatch: Number(!record.isSynced), fill: Number(!record.isOverwritten) }
+    const levels = {
+      opacity: Number(isShown),
+      hatch: Number(!record.isSynced),
+      fill: Number(!record.isOverwritten),
+    }
     const id = `${tray}:${record.offset}:${record.type}:${record.index}:${record.term}`
     return { kind: 'record', id, pose: pose(box, levels), record, tray }
   })
@@ -187,11 +195,18 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
   const laneY = (key: string): number => lanes.y + (Math.max(0, keys.indexOf(key)) + 0.5) * lanePitch
   const cellOf = (row: DbRowView): Box => {
     const column = shown.indexOf(row)
-    const x = column < 0 ? leaves.x - 0.6 * pitch : leaves.x + 6 + column * pitch + LEAF_GAP * groups.indexOf(row.leaf)
+    const x =
+      column < 0
+        ? leaves.x - 0.6 * pitch
+        : leaves.x + 6 + column * pitch + LEAF_GAP * groups.indexOf(row.leaf)
     return { x, y: leaves.y + 6, width: pitch - 4, height: leaves.height - 12 }
   }
   const axisX = (row: DbRowView | undefined): number =>
-    row === undefined ? lanes.x + lanes.width : shown.includes(row) ? cellOf(row).x + (pitch - 4) / 2 : lanes.x
+    row === undefined
+      ? lanes.x + lanes.width
+      : shown.includes(row)
+        ? cellOf(row).x + (pitch - 4) / 2
+        : lanes.x
   const pieces: Piece[] = []
   for (const [i, row] of rows.entries()) {
     const { main, sub, key, value } = row
@@ -211,26 +226,55 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     const [previous, next] = [-1, 1].map((by) => history[history.indexOf(row) + by])
     const [x, y, height] = [axisX(row), laneY(key), Math.min(28, lanePitch - 1)]
     const isRecreated = previous?.value === null
-    pieces.push({ kind: 'dot', id: `index:${id}`, pose: pose({ x, y, width: 0, height }, { opacity }), row, label, isRecreated })
+    pieces.push({
+      kind: 'dot',
+      id: `index:${id}`,
+      pose: pose({ x, y, width: 0, height }, { opacity }),
+      row,
+      label,
+      isRecreated,
+    })
     // A generation that began before the listed rows comes in from the left edge, unless compaction has cut it.
-    const from = previous === undefined && row.version !== 1 && main > db.compacted && db.rowCount > rows.length ? lanes.x : x
+    const from =
+      previous === undefined && row.version !== 1 && main > db.compacted && db.rowCount > rows.length
+        ? lanes.x
+        : x
     const width = Math.max(0, (value === null ? x : axisX(next)) - from)
     const levels = { opacity: Number(keys.includes(key)) }
-    pieces.push({ kind: 'bar', id: `bar:${id}`, pose: pose({ x: from, y, width, height: 0.36 * height }, levels), row })
+    pieces.push({
+      kind: 'bar',
+      id: `bar:${id}`,
+      pose: pose({ x: from, y, width, height: 0.36 * height }, levels),
+      row,
+    })
   }
   const [first] = shown
   const older = { x: storeX, y: leaves.y, width: KEY_LABEL_WIDTH - 10, height: leaves.height }
   for (const [i, leaf] of (groups.length === 0 ? [0] : groups).entries()) {
     const own = shown.filter((row) => row.leaf === leaf)
-    const [left, right] = [own[0], own.at(-1)].map((row) => (row === undefined ? leaves : cellOf(row))) as [Box, Box]
+    const [left, right] = [own[0], own.at(-1)].map((row) => (row === undefined ? leaves : cellOf(row))) as [
+      Box,
+      Box,
+    ]
     // The older rows are in the same leaf if there is no other.
     const x = leaf === 0 ? storeX : left.x - 6
     const end = i + 1 >= groups.length ? leaves.x + leaves.width : right.x + right.width + 6
-    pieces.push({ kind: 'leaf', id: `leaf:${leaf}`, pose: pose({ ...leaves, x, width: end - x }), page: own[0]?.page ?? 0 })
+    pieces.push({
+      kind: 'leaf',
+      id: `leaf:${leaf}`,
+      pose: pose({ ...leaves, x, width: end - x }),
+      page: own[0]?.page ?? 0,
+    })
   }
   const olderRows = first?.position ?? 0
   const olderLevels = { opacity: Number(olderRows > 0), fill: Number((first?.leaf ?? 0) > 0) }
-  pieces.push({ kind: 'older', id: 'db:older', pose: pose(older, olderLevels), rows: olderRows, leaves: first?.leaf ?? 0 })
+  pieces.push({
+    kind: 'older',
+    id: 'db:older',
+    pose: pose(older, olderLevels),
+    rows: olderRows,
+    leaves: first?.leaf ?? 0,
+  })
   if (memory === null) return pieces
   const laneBox = (key: string): Box => ({ ...lanes, y: laneY(key), height: 0 })
   const { read, watches } = memory
@@ -239,10 +283,17 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     ...keys.map((key): Piece => ({ kind: 'lane', id: `lane:${key}`, pose: pose(laneBox(key)), key })),
     ...watches.slice(-3).map((watch, i): Piece => {
       const y = keys.includes(watch.key) ? laneY(watch.key) : quadrants.memoryTitleY - 5
-      const box = { x: lanes.x + lanes.width + (keys.includes(watch.key) ? 2 : -20 * i), y, width: 0, height: 0 }
+      const box = {
+        x: lanes.x + lanes.width + (keys.includes(watch.key) ? 2 : -20 * i),
+        y,
+        width: 0,
+        height: 0,
+      }
       return { kind: 'watch', id: `watch:${watch.request}`, pose: pose(box), ...watch }
     }),
-    ...(read === null ? [] : [{ kind: 'read' as const, id: `read:${read.request}`, pose: pose(laneBox(read.key)), read }]),
+    ...(read === null
+      ? []
+      : [{ kind: 'read' as const, id: `read:${read.request}`, pose: pose(laneBox(read.key)), read }]),
   ]
 }
 

@@ -33,10 +33,21 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
         weight: 640,
         opacity,
       }),
-      ...fittingLabel('log:dropped', dropped > 0 ? [frame.t('droppedUpTo', { index: dropped }), frame.t('droppedBrief', { index: dropped })] : [], x - width - 18 - log.x, { x: log.x, y, opacity }),
+      ...fittingLabel(
+        'log:dropped',
+        dropped > 0
+          ? [frame.t('droppedUpTo', { index: dropped }), frame.t('droppedBrief', { index: dropped })]
+          : [],
+        x - width - 18 - log.x,
+        { x: log.x, y, opacity },
+      ),
     ]
   })
-  return [...machine.all('entry').flatMap((piece) => entryMarks(piece, interior)), ...markers, ...ackMarks(interior)]
+  return [
+    ...machine.all('entry').flatMap((piece) => entryMarks(piece, interior)),
+    ...markers,
+    ...ackMarks(interior),
+  ]
 }
 
 /** Returns the text of an entry's token, such as `city=oslo`. */
@@ -47,7 +58,9 @@ export function entryLabel({ machine, frame }: Interior, index: number): string 
 
 /** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
 export function findEntryBox({ machine, quadrants }: Interior, index: number): Box {
-  const piece = machine.all('entry').findLast(({ entry, exit }) => entry.index === index && exit === undefined)
+  const piece = machine
+    .all('entry')
+    .findLast(({ entry, exit }) => entry.index === index && exit === undefined)
   return piece?.pose ?? logCellBox(0, Infinity, quadrants)
 }
 
@@ -71,20 +84,34 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   if (opacity === 0) return []
   const center = boxCenter(pose)
   const isSelected = index === interior.selected && exit === undefined
-  const item = { kind: 'entry', member: machine.view.member, text: `${index} ${frame.t('entry', entry)}`, entry: { index, term } } as const
+  const item = {
+    kind: 'entry',
+    member: machine.view.member,
+    text: `${index} ${frame.t('entry', entry)}`,
+    entry: { index, term },
+  } as const
   const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
     ...cellMarks(id, pose, term, entryLines(entry, interior), isListed ? item : null, isSelected),
     textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
   ]
   if (exit?.phase === 'truncate') {
-    const strike = shapeMark(`${id}:strike`, `M${-pose.width / 2} 0h${pose.width * clamp(exit.progress / 0.3)}`, { stroke: 'i1', width: 2 })
+    const strike = shapeMark(
+      `${id}:strike`,
+      `M${-pose.width / 2} 0h${pose.width * clamp(exit.progress / 0.3)}`,
+      { stroke: 'i1', width: 2 },
+    )
     return fallMarks([...cell(false), strike], center, (exit.progress - 0.35) / 0.65, opacity)
   }
   if (exit !== undefined) {
     // A crash dissolves the entry where it is. After a snapshot, it leaves to the left.
     const x = center.x - (exit.phase === 'settle' ? 26 * exit.progress : 0)
-    return transformMarks(cell(false), { ...center, x, scale: 1 - 0.5 * exit.progress, opacity: fadeOf(piece) })
+    return transformMarks(cell(false), {
+      ...center,
+      x,
+      scale: 1 - 0.5 * exit.progress,
+      opacity: fadeOf(piece),
+    })
   }
   let shown = enter === undefined ? 1 : easeCubicOut(clamp(2 * enter.progress - 1))
   if (enter?.phase === 'replay') {
@@ -94,17 +121,26 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
     shown = from === null ? passage.progress : carry(interior, id, String(index), from, pose, passage)
   }
   return [
-    ...(shown < 1 ? slotMarks(`${id}:slot`, pose, opacity * (1 - shown), shown === 0 ? item : undefined) : []),
+    ...(shown < 1
+      ? slotMarks(`${id}:slot`, pose, opacity * (1 - shown), shown === 0 ? item : undefined)
+      : []),
     ...transformMarks(cell(true), { ...center, opacity: opacity * shown }),
   ]
 }
 
 /** Returns the box of the record that holds an entry, or null if it is folded away. */
 export function findRecordBox({ machine }: Interior, index: number): Box | null {
-  const piece = machine.all('record').findLast(({ record }) => record.type === 'entry' && record.index === index && !record.isOverwritten)
+  const piece = machine
+    .all('record')
+    .findLast(({ record }) => record.type === 'entry' && record.index === index && !record.isOverwritten)
   const tray = machine.all('tray').find(({ id }) => id === piece?.tray)?.pose
   if (piece === undefined || tray === undefined) return null
-  return { x: tray.x + piece.pose.x, y: tray.y + 4, width: piece.pose.width, height: Math.max(0, tray.height - 8) }
+  return {
+    x: tray.x + piece.pose.x,
+    y: tray.y + 4,
+    width: piece.pose.width,
+    height: Math.max(0, tray.height - 8),
+  }
 }
 
 /** Returns the right end of the leader's acknowledgment bar. */
@@ -119,11 +155,21 @@ function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
   const { x, y } = ackBarEnd(quadrants)
   const [bar] = tally.bars
   const side = quadrants.isCompact ? 10 : 13
-  const box = { x: x - quorumBarWidth(bar, side), y: y - side, width: quorumBarWidth(bar, side), height: 2 * side }
+  const box = {
+    x: x - quorumBarWidth(bar, side),
+    y: y - side,
+    width: quorumBarWidth(bar, side),
+    height: 2 * side,
+  }
   const id = `quorum:${member.name}`
   return [
     shapeMark(id, '', { item: { kind: 'quorum', member: member.name, text: tally.texts[0] ?? '', box } }),
     ...quorumBarMarks(`${id}:0`, bar, { x: box.x, y }, side),
-    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - 8, { x: box.x - 8, y: y + 4.5, anchor: 'end', fill: 'i2' }),
+    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - 8, {
+      x: box.x - 8,
+      y: y + 4.5,
+      anchor: 'end',
+      fill: 'i2',
+    }),
   ]
 }

@@ -28,7 +28,10 @@ export function listRecentSubjects(segments: readonly PacingSegment[], at: numbe
 /** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
 export function dimmingOf(part: StoragePart, { subjects = [], age, at, viewMs }: FrameContext): number {
   return subjects.reduce((before, subject) => {
-    const isOver = age(subject.at) === Infinity ? Number(Math.floor(at) > subject.at) : clamp((viewMs(at) - viewMs(subject.at + 1) - LINGER_MS) / DIM_MS)
+    const isOver =
+      age(subject.at) === Infinity
+        ? Number(Math.floor(at) > subject.at)
+        : clamp((viewMs(at) - viewMs(subject.at + 1) - LINGER_MS) / DIM_MS)
     return lerp(before, subject.parts.includes(part) ? 0 : 1 - isOver, clamp(age(subject.at) / DIM_MS))
   }, 0)
 }

@@ -72,7 +72,11 @@ export interface Machine {
  * Blends the member's recent states. The movements of overlapping transitions add up, so nothing jumps when one begins or
  * ends. Returns null if `steps` is empty.
  */
-export function blendStates(steps: readonly StorageStep[], quadrants: Quadrants, frame: FrameContext): Machine | null {
+export function blendStates(
+  steps: readonly StorageStep[],
+  quadrants: Quadrants,
+  frame: FrameContext,
+): Machine | null {
   const view = steps.at(-1)?.view
   if (view === undefined) return null
   const transitions = findTransitions(steps, frame)
@@ -80,7 +84,11 @@ export function blendStates(steps: readonly StorageStep[], quadrants: Quadrants,
   for (const transition of transitions) applyTransition(live, transition, quadrants)
   const byKind = new Map<PieceKind, LivePiece[]>()
   for (const piece of live.values()) byKind.get(piece.kind)?.push(piece) ?? byKind.set(piece.kind, [piece])
-  return { view, transitions, all: <K extends PieceKind>(kind: K) => (byKind.get(kind) ?? []) as LivePiece<K>[] }
+  return {
+    view,
+    transitions,
+    all: <K extends PieceKind>(kind: K) => (byKind.get(kind) ?? []) as LivePiece<K>[],
+  }
 }
 
 /** Returns one transition per instant, from the oldest that is unfinished to the playhead. */
@@ -91,7 +99,8 @@ function findTransitions(steps: readonly StorageStep[], frame: FrameContext): re
     const { at } = last.pos
     const start = Math.max(1, steps.findLastIndex(({ pos }) => pos.at < at) + 1)
     const before = steps[start - 1]?.view
-    if (start >= end || before === undefined || frame.viewMs(frame.at) - frame.viewMs(at + 1) > MAX_EFFECT_MS) break
+    if (start >= end || before === undefined || frame.viewMs(frame.at) - frame.viewMs(at + 1) > MAX_EFFECT_MS)
+      break
     const causes = steps.slice(start, end).flatMap((step) => step.causes)
     transitions.unshift(timeTransition(before, last.view, listPhases(before, last.view, causes), at, frame))
     end = start
@@ -118,7 +127,11 @@ function timeTransition(
   return { before, after, phases: new Map(progress), isStill: ageMs === Infinity && Math.floor(now) === at }
 }
 
-function listPhases(before: StorageView, after: StorageView, causes: readonly TraceEventKind[]): readonly Phase[] {
+function listPhases(
+  before: StorageView,
+  after: StorageView,
+  causes: readonly TraceEventKind[],
+): readonly Phase[] {
   const [was, is] = [before.memory, after.memory]
   const starts = was === null && is !== null
   const restores = causes.includes('snapshot-restored')
@@ -183,18 +196,27 @@ const POSE_FIELDS = ['x', 'y', 'width', 'height', 'opacity', 'hatch', 'fill'] as
 
 function applyTransition(live: Map<string, LivePiece>, transition: Transition, quadrants: Quadrants): void {
   const { phases } = transition
-  const [before, after] = [layoutPieces(transition.before, quadrants), layoutPieces(transition.after, quadrants)]
+  const [before, after] = [
+    layoutPieces(transition.before, quadrants),
+    layoutPieces(transition.after, quadrants),
+  ]
   const newest = transition.before.db?.rows.at(-1)?.main ?? 0
   const phaseOf = (piece: Piece, way: 'enter' | 'move' | 'exit'): Phase => {
     // Only a new revision is applied. An older one is restored, or comes into view.
     const isOld = way === 'enter' && 'row' in piece && piece.row.main <= newest
-    const fits = (phase: Phase): boolean => phases.has(phase) && !(isOld && (phase === 'apply' || phase === 'store'))
+    const fits = (phase: Phase): boolean =>
+      phases.has(phase) && !(isOld && (phase === 'apply' || phase === 'store'))
     return TIMING[piece.kind][way]?.find(fits) ?? 'settle'
   }
-  const passages = (pieces: readonly Piece[], way: 'enter' | 'exit'): readonly (readonly [Piece, Passage])[] =>
+  const passages = (
+    pieces: readonly Piece[],
+    way: 'enter' | 'exit',
+  ): readonly (readonly [Piece, Passage])[] =>
     pieces.map((piece) => {
       const phase = phaseOf(piece, way)
-      const group = pieces.filter((one) => one.kind === piece.kind && one.pose.opacity > 0 && phaseOf(one, way) === phase)
+      const group = pieces.filter(
+        (one) => one.kind === piece.kind && one.pose.opacity > 0 && phaseOf(one, way) === phase,
+      )
       const delay = (0.5 * Math.max(0, group.indexOf(piece))) / Math.max(1, group.length - 1)
       const progress = clamp(((phases.get(phase) ?? 1) - delay) / (group.length > 1 ? 0.5 : 1))
       return [piece, { phase, progress, transition }]
@@ -207,16 +229,25 @@ function applyTransition(live: Map<string, LivePiece>, transition: Transition, q
     for (const field of POSE_FIELDS) moved[field] += (piece.pose[field] - from.pose[field]) * share
     live.set(id, { ...now, ...piece, pose: moved })
   }
-  for (const [{ id }, exit] of passages([...before.values()].filter(({ id }) => !after.has(id)), 'exit')) {
+  for (const [{ id }, exit] of passages(
+    [...before.values()].filter(({ id }) => !after.has(id)),
+    'exit',
+  )) {
     const now = live.get(id)
     if (now !== undefined) live.set(id, { ...now, exit })
   }
-  for (const [piece, enter] of passages([...after.values()].filter(({ id }) => !before.has(id)), 'enter'))
+  for (const [piece, enter] of passages(
+    [...after.values()].filter(({ id }) => !before.has(id)),
+    'enter',
+  ))
     live.set(piece.id, { ...piece, enter })
 }
 
 /** Returns the progress of the latest transition that has a phase, or null if none has. */
-export function findPhase({ transitions }: Machine, phase: Phase): { readonly progress: number; readonly transition: Transition } | null {
+export function findPhase(
+  { transitions }: Machine,
+  phase: Phase,
+): { readonly progress: number; readonly transition: Transition } | null {
   const transition = transitions.findLast(({ phases }) => phases.has(phase))
   return transition === undefined ? null : { progress: transition.phases.get(phase) ?? 1, transition }
 }

@@ -29,7 +29,10 @@ export function walMarks(interior: Interior): readonly Mark[] {
   const { machine, quadrants, frame } = interior
   const { segments, olderSegments, segmentBytes, maxSegments } = machine.view.wal
   const trays = machine.all('tray').toSorted((a, b) => a.segment.seq - b.segment.seq)
-  const more = olderSegments + segments.length - trays.filter(({ pose, exit }) => pose.opacity > 0.5 && exit === undefined).length
+  const more =
+    olderSegments +
+    segments.length -
+    trays.filter(({ pose, exit }) => pose.opacity > 0.5 && exit === undefined).length
   const limits = { size: formatSize(segmentBytes), keep: maxSegments }
   const notes = [
     ...(more > 0 ? [frame.t('olderSegments', { n: more })] : []),
@@ -40,7 +43,11 @@ export function walMarks(interior: Interior): readonly Mark[] {
   return [
     ...trays.flatMap((tray) => trayMarks(tray, interior)),
     ...readHeadMarks(interior),
-    ...fittingLabel('wal:limits', texts, quadrants.width, { x: quadrants.logX, y: quadrants.footerY, size: FONT.small }),
+    ...fittingLabel('wal:limits', texts, quadrants.width, {
+      x: quadrants.logX,
+      y: quadrants.footerY,
+      size: FONT.small,
+    }),
   ]
 }
 
@@ -49,7 +56,8 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const { machine, frame, quadrants } = interior
   const isPurged = exit?.phase === 'purge'
   // The preallocated file slides in once the full one has begun to make room.
-  const arrived = enter?.phase === 'rotate' ? easeCubicInOut(clamp(1.5 * enter.progress - 0.5)) : (enter?.progress ?? 1)
+  const arrived =
+    enter?.phase === 'rotate' ? easeCubicInOut(clamp(1.5 * enter.progress - 0.5)) : (enter?.progress ?? 1)
   const opacity = (isPurged ? 1 : clamp(pose.opacity) * (1 - (exit?.progress ?? 0))) * Math.max(0.01, arrived)
   if (opacity <= 0) return []
   const center = boxCenter(pose)
@@ -71,8 +79,14 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
       opacity: Math.max(0.01, clamp(pose.height / 8)),
       item: exit === undefined ? item : undefined,
     }),
-    ...transformMarks(fileNameMarks(`${id}:name`, segment.name, size, 1 - clamp(10 * named - 8)), { ...nameAt, opacity: clamp(5 * named) }),
-    ...fittingLabel(`${id}:tmp`, [frame.t('preallocated')], pose.width, { ...nameAt, opacity: 1 - clamp(5 * named) }),
+    ...transformMarks(fileNameMarks(`${id}:name`, segment.name, size, 1 - clamp(10 * named - 8)), {
+      ...nameAt,
+      opacity: clamp(5 * named),
+    }),
+    ...fittingLabel(`${id}:tmp`, [frame.t('preallocated')], pose.width, {
+      ...nameAt,
+      opacity: 1 - clamp(5 * named),
+    }),
     ...fittingLabel(`${id}:state`, states, pose.width - 0.6 * size * segment.name.length - 8, {
       x: -box.x,
       y: nameAt.y,
@@ -84,11 +98,21 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
     ...(isOpen && segment.seq > 0 ? nameNoteMarks(tray, box, size, named, interior) : []),
   ]
   if (named > 0 && named < 1) flyIndexIntoName(tray, size, named, interior)
-  if (isPurged) return exit.transition.isStill ? transformMarks(marks, { ...center, opacity: 0.6 }) : fallMarks(marks, center, 1.3 * exit.progress - 0.3, 1, 5)
-  return transformMarks(marks, { ...center, x: center.x + (enter?.phase === 'rotate' ? 0.2 * pose.width * (1 - arrived) : 0), opacity })
+  if (isPurged)
+    return exit.transition.isStill
+      ? transformMarks(marks, { ...center, opacity: 0.6 })
+      : fallMarks(marks, center, 1.3 * exit.progress - 0.3, 1, 5)
+  return transformMarks(marks, {
+    ...center,
+    x: center.x + (enter?.phase === 'rotate' ? 0.2 * pose.width * (1 - arrived) : 0),
+    opacity,
+  })
 }
 
-function stateTexts({ state, bytes }: WalSegmentView, { frame: { t }, machine }: Interior): readonly string[] {
+function stateTexts(
+  { state, bytes }: WalSegmentView,
+  { frame: { t }, machine }: Interior,
+): readonly string[] {
   if (state !== 'open') return state === 'closed' ? [t('closed')] : [t('released'), t('releasedBrief')]
   const percent = Math.min(100, Math.floor((100 * bytes) / machine.view.wal.segmentBytes))
   return [t('openAndFull', { percent }), t('percentFull', { percent }), t('open')]
@@ -100,23 +124,43 @@ function nameOffsets({ seq, index }: WalSegmentView, size: number): readonly [nu
 }
 
 /** Explains the two numbers in a new segment's name, for as long as its tray is empty. */
-function nameNoteMarks({ id, segment }: LivePiece<'tray'>, box: Box, size: number, named: number, { machine, frame }: Interior): readonly Mark[] {
+function nameNoteMarks(
+  { id, segment }: LivePiece<'tray'>,
+  box: Box,
+  size: number,
+  named: number,
+  { machine, frame }: Interior,
+): readonly Mark[] {
   const first = machine.all('record').find(({ tray, record }) => tray === id && record.type === 'entry')
-  const opacity = clamp(5 * named - 4) * (first === undefined ? 1 : 1 - clamp(2 * (first.enter?.progress ?? 1)))
-  const texts = [frame.t('segmentNumber', segment), frame.t('firstEntry', { index: segment.index, hex: segment.index.toString(16) })]
+  const opacity =
+    clamp(5 * named - 4) * (first === undefined ? 1 : 1 - clamp(2 * (first.enter?.progress ?? 1)))
+  const texts = [
+    frame.t('segmentNumber', segment),
+    frame.t('firstEntry', { index: segment.index, hex: segment.index.toString(16) }),
+  ]
   const marks = nameOffsets(segment, size).flatMap((offset, i) => {
     const [x, text] = [box.x + offset, texts[i] ?? '']
     const half = estimateTextWidth(text, size, 640) / 2
     return [
       shapeMark(`${id}:note:${i}:tick`, 'M-6 0H6M0 0V11', { x, y: box.y - 3, stroke: 'i1', width: 1.5 }),
-      textMark(`${id}:note:${i}`, text, { x: Math.min(x, -box.x - half - 6), y: 0.35 * size + 4, size, weight: 640 }),
+      textMark(`${id}:note:${i}`, text, {
+        x: Math.min(x, -box.x - half - 6),
+        y: 0.35 * size + 4,
+        size,
+        weight: 640,
+      }),
     ]
   })
   return transformMarks(marks, { ...ORIGIN, opacity })
 }
 
 /** Flies the next log index into the new segment's name. It turns hexadecimal on the way. */
-function flyIndexIntoName({ id, segment, pose }: LivePiece<'tray'>, size: number, progress: number, interior: Interior): void {
+function flyIndexIntoName(
+  { id, segment, pose }: LivePiece<'tray'>,
+  size: number,
+  progress: number,
+  interior: Interior,
+): void {
   const last = findEntryBox(interior, segment.index - 1)
   const from = { x: last.x + last.width + 14, y: last.y - 11 }
   const to = { x: pose.x + nameOffsets(segment, size)[1], y: pose.y - 10 }
@@ -129,10 +173,16 @@ function flyIndexIntoName({ id, segment, pose }: LivePiece<'tray'>, size: number
 /** Draws the records of a tray that is centered on the origin. */
 function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): readonly Mark[] {
   const records = interior.machine.all('record').filter((piece) => piece.tray === tray.id)
-  const folded = tray.segment.olderRecords + records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
+  const folded =
+    tray.segment.olderRecords +
+    records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
   const start = Math.min(...records.map(({ pose }) => pose.x))
   return [
-    ...fittingLabel(`${tray.id}:folded`, folded > 0 ? [`+${folded}`, '…'] : [], start - 6, { x: box.x + 5, y: 4.5, size: FONT.small }),
+    ...fittingLabel(`${tray.id}:folded`, folded > 0 ? [`+${folded}`, '…'] : [], start - 6, {
+      x: box.x + 5,
+      y: 4.5,
+      size: FONT.small,
+    }),
     // Flags stand in front of the entries.
     ...records
       .toSorted((a, b) => Number(a.record.type === 'snapshot') - Number(b.record.type === 'snapshot'))
@@ -140,7 +190,12 @@ function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): re
   ]
 }
 
-function recordMarks(piece: LivePiece<'record'>, tray: LivePiece<'tray'>, trayBox: Box, interior: Interior): readonly Mark[] {
+function recordMarks(
+  piece: LivePiece<'record'>,
+  tray: LivePiece<'tray'>,
+  trayBox: Box,
+  interior: Interior,
+): readonly Mark[] {
   const { id, record, pose, enter } = piece
   const { index, term, type } = record
   const { member } = interior.machine.view
@@ -149,21 +204,44 @@ function recordMarks(piece: LivePiece<'record'>, tray: LivePiece<'tray'>, trayBo
   const isListed = piece.exit === undefined
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
-  const box = { x: trayBox.x + pose.x + 1.5, y: trayBox.y + 4, width: pose.width - 3, height: trayBox.height - 8 }
+  const box = {
+    x: trayBox.x + pose.x + 1.5,
+    y: trayBox.y + 4,
+    width: pose.width - 3,
+    height: trayBox.height - 8,
+  }
   const center = boxCenter(box)
   if (type === 'snapshot') {
     const planted = enter?.phase === 'snapshot' ? enter.progress : 1
-    const item = { kind: 'snapshot', member, text: String(index), box: { x: -1, y: -20, width: 13, height: 20 } } as const
+    const item = {
+      kind: 'snapshot',
+      member,
+      text: String(index),
+      box: { x: -1, y: -20, width: 13, height: 20 },
+    } as const
     const y = -trayBox.y - 1 - 46 * (1 - easeBounceOut(planted))
-    const pole = { x: trayBox.x + pose.x, y, scale: (trayBox.height + 4) / 20, opacity: opacity * Math.max(0.01, clamp(6 * planted)) * (1 - (exit?.progress ?? 0)) }
-    return [shapeMark(id, 'M-.6 0V-20L6.5-17L.6-14V0Z', { ...pole, fill: 'i1', item: isListed ? item : undefined })]
+    const pole = {
+      x: trayBox.x + pose.x,
+      y,
+      scale: (trayBox.height + 4) / 20,
+      opacity: opacity * Math.max(0.01, clamp(6 * planted)) * (1 - (exit?.progress ?? 0)),
+    }
+    return [
+      shapeMark(id, 'M-.6 0V-20L6.5-17L.6-14V0Z', { ...pole, fill: 'i1', item: isListed ? item : undefined }),
+    ]
   }
   const item = { kind: 'wal-record', member, text: String(index), entry: { index, term } } as const
-  const cell = type === 'torn' ? tornMarks(id, box) : entryRecordMarks(piece, box, tray.pose.fill, isListed ? item : null, interior)
+  const cell =
+    type === 'torn'
+      ? tornMarks(id, box)
+      : entryRecordMarks(piece, box, tray.pose.fill, isListed ? item : null, interior)
   if (exit !== undefined) {
     const isLost = exit.phase !== 'settle'
     if (!isLost) return transformMarks(cell, { ...center, opacity: opacity * (1 - exit.progress) })
-    return [...slotMarks(`${id}:slot`, box, outlineOpacity(exit)), ...fallMarks(cell, center, exit.progress, opacity)]
+    return [
+      ...slotMarks(`${id}:slot`, box, outlineOpacity(exit)),
+      ...fallMarks(cell, center, exit.progress, opacity),
+    ]
   }
   const onStage = { ...box, x: box.x + tray.pose.x - trayBox.x, y: box.y + tray.pose.y - trayBox.y }
   const shown =
@@ -171,7 +249,9 @@ function recordMarks(piece: LivePiece<'record'>, tray: LivePiece<'tray'>, trayBo
       ? carry(interior, id, entryLabel(interior, index), findEntryBox(interior, index), onStage, enter)
       : (enter?.progress ?? 1)
   return [
-    ...(shown < 1 ? slotMarks(`${id}:slot`, box, 1 - shown, shown === 0 && type === 'entry' ? item : undefined) : []),
+    ...(shown < 1
+      ? slotMarks(`${id}:slot`, box, 1 - shown, shown === 0 && type === 'entry' ? item : undefined)
+      : []),
     ...transformMarks(cell, { ...center, opacity: opacity * shown }),
   ]
 }
@@ -212,7 +292,11 @@ function readHeadMarks(interior: Interior): readonly Mark[] {
   if (replay === null || replay.progress <= 0 || replay.progress >= 1) return []
   const { after } = replay.transition
   const [from, last] = [(after.snapshot?.index ?? 0) + 1, after.memory?.lastIndex ?? 0]
-  const reached = lerp(from, last + 0.999, clamp(replay.progress / Math.max(0.01, replayShare(after, last + 1))))
+  const reached = lerp(
+    from,
+    last + 0.999,
+    clamp(replay.progress / Math.max(0.01, replayShare(after, last + 1))),
+  )
   const box = findRecordBox(interior, Math.floor(reached))
   if (box === null) return []
   const at = { x: box.x + (reached % 1) * box.width, y: box.y - 4 }

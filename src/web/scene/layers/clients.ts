@@ -157,7 +157,9 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
   const { positions, k, size } = layout
   const cutaway = layout.cutaways?.at(-1)
   if (cutaway !== undefined)
-    return cutaway.isNarrow ? { x: size.width - 20, y: cutaway.box.y - 40 } : { x: cutaway.box.x / 2, y: name === WORKLOAD_CLIENT_NAME ? cutaway.box.y + 96 : cutaway.box.y }
+    return cutaway.isNarrow
+      ? { x: size.width - 20, y: cutaway.box.y - 40 }
+      : { x: cutaway.box.x / 2, y: name === WORKLOAD_CLIENT_NAME ? cutaway.box.y + 96 : cutaway.box.y }
   const member = requests.at(-1)?.to ?? ''
   const target = positions.get(member)
   const hasCorner =

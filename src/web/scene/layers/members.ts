@@ -26,7 +26,10 @@ export const membersLayer: Layer = (frame) =>
     if (cutaway !== undefined && cutaway.openness >= 0.5) return []
     const marks = member === undefined ? ghostMarks(name, frame) : memberMarks(member, frame)
     if (cutaway !== undefined)
-      return transformMarks(marks, { ...boxCenter(currentCutawayBox(cutaway)), opacity: 1 - 2 * cutaway.openness })
+      return transformMarks(marks, {
+        ...boxCenter(currentCutawayBox(cutaway)),
+        opacity: 1 - 2 * cutaway.openness,
+      })
     return transformMarks(marks, { ...center, scale: frame.layout.presence?.get(name) ?? 1 })
   })
 

@@ -53,7 +53,9 @@ export const routesLayer: Layer = (frame) => {
     const id = `route:${[flight.from, flight.to].sort().join(':')}`
     routes.set(
       id,
-      shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), { stroke: look.shape === 'dot' ? 'l2' : 'l3' }),
+      shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), {
+        stroke: look.shape === 'dot' ? 'l2' : 'l3',
+      }),
     )
   }
   return [...routes.values()]
@@ -161,7 +163,16 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
     const leavesAt = flight.sent.at + 1
     const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
     if (sinceMs <= 0) return []
-    const launched = easeCubicOut(clamp(sinceMs / clamp(viewMs(end) - viewMs(leavesAt), 1, frame.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS)))
+    const launched = easeCubicOut(
+      clamp(
+        sinceMs /
+          clamp(
+            viewMs(end) - viewMs(leavesAt),
+            1,
+            frame.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS,
+          ),
+      ),
+    )
     const row =
       look.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, look.index, frame) : null
     const db = look.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
@@ -195,9 +206,16 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
   }
   const progress = age(end) / landingMs(flight, frame)
   const row = look.shape === 'token' ? rowCenter(flight.to, look.index, frame) : null
-  const cell = look.shape === 'answer' && look.counts ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, frame)) : null
+  const cell =
+    look.shape === 'answer' && look.counts
+      ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, frame))
+      : null
   const target =
-    row ?? cell ?? (look.shape === 'snapshot' ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination) : pointToward(point, track.destination, 12))
+    row ??
+    cell ??
+    (look.shape === 'snapshot'
+      ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
+      : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(clamp(progress / 0.8))
   const opacity = clamp(row === null && cell === null ? 1 - progress : 4 - 4 * progress)
   return transformMarks(marks, {
@@ -253,7 +271,8 @@ function findTrack(
   if (from === undefined || to === undefined) return null
   if (inside !== undefined && from.box === null && to.box === null) {
     const control = linkControlPoint(layout, from.center, to.center)
-    const rimOf = (name: Name, center: Point): Point => pointToward(center, control, name === inside.member ? 0 : disc.radius + 6)
+    const rimOf = (name: Name, center: Point): Point =>
+      pointToward(center, control, name === inside.member ? 0 : disc.radius + 6)
     const [start, end] = [rimOf(flight.from, from.center), rimOf(flight.to, to.center)]
     return { origin: start, destination: to.center, start, end, control }
   }

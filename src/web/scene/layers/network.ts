@@ -9,8 +9,6 @@ import {
   curvePath,
   pointOnCurve,
   formatCoord,
-  lerpPoint,
-  lineBetween,
   linePath,
   ORIGIN,
   type Line,
@@ -43,7 +41,8 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
   const seats = [...layout.positions].filter(([name]) => !removed.includes(name))
   const presence = (name: Name): number => layout.presence?.get(name) ?? 1
-  const opennessOf = (name: Name): number => layout.cutaways?.find(({ member }) => member === name)?.openness ?? 0
+  const opennessOf = (name: Name): number =>
+    layout.cutaways?.find(({ member }) => member === name)?.openness ?? 0
   const openness = seats.reduce((sum, [name]) => sum + opennessOf(name), 0)
   return seats.flatMap(([a, from], i) =>
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {

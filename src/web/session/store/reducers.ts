@@ -62,7 +62,13 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
     branches: updateAbandonedBranches(before, window),
   }
   const moment = momentOf(frame, recent.slice(-MAX_MOMENT_EVENTS))
-  return { ...state, run, moment, view: { ...withValidSelection(state, window), ...(window.reason === 'act' && { half: null }) }, status: { kind: 'ready' } }
+  return {
+    ...state,
+    run,
+    moment,
+    view: { ...withValidSelection(state, window), ...(window.reason === 'act' && { half: null }) },
+    status: { kind: 'ready' },
+  }
 }
 
 /** Appends frames that the worker has simulated ahead. Frames from another epoch are ignored. */

@@ -21,7 +21,13 @@ import { boxStyle } from './StageHitTargets.tsx'
 import { resumePlayback } from './use-tool.ts'
 
 /** The controls on an opened member. `items` are those of the still picture, or null during playback. */
-export function InsideControls({ cutaway, items }: { readonly cutaway: Cutaway; readonly items: readonly DrawnItem[] | null }) {
+export function InsideControls({
+  cutaway,
+  items,
+}: {
+  readonly cutaway: Cutaway
+  readonly items: readonly DrawnItem[] | null
+}) {
   const line = useApp(({ view }) => view.line)
   const isLocked = useActionsLocked()
   return (
@@ -71,7 +77,12 @@ function HalfSwitch({ cutaway: { box } }: { readonly cutaway: Cutaway }) {
   return (
     <div className={styles.halves} style={{ top: box.y }} role="group" aria-label={t('stage.halves')}>
       {(['log', 'store'] as const).map((half) => (
-        <button key={half} type="button" aria-pressed={half === shown} onClick={() => session.setView({ half })}>
+        <button
+          key={half}
+          type="button"
+          aria-pressed={half === shown}
+          onClick={() => session.setView({ half })}
+        >
           {t(`stage.${half}Half`)}
         </button>
       ))}
@@ -79,7 +90,16 @@ function HalfSwitch({ cutaway: { box } }: { readonly cutaway: Cutaway }) {
   )
 }
 
-const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10, Home: -Infinity, End: Infinity }
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  PageDown: -10,
+  PageUp: 10,
+  Home: -Infinity,
+  End: Infinity,
+}
 
 /**
  * Moves the read line or the compaction line, while playback waits. The whole key index is its track. Releasing the read
@@ -111,15 +131,24 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
   const lineAt = (event: PointerEvent<HTMLDivElement>): RevisionLine => {
     const point = toLocalPoint(event, event.currentTarget)
     const [x, y] = [point.x + storeX, point.y + lanes.y]
-    const pieces = storage === null ? [] : [...layoutPieces(storage, quadrants).values()].filter(({ pose }) => pose.opacity > 0)
+    const pieces =
+      storage === null
+        ? []
+        : [...layoutPieces(storage, quadrants).values()].filter(({ pose }) => pose.opacity > 0)
     const rows = pieces.flatMap((piece) => (piece.kind === 'row' ? piece : []))
-    const revision = rows.findLast(({ pose }) => boxCenter(pose).x <= x)?.row.main ?? (rows[0]?.row.main ?? min) - 1
+    const revision =
+      rows.findLast(({ pose }) => boxCenter(pose).x <= x)?.row.main ?? (rows[0]?.row.main ?? min) - 1
     const lane = pieces.find(({ kind, pose }) => kind === 'lane' && Math.abs(pose.y - y) < 12)
-    return { ...line, revision: clamp(revision, min, max), ...(line.kind === 'read' && lane?.kind === 'lane' && { key: lane.key }) }
+    return {
+      ...line,
+      revision: clamp(revision, min, max),
+      ...(line.kind === 'read' && lane?.kind === 'lane' && { key: lane.key }),
+    }
   }
   const handleKeyDown = (event: KeyboardEvent): void => {
     const step = KEY_STEPS[event.key]
-    if (step !== undefined) session.setView({ line: { ...line, revision: clamp(line.revision + step, min, max) } })
+    if (step !== undefined)
+      session.setView({ line: { ...line, revision: clamp(line.revision + step, min, max) } })
     else if (event.key === 'Enter') send(line)
     else if (event.key === 'Escape') close()
     else return
@@ -149,7 +178,10 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
         }}
         onPointerUp={(event) => (line.kind === 'read' ? send(lineAt(event)) : undefined)}
       />
-      <div className={styles.confirm} style={{ top: isNarrow ? box.y : box.y - 48, right: isNarrow ? 8 : 130 }}>
+      <div
+        className={styles.confirm}
+        style={{ top: isNarrow ? box.y : box.y - 48, right: isNarrow ? 8 : 130 }}
+      >
         <button type="button" className={`${controls.button} ${controls.solid}`} onClick={() => send(line)}>
           {confirm}
         </button>

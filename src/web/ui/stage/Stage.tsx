@@ -130,7 +130,9 @@ function StageScene({
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
     const [point, items] = [toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())]
-    session.select(layout.cutaways === undefined ? hitTestStage(point, items, layout) : hitTestInside(point, items))
+    session.select(
+      layout.cutaways === undefined ? hitTestStage(point, items, layout) : hitTestInside(point, items),
+    )
   }
   // During playback, the buttons follow the picture only when the world changes.
   const movingItems = useMemo(() => {
@@ -157,7 +159,9 @@ function StageScene({
               ) : (
                 !locked && <CrashToggleButtons world={world} layout={layout} />
               )}
-              {layout.cutaways?.[0] !== undefined && hasMenu && <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />}
+              {layout.cutaways?.[0] !== undefined && hasMenu && (
+                <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />
+              )}
               {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
               <StageControls />
               {selection !== null && armed === null && !locked && !docked && (
@@ -204,7 +208,21 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
       inside,
     }),
-    [size, reserved, detail, selected, hovered, armed, highlights, config, isHalf, t, motion, isInStory, inside],
+    [
+      size,
+      reserved,
+      detail,
+      selected,
+      hovered,
+      armed,
+      highlights,
+      config,
+      isHalf,
+      t,
+      motion,
+      isInStory,
+      inside,
+    ],
   )
 }
 

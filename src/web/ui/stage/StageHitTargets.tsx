@@ -46,7 +46,9 @@ export function StageHitTargets(props: TargetsProps) {
           />
         ))}
       </div>
-      {selection?.kind === 'member' && layout.cutaways === undefined && <LinkButtons {...props} of={selection.member} />}
+      {selection?.kind === 'member' && layout.cutaways === undefined && (
+        <LinkButtons {...props} of={selection.member} />
+      )}
       {partition !== null && (
         <button
           type="button"
@@ -111,14 +113,19 @@ const MemberButton = memo(function MemberButton({
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     const { moment } = session.store.getState()
-    if (opened !== undefined && armed === null && opened.member !== name) session.setView({ inside: name, selection: null, hover: null })
+    if (opened !== undefined && armed === null && opened.member !== name)
+      session.setView({ inside: name, selection: null, hover: null })
     else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
   }
   return (
     <button
       type="button"
       className={`${styles.target} ${opened?.member === name ? '' : styles.round} ${armed === null ? '' : styles.aimed}`}
-      style={boxStyle(opened?.member === name ? titleBox(opened) : clampBoxToStage(boxAround(spot, wide, wide), layout.size))}
+      style={boxStyle(
+        opened?.member === name
+          ? titleBox(opened)
+          : clampBoxToStage(boxAround(spot, wide, wide), layout.size),
+      )}
       aria-label={memberAriaLabel(t, member)}
       aria-pressed={pressed}
       data-member={name}

@@ -11,10 +11,15 @@ import type { AppSelection, AppState } from '../../session/store/app-state.ts'
 
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
-  const [member, half, line, selection] = useApp(({ view }) => [view.inside, view.half, view.line, view.selection] as const)
+  const [member, half, line, selection] = useApp(
+    ({ view }) => [view.inside, view.half, view.line, view.selection] as const,
+  )
   const entry = selection?.kind === 'entry' ? selection.index : null
   const key = line?.kind === 'read' ? line.key : selection?.kind === 'key' ? selection.key : null
-  return useMemo(() => (member === null ? undefined : { member, half, line, entry, key }), [member, half, line, entry, key])
+  return useMemo(
+    () => (member === null ? undefined : { member, half, line, entry, key }),
+    [member, half, line, entry, key],
+  )
 }
 
 /** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
@@ -46,7 +51,8 @@ export function startRevisionLine(session: Session, kind: RevisionLine['kind']):
   const recent = rows.slice(-6)
   const { selection } = state.view
   const count = (key: string): number => recent.filter((row) => row.key === key).length
-  const key = selection?.kind === 'key' ? selection.key : recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
+  const key =
+    selection?.kind === 'key' ? selection.key : recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
   const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
   if (key === undefined || last === undefined) return
   const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)

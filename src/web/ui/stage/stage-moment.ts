@@ -48,7 +48,11 @@ export function flightsNear(
 }
 
 /** Returns the storage steps up to `until` that may still be in transition at the playhead, and the one before them. */
-export function storageNear(session: Session, { at, speed }: PlayheadClock, until: Pos): readonly StorageStep[] {
+export function storageNear(
+  session: Session,
+  { at, speed }: PlayheadClock,
+  until: Pos,
+): readonly StorageStep[] {
   const clock = transitionClock(speed, session)
   const since = clock.atViewMs(clock.viewMs(at) - MAX_EFFECT_MS) - 2
   const { storage } = session.store.getState().run

@@ -87,7 +87,10 @@ export class PaintThread {
     if (changed.length === 0 && isValid) return
     this.worker.postMessage({
       settings: Object.fromEntries(changed),
-      clip: buildPaintClip(session, now.options.inside !== undefined || now.tweenFrom?.cutaways !== undefined),
+      clip: buildPaintClip(
+        session,
+        now.options.inside !== undefined || now.tweenFrom?.cutaways !== undefined,
+      ),
       ...(this.clip === null && { ackId: ++this.lastAckId }),
     } satisfies PaintWorkerRequest)
     this.sent = now
