@@ -18,6 +18,7 @@ import { WorkerHost, type WorkerHostOptions } from './host.ts'
 import { handleGuideRequest } from './guide/handle-guide-request.ts'
 import { handleInspectRequest, validateDataDirs } from './inspect/inspect-chunk.ts'
 import * as runLine from './run-line.ts'
+import { StorageRecorder } from './views/storage-steps.ts'
 import { handlePanelQuery } from './panels/handle-panel-query.ts'
 
 type RequestBody = WorkerRequest extends infer T
@@ -30,6 +31,7 @@ const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
   plan: () => import('./plan/planner.ts'),
   panel: () => Promise.resolve(handlePanelQuery),
+  storage: () => Promise.resolve(StorageRecorder),
   checkers: () => Promise.resolve(INVARIANT_CHECKERS),
   inspect: () => Promise.resolve(handleInspectRequest),
   guide: () => Promise.resolve(handleGuideRequest),

@@ -35,7 +35,7 @@ import type { handlePanelQuery } from './panels/handle-panel-query.ts'
 import { PLAYBACK_STEP_PREDICATES } from '../model/events/event-display.ts'
 import { findEventPosition, findViolationPosition, jumpToEventPredicate } from './find-position.ts'
 import { buildRunResetMessage } from './window.ts'
-import { StorageRecorder } from './views/storage-steps.ts'
+import type { StorageRecorder } from './views/storage-steps.ts'
 
 /** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
 const STEPS_PER_SLICE = 400
@@ -61,6 +61,8 @@ export interface LazyWorkerChunks {
   readonly plan: typeof planner
   /** Handles panel queries. */
   readonly panel: typeof handlePanelQuery
+  /** Follows the member that the inside view shows. */
+  readonly storage: typeof StorageRecorder
   /** The invariant checkers for Raft and etcd. */
   readonly checkers: readonly InvariantDefinition[]
   /** Inspects files that the user opened. */
@@ -124,6 +126,8 @@ export class WorkerHost {
   private requiredChunk(message: WorkerRequest): keyof LazyWorkerChunks | null {
     const { kind } = message
     if (kind === 'panel' || kind === 'inspect' || kind === 'guide') return kind
+    const opens = kind === 'open' ? message.member : kind === 'load' ? message.inside : null
+    if (opens != null && this.chunks.storage === undefined) return 'storage'
     if (kind === 'load') {
       const { at, recording } = message
       // Invariants are not checked on imported data dirs, whose history is unknown.
@@ -404,7 +408,8 @@ export class WorkerHost {
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
     this.readAhead = null
-    const storage = this.inside === null ? null : new StorageRecorder(run, this.inside)
+    const Recorder = this.chunks.storage
+    const storage = this.inside === null || Recorder === undefined ? null : new Recorder(run, this.inside)
     const window = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
     this.frames = new SimFrameBuilder(this.epoch, run, window.world, storage)
     this.options.post(window)

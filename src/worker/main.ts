@@ -16,6 +16,7 @@ const host = new WorkerHost({
     line: () => import('./run-line.ts'),
     plan: () => import('./plan/planner.ts'),
     panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanelQuery,
+    storage: async () => (await import('./views/storage-steps.ts')).StorageRecorder,
     checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
     inspect: async () => (await import('./inspect/inspect-chunk.ts')).handleInspectRequest,
     guide: async () => (await import('./guide/handle-guide-request.ts')).handleGuideRequest,

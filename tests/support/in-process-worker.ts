@@ -32,6 +32,7 @@ export function createInProcessWorker(): InProcessWorker {
     chunks: {
       line: () => import('../../src/worker/run-line.ts'),
       plan: () => import('../../src/worker/plan/planner.ts'),
+      storage: async () => (await import('../../src/worker/views/storage-steps.ts')).StorageRecorder,
       panel: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
       checkers: async () => (await import('../../src/sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
       inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,

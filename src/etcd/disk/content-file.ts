@@ -21,7 +21,7 @@ export interface LazyDbFileContent {
 export class CopyOnWriteDbFile {
   constructor(
     readonly content: LazyDbFileContent,
-    private readonly durable: LazyDbFileContent | null,
+    readonly durable: LazyDbFileContent | null,
   ) {}
 
   get length(): number {

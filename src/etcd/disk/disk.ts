@@ -46,6 +46,8 @@ export class Disk implements FileSet {
   full = false
   /** True if fsync reports success without persisting anything. */
   ignoresFsync = false
+  /** Increases with every change to this disk's files or directory. */
+  version = 0
 
   /** Returns a cheap copy-on-write clone. Only the directory is copied; files are shared until one side writes. */
   clone(): Disk {
@@ -68,6 +70,7 @@ export class Disk implements FileSet {
     assert(!this.names.has(path), 'the file does not exist yet')
     this.names.set(path, this.nextFile)
     this.files.set(this.nextFile++, DiskFile.EMPTY)
+    this.version++
   }
 
   append(path: string, bytes: Uint8Array): void {
@@ -96,6 +99,13 @@ export class Disk implements FileSet {
   contentOf(path: string): LazyDbFileContent | null {
     const file = this.file(path)
     return file instanceof CopyOnWriteDbFile ? file.content : null
+  }
+
+  /** Like `contentOf`, but as of the last fsync that reported success, if there was one. */
+  syncedContentOf(path: string): LazyDbFileContent | null {
+    const file = this.file(path)
+    if (file instanceof DiskFile) return null
+    return this.ignoresFsync ? file.content : (file.durable ?? file.content)
   }
 
   /** Returns an immutable snapshot of a plain byte file, or null for a file written with `replace`. */
@@ -227,11 +237,13 @@ export class Disk implements FileSet {
   ): void {
     const number = this.fileNumber(path)
     this.files.set(number, change(this.fileByNumber(number)))
+    this.version++
   }
 
   private dropUnlinkedFiles(): void {
     const named = new Set([...this.names.values(), ...this.durableNames.values()])
     for (const number of this.files.keys()) if (!named.has(number)) this.files.delete(number)
+    this.version++
   }
 }
 

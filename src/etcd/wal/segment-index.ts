@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
-import type { WalRecordType } from '../../model/pb/walpb.ts'
+import { decodeWalSnapshot, type WalRecordType } from '../../model/pb/walpb.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
 import { type WalSegmentEndStatus, type ScannedWalRecord, scanWalSegment } from './scan.ts'
 
@@ -13,7 +13,7 @@ export interface IndexedWalRecord {
   readonly type: WalRecordType | number
   /** The running CRC after this record. */
   readonly crc: number
-  /** The Raft index of an entry record, or 0 for other types. */
+  /** The Raft index of an entry or snapshot record, or 0 for other types. */
   readonly index: number
   readonly term: number
 }
@@ -64,7 +64,8 @@ function endOf(record: IndexedWalRecord | undefined): number {
 
 function toIndexedRecord({ offset, bytes, record }: ScannedWalRecord): IndexedWalRecord {
   const { type, crc } = record
-  const entry = type === 'entry' ? decodeEntry(record.data ?? EMPTY_BYTES) : null
-  const { index, term } = entry?.ok === true ? entry.value : { index: 0, term: 0 }
+  const data = record.data ?? EMPTY_BYTES
+  const decoded = type === 'entry' ? decodeEntry(data) : type === 'snapshot' ? decodeWalSnapshot(data) : null
+  const { index, term } = decoded?.ok === true ? decoded.value : { index: 0, term: 0 }
   return { offset, bytes, type, crc, index, term }
 }

@@ -18,6 +18,7 @@ import { WorkerHost } from '../host.ts'
 import * as line from '../run-line.ts'
 import { handleGuideRequest } from '../guide/handle-guide-request.ts'
 import { handleInspectRequest, validateDataDirs } from '../inspect/inspect-chunk.ts'
+import { StorageRecorder } from '../views/storage-steps.ts'
 import { handlePanelQuery } from '../panels/handle-panel-query.ts'
 import { fuzzSeeds } from '../../../tests/support/seeds.ts'
 
@@ -33,6 +34,7 @@ class Page {
       line: () => Promise.resolve(line),
       plan: () => import('../plan/planner.ts'),
       panel: () => Promise.resolve(handlePanelQuery),
+      storage: () => Promise.resolve(StorageRecorder),
       checkers: () => Promise.resolve([]),
       inspect: () => Promise.resolve(handleInspectRequest),
       guide: () => Promise.resolve(handleGuideRequest),

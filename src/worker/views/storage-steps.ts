@@ -1,24 +1,78 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { StorageStep } from '../../model/protocol/view/storage.ts'
+import { START_POS, type SimMicros } from '../../model/position.ts'
+import type { StorageStep, StorageView } from '../../model/protocol/view/storage.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { SeekableRun } from '../seekable-run.ts'
+import { reuseIfEqual } from './reuse-if-equal.ts'
+import { buildDbView } from './storage-db.ts'
+import { buildMemoryView, findServedRead } from './storage-memory.ts'
+import { findNewestSnapFile, WalViewBuilder } from './storage-wal.ts'
 
-/** Follows one member's storage through a run, and yields a `StorageStep` for each change. */
+const RECENT_MICROS: SimMicros = 1_000_000
+
+/**
+ * Follows one member's storage through a run, and yields a `StorageStep` for each change. A view depends only on the
+ * position, and not on where recording began.
+ */
 export class StorageRecorder {
   /**
    * The steps of the last simulated second up to the run's position at construction, oldest first, so that transitions
    * under way can be drawn after a seek. The first is the state at the start of that second. Empty if there is no such member.
    */
-  readonly recent: readonly StorageStep[] = []
+  readonly recent: readonly StorageStep[]
+  private readonly wal = new WalViewBuilder()
+  private view: StorageView | undefined
+  private fingerprint: readonly unknown[] = []
 
   constructor(
-    readonly run: SeekableRun,
+    private readonly run: SeekableRun,
     readonly member: Name,
-  ) {}
+  ) {
+    const { pos } = run.sim
+    const player = run.player.clone()
+    player.seek(pos.at > RECENT_MICROS ? { at: pos.at - RECENT_MICROS, seq: 0 } : START_POS)
+    const steps = [this.observe(player.sim, [])]
+    let traced = player.sim.trace.length
+    player.runTo(pos, (sim) => {
+      steps.push(this.observe(sim, sim.trace.since(traced)))
+      traced = sim.trace.length
+    })
+    this.recent = steps.filter((step) => step !== null)
+  }
 
   /** Returns the step after the events `happened`, or null if the storage has not changed. */
-  observe(_sim: Simulation, _happened: readonly TraceEvent[]): StorageStep | null {
-    return null
+  observe(sim: Simulation, happened: readonly TraceEvent[]): StorageStep | null {
+    const member = sim.members.find(({ name }) => name === this.member)
+    if (member === undefined) return null
+    const served = findServedRead(sim, member)
+    const fingerprint = [served?.request, ...fingerprintOf(sim, member)]
+    if (fingerprint.every((part, i) => part === this.fingerprint[i])) return null
+    this.fingerprint = fingerprint
+    const before = this.view
+    const db = buildDbView(member, served, new RevisionToEntryLookup(this.run.history.revisions))
+    this.view = reuseIfEqual(before, {
+      member: member.name,
+      memory: reuseIfEqual(before?.memory, buildMemoryView(sim, member, served, db?.rows ?? [])),
+      wal: reuseIfEqual(before?.wal, this.wal.build(sim, member)),
+      db: reuseIfEqual(before?.db, db),
+      snapshot: reuseIfEqual(before?.snapshot, findNewestSnapFile(member.disk)),
+    })
+    if (this.view === before) return null
+    const own = happened.filter((event) => 'member' in event && event.member === member.name)
+    return { pos: sim.pos, causes: [...new Set(own.map(({ kind }) => kind))], view: this.view }
   }
+}
+
+/** Returns values of which at least one changes whenever the view does. Events would not do: some timers emit none. */
+function fingerprintOf(sim: Simulation, { disk, server, flags, clock }: SimMember): readonly unknown[] {
+  const files = [disk, disk.version, flags, server]
+  if (server === null) return files
+  const { node, kv, api } = server
+  const { lastIndex, lastTerm, committed } = node.status()
+  const log = [node.firstIndex, lastIndex, lastTerm, committed, server.durableIndex, server.applied]
+  const store = [kv, kv.rev, kv.compactRev, kv.isCompacting && sim.steps]
+  return [...files, ...log, ...store, api.lessor.leases, api.watches.watchers, clock, server.options]
 }

@@ -13,19 +13,21 @@ export const STORAGE_LIMITS = {
   rows: 16,
   pages: 24,
   text: 24,
+  key: 256,
 } as const
 
 /** The opened member's storage right after a simulation step that changed it. */
 export interface StorageStep {
   readonly pos: Pos
-  /** The kinds of the member's trace events since the previous step. */
+  /** The kinds of the member's trace events in that step. */
   readonly causes: readonly TraceEventKind[]
   readonly view: StorageView
 }
 
 /**
- * One member's memory and disk, for the inside view. Its size does not depend on the amount of data. Keys and values are
- * printable text of at most `STORAGE_LIMITS.text` characters, and keys that differ stay different.
+ * One member's memory and disk, for the inside view. Its size does not depend on the amount of data. Values are printable
+ * text of at most `STORAGE_LIMITS.text` characters. Keys are complete, so that a request can name them, unless they are
+ * unprintable or longer than `STORAGE_LIMITS.key`. Keys that differ stay different.
  */
 export interface StorageView {
   readonly member: Name
@@ -150,7 +152,7 @@ export interface DbRowView {
    */
   readonly leaf: number
   readonly page: number
-  /** Whether the row is in the file, and not only in the backend's open transaction. */
+  /** Whether the row is in the file and synced, and not only in the backend's open transaction. */
   readonly isCommitted: boolean
   /** Whether the key index has this revision. False while the member is down, and between the two stages of a compaction. */
   readonly isIndexed: boolean

@@ -1,0 +1,172 @@
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { ID_NONE, idToHex } from '../../base/id64.ts'
+import { decodeUint64BE } from '../../base/uint64-be.ts'
+import { BoltDb } from '../../etcd/backend/bolt-db.ts'
+import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
+import { openBolt } from '../../etcd/backend/bolt-reader.ts'
+import { lowerBound, type BoltLeafValue, type BoltTreePage } from '../../etcd/backend/bolt-tree.ts'
+import { decodeKeyBucketRow, decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
+import type { Disk } from '../../etcd/disk/disk.ts'
+import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
+import { compareRevisions, revisionToBytes, type Revision } from '../../etcd/mvcc/revision.ts'
+import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
+import { BackendImage } from '../../etcd/server/storage/backend-image.ts'
+import { DB_PATH } from '../../etcd/server/storage/backend.ts'
+import {
+  STORAGE_LIMITS,
+  type DbRowView,
+  type DbView,
+  type StorageRead,
+} from '../../model/protocol/view/storage.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
+import { listIndexedRevisions } from './storage-memory.ts'
+import { formatKey, formatValue } from './storage-text.ts'
+
+/** A db file as of one commit. */
+interface DbFile {
+  readonly view: Omit<DbView, 'rows'>
+  /** The leaves of the `key` bucket, each with the number of rows before it. */
+  readonly leaves: readonly { readonly page: BoltTreePage; readonly start: number }[]
+}
+
+type Change = readonly [Revision, MvccRevisionRow]
+
+/** Builds the view of a member's db: the rows in its file, followed by those that wait for the next commit. */
+export function buildDbView(
+  { disk, server }: SimMember,
+  read: StorageRead | null,
+  origins: RevisionToEntryLookup,
+): DbView | null {
+  const file = readDbFile(disk)
+  if (file === null) return null
+  const { leaves, view } = file
+  const kv = server?.kv
+  const pending = [...(kv?.changes((readRow(file, view.rowCount - 1)?.[0].main ?? 0) + 1) ?? [])]
+  const rowCount = view.rowCount + pending.length
+  const first = Math.max(0, rowCount - STORAGE_LIMITS.rows)
+  const found = read?.found == null ? -1 : findPosition(file, pending, read.found)
+  const newest = Array.from({ length: rowCount - first }, (_, i) => first + i)
+  const rows = (found >= 0 && found < first ? [found, ...newest] : newest).flatMap(
+    (position): DbRowView[] => {
+      const isCommitted = position < view.rowCount
+      const change = isCommitted ? readRow(file, position) : pending[position - view.rowCount]
+      if (change === undefined) return []
+      const [revision, row] = change
+      const { main, sub } = revision
+      const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
+      const { index, term } = origins.entryFor(main)
+      const leaf = leaves.findLastIndex(({ start }) => start <= position)
+      const isIndexed =
+        kv?.rowAt(revision) !== undefined &&
+        (main > kv.compactRev ||
+          listIndexedRevisions(kv, key, main).some((one) => compareRevisions(one, revision) === 0))
+      return [
+        {
+          main,
+          sub,
+          key: formatKey(key),
+          value: put && formatValue(put.value),
+          version: put?.version ?? 0,
+          lease: put === null || put.lease === ID_NONE ? '' : idToHex(put.lease),
+          index,
+          term,
+          position,
+          leaf,
+          page: leaves[leaf]?.page.id ?? 0,
+          isCommitted,
+          isIndexed,
+        },
+      ]
+    },
+  )
+  return { ...view, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
+}
+
+/** Decodes the file's row at a position. Returns undefined if there is none or it is damaged. */
+function readRow({ leaves }: DbFile, position: number): Change | undefined {
+  const leaf = leaves.findLast(({ start }) => start <= position)
+  const item = leaf?.page.items[position - leaf.start]
+  const row =
+    item &&
+    decodeKeyBucketRow({ key: bytesOfKey(item.key), value: encodeLeafValue(item.value as BoltLeafValue) })
+  if (row == null) return undefined
+  const { main, sub, tombstone, kv } = row
+  return [{ main, sub }, tombstone ? { kind: 'delete', key: kv.key, modRevision: main } : { kind: 'put', kv }]
+}
+
+/** Returns the position of a revision's row in the bucket, or -1. */
+function findPosition({ leaves, view }: DbFile, pending: readonly Change[], revision: Revision): number {
+  const waiting = pending.findIndex(([one]) => compareRevisions(one, revision) === 0)
+  if (waiting >= 0) return view.rowCount + waiting
+  const key = keyText(revisionToBytes(revision, false))
+  const leaf = leaves.find(({ page }) => (page.items.at(-1)?.key ?? '') >= key)
+  return leaf === undefined ? -1 : leaf.start + lowerBound(leaf.page.items, key)
+}
+
+/** The summaries of db files, by their immutable content. */
+const FILES = new WeakMap<object, DbFile | null>()
+
+/** Reads the db file as of its last finished commit. Returns null if it is missing or unreadable. */
+function readDbFile(disk: Disk): DbFile | null {
+  if (!disk.has(DB_PATH)) return null
+  const content = disk.syncedContentOf(DB_PATH)
+  const identity = content ?? disk.plainFile(DB_PATH) ?? disk
+  if (!FILES.has(identity)) {
+    const isIntact = content instanceof BackendImage
+    FILES.set(identity, isIntact ? summarizeDb(content.db) : parseDb(content?.bytes() ?? disk.read(DB_PATH)))
+  }
+  return FILES.get(identity) ?? null
+}
+
+function parseDb(bytes: Uint8Array): DbFile | null {
+  const file = openBolt(bytes)
+  try {
+    return file.ok ? summarizeDb(BoltDb.open(bytes, file.value)) : null
+  } catch {
+    // bbolt opens some damaged trees that it cannot search, such as one with an empty branch page.
+    return null
+  }
+}
+
+function summarizeDb(db: BoltDb): DbFile {
+  const kinds = Array.from({ length: db.meta.highWater }, (): DbView['pages'][number] => 'other')
+  for (const id of [...db.free, ...db.pending]) kinds[id] = 'free'
+  const leaves: DbFile['leaves'][number][] = []
+  let [rowCount, depth] = [0, 1]
+  const visit = (page: BoltTreePage, level: number): void => {
+    kinds.fill('key', page.id, page.id + page.span)
+    depth = Math.max(depth, level)
+    if (!page.leaf) return page.items.forEach(({ value }) => visit(value as BoltTreePage, level + 1))
+    leaves.push({ page, start: rowCount })
+    rowCount += page.items.length
+  }
+  const bucket = db.bucket('key')
+  visit(bucket?.root ?? { id: 0, span: 0, leaf: true, items: bucket?.rows ?? [] }, 1)
+  const meta = (key: string): Uint8Array => db.lookup('meta', key) ?? EMPTY_BYTES
+  const index = meta('consistent_index')
+  const view = {
+    rowCount,
+    compacted: decodeRevisionBytes(meta('scheduledCompactRev'))?.main ?? 0,
+    consistentIndex: index.length === 8 ? decodeUint64BE(index) : 0,
+    depth,
+    leafCount: leaves.length,
+    pages: foldPages(kinds),
+    bytes: db.size,
+    bytesInUse: db.sizeInUse,
+  }
+  return { view, leaves }
+}
+
+/** Divides the pages into at most `STORAGE_LIMITS.pages` equal shares, and returns the most common kind in each. */
+function foldPages(kinds: DbView['pages']): DbView['pages'] {
+  const count = Math.min(kinds.length, STORAGE_LIMITS.pages)
+  const startOf = (share: number): number => Math.floor((share * kinds.length) / count)
+  return Array.from({ length: count }, (_, share) => {
+    const tally = { key: 0, free: 0, other: 0 }
+    for (const kind of kinds.slice(startOf(share), startOf(share + 1))) tally[kind]++
+    return (['key', 'free', 'other'] as const).reduce((most, kind) =>
+      tally[kind] > tally[most] ? kind : most,
+    )
+  })
+}

@@ -1,0 +1,118 @@
+import { encodeUtf8 } from '../../base/bytes.ts'
+import { idToHex } from '../../base/id64.ts'
+import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
+import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
+import type { Revision } from '../../etcd/mvcc/revision.ts'
+import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
+import type { EntrySummary } from '../../model/events/trace.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
+import type { SimMicros } from '../../model/position.ts'
+import {
+  STORAGE_LIMITS,
+  type DbRowView,
+  type MemoryView,
+  type StorageRead,
+} from '../../model/protocol/view/storage.ts'
+import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import { findClientRequest } from '../../sim/cluster/requests.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { formatKey, formatValue } from './storage-text.ts'
+
+/** How long a read stays in the view after its reply has arrived. */
+const READ_SHOWN_MICROS: SimMicros = 3_000_000
+
+/** Builds the view of a member's process, or returns null if it is down. `rows` are the listed rows of its db. */
+export function buildMemoryView(
+  sim: Simulation,
+  { server, clock }: SimMember,
+  read: StorageRead | null,
+  rows: readonly DbRowView[],
+): MemoryView | null {
+  if (server === null) return null
+  const { node, kv, api } = server
+  const { firstIndex } = node
+  const { lastIndex, committed } = node.status()
+  const entries: EntrySummary[] = []
+  for (let i = Math.max(firstIndex, lastIndex - STORAGE_LIMITS.entries + 1); i <= lastIndex; i++) {
+    const entry = node.entry(i)
+    if (entry !== undefined) entries.push(summarize(sim, entry))
+  }
+  const leased = new Set(rows.map(({ lease }) => lease))
+  return {
+    entries,
+    firstIndex,
+    lastIndex,
+    durable: server.durableIndex,
+    commit: committed,
+    applied: server.applied,
+    revision: kv.rev,
+    keys: kv.keys,
+    watches: api.watches.watchers.slice(-STORAGE_LIMITS.rows).map(({ request, range }) => ({
+      request,
+      client: findClientRequest(sim.cluster, request)?.client ?? '',
+      key: formatKey(bytesOfKey(range.start)),
+    })),
+    leases: [...api.lessor.leases.values()]
+      .filter(({ id }) => leased.has(idToHex(id)))
+      .map(({ id, ttl, expiry }) => ({
+        id: idToHex(id),
+        ttlMicros: ttl * 1_000_000,
+        expiresAt: expiry === null ? null : clock.toSimTime(expiry),
+      })),
+    read,
+  }
+}
+
+const SUMMARIES = new WeakMap<Entry, EntrySummary>()
+
+function summarize(sim: Simulation, entry: Entry): EntrySummary {
+  const known = SUMMARIES.get(entry)
+  if (known !== undefined) return known
+  const full = summarizeEntryPayload(entry, (id) => sim.nameOf(id))
+  const summary = {
+    ...full,
+    key: formatKey(encodeUtf8(full.key)),
+    value: formatValue(encodeUtf8(full.value)),
+  }
+  // A member's name depends on the moment.
+  if (full.subject === '') SUMMARIES.set(entry, summary)
+  return summary
+}
+
+/** Returns the user's latest request, if it is a recent read of one key that this process has answered. */
+export function findServedRead(sim: Simulation, { name, server, startedAt }: SimMember): StorageRead | null {
+  let latest: SimRequest | undefined
+  for (const { requests } of sim.clients) {
+    const last = requests.findLast(({ byUser }) => byUser)
+    if (last !== undefined && last.request > (latest?.request ?? 0)) latest = last
+  }
+  if (server === null || latest?.to !== name || latest.sentAt < startedAt) return null
+  const { request, what, doneAt } = latest
+  if (what.verb !== 'get' || what.span !== undefined) return null
+  if (doneAt !== null && sim.pos.at > doneAt + READ_SHOWN_MICROS) return null
+  const reply = [...sim.flights.values()].find((one) => one.request === request && one.from === name)?.reply
+  const response = reply?.status === 'ok' ? reply.response : latest.response
+  if (response?.kind !== 'range') return null
+  const revision = what.revision !== undefined && what.revision > 0 ? what.revision : response.header.revision
+  if (revision < server.kv.compactRev) return null
+  const key = encodeUtf8(what.key)
+  return { request, key: formatKey(key), revision, found: findLastChange(server.kv, key, revision) }
+}
+
+/** Returns the key's last revision in the key index up to `main`, which may be a tombstone, or null if there is none. */
+function findLastChange(kv: KvStore, key: Uint8Array, main: number): Revision | null {
+  return listIndexedRevisions(kv, key, main).at(-1) ?? null
+}
+
+/** Lists the revisions up to `main` that the key index has for a key, oldest first. */
+export function listIndexedRevisions(kv: KvStore, key: Uint8Array, main: number): readonly Revision[] {
+  const [first] = kv.keyIndexes(keyText(key))
+  const revisions: Revision[] = []
+  if (first?.[0] !== keyText(key)) return revisions
+  for (const revision of first[1].revisions()) {
+    if (revision.main > main) break
+    revisions.push(revision)
+  }
+  return revisions
+}

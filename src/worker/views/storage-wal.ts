@@ -1,0 +1,93 @@
+import type { Disk } from '../../etcd/disk/disk.ts'
+import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
+import { indexWalSegment, type WalSegmentRecordIndex } from '../../etcd/wal/segment-index.ts'
+import { listWalSegments } from '../../etcd/wal/segments.ts'
+import {
+  STORAGE_LIMITS,
+  type StorageView,
+  type WalRecordView,
+  type WalSegmentView,
+  type WalView,
+} from '../../model/protocol/view/storage.ts'
+import { resolveServerConfig } from '../../model/recording/server-settings.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+
+/** Builds successive views of one member's WAL. Reads only the listed segments, and of those only what was appended. */
+export class WalViewBuilder {
+  private scans = new Map<string, WalSegmentRecordIndex>()
+
+  build(sim: Simulation, { disk, server, diskState, flags }: SimMember): WalView {
+    const all = listWalSegments(disk)
+    const listed = all.slice(-STORAGE_LIMITS.segments)
+    const firstNeeded = all.findLast(({ index }) => index <= (diskState?.snapshot.index ?? 0))?.seq ?? 0
+    const scans = new Map<string, WalSegmentRecordIndex>()
+    const segments: WalSegmentView[] = []
+    let overwrittenFrom = Infinity
+    for (const { path, name, seq, index } of listed.toReversed()) {
+      const [file, [info]] = [disk.plainFile(path), disk.list((one) => one === path)]
+      if (file === null || info === undefined) continue
+      const isLast = path === all.at(-1)?.path
+      const known = this.scans.get(path) ?? null
+      // A CRC of 0 makes the scan start from the segment's own CRC record.
+      const scan = known?.file === file ? known : indexWalSegment(file, 0, isLast, known)
+      scans.set(path, scan)
+      const listing = listRecords(scan, info.durableBytes, overwrittenFrom)
+      overwrittenFrom = listing.overwrittenFrom
+      const isNeeded = server === null ? seq >= firstNeeded : server.wal.isLocked(path)
+      segments.unshift({
+        name,
+        seq,
+        index,
+        state: isLast ? 'open' : isNeeded ? 'closed' : 'released',
+        bytes: scan.end.kind === 'clean' ? scan.validBytes : file.length,
+        records: listing.records,
+        olderRecords: listing.olderRecords,
+      })
+    }
+    this.scans = scans
+    const { walSegmentBytes, maxWals } = server?.options.config ?? resolveServerConfig(sim.config, flags)
+    return {
+      segments,
+      olderSegments: all.length - segments.length,
+      segmentBytes: walSegmentBytes,
+      maxSegments: maxWals,
+    }
+  }
+}
+
+/** Lists a segment's last records. `laterIndex` is the lowest entry index in later segments; the result includes this one. */
+function listRecords(
+  { file, records: all, end, validBytes }: WalSegmentRecordIndex,
+  durableBytes: number,
+  laterIndex: number,
+): Pick<WalSegmentView, 'records' | 'olderRecords'> & { readonly overwrittenFrom: number } {
+  const records: WalRecordView[] = []
+  const add = (record: Omit<WalRecordView, 'isSynced'>): number =>
+    records.unshift({ ...record, isSynced: record.offset + record.bytes <= durableBytes })
+  if (end.kind !== 'clean')
+    add({
+      type: 'torn',
+      index: 0,
+      term: 0,
+      offset: validBytes,
+      bytes: file.length - validBytes,
+      isOverwritten: false,
+    })
+  let overwrittenFrom = laterIndex
+  let olderRecords = 0
+  for (const { type, index, term, offset, bytes } of all.toReversed()) {
+    if (type !== 'entry' && (type !== 'snapshot' || index === 0)) continue
+    const isEntry = type === 'entry'
+    if (records.length < STORAGE_LIMITS.records)
+      add({ type, index, term, offset, bytes, isOverwritten: isEntry && index >= overwrittenFrom })
+    else if (isEntry) olderRecords++
+    if (isEntry) overwrittenFrom = Math.min(overwrittenFrom, index)
+  }
+  return { records, olderRecords, overwrittenFrom }
+}
+
+export function findNewestSnapFile(disk: Disk): StorageView['snapshot'] {
+  const name = disk.paths().findLast(isSnapFile)?.split('/').at(-1)
+  return name === undefined ? null : { name, index: Number.parseInt(name.slice(name.indexOf('-') + 1), 16) }
+}
