@@ -96,6 +96,7 @@ export class WorkerHost {
   /** The member that the inside view shows, or null. */
   private inside: Name | null = null
   private epoch = 0
+  private windowPos: Pos = { at: 0, seq: 0 }
   private running = false
   private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
@@ -194,7 +195,10 @@ export class WorkerHost {
         return this.seek(run, message.to)
       case 'open':
         this.inside = message.member
-        return this.seek(run, { kind: 'pos', pos: message.at })
+        return this.seek(run, {
+          kind: 'pos',
+          pos: message.epoch === this.epoch ? message.at : this.windowPos,
+        })
       case 'act':
         return this.act(run, undoHistory, message.at, message.input)
       case 'plan':
@@ -412,6 +416,7 @@ export class WorkerHost {
     const storage = this.inside === null || Recorder === undefined ? null : new Recorder(run, this.inside)
     const window = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
     this.frames = new SimFrameBuilder(this.epoch, run, window.world, storage)
+    this.windowPos = window.pos
     this.options.post(window)
     return ok({ kind: 'moved', to: window.pos })
   }

@@ -49,8 +49,17 @@ export type WorkerRequest =
       /** The member that the inside view shows, as for `open`. */
       readonly inside?: Name | null
     }
-  /** Reports the storage of `member` from now on, or of no member. The worker replies with a new `window` at `at`. */
-  | { readonly kind: 'open'; readonly request: number; readonly at: Pos; readonly member: Name | null }
+  /**
+   * Reports the storage of `member` from now on, or of no member. The worker replies with a new `window` at `at`, or
+   * where its last window was if that is newer than the page's `epoch`, as when another run is being loaded.
+   */
+  | {
+      readonly kind: 'open'
+      readonly request: number
+      readonly epoch: number
+      readonly at: Pos
+      readonly member: Name | null
+    }
   /**
    * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
    * `grain` is 0.

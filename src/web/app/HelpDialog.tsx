@@ -33,6 +33,7 @@ const PLAYBACK_SHORTCUTS: readonly Shortcut[] = [
 const CLUSTER_SHORTCUTS: readonly Shortcut[] = [
   { keys: ['1', '…', '9'], text: 'keyDigits' },
   { keys: ['Tab'], text: 'keyTab' },
+  { keys: ['i'], text: 'keyInside' },
   { keys: ['n'], text: 'keyWrite' },
   { keys: ['k'], text: 'keyCrash' },
   { keys: ['p'], text: 'keyPartition' },

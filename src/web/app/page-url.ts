@@ -5,10 +5,16 @@ import { resolveRunFromUrlHash, parseUrlHash, viewStateFromUrlHash } from '../ap
 import { loadViewPreferences } from '../session/preferences.ts'
 import type { StoryMachineState } from '../session/machines/story-machine.ts'
 import type { AppState, UiViewState } from '../session/store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash, type UrlHashParams } from '../session/store/share-state.ts'
+import {
+  EMPTY_URL_HASH_PARAMS,
+  formatUrlHash,
+  viewToUrlFields,
+  type UrlHashParams,
+} from '../session/store/share-state.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
 import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
 import { parseRoute, routeSpec } from './routes.tsx'
+import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 
 /** Everything that a URL asks the page to show. */
 export type UrlDestination = ReturnType<typeof urlHashToDestination>
@@ -32,6 +38,7 @@ export function urlHashToDestination(hash: string) {
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
+    ...insideFromUrl(route.page === 'playground' && url.view === 'inside', url.selection),
   } satisfies Partial<UiViewState>
   return {
     url,
@@ -44,6 +51,13 @@ export function urlHashToDestination(hash: string) {
     warnings: [...warnings, ...run.warnings],
     errors: [...errors, ...run.errors],
   }
+}
+
+/** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */
+function insideFromUrl(isInside: boolean, selection: UiViewState['selection']) {
+  if (!isInside) return { inside: null, half: null, line: null }
+  const inside = selection !== null && 'member' in selection ? selection.member : DEFAULT_MEMBER
+  return { inside, half: null, line: null, selection: selection?.kind === 'member' ? null : selection }
 }
 
 /** The state that the URL has to reproduce. */
@@ -125,7 +139,7 @@ function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): P
   return {
     at: moment?.pos ?? null,
     play: isPlaying && playsByDefault ? null : isPlaying,
-    selection: view.selection,
+    ...viewToUrlFields(view),
   }
 }
 

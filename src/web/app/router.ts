@@ -136,6 +136,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.theme,
     view.motion,
     view.isDetailsOpen,
+    view.inside,
     ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
@@ -193,6 +194,8 @@ async function apply(
   if (hasDiverged || (run === 'user' && !isFirst)) await load()
   else await session.loaded()
   if (!isCurrent()) return
+  // The previous run may not have had this member, or had another leader.
+  if (!isFirst && view.inside !== null) session.setView({ inside: view.inside })
   if (url.panel !== null && url.embed === null && (run === 'story' || route.page === 'editor'))
     session.setView({ panel: url.panel })
   if (run === 'story' && url.selection !== null) session.select(url.selection)

@@ -17,7 +17,10 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
  * user actions.
  */
 export function toShareUrl(link: string, recording: Recording): string {
-  const shared = link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
+  // Inside, `select` names the opened member, and opens no menu.
+  const shared = link.includes('&view=inside')
+    ? link
+    : link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
   const run = runToUrlFields(recording)
   if (run.recording != null || /&(exercise|drill|story)=/.test(shared)) return shared
   return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }).replace('v=1', ''))

@@ -4,7 +4,7 @@ import { markGlossaryTerms } from '../i18n/mark-glossary-terms.ts'
 import { useGlossary } from '../i18n/story-texts.ts'
 import { useT } from '../i18n/use-t.ts'
 import type { StageDetailLevel } from '../../model/protocol/view/layers.ts'
-import { useSession, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { EmbedSettings } from '../session/store/app-state.ts'
 import { getCurrentStoryCaption } from '../ui/kit/current-caption.ts'
 import { stageLayersForCaption, type CaptionMoment } from '../ui/kit/layers-for-caption.ts'
@@ -16,7 +16,9 @@ import { useCaption } from '../ui/captions/use-caption.ts'
 export function useMinimalEmbedLayers({ parts, controls, layers }: EmbedSettings): void {
   const { lang } = useT()
   const session = useSession()
-  const isMinimal = layers !== 'all' && controls !== 'full' && parts.every((part) => part === 'narration')
+  const isInside = useApp(({ view }) => view.inside !== null)
+  const isMinimal =
+    !isInside && layers !== 'all' && controls !== 'full' && parts.every((part) => part === 'narration')
   const context = useStorySelector(selectStoryContextIfAtStep)
   const texts = useGlossary(isMinimal && context !== null ? lang : null)
   const hasNoStory = useStorySelector(({ context: { source } }) => source === null)

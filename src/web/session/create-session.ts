@@ -26,6 +26,7 @@ import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
 import { loadStoryLanguage } from './load-story-language.ts'
+import { followInsideMember } from './inside-member.ts'
 
 /**
  * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
@@ -66,9 +67,11 @@ export function createSession(options: SessionOptions): Session {
       void run.seek({ kind: 'pos', pos: frames.currentPos() })
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
-  const stopFollowingView = store.subscribe(({ view }, before) => {
-    if (view.inside !== before.view.inside)
-      void run.change(() => ({ kind: 'open', at: frames.currentPos(), member: store.getState().view.inside }))
+  const stopFollowingView = followInsideMember(store, () => {
+    void run.change(() => {
+      const { run: shown, view } = store.getState()
+      return { kind: 'open', epoch: shown.epoch, at: frames.currentPos(), member: view.inside }
+    })
   })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
   const plans = new PlanPlayer(store, frames, run, modes, notices)

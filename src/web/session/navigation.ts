@@ -83,7 +83,9 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
-  if (page === 'editor' || page === 'inspect') return { panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
-  if (page === 'story') return { tour: null }
-  return {}
+  if (page === 'playground') return { line: null }
+  const cluster = { inside: null, half: null, line: null }
+  if (page === 'editor' || page === 'inspect')
+    return { ...cluster, panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
+  return page === 'story' ? { ...cluster, tour: null } : cluster
 }

@@ -16,6 +16,8 @@ import type { UiModesActor } from './machines/modes.ts'
 export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
+  /** Switches to the inside of a member, or with null to the cluster view. A switch clears the selection. */
+  lookInside(member: UiViewState['inside']): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
@@ -54,6 +56,10 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
   return {
     select: (selection) => change({ selection }),
     hover: (hover) => change({ hover }),
+    lookInside: (inside) => {
+      const { view } = store.getState()
+      if (inside !== view.inside) change({ inside, half: null, line: null, selection: null, hover: null })
+    },
     setView: (view) => {
       if (view.panel === undefined) return change(view)
       const isPlayground = store.getState().route.page === 'playground'

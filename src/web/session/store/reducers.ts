@@ -66,7 +66,10 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
     ...state,
     run,
     moment,
-    view: { ...withValidSelection(state, window), ...(window.reason === 'act' && { half: null }) },
+    view: {
+      ...withValidSelection(state, window),
+      ...(window.reason !== 'seek' && { half: null, line: null }),
+    },
     status: { kind: 'ready' },
   }
 }

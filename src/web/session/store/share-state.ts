@@ -51,6 +51,8 @@ export interface UrlHashParams {
   /** The `set.key=value` pairs, in URL order. */
   readonly settings: readonly (readonly [key: string, value: string])[]
   readonly at: Pos | null
+  /** With `inside`, the selection names the opened member. */
+  readonly view: 'cluster' | 'inside' | null
   readonly panel: PanelId | null
   /** The selection. An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
   readonly selection: AppSelection | null
@@ -88,6 +90,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   members: null,
   settings: [],
   at: null,
+  view: null,
   panel: null,
   selection: null,
   speed: null,
@@ -126,6 +129,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('members', state.members)
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
+  add('view', state.view)
   add('panel', state.panel)
   add('select', state.selection === null ? null : formatSelectionParam(state.selection))
   add('speed', state.speed)
@@ -189,6 +193,16 @@ export function formatSelectionParam(selection: AppSelection): string {
   }
 }
 
+/** Returns the URL keys for the view and the selection. Inside, a selection that does not name the opened member gives way to it. */
+export function viewToUrlFields({
+  inside,
+  selection,
+}: AppState['view']): Pick<UrlHashParams, 'view' | 'selection'> {
+  if (inside === null) return { view: null, selection }
+  const namesMember = selection !== null && 'member' in selection && selection.member === inside
+  return { view: 'inside', selection: namesMember ? selection : { kind: 'member', member: inside } }
+}
+
 /**
  * Returns the URL hash that opens one exact moment, paused. `task` is the assignment that the run attempts, and
  * `expect` the moment's fingerprint, if known.
@@ -200,14 +214,14 @@ export function formatMomentUrlHash(
   task: StoryUrlRef | null = null,
   expect: ShareLinkFingerprint | null = null,
 ): string {
-  const { panel, selection, embed, present, isDetailsOpen } = view
+  const { panel, embed, present, isDetailsOpen } = view
   return formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,
     panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== 'log') ? panel : null,
-    selection,
+    ...viewToUrlFields(view),
     embed,
     present,
     compared: route.page === 'compare' ? route.change : null,

@@ -23,6 +23,7 @@ import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
 import { getIdleClusterStatus } from '../../../model/explain/idle-status.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
+import { LookInsideLink } from '../stage/ViewTabs.tsx'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 
@@ -93,6 +94,7 @@ export function CaptionBar() {
                 {t('why.why')}
               </button>
             )}
+            <LookInsideLink className={`${controls.link} ${styles.why}`} />
             <RemoveMemberButton />
             {isViolation ? <ViolationActions /> : <NoteLine />}
           </div>

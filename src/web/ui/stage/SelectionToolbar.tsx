@@ -19,6 +19,7 @@ import { outerRimPoint } from '../../scene/place-box.ts'
 import { placeBoxCached } from '../../scene/placement.ts'
 import { findTargetBox, type SelectableStageItem } from '../../scene/selection.ts'
 import { Menu, MenuItem } from '../kit/Menu.tsx'
+import { useCanLookInside } from './use-stage-controls.ts'
 
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
@@ -103,11 +104,15 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
   const isMembersPanelOpen =
     useApp(({ view }) => view.panel === 'members' && (view.isDetailsOpen || view.embed !== null)) &&
     hasMembersPanel
+  const isInside = useApp(({ view }) => view.inside !== null)
+  const canOpen = useCanLookInside() && !isInside
   const flight = target.kind === 'message' ? (flights.get(target.id) ?? null) : null
   if (target.kind === 'message' && (flight === null || !isInFlight(flight, session.playhead()))) return null
   const actions = getStageActions(target, world, t, fsyncMs * 1000).filter(
-    ({ id, log }) =>
-      (log === undefined || hasMembersPanel) && !(isMembersPanelOpen && MEMBERS_PANEL_ACTIONS.includes(id)),
+    ({ id, log, inside }) =>
+      (inside === undefined || canOpen) &&
+      (log === undefined || hasMembersPanel) &&
+      !(isMembersPanelOpen && MEMBERS_PANEL_ACTIONS.includes(id)),
   )
   if (actions.length === 0) return null
   const message = flight === null ? '' : formatFlightLabel(t, flight)
@@ -126,7 +131,7 @@ function ActionToolbar({
 }) {
   const t = useT()
   const session = useSession()
-  const run = ({ inputs, log, write, remove }: StageAction): void => {
+  const run = ({ inputs, log, write, remove, inside }: StageAction): void => {
     if (write !== undefined) {
       session.select({ kind: 'client', client: write.client })
       return session.updateForm({ verb: 'put', to: write.to })
@@ -135,6 +140,7 @@ function ActionToolbar({
     // The button may disappear after its action, so move keyboard focus to the member.
     if (document.activeElement?.matches(':focus-visible') === true)
       document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
+    if (inside !== undefined) return session.lookInside(inside)
     // A member's menu closes, so that it never covers what it causes.
     if (session.store.getState().view.selection?.kind === 'member') session.select(null)
     void (remove === undefined ? sendSimInputs(session, inputs) : session.removeMember(remove))

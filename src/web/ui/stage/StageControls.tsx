@@ -9,17 +9,19 @@ import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
 import { useStageControls } from './use-stage-controls.ts'
 import { resumePlayback } from './use-tool.ts'
+import { ViewTabs } from './ViewTabs.tsx'
 
-/** The controls that float over the stage: the quorum display, Details and the empty seat that adds a member. */
+/** The controls that float over the stage: the view tabs, the quorum display, Details and the empty seat that adds a member. */
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasQuorum, hasDetails, hasSeat } = useStageControls()
+  const { hasQuorum, hasDetails, hasSeat, hasTabs } = useStageControls()
   const isDetailsOpen = useApp(({ view }) => view.isDetailsOpen)
-  if (!hasQuorum) return null
+  if (!hasQuorum && !hasDetails && !hasTabs) return null
   return (
     <div className={styles.controls}>
-      <QuorumDisplay />
+      {hasTabs && <ViewTabs className={styles.tabs} />}
+      {hasQuorum && <QuorumDisplay />}
       {hasSeat && (
         <button
           type="button"

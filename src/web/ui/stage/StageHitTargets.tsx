@@ -113,8 +113,7 @@ const MemberButton = memo(function MemberButton({
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     const { moment } = session.store.getState()
-    if (opened !== undefined && armed === null && opened.member !== name)
-      session.setView({ inside: name, selection: null, hover: null })
+    if (opened !== undefined && armed === null && opened.member !== name) session.lookInside(name)
     else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
   }
   return (

@@ -22,6 +22,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
   const on = (member: string): string[] => labels({ kind: 'member', member }, world, t, 4000)
   expect(on('n1')).toEqual([
     'Crash',
+    'Look inside',
     'Pause',
     'Isolate',
     'Write…',
@@ -32,6 +33,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
   ])
   expect(on('n2')).toEqual([
     'Crash',
+    'Look inside',
     'Pause',
     'Isolate',
     'Write…',
@@ -39,7 +41,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
     'Remove member',
     'Server log',
   ])
-  expect(on('n3')).toEqual(['Restart', 'Isolate', 'Slow disk', 'Remove member', 'Server log'])
+  expect(on('n3')).toEqual(['Restart', 'Look inside', 'Isolate', 'Slow disk', 'Remove member', 'Server log'])
 })
 
 test('a member on an older release is offered an upgrade to the next one', () => {

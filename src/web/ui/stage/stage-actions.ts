@@ -20,6 +20,8 @@ export interface StageAction {
   readonly inputs: readonly Input[]
   /** The member whose server log the action opens. */
   readonly log?: Name
+  /** The member that the action shows from the inside. */
+  readonly inside?: Name
   /** The member that the action removes from the cluster. */
   readonly remove?: Name
   /** The client whose form the action opens, and the member to send the write to. */
@@ -98,6 +100,7 @@ function memberActions(
   const isIsolated = world.links.groups?.some((group) => group.length === 1 && group[0] === name) ?? false
   return [
     crashOrRestartAction(member, t),
+    { id: 'inside', label: t('stage.lookInside'), inputs: [], inside: name },
     ...(status === 'down' ? [] : [pauseOrResumeAction(member, t)]),
     isIsolated
       ? { id: 'isolate', label: t('stage.heal'), inputs: [{ kind: 'heal' }] as const }

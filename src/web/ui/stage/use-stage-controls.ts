@@ -18,13 +18,32 @@ export function useHasActionBar(): boolean {
   return isOffered && !isNarrating && !isLocked
 }
 
-/** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
+/** Returns whether the user can switch between the cluster view and the inside view. */
+export function useCanLookInside(): boolean {
+  return useApp(({ route, view }) => route.page === 'playground' && hasLayer(view.detail, 'menu'))
+}
+
+/** Below this width, the open panels take the place of the Show me column (`MainLayout.module.css`). */
+const NO_COLUMN_MEDIA_QUERY = '(max-width: 1279px)'
+
+/**
+ * Returns which controls float over the stage. Without a seat, Add member is in the action bar. The view tabs float only
+ * if there is no Show me column for them.
+ */
 export function useStageControls() {
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const [page, isEmbedded] = useApp(({ route, view }) => [route.page, view.embed !== null] as const)
-  const hasQuorum = useHasActionBar() && !isEmbedded && page !== 'compare'
-  const hasDetails = hasQuorum && page === 'playground'
-  return { hasQuorum, hasDetails, hasSeat: hasDetails && !phone }
+  const [phone, isTight] = [useMediaQuery(PHONE_MEDIA_QUERY), useMediaQuery(NO_COLUMN_MEDIA_QUERY)]
+  const [page, isEmbedded, isInside, isDetailsOpen] = useApp(
+    ({ route, view }) => [route.page, view.embed !== null, view.inside !== null, view.isDetailsOpen] as const,
+  )
+  const hasActions = useHasActionBar()
+  const isPlayground = hasActions && page === 'playground'
+  const hasDetails = isPlayground && !isEmbedded
+  return {
+    hasQuorum: hasActions && !isEmbedded && page !== 'compare' && !isInside,
+    hasDetails,
+    hasSeat: hasDetails && !phone && !isInside,
+    hasTabs: isPlayground && (phone || isEmbedded || (isTight && isDetailsOpen)),
+  }
 }
 
 /** Width in pixels of the link in an embed's top right corner. */
@@ -38,7 +57,7 @@ export function useReservedBoxes(
   { width, height }: { readonly width: number; readonly height: number },
   isHalf: boolean,
 ): readonly Box[] {
-  const { hasQuorum, hasDetails, hasSeat } = useStageControls()
+  const { hasQuorum, hasDetails, hasSeat, hasTabs } = useStageControls()
   const hasLink =
     useApp(({ view }) => !view.present && (view.embed?.controls ?? 'none') !== 'none') && !isHalf
   const world = useCoarseWorld()
@@ -49,15 +68,17 @@ export function useReservedBoxes(
     const link = isSmall
       ? { x: width - 50, y: 6, width: 44, height: 44 }
       : { x: width - EMBED_LINK_WIDTH - 12, y: 10, width: EMBED_LINK_WIDTH, height: 34 }
+    const top = hasTabs ? 48 : 0
     const quorum =
       width < 760
-        ? { x: 12, y: 8, width: 150, height: 38 + 20 * notes }
-        : { x: 16, y: 16, width: 290, height: 28 + 20 * notes }
+        ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
+        : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
     return [
       ...(hasLink ? [link] : []),
+      ...(hasTabs ? [{ x: 8, y: 8, width: 154, height: 44 }] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat, notes])
+  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat, hasTabs, notes])
 }

@@ -1,16 +1,19 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import type { World } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
+import { selectInsideMember } from '../../session/inside-member.ts'
+import { useWhyCard } from '../kit/why-context.tsx'
+import { useCanLookInside } from './use-stage-controls.ts'
 
 /**
  * Binds the stage's keyboard shortcuts everywhere except in form fields and dialogs. Digits select and focus a member,
- * `k` crashes the current member, and `p` starts a partition. Enter confirms it or moves to the member's actions, and
- * Escape cancels.
+ * `k` crashes the current member, and `p` starts a partition. Enter confirms it or moves to the member's actions. `i`
+ * switches the view. Escape cancels or, with nothing to cancel, returns to the cluster view.
  */
 export function useStageShortcuts(
   world: World,
@@ -21,6 +24,9 @@ export function useStageShortcuts(
   hasFullDetail: boolean,
 ): void {
   const session = useSession()
+  const canLookInside = useCanLookInside()
+  const [inside, isPresenting] = useApp(({ view }) => [view.inside, view.present] as const)
+  const why = useWhyCard()
   /** The element that still has focus after Escape. It no longer counts as the current member. */
   const dismissed = useRef<Element | null>(null)
   const handleKeyDown = useEffectEvent((event: KeyboardEvent): void => {
@@ -45,8 +51,13 @@ export function useStageShortcuts(
     if (/^[1-9]$/.test(key)) {
       const member = world.members[Number(key) - 1]
       if (member === undefined) return false
-      handleMemberClick(session, world, armed, member.name)
+      if (inside !== null && inside !== member.name && armed === null) session.lookInside(member.name)
+      else handleMemberClick(session, world, armed, member.name)
       focusMember(member.name)
+      return true
+    }
+    if (key === 'i' && canLookInside) {
+      session.lookInside(inside === null ? selectInsideMember(session.store.getState()) : null)
       return true
     }
     if (locked) return false
@@ -59,19 +70,22 @@ export function useStageShortcuts(
   }
 
   const cancel = (): boolean => {
+    // In a presentation, Escape exits. An open why-card closes first.
+    const closesMember = inside !== null && !isPresenting && why.target === null
     if (armed !== null) session.armTool(null)
     else if (selection !== null) session.select(null)
+    else if (closesMember) session.lookInside(null)
     dismissed.current = document.activeElement
-    return armed !== null || selection !== null
+    return armed !== null || selection !== null || closesMember
   }
 
   const crash = (target: EventTarget | null): boolean => {
     const name =
       (target === dismissed.current ? null : focusedMember(target)) ??
-      (selection?.kind === 'member' ? selection.member : null)
+      (selection?.kind === 'member' ? selection.member : inside)
     const member = world.members.find((one) => one.name === name)
     if (member === undefined) return toggleCrash()
-    session.select({ kind: 'member', member: member.name })
+    if (inside === null) session.select({ kind: 'member', member: member.name })
     void session.act({ kind: member.status === 'down' ? 'restart' : 'crash', member: member.name })
     return true
   }

@@ -45,6 +45,7 @@ export function restartTour(session: Session): void {
   const { moment } = session.store.getState()
   const { links, members } = moment?.world ?? { links: null, members: [] }
   const fits = members.length === 5 && links?.groups === null && links.cuts.length === 0
+  session.lookInside(null)
   session.select(null)
   session.setView({ detail: BEGINNER_DETAIL_LEVEL, tour: { seenSteps: [], endedAtAction: null } })
   if (!fits || !hasSameSetup(session.recording(), TOUR_RECORDING))

@@ -1,0 +1,30 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { Name } from '../../model/name.ts'
+import { seatMembers } from '../scene/seating.ts'
+import type { AppState } from './store/app-state.ts'
+
+/** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */
+export const DEFAULT_MEMBER = ''
+
+/** Returns the member that the inside view shows or would show: the opened one, the selected one, the leader or the first. */
+export function selectInsideMember({ view: { inside, selection }, moment }: AppState): Name | null {
+  if (moment === null) return null
+  const { members } = seatMembers(moment.world)
+  const selected = selection !== null && 'member' in selection ? selection.member : null
+  const wanted = [inside, selected, moment.world.cluster.leader, ...members]
+  return wanted.find((name) => name !== null && members.includes(name)) ?? null
+}
+
+/**
+ * Calls `onChange` whenever another member, or none, is opened. If the opened member is not on the stage, as after undoing
+ * its addition, opens the default one. Returns a function that stops both.
+ */
+export function followInsideMember(store: StoreApi<AppState>, onChange: () => void): () => void {
+  return store.subscribe((state, before) => {
+    const { view, moment } = state
+    const member = view.inside === null || moment === null ? view.inside : selectInsideMember(state)
+    if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
+    else if (member !== before.view.inside) onChange()
+  })
+}

@@ -1,0 +1,46 @@
+import * as Tabs from 'radix-ui/tabs'
+
+import { useT } from '../../i18n/use-t.ts'
+import { selectInsideMember } from '../../session/inside-member.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { Tab } from '../kit/Tab.tsx'
+import { useStageControls } from './use-stage-controls.ts'
+import styles from './ViewTabs.module.css'
+
+/** Switches the stage between the cluster and the inside of one member. */
+export function ViewTabs({ className }: { readonly className: string | undefined }) {
+  const t = useT('stage')
+  const session = useSession()
+  const name = useApp(selectInsideMember)
+  const shown = useApp(({ view }) => (view.inside === null ? 'cluster' : 'inside'))
+  return (
+    <Tabs.Root
+      className={className}
+      value={shown}
+      onValueChange={(view) => session.lookInside(view === 'inside' ? name : null)}
+    >
+      <Tabs.List className={styles.list} aria-label={t('views')}>
+        {(['cluster', 'inside'] as const).map((view) => (
+          // The stage is the page's main landmark, not a tab panel.
+          <Tab key={view} value={view} isSelected={view === shown} aria-controls={undefined}>
+            {view === 'cluster' ? t('clusterView') : t('insideOf', { name: name ?? '' })}
+          </Tab>
+        ))}
+      </Tabs.List>
+    </Tabs.Root>
+  )
+}
+
+/** A link from the cluster view to the inside view. Like the seat, it is left out on phones, whose caption has no room. */
+export function LookInsideLink({ className }: { readonly className: string }) {
+  const t = useT('stage')
+  const session = useSession()
+  const { hasSeat } = useStageControls()
+  const name = useApp(selectInsideMember)
+  if (!hasSeat || name === null) return null
+  return (
+    <button type="button" className={className} onClick={() => session.lookInside(name)}>
+      {t('lookInsideOf', { name })}
+    </button>
+  )
+}
