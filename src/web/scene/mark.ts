@@ -158,14 +158,28 @@ export function textBox({ text, x, y, size, scale, weight, mono, anchor }: TextM
   return { x: x - width * { start: 0, middle: 0.5, end: 1 }[anchor], y: y - height, width, height }
 }
 
+/** Returns whether two marks paint the same. */
 export function isSameMark(a: Mark, b: Mark): boolean {
-  if (a === b) return true
-  const other: object = b
-  const same = Object.entries(a).every(
-    ([key, value]: [string, unknown]) =>
-      key === 'dash' || key === 'item' || value === Reflect.get(other, key),
+  if (a.id !== b.id || a.x !== b.x || a.y !== b.y || a.fill !== b.fill) return false
+  if (a.rotate !== b.rotate || a.scale !== b.scale || a.opacity !== b.opacity) return false
+  if (a.kind === 'shape')
+    return (
+      b.kind === 'shape' &&
+      a.d === b.d &&
+      a.stroke === b.stroke &&
+      a.width === b.width &&
+      a.round === b.round &&
+      (a.dash === b.dash || a.dash.join() === b.dash.join())
+    )
+  return (
+    b.kind === 'text' &&
+    a.text === b.text &&
+    a.size === b.size &&
+    a.weight === b.weight &&
+    a.mono === b.mono &&
+    a.anchor === b.anchor &&
+    a.halo === b.halo
   )
-  return same && (a.kind === 'text' || (b.kind === 'shape' && a.dash.join() === b.dash.join()))
 }
 
 /** Scales, fades and rotates (in degrees) marks drawn around the origin, and moves them to a point. */

@@ -9,6 +9,9 @@ import {
 } from '../paint-canvas.ts'
 import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
 import { SceneAnimator } from './scene-animator.ts'
+import { inflateBox, overlapArea } from '../../../scene/geometry.ts'
+import type { Mark } from '../../../scene/mark.ts'
+import { findDamage, paintedBox } from './damage.ts'
 
 /**
  * Entry point of the paint worker, which draws the animation on a canvas transferred from the main thread. The main
@@ -28,6 +31,8 @@ let frame = 0
 let dirty = false
 let wasBusy = false
 let paintedMs = -Infinity
+/** The marks on the canvas, or null if all of it must be repainted. */
+let painted: readonly Mark[] | null = null
 let pendingAckId: number | null = null
 let palette: { readonly of: SerializedPalette; readonly use: CanvasPalette } | null = null
 
@@ -89,12 +94,34 @@ function paint(nowMs: number): void {
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width
     canvas.height = height
-    resetCanvasContextFontCache(ctx)
+    painted = null
   }
   if (palette?.of !== colors) {
     palette = { of: colors, use: { ...colors, color: (token) => colors.byToken[token] ?? '' } }
+    painted = null
   }
-  paintCanvas(ctx, scene.marks, size, ratio, palette.use)
+  const damage = painted === null ? [{ x: 0, y: 0, ...size }] : findDamage(painted, scene.marks)
+  const boxes = damage.length === 0 ? [] : scene.marks.map(paintedBox)
+  for (const area of damage) {
+    // Whole device pixels, so that the edges of the area leave no seam.
+    const [left, top] = [Math.floor(area.x * ratio), Math.floor(area.y * ratio)]
+    ctx.save()
+    ctx.resetTransform()
+    ctx.beginPath()
+    ctx.rect(left, top, Math.ceil(area.width * ratio) + 1, Math.ceil(area.height * ratio) + 1)
+    ctx.clip()
+    resetCanvasContextFontCache(ctx)
+    const around = inflateBox(area, 2)
+    paintCanvas(
+      ctx,
+      scene.marks.filter((_, i) => overlapArea(boxes[i] ?? area, around) > 0),
+      size,
+      ratio,
+      palette.use,
+    )
+    ctx.restore()
+  }
+  painted = scene.marks
 }
 
 function post(report: PaintWorkerResponse): void {
