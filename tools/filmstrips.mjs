@@ -11,8 +11,8 @@ import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
 /**
- * Each strip runs its `steps`, which are lab script lines or `press BUTTON`, and starts once a drawn mark's `kind text`
- * matches `from`. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
+ * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM` or `seek TIME`, and starts once a drawn mark's `kind text`
+ * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
  * `<followers>` stand for the members that had those roles at first.
  */
 const STRIPS = {
@@ -62,6 +62,95 @@ const STRIPS = {
   },
 }
 
+/** The playground's small limits. */
+const LIMITS = 'set.walSegmentBytes=1024&set.snapshotCount=20&set.snapshotCatchUpEntries=5&set.maxWals=3'
+
+const puts = (count, value = '') =>
+  Array.from(
+    { length: count },
+    (_, i) => `etcdctl put ${['city', 'pet', 'city', 'size'][i % 4]} v${i}${value}`,
+  )
+
+/** The inside view's strips: the member to open, the steps, the caption to start at, and the milliseconds to cover. */
+const INSIDE_STRIPS = {
+  append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
+  apply: ['leader', ['etcdctl put city oslo &'], 'revision \\d+', 2400],
+  rotation: ['leader', ['press WAL rotation'], 'segment is full|closes', 4500],
+  snapshot: ['leader', ['press A snapshot'], 'snapshot at', 3000],
+  purge: ['leader', [...puts(30), 'seek 29.9s'], 'deletes|purge', 2000],
+  'snapshot-transfer': [
+    'follower',
+    ['crash <follower>', ...puts(30), 'restart <follower>'],
+    'sends .* snapshot',
+    7000,
+  ],
+  crash: [
+    'leader',
+    [
+      'slow-disk <leader> 50ms',
+      'etcdctl put pet cat',
+      'etcdctl put city oslo &',
+      'wait 30ms',
+      'crash <leader>',
+    ],
+    '',
+    2100,
+  ],
+  replay: [
+    'follower',
+    ['etcdctl put pet cat', 'wait 20ms', 'crash <follower>', 'wait 100ms', 'restart <follower>'],
+    'restarts',
+    5400,
+  ],
+  read: ['leader', ['press Revision history'], 'At revision', 1800],
+  delete: ['leader', ['etcdctl del city', 'etcdctl put city rome &'], 'version 1', 2400],
+  transaction: [
+    'leader',
+    ["printf '\\nput city rome\\nput pet dog\\n\\n\\n' | etcdctl txn &"],
+    'revision \\d+',
+    2400,
+  ],
+  compaction: ['leader', ['etcdctl compaction 14 &'], 'Compaction|compacts', 3500],
+  split: ['leader', ['press More actions', 'choose page'], 'split', 1400],
+  defrag: [
+    'leader',
+    [
+      ...puts(12, '.'.repeat(900)),
+      'etcdctl compaction 25',
+      'wait 1s',
+      'etcdctl --endpoints=<leader> defrag &',
+    ],
+    'efrag',
+    4000,
+  ],
+  overwrite: [
+    'leader',
+    ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
+    'truncates',
+    3000,
+  ],
+  'torn-write': [
+    'leader',
+    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'restart <leader>'],
+    'restarts|repairs',
+    2800,
+  ],
+  watch: [
+    'leader',
+    ['as c2 etcdctl --endpoints=<leader> watch city &', 'wait 200ms', 'etcdctl put city oslo &'],
+    'revision \\d+',
+    2400,
+  ],
+  lease: ['leader', ['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
+}
+for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
+  STRIPS[name] = {
+    inside,
+    steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
+    from,
+    ms: Array(7).fill(ms / 7),
+  }
+
 const defaults = { size: '1440x900', theme: 'light', members: '5', out: 'test-results/filmstrips' }
 const { values, positionals } = parseArgs({
   options: Object.fromEntries(
@@ -81,10 +170,10 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ steps, from, ms, maxMembers = 9 }) {
+async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   await page.goto(
-    `${site.url}#seed=12&members=${Math.min(Number(values.members), maxMembers)}&t=8s&play=0&theme=${values.theme}`,
+    `${site.url}#seed=12&${LIMITS}&members=${Math.min(Number(values.members), maxMembers)}&t=8s&play=0&theme=${values.theme}`,
   )
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
@@ -92,20 +181,26 @@ async function shoot({ steps, from, ms, maxMembers = 9 }) {
   const { leader, members } = state
   const followers = members.map(({ name }) => name).filter((name) => name !== leader)
   const roles = { leader, follower: followers.at(-1), followers: followers.join(' ') }
+  if (inside !== undefined) {
+    await page.getByRole('button', { name: new RegExp(`^${roles[inside]}, `) }).click()
+    await page.getByRole('toolbar').getByRole('button', { name: 'Look inside' }).click()
+  }
   for (const step of steps.map((text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])))
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()
+    else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
+    else if (step.startsWith('seek ')) await page.evaluate((at) => window.etcdscope?.seek(at), step.slice(5))
     else await page.evaluate((line) => window.etcdscope?.act(line), step)
   await page.evaluate(() => window.etcdscope?.play())
   await page.waitForFunction(
-    (pattern) => {
-      const isThere = window.etcdscope
-        ?.drawn()
-        .marks.some(({ kind, text }) => new RegExp(pattern).test(`${kind} ${text}`))
+    ([pattern, isInside]) => {
+      const { caption = '', marks = [] } = window.etcdscope?.drawn() ?? {}
+      const texts = isInside ? [caption] : marks.map(({ kind, text }) => `${kind} ${text}`)
+      const isThere = texts.some((text) => new RegExp(pattern).test(text))
       if (isThere) window.etcdscope?.pause()
       return isThere
     },
-    from,
+    [from, inside],
     { timeout: 30_000 },
   )
   const frames = [await page.screenshot()]
