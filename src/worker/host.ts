@@ -310,8 +310,9 @@ export class WorkerHost {
     const joining = findJoiningMembers(run.recording, undoHistory.acts, sim.pos)
     const plan = defined(this.chunks.plan, 'the planner is loaded').planGoal(sim, goal, joining)
     if (!plan.ok) return ok({ kind: 'plan', outcome: { kind: 'impossible', obstacle: plan.error } })
-    const { inputs, phases, target } = plan.value
-    if (target.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+    const { inputs, ...outcome } = plan.value
+    const end = Math.max(outcome.target.at, outcome.phases.at(-1)?.until ?? 0)
+    if (end > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const { prefix, pos } = truncateRunAt(run, at)
     const changesRun = inputs.length > 0 || prefix.inputs.length < run.recording.inputs.length
     if (changesRun) {
@@ -323,10 +324,10 @@ export class WorkerHost {
       appendInputs(run, inputs, this.chunks.line)
     }
     // The page needs the pacing of the whole plan to decide how fast to play it.
-    run.moveTo(posAtEndOfInstant(target.at + PACING_HORIZON))
+    run.moveTo(posAtEndOfInstant(end + PACING_HORIZON))
     run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
     this.postWindow(changesRun ? 'act' : 'seek')
-    return ok({ kind: 'plan', outcome: { kind: 'planned', phases, target } })
+    return ok({ kind: 'plan', outcome: { kind: 'planned', ...outcome } })
   }
 
   /** Records the start of new members again after it was discarded. Does not move the run. */

@@ -1,7 +1,16 @@
 import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
-import { defaultAppClusterConfig } from './config.ts'
+import { defaultAppClusterConfig, type ClusterConfig } from './config.ts'
 import type { Pos } from '../position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
+
+/** Five members, with limits so small that ten writes about fill a WAL segment, and twenty cause a snapshot. */
+const PLAYGROUND_CONFIG: ClusterConfig = {
+  ...defaultAppClusterConfig(5),
+  walSegmentBytes: 1024,
+  maxWals: 3,
+  snapshotCount: 20,
+  snapshotCatchUpEntries: 5,
+}
 
 /**
  * The run shown when the URL does not specify one: n3 wins the first election, and the background client then writes one
@@ -10,7 +19,7 @@ import { RECORDING_VERSION, type RecordedInput, type Recording } from './recordi
 export const DEFAULT_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: { ...defaultAppClusterConfig(5), snapshotCount: 20, snapshotCatchUpEntries: 5 },
+  config: PLAYGROUND_CONFIG,
   inputs: [{ pos: { at: 1_500_000, seq: 0 }, input: { kind: 'traffic', on: true } }],
 }
 
@@ -27,7 +36,7 @@ export const PLAYGROUND_START_POS: Pos = { at: 5_500_000, seq: 0 }
 export const TOUR_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
-  config: { ...defaultAppClusterConfig(5), workload: 0 },
+  config: { ...PLAYGROUND_CONFIG, workload: 0 },
   inputs: [
     ...['milk', 'eggs'].map((key, i): RecordedInput => ({
       pos: { at: 1_300_000 + i * 100_000, seq: 0 },

@@ -74,7 +74,8 @@ export function createSession(options: SessionOptions): Session {
     })
   })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
-  const plans = new PlanPlayer(store, frames, run, modes, notices)
+  const viewMethods = createViewStateMethods(store, modes)
+  const plans = new PlanPlayer(store, frames, run, modes, notices, (member) => viewMethods.lookInside(member))
   const story = createStoryActor(store, frames, run, modes, client)
   const navigation = createPageNavigator(store, story, (next, at) => {
     const loaded = run.load(next, at ?? null)
@@ -96,7 +97,7 @@ export function createSession(options: SessionOptions): Session {
     ...controls,
     ...plans.methods,
     ...navigation,
-    ...createViewStateMethods(store, modes),
+    ...viewMethods,
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
       await run.opened()
       const at = moment ?? frames.currentPos()

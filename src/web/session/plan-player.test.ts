@@ -70,6 +70,53 @@ test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
   expect(session.recording()).toEqual(DEFAULT_RECORDING)
 })
 
+test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
+  ['revisions', (event) => event.kind === 'client-done' && event.what.verb === 'get'],
+  ['rotation', (event) => event.kind === 'wal-cut' && event.member === 'n3'],
+  ['snapshot', (event) => event.kind === 'snapshot-saved' && event.member === 'n3'],
+])(
+  'Show me %s opens the leader, and plays its event at normal speed within 15 seconds',
+  async (topic, matches) => {
+    await open()
+    const hasHappened = watchFor(matches)
+    await session.showMe(topic)
+    expect(state().view.inside).toBe('n3')
+    expect(await playUntil(hasHappened)).toBeLessThan(15_000)
+    expect(session.clock().tempo).toBe(1)
+    await session.showMe('commit')
+    expect(state().view.inside).toBeNull()
+  },
+)
+
+test('the wait for a purge is fast-forwarded with a notice, and the purge itself is not', async () => {
+  await open({ view: { inside: 'n1' } })
+  const isPurged = watchFor((event) => event.kind === 'purged' && event.member === 'n1')
+  await session.showMe('snapshot')
+  await playUntil(() => state().notice?.text.includes('30 seconds') === true)
+  expect(await playUntil(isPurged)).toBeLessThan(8000)
+  expect(session.clock().tempo).toBe(1)
+  expect(state()).toMatchObject({ notice: null, view: { inside: 'n1' } })
+})
+
+test('the opened member gives way to the leader when its addition is undone, and another page closes it', async () => {
+  await open()
+  await session.addMember()
+  await playUntil(() => statusOf('n6') === 'running')
+  session.lookInside('n6')
+  await session.undo()
+  expect(state().view.inside).toBe('n3')
+  session.compare()
+  expect(state().view.inside).toBeNull()
+})
+
+test('leaving the inside view does not move a run that is being loaded', async () => {
+  await open({ view: { inside: 'n1' }, play: false })
+  session.lookInside(null)
+  await session.load(TOUR_RECORDING, TOUR_START_POS)
+  await session.step(0, 'event')
+  expect(session.playhead()).toBe(TOUR_START_POS.at)
+})
+
 test('Show me heartbeats slows playback down for a while and records nothing', async () => {
   await open()
   await session.showMe('heartbeats')

@@ -2,13 +2,13 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { PlanGoal, PlanPhase, ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import type { PlanGoal, PlanPhase, PlanTopic } from '../../model/protocol/view/plan.ts'
 import { createCatalogTranslator } from '../i18n/translator.ts'
 import { selectPlaybackMode, type UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
 import { describeObstacle, describePhase } from './plan-texts.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import { MAX_UNBATCHED_SPEED } from './playback/look-ahead.ts'
+import { MAX_UNBATCHED_SPEED, maxSpeedWithin } from './playback/look-ahead.ts'
 import type { WorkerRunManager } from './run-client.ts'
 import type { AppState } from './store/app-state.ts'
 
@@ -22,10 +22,10 @@ export interface PlannedActionMethods {
   /** Sends `member remove` for a running or dead member. Waits like `addMember`. */
   removeMember(member: Name): Promise<void>
   /**
-   * Brings about an event, repairing the cluster first if necessary, and plays up to it. With reduced motion, goes to
-   * the event and pauses.
+   * Brings about an event, repairing the cluster first if necessary, and plays up to it in the view that shows it.
+   * With reduced motion, goes to the event and pauses.
    */
-  showMe(topic: ShowMeTopic): Promise<void>
+  showMe(topic: PlanTopic): Promise<void>
 }
 
 /**
@@ -40,6 +40,10 @@ const PHASE_MS: Readonly<Record<PlanPhase['kind'], readonly [number, number]>> =
   idle: [0, 900],
   climax: [0, 3000],
   'slow-motion': [4000, 4000],
+  burst: [0, 7000],
+  event: [0, Infinity],
+  surplus: [3000, 6000],
+  skip: [3000, 3500],
 }
 /** Fast-forwarding eases out over about this many milliseconds, so that no frame overshoots the end of a phase. */
 const EASE_OUT_MS = 100
@@ -58,13 +62,14 @@ export class PlanPlayer {
     private readonly run: WorkerRunManager,
     private readonly modes: UiModesActor,
     private readonly notices: NoticePublisher,
+    private readonly lookInside: (member: Name | null) => void,
   ) {}
 
   readonly methods: PlannedActionMethods = {
     addMember: ({ learner = false, start = true } = {}) =>
       this.perform({ kind: 'add-member', learner, start }),
     removeMember: (member) => this.perform({ kind: 'remove-member', member }),
-    showMe: (topic) => this.perform({ kind: 'show', topic }),
+    showMe: (topic) => this.perform({ kind: 'show', topic, inside: this.store.getState().view.inside }),
   }
 
   /** Sets the speed for the coming animation frame. A plan ends when the user acts, rewinds or picks a fixed speed. */
@@ -88,7 +93,9 @@ export class PlanPlayer {
     this.phase ??= this.beginPhase(phase, leftMs)
     const spanMs = Math.max(EASE_OUT_MS, frameMs)
     const boost = Math.min(this.phase.boost, Math.max(1, leftMs / spanMs))
-    frames.setSpeedBoost(Math.min(boost, this.maxUnbatchedBoost(fromMs, boost * spanMs)))
+    // A long wait may be simulated in batches, as long as the look-ahead ends before the phase does.
+    const maxSpeed = phase.kind === 'skip' ? maxSpeedWithin(phase.until - at) : MAX_UNBATCHED_SPEED
+    frames.setSpeedBoost(Math.min(boost, this.maxBoost(maxSpeed, fromMs, boost * spanMs)))
   }
 
   private async perform(goal: PlanGoal): Promise<void> {
@@ -107,9 +114,13 @@ export class PlanPlayer {
     store.setState(({ view }) => ({
       view: { ...view, invited: false, tour: view.tour?.endedAtAction === null ? view.tour : null },
     }))
-    const { phases, target } = outcome
-    if (goal.kind === 'show')
+    const { phases, target, inside = null } = outcome
+    if (goal.kind === 'show') {
+      // Switching the view starts a new epoch, which would end the plan if it came later.
+      this.lookInside(inside)
+      await run.settled()
       modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })
+    }
     const { playback, run: shown } = store.getState()
     if (selectPlaybackMode(modes.getSnapshot()) === 'playing' && playback.speed === 'director') {
       this.playing = { phases, epoch: shown.epoch, at: frames.micros() }
@@ -151,15 +162,15 @@ export class PlanPlayer {
   }
 
   /**
-   * Returns the largest boost for a span of playback time at which the worker still sends every step. Beyond it, the
-   * frames that it simulates ahead would be too coarse for the slow motion that follows.
+   * Returns the largest boost for a span of playback time that keeps the speed below `maxSpeed`. Beyond it, the
+   * frames that the worker simulates ahead would be too coarse for the slow motion that follows.
    */
-  private maxUnbatchedBoost(fromMs: number, spanMs: number): number {
+  private maxBoost(maxSpeed: number, fromMs: number, spanMs: number): number {
     const speeds = [0, 0.25, 0.5, 0.75, 1].map((part) => {
       const ms = fromMs + part * spanMs
       return (this.frames.atViewMs(ms + 1) - this.frames.atViewMs(ms)) / 1000
     })
-    return (0.95 * MAX_UNBATCHED_SPEED) / Math.max(...speeds)
+    return (0.95 * maxSpeed) / Math.max(...speeds)
   }
 
   private get texts() {

@@ -13,6 +13,10 @@ export function describePhase(t: CatalogTranslator<'showMe'>, phase: PlanPhase):
     }
     case 'fall-behind':
       return t('fallBehind', phase)
+    case 'surplus':
+      return t('surplus', phase)
+    case 'skip':
+      return t(`skip-${phase.to}`)
     default:
       return null
   }
@@ -24,6 +28,10 @@ export function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanO
       return t('member-limit', { max: MAX_PLAYGROUND_MEMBERS })
     case 'majority-lost':
       return t('majority-lost', obstacle)
+    case 'walSegmentBytes':
+    case 'snapshotCount':
+    case 'maxWals':
+      return t(obstacle.why, obstacle)
     case 'write-rejected':
       return t('write-rejected', obstacle)
     default:

@@ -12,15 +12,21 @@ import {
   SHOW_ME_TOPICS,
   type PlanGoal,
   type PlanObstacle,
+  type PlanTopic,
   type ShowMeTopic,
 } from '../../model/protocol/view/plan.ts'
-import { defaultClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
+import {
+  defaultAppClusterConfig,
+  defaultClusterConfig,
+  type ClusterConfig,
+} from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { randomRecording } from '../../sim/fuzz/random-run.ts'
 import { planGoal } from './planner.ts'
 import type { Plan } from './rehearsal.ts'
+import { fromBinaryString } from '../../base/binary-string.ts'
 
 const SECOND = 1_000_000
 const ADD: PlanGoal = { kind: 'add-member', learner: false, start: true }
@@ -30,6 +36,17 @@ const IS_TARGET: Readonly<Record<ShowMeTopic, (event: TraceEvent) => boolean>> =
   election: (event) => event.kind === 'election' && event.result === 'won' && !event.pre,
   'rejected-vote': (event) => event.kind === 'vote' && !event.granted && event.reason === 'stale-log',
   commit: (event) => event.kind === 'committed' && event.leads,
+  revisions: (event) => event.kind === 'client-done' && event.what.verb === 'get' && event.value === 'delhi',
+  rotation: (event) => event.kind === 'wal-cut',
+  snapshot: (event) => event.kind === 'snapshot-saved',
+}
+
+/** Returns whether a plan's event is among `events`, in the member that the plan opens if it has one. */
+function hasTarget(topic: ShowMeTopic, { inside }: Plan, events: readonly TraceEvent[]): boolean {
+  return events.some(
+    (event) =>
+      IS_TARGET[topic](event) && (inside === undefined || !('member' in event) || event.member === inside),
+  )
 }
 
 /** Returns the default run where the playground opens it or, with `config`, another cluster at that time. */
@@ -149,11 +166,11 @@ describe('adding and removing members', () => {
 
 describe('Show me', () => {
   it.each(SHOW_ME_TOPICS)('%s works repeatedly, and leaves at most one member down', (topic) => {
-    for (let player of [open(), open(defaultClusterConfig(2)), open(defaultClusterConfig(3, '3.4'))])
+    for (let player of [open(), open(defaultAppClusterConfig(2)), open(defaultAppClusterConfig(3, '3.4'))])
       for (let press = 0; press < 4; press++) {
         const shown = perform(player, { kind: 'show', topic }, 2 * SECOND)
         player = shown.player
-        expect(shown.last.some(IS_TARGET[topic])).toBe(true)
+        expect(hasTarget(topic, shown, shown.last)).toBe(true)
         expect(countRunning(player)).toBeGreaterThanOrEqual(player.sim.members.length - 1)
       }
   })
@@ -172,11 +189,54 @@ describe('Show me', () => {
     expect(explain(open(undefined, wipes))).toMatchObject({ error: { why: 'majority-lost', members } })
   })
 
+  it('stays inside the opened member if it can show the event, and otherwise opens the leader', () => {
+    const opened = (inputs: readonly Input[]) =>
+      perform(open(undefined, inputs), { kind: 'show', topic: 'rotation', inside: 'n1' }).inside
+    expect(opened([])).toBe('n1')
+    expect(opened([{ kind: 'crash', member: 'n1' }])).toBe('n3')
+    expect(opened([{ kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }])).toBe('n3')
+  })
+
+  it('a snapshot is followed by a purge that deletes a segment, and the traffic resumes', () => {
+    const { later, player } = perform(open(), { kind: 'show', topic: 'snapshot', inside: 'n1' }, 30 * SECOND)
+    expect(later).toContainEqual(
+      expect.objectContaining({ kind: 'purged', member: 'n1', path: expect.stringMatching(/\.wal$/) }),
+    )
+    expect(player.sim.cluster.workload.traffic).toBe(true)
+  })
+
+  it('explains limits that would take too many writes', () => {
+    const explain = (topic: PlanTopic, config = defaultClusterConfig(3)) =>
+      planGoal(open(config).sim, { kind: 'show', topic })
+    expect(explain('rotation')).toMatchObject({ error: { why: 'walSegmentBytes', limit: 64_000_000 } })
+    expect(explain('snapshot')).toMatchObject({ error: { why: 'snapshotCount' } })
+    for (const maxWals of [0, 50])
+      expect(explain('purge', { ...DEFAULT_RECORDING.config, maxWals })).toMatchObject({
+        error: { why: 'maxWals' },
+      })
+  })
+
+  it.each(['n1', 'n3'])('the actions inside %s have their effect there', (inside) => {
+    const act = (topic: PlanTopic) => perform(open(), { kind: 'show', topic, inside }, 0)
+    const has = (events: readonly TraceEvent[], kind: string) =>
+      events.some((event) => event.kind === kind && 'member' in event && event.member === inside)
+    const ten = act('write-ten')
+    expect(ten.inputs).toHaveLength(10)
+    expect(has(ten.events, 'wal-cut')).toBe(true)
+    expect(has(act('purge').last, 'purged')).toBe(true)
+    expect(has(act('torn-write').last, 'crashed')).toBe(true)
+    const leased = act('lease')
+    expect(leased.events.some(({ kind }) => kind === 'lease-expired')).toBe(true)
+    expect(leased.player.sim.member(inside).server?.kv.range(fromBinaryString('lock')).count).toBe(0)
+  })
+
   /** Checks an explanation against the state, independently of the planner. */
   function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
     const voters = sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter')
     if (obstacle.why === 'one-voter') return voters.length === 1
     if (obstacle.why === 'vote-check-off') return sim.config.rulesOff.includes('stale-log-vote-check')
+    if (obstacle.why === 'walSegmentBytes') return sim.config.walSegmentBytes > 8000
+    if (obstacle.why === 'snapshotCount') return sim.config.snapshotCount > 100
     if (obstacle.why !== 'majority-lost') return false
     const isDamaged = (name: string): boolean =>
       sim.tampered || sim.member(name).diskTampered || !hasWal(sim.member(name).disk)
@@ -204,10 +264,11 @@ describe('Show me', () => {
         from.runTo(posAtEndOfInstant(second * SECOND + rng.below(4 * SECOND)))
         const { sim } = from
         const acknowledged = acknowledgedRevision(sim)
+        const inside = sim.members[(seed + second) % (sim.members.length + 1)]?.name ?? null
         for (const topic of SHOW_ME_TOPICS) {
           const report = (problem: string): number =>
             problems.push(`seed ${seed}, ${sim.pos.at} µs, ${topic}: ${problem}`)
-          const result = planGoal(sim.clone(), { kind: 'show', topic })
+          const result = planGoal(sim.clone(), { kind: 'show', topic, inside })
           plans++
           if (!result.ok) {
             if (!isTrue(result.error, sim)) report(JSON.stringify(result.error))
@@ -215,7 +276,7 @@ describe('Show me', () => {
             continue
           }
           const { player, last } = replay(from, result.value)
-          if (!last.some(IS_TARGET[topic])) report('the event does not occur')
+          if (!hasTarget(topic, result.value, last)) report('the event does not occur')
           const isSafe = !player.sim.tampered && !rulesOff.includes('stale-log-vote-check')
           if (isSafe && !keepsRevision(player, acknowledged)) report('an acknowledged write is lost')
         }

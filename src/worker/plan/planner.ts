@@ -7,7 +7,8 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { planAddMember, planRemoveMember, finishJoins } from './membership.ts'
 import { Rehearsal, type PlanResult } from './rehearsal.ts'
 import { hasOutage, repair } from './repair.ts'
-import { SHOW_ME_SCRIPTS, type ShowMeScript } from './scripts.ts'
+import { CLUSTER_SCRIPTS, type ShowMeScript } from './scripts.ts'
+import { STORAGE_SCRIPTS } from './storage-scripts.ts'
 
 /**
  * Plans the inputs that reach a goal from the state of `sim`, which it consumes. Deterministic. `joining` names members
@@ -22,7 +23,11 @@ export function planGoal(sim: Simulation, goal: PlanGoal, joining: readonly Name
     case 'remove-member':
       return planRemoveMember(rehearsal, goal.member)
     case 'show':
-      return planShowMe(rehearsal, SHOW_ME_SCRIPTS[goal.topic])
+      return planShowMe(
+        rehearsal,
+        { ...CLUSTER_SCRIPTS, ...STORAGE_SCRIPTS }[goal.topic],
+        goal.inside ?? null,
+      )
   }
 }
 
@@ -37,23 +42,23 @@ export function planJoins(sim: Simulation, joining: readonly Name[]): readonly R
 const TRIES = 3
 
 /** Tries a script on the cluster as it is, and then after more and more thorough repairs. */
-function planShowMe(from: Rehearsal, script: ShowMeScript): PlanResult {
+function planShowMe(from: Rehearsal, script: ShowMeScript, inside: Name | null): PlanResult {
   const obstacle = script.obstacle(from)
   if (obstacle !== null) return err(obstacle)
   const wouldHarm = script.crashesLeader && from.sim.leader() !== null && hasOutage(from)
-  let result: PlanResult = wouldHarm ? err({ why: 'not-found' }) : script.attempt(from)
+  let result: PlanResult = wouldHarm ? err({ why: 'not-found' }) : script.attempt(from, inside)
   let repaired = from
   for (const level of ['outages', 'faults', 'alarms'] as const) {
     if (result.ok) return result
     if (level === 'alarms' && result.error.why !== 'write-rejected') break
     repaired = from.clone()
     repair(repaired, level)
-    result = script.attempt(repaired)
+    result = script.attempt(repaired, inside)
     for (let i = 1; i < TRIES && level !== 'outages' && !result.ok; i++) {
       repaired.wait(repaired.electionMicros)
       repaired.endPhase({ kind: 'idle' })
       repair(repaired, 'outages')
-      result = script.attempt(repaired)
+      result = script.attempt(repaired, inside)
     }
   }
   if (result.ok) return result

@@ -15,6 +15,7 @@ export interface Plan {
   readonly inputs: readonly RecordedInput[]
   readonly phases: readonly PlanPhase[]
   readonly target: Pos
+  readonly inside?: Name
 }
 
 export type PlanResult = Result<Plan, PlanObstacle>

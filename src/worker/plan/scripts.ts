@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { PlanObstacle, ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import type { CLUSTER_TOPICS, PlanObstacle } from '../../model/protocol/view/plan.ts'
 import type { PlanResult, Rehearsal } from './rehearsal.ts'
 
 /** How to bring about the event of one Show me button. */
@@ -13,11 +13,11 @@ export interface ShowMeScript {
   readonly crashesLeader: boolean
   /** Returns why no repair can make the event possible, or null. */
   obstacle(from: Rehearsal): PlanObstacle | null
-  /** Tries the script from a state, which it leaves unchanged. */
-  attempt(from: Rehearsal): PlanResult
+  /** Tries the script from a state, which it leaves unchanged. `inside` is the opened member. */
+  attempt(from: Rehearsal, inside: Name | null): PlanResult
 }
 
-export const SHOW_ME_SCRIPTS: Readonly<Record<ShowMeTopic, ShowMeScript>> = {
+export const CLUSTER_SCRIPTS: Readonly<Record<(typeof CLUSTER_TOPICS)[number], ShowMeScript>> = {
   heartbeats: {
     crashesLeader: false,
     obstacle: ({ members }) => (members.length < 2 ? { why: 'one-voter' } : null),
@@ -35,7 +35,7 @@ export const SHOW_ME_SCRIPTS: Readonly<Record<ShowMeTopic, ShowMeScript>> = {
   commit: { crashesLeader: false, obstacle: () => null, attempt: showCommit },
 }
 
-const NOT_FOUND: PlanResult = err({ why: 'not-found' })
+export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 /** Election timeouts to wait for an election. */
 const ELECTION_TIMEOUTS = 6
 /** Heartbeat intervals to search for a gap in the traffic. */
@@ -183,7 +183,7 @@ function demoWrite({ sim }: Rehearsal): KeyRequest {
 }
 
 /** Returns a copy at the next time from which only heartbeats are sent for `span`, or at the same time if there is none soon. */
-function skipToQuiet(from: Rehearsal, span: SimMicros): Rehearsal {
+export function skipToQuiet(from: Rehearsal, span: SimMicros): Rehearsal {
   const isTraffic = (type: string): boolean => !type.startsWith('MsgHeartbeat')
   const rehearsal = from.clone()
   for (let i = 0; i < QUIET_SEARCH; i++) {

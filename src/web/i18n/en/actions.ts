@@ -21,6 +21,22 @@ export const actionTexts = {
   reset: 'Reset',
   resetHint: 'Start over with a healthy cluster',
 
+  'write-ten': 'Write 10',
+  writeTenHint: 'Put ten sample keys and values',
+  read: 'Read the past',
+  readHint: 'Read a key at an earlier revision',
+  compact: 'Compact',
+  compactHint: 'Discard the history before a revision',
+  delete: (p: { key: string }) => `Delete “${p.key}”`,
+  txn: 'Write two keys in a transaction',
+  watch: (p: { key: string }) => `Watch “${p.key}”`,
+  stopWatch: 'Stop watching',
+  lease: 'Write with a short lease',
+  'fill-page': 'Fill a db page',
+  defragment: 'Defragment',
+  purge: 'Wait for the purge',
+  'torn-write': 'Crash during a write',
+
   quorum: 'Quorum',
   votersUp: (p: { up: number; voters: number; quorum: number }) =>
     `${p.up} of ${p.voters} up, ${p.quorum} needed`,

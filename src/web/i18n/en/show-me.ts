@@ -1,4 +1,4 @@
-import { formatList, pluralize } from './phrases.ts'
+import { formatInteger, formatList, pluralize } from './phrases.ts'
 
 export const showMeTexts = {
   title: 'Show me',
@@ -6,6 +6,9 @@ export const showMeTexts = {
   election: 'An election',
   'rejected-vote': 'A rejected vote',
   commit: 'A commit',
+  revisions: 'Revision history',
+  rotation: 'WAL rotation',
+  snapshot: 'A snapshot',
   reset: 'Reset to defaults',
   'wait-leader': 'A membership change needs a leader, so the request waits for the election.',
   'wait-connections':
@@ -18,6 +21,18 @@ export const showMeTexts = {
   'repair-alarms': 'clearing the alarms',
   'repair-client': 'resuming your client',
   fallBehind: (p: { member: string }) => `First, ${p.member} is cut off and misses two writes.`,
+  surplus: (p: { maxWals: number }) =>
+    `etcd keeps its newest ${pluralize(p.maxWals, 'WAL segment', `${p.maxWals} WAL segments`)} and any that a restart needs. Writing until an older one can go.`,
+  'skip-purge': 'Fast-forwarding to the next purge. etcd looks for old files to delete every 30 seconds.',
+  'skip-expiry': 'Fast-forwarding until the lease expires. No client is renewing it.',
+  walSegmentBytes: (p: { limit: number }) =>
+    `A WAL segment holds ${formatInteger(p.limit)} bytes in this cluster, so filling one takes too many writes to watch.`,
+  snapshotCount: (p: { limit: number }) =>
+    `This cluster takes a snapshot every ${formatInteger(p.limit)} entries, which is too many writes to watch.`,
+  maxWals: (p: { limit: number }) =>
+    p.limit === 0
+      ? 'This cluster never deletes WAL segments, because max-wals is 0.'
+      : `With max-wals at ${p.limit}, it takes too many writes until a segment can be deleted.`,
   'member-limit': (p: { max: number }) =>
     `The playground has room for ${p.max} members, so remove one before you add another.`,
   'one-voter': 'This takes at least two voting members, and this cluster has only one.',

@@ -38,6 +38,10 @@ export const tourCaptions = {
     '**A majority has {word}: the leader commits it.** Committed entries are filled in and cannot be lost.',
   term: '**A new leader, a new color: {term}.** {word} keeps the color of {before}, when {old} led.',
   index: '**Each entry has a number, its index.** Every server applies the entries in that order.',
+  inside: '**This is {leader} from the inside.** Memory is above the line, and the disk below it.',
+  toWal: '**{word} goes into the write-ahead log (WAL).** Once it is in that file, it survives a crash.',
+  revision:
+    '**{word} is in the WAL,\nand has revision {revision}.** etcd numbers every change, so you can read the past.',
   whole: '**Now try a “Show me” button.** Or break anything: can you make them forget {word}?',
 } as const
 
@@ -51,6 +55,7 @@ export const tourTexts = {
   ifMoreFail: 'What if one more fails?',
   enough: 'Is that enough?',
   doesItWrite: (p: { name: string }) => `Can ${p.name} take writes?`,
+  oneMore: 'Add one more word',
   orElse: 'Or continue:',
   write: 'Write',
   crashIt: 'Crash it',

@@ -7,6 +7,9 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   election: '选举',
   'rejected-vote': '拒绝投票',
   commit: '提交',
+  revisions: '修订号历史',
+  rotation: 'WAL 切分',
+  snapshot: '快照',
   reset: '恢复默认集群',
   'wait-leader': '成员变更需要领导者，等选举结束再发送请求。',
   'wait-connections': '成员连接满 5 秒，etcd 才认为它健康，到时再发送请求。',
@@ -18,6 +21,15 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   'repair-alarms': '解除告警',
   'repair-client': '让你的客户端继续运行',
   fallBehind: (p) => `先隔离 ${p.member}，让它错过两次写入。`,
+  surplus: (p) => `etcd 会保留最新的 ${p.maxWals} 个段，以及重启时要用的段。继续写入，直到有旧段可以删除。`,
+  'skip-purge': '快进到下一次清理。etcd 每 30 秒检查一次有没有旧文件可以删除。',
+  'skip-expiry': '快进到租约过期。没有客户端为它续约。',
+  walSegmentBytes: (p) => `这个集群的 WAL 每段有 ${p.limit} 字节，写满一段需要的写入太多，没法演示。`,
+  snapshotCount: (p) => `这个集群每 ${p.limit} 个条目才做一次快照，需要的写入太多，没法演示。`,
+  maxWals: (p) =>
+    p.limit === 0
+      ? '这个集群的 max-wals 是 0，不会删除任何段。'
+      : `max-wals 是 ${p.limit}，要写入很多次才会有段可以删除，没法演示。`,
   'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
   'one-voter': '这至少需要两个投票成员，而这个集群只有一个。',
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',

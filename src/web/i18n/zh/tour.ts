@@ -32,6 +32,9 @@ export const tourCaptions: TranslatedCatalog<typeof enSaid> = {
   commit: '**多数服务器有了 {word}，领导者提交它。**已提交的条目是实心的，不会再丢失。',
   term: '**新的领导者，新的颜色：{term}。**{word} 还是{before}的颜色，那时的领导者是 {old}。',
   index: '**每个条目都有编号，叫作索引。**每台服务器都按这个顺序应用条目。',
+  inside: '**这是 {leader} 的内部。**横线上面是内存，下面是磁盘。',
+  toWal: '**{word} 正在写进预写日志（WAL）。**写进这个文件，宕机也不会丢。',
+  revision: '**{word} 进了 WAL，修订号是 {revision}。**etcd 给每次改动编号，所以过去的值也读得到。',
   whole: '**现在，点一个“演示”按钮试试。**或者随便折腾：你能让它们忘掉 {word} 吗？',
 }
 
@@ -45,6 +48,7 @@ export const tourTexts: TranslatedCatalog<typeof enOpening> = {
   ifMoreFail: '要是再宕一台呢？',
   enough: '这样够了吗？',
   doesItWrite: (p) => `${p.name} 也能写吗？`,
+  oneMore: '再写一个词',
   orElse: '或者接着看：',
   write: '写入',
   crashIt: '让它宕机',

@@ -35,6 +35,11 @@ export class SimulationLookAhead {
   }
 }
 
+/** Returns the highest speed at which no batched frame is more than `micros` ahead of the playhead. */
+export function maxSpeedWithin(micros: SimMicros): number {
+  return micros > 1.5 * SECOND ? micros / (0.45 * SECOND) : MAX_UNBATCHED_SPEED
+}
+
 /**
  * Returns the simulated microseconds that one frame may batch: none at low speeds, otherwise half an animation frame's
  * worth.

@@ -1,5 +1,5 @@
 import { Ellipsis, Pencil } from 'lucide-react'
-import type { ComponentProps } from 'react'
+import { Fragment, type ComponentProps, type ReactNode } from 'react'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -12,19 +12,92 @@ import { resumePlayback } from '../stage/use-tool.ts'
 import styles from './ActionBar.module.css'
 import { prefillWrite, useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
 import type { Name } from '../../../model/name.ts'
+import { useInsideActions } from './use-inside-actions.ts'
 
 /**
- * The user's actions on the cluster. Write, Crash and Add member are always in view. A `block` has a second row with
- * the next most common ones, which a `row` leaves in its menu. Render it only if `useHasActionBar()`.
+ * The user's actions on the cluster, or on the opened member. Write and Crash are always in view. A `block` has a second
+ * row with the next most common ones, which a `row` leaves in its menu. Render it only if `useHasActionBar()`.
  */
 export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
   const t = useT()
-  const session = useSession()
+  const [isReady, inside] = useApp(({ moment, view }) => [moment !== null, view.inside] as const)
+  const isBlock = layout === 'block'
+  return (
+    <section
+      className={`${styles.bar} ${isBlock ? styles.block : styles.row}`}
+      aria-label={t('actions.title')}
+      inert={!isReady}
+    >
+      {inside === null ? (
+        <ClusterActions isBlock={isBlock} />
+      ) : (
+        <InsideActions isBlock={isBlock} member={inside} />
+      )}
+    </section>
+  )
+}
+
+function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
+  const t = useT()
   const { hasSeat } = useStageControls()
-  const isReady = useApp(({ moment }) => moment !== null)
   const { write, addMember, network, traffic, undo, redo, reset, tools } = useBarActions()
   const restarts = useRestartActions()
-  const isBlock = layout === 'block'
+  return (
+    <Rows
+      write={write}
+      secondRow={isBlock ? [...traffic, undo, ...reset] : null}
+      menu={[
+        [...restarts, ...network.slice(isBlock ? 1 : 0), ...tools],
+        isBlock ? [redo] : [...traffic, undo, redo, ...reset],
+      ]}
+    >
+      {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
+      {!hasSeat && <ActionButtons actions={[addMember]} />}
+      <Menu side="top" trigger={<BarButton>{t('actions.crash')}</BarButton>}>
+        <CrashItems />
+      </Menu>
+    </Rows>
+  )
+}
+
+function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonly member: Name }) {
+  const { write, addMember, network, traffic, undo, redo, reset } = useBarActions()
+  const { power, writeTen, lines, keys, files } = useInsideActions(member)
+  const restarts = useRestartActions().filter(({ label }) => label !== power.label)
+  return (
+    <Rows
+      write={write}
+      holds
+      secondRow={isBlock ? lines : null}
+      menu={[
+        [...(isBlock ? [] : lines), ...keys],
+        files,
+        [...restarts, ...network, addMember],
+        [...traffic, undo, redo, ...reset],
+      ]}
+    >
+      <ActionButtons actions={[power, writeTen]} />
+    </Rows>
+  )
+}
+
+/** Lays out `children` and Write, an optional second row, and last a menu with groups of actions. */
+function Rows({
+  children,
+  write,
+  secondRow,
+  menu,
+  holds = false,
+}: {
+  readonly children: ReactNode
+  readonly write: BarAction
+  readonly secondRow: readonly BarAction[] | null
+  readonly menu: readonly (readonly BarAction[])[]
+  /** Whether playback waits while the menu is open, because its labels follow the run. */
+  readonly holds?: boolean
+}) {
+  const t = useT()
+  const session = useSession()
   const openForm = (): void => {
     if (session.store.getState().view.clientForm.key === '') prefillWrite(session)
     session.select({ kind: 'client', client: USER_CLIENT_NAME })
@@ -38,23 +111,19 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
         </BarButton>
       }
     >
-      <ActionItems actions={[...restarts, ...network.slice(isBlock ? 1 : 0), ...tools]} />
-      <MenuSeparator />
-      <ActionItems actions={isBlock ? [redo] : [...traffic, undo, redo, ...reset]} />
+      {holds && <PlaybackHold />}
+      {menu.map((actions, i) => (
+        <Fragment key={i}>
+          {i > 0 && <MenuSeparator />}
+          <ActionItems actions={actions} />
+        </Fragment>
+      ))}
     </Menu>
   )
   return (
-    <section
-      className={`${styles.bar} ${isBlock ? styles.block : styles.row}`}
-      aria-label={t('actions.title')}
-      inert={!isReady}
-    >
+    <>
       <div>
-        {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
-        {!hasSeat && <ActionButtons actions={[addMember]} />}
-        <Menu side="top" trigger={<BarButton>{t('actions.crash')}</BarButton>}>
-          <CrashItems />
-        </Menu>
+        {children}
         <span className={styles.write}>
           <BarButton
             className={controls.solid}
@@ -73,16 +142,21 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
             <Pencil size={15} aria-hidden />
           </BarButton>
         </span>
-        {!isBlock && more}
+        {secondRow === null && more}
       </div>
-      {isBlock && (
+      {secondRow !== null && (
         <div>
-          <ActionButtons actions={[...traffic, undo, ...reset]} />
+          <ActionButtons actions={secondRow} />
           {more}
         </div>
       )}
-    </section>
+    </>
   )
+}
+
+function PlaybackHold() {
+  usePlaybackHold(true)
+  return null
 }
 
 function BarButton({ className = '', ...props }: ComponentProps<'button'>) {

@@ -6,6 +6,8 @@ import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn } from '../../session/store/traffic.ts'
 import { resumePlayback } from '../stage/use-tool.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
+import type { Name } from '../../../model/name.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {
@@ -96,12 +98,18 @@ export function useBarActions() {
 /** Background traffic starts with the first samples, so the user's writes start well after them. */
 const SAMPLE_OFFSET = 14
 
-/** Fills the client form with a sample write to the leader. The sample changes with each input in the recording. */
+/** Returns the opened member if it accepts writes, which a learner does not. */
+export function selectOpenedVoter({ view, moment }: AppState): Name | null {
+  const member = moment?.world.members.find(({ name }) => name === view.inside)
+  return member?.status === 'running' && member.isVoter ? member.name : null
+}
+
+/** Fills the client form with a sample write to the opened member or the leader. The sample changes with each input in the recording. */
 export function prefillWrite(session: Session): void {
   session.updateForm({
     verb: 'put',
     ...samplePair(SAMPLE_OFFSET + session.recording().inputs.length),
-    to: null,
+    to: selectOpenedVoter(session.store.getState()),
   })
 }
 

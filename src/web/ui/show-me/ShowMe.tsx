@@ -1,6 +1,6 @@
 import { useId } from 'react'
 
-import { SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
+import { INSIDE_TOPICS, SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
@@ -27,21 +27,25 @@ export function ShowMe() {
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
-      {SHOW_ME_TOPICS.map((topic) => (
-        <button
-          key={topic}
-          type="button"
-          className={styles.pill}
-          aria-current={topic === current || undefined}
-          disabled={isDisabled}
-          onClick={() => {
-            session.select(null)
-            void session.showMe(topic)
-          }}
-        >
-          {t(topic)}
-        </button>
-      ))}
+      <div className={styles.pills}>
+        {SHOW_ME_TOPICS.map((topic) => (
+          <button
+            key={topic}
+            type="button"
+            className={styles.pill}
+            data-first-inside={topic === INSIDE_TOPICS[0] || undefined}
+            aria-current={topic === current || undefined}
+            disabled={isDisabled}
+            onClick={({ currentTarget }) => {
+              currentTarget.scrollIntoView({ block: 'nearest', inline: 'center' })
+              session.select(null)
+              void session.showMe(topic)
+            }}
+          >
+            {t(topic)}
+          </button>
+        ))}
+      </div>
     </div>
   )
 }

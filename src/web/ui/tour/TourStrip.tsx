@@ -27,6 +27,7 @@ export function TourStrip({ children }: { readonly children: ReactNode }) {
   const step = useApp((state) => (hasMovedOn ? null : selectTourStep(state)))
   const [isBusy, setBusy] = useState(false)
   useTourLayers(over ? null : step)
+  useTourView(over ? null : step)
   useTourInteraction(player)
   useEffect(() => (over ? undefined : player.start()), [player, over])
   if (hasMovedOn) return children
@@ -112,6 +113,16 @@ function useTourLayers(step: TourStep | null): void {
   }, [session, introduced])
 }
 
+/** Opens the member that a step is about. A narrow stage shows the log until the write has its revision. */
+function useTourView(step: TourStep | null): void {
+  const session = useSession()
+  const inside = step?.inside
+  const half = step?.id === 'revision' ? 'store' : null
+  useEffect(() => {
+    if (inside !== undefined) session.setView({ inside, half })
+  }, [session, inside, half])
+}
+
 /**
  * Stops the tour from acting automatically once the user clicks a member or presses Tab. Pointer movement only restarts
  * the reading time.
@@ -140,6 +151,7 @@ const PROMPT_KEYS = {
   stored: 'ifItFails',
   wrote: 'ifMoreFail',
   votes: 'enough',
+  inside: 'oneMore',
 } as const satisfies Partial<Record<TourCaptionKey, string>>
 
 const BUTTON_KEYS = {

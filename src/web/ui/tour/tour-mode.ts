@@ -25,6 +25,8 @@ export function endTour(session: Session, keepCaption = false): void {
   const last = view.tour === null ? null : { ...view.tour, endedAtAction: run.userActions.length }
   session.setView({
     detail: FULL_DETAIL_LEVEL,
+    inside: null,
+    half: null,
     tour: keepCaption ? last : null,
   })
   session.setSpeed('director')

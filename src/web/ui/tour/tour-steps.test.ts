@@ -123,6 +123,14 @@ const CAPTION_CHECKS: Record<TourCaptionKey, (visit: Visit, f: ReturnType<typeof
     replicating: (v, f) => CAPTION_CHECKS.sent(v, f),
     commit: (v, { word }) => running(v.sim).some((one) => hasKey(v, one, word)),
     index: () => true,
+    inside: (v, { leader }) => leads(v, leader),
+    toWal: (v, f) => CAPTION_CHECKS.sent(v, f),
+    revision: ({ sim }, { word, revision }) =>
+      running(sim).some(
+        (name) =>
+          sim.member(name).server?.kv.range(fromBinaryString(word), null, revision).kvs?.[0]?.modRevision ===
+          revision,
+      ),
     whole: () => true,
   }
 
@@ -177,6 +185,7 @@ function captionValues({ facts }: TourStep) {
   }
   return {
     ...{ word: text('word'), old: text('old'), leader: text('leader'), candidate: text('candidate') },
+    revision: Number(text('revision')),
     ...{ quorum: number('quorum'), up: number('up'), down: number('down'), yes: number('yes') },
     ...{ votes: number('votes'), term: number('term'), before: number('before'), seconds: number('seconds') },
   }
@@ -278,7 +287,7 @@ test.each([
   }
   expect(captions.join(' ')).toMatch(
     new RegExp(
-      `^write sent storedSoon stored ${down} waits votesAsked (votesOne )?votes leads(Soon leads|Soon leadsLate|Late)? beats log replicating (logSoon )?commit term index whole$`,
+      `^write sent storedSoon stored ${down} waits votesAsked (votesOne )?votes leads(Soon leads|Soon leadsLate|Late)? beats log replicating (logSoon )?commit term index inside toWal revision whole$`,
     ),
   )
   // The remaining layers add nothing to the picture of an idle cluster.

@@ -52,6 +52,8 @@ export interface TourStep {
   /** Whether the step only leads up to an imminent event. Such steps are skipped with reduced motion. */
   readonly isPrelude: boolean
   readonly action: TourStepAction
+  /** The member that the step shows from the inside, or null for the cluster view. */
+  readonly inside: Name | null
 }
 
 export type TourStepId =
@@ -72,6 +74,8 @@ export type TourStepId =
   | 'commit'
   | 'term'
   | 'index'
+  | 'inside'
+  | 'revision'
   | 'whole'
 
 /** The steps that the progress indicator counts, in order. The others are transitions and detours. */
@@ -87,6 +91,8 @@ export const COUNTED_STEPS: readonly TourStepId[] = [
   'commit',
   'term',
   'index',
+  'inside',
+  'revision',
 ]
 
 /** The client that writes when the tour advances by itself. */
@@ -99,7 +105,7 @@ const STALLED_MICROS: SimMicros = 900_000
 
 /** Returns the first applicable step not yet shown, or else the most recently shown one. */
 export function pickTourStep(context: TourClusterState, seenSteps: readonly TourStepId[]): TourStep {
-  const all = applicableSteps(deriveFacts(context), seenSteps.includes('log'))
+  const all = applicableSteps(deriveFacts(context), seenSteps)
   const again = seenSteps.findLast((id) => all.some((one) => one.id === id))
   const fresh = all.find(({ id }) => id === 'silent' || id === 'sent' || !seenSteps.includes(id))
   return fresh ?? all.find(({ id }) => id === again) ?? FINAL_STEP
@@ -119,6 +125,7 @@ const FINAL_STEP: TourStep = {
   speed: TOUR_IDLE_SPEED,
   isPrelude: false,
   action: GO_ON,
+  inside: null,
 }
 
 /** Derives the facts about the run that the step rules use. */
@@ -181,24 +188,12 @@ export function hasConfirmedKey({ list }: MemberView, word: string): boolean {
 }
 
 /** Returns all steps that apply to the run, most important first. */
-function applicableSteps(f: RunFacts, showsLog: boolean): readonly TourStep[] {
+function applicableSteps(f: RunFacts, seenSteps: readonly TourStepId[]): readonly TourStep[] {
   if (f.up.length < f.quorum) return [noQuorumStep(f)]
   if (f.leader === undefined) return leaderlessSteps(f)
   const isTargetUp = f.up.some(({ name }) => name === f.last?.to)
   if (f.last?.state === 'waiting' && isTargetUp && f.at - f.last.sentAt < IN_FLIGHT_MICROS)
-    return [
-      createStep(
-        'sent',
-        showsLog && f.last.to === f.leader.name ? 'replicating' : 'sent',
-        { word: codeCaptionValue(f.last.what.key) },
-        {
-          introduces: showsLog ? ['quorum', 'disk'] : ['client'],
-          seconds: showsLog ? 3.5 : 2.3,
-          speed: 0.02,
-          isPrelude: true,
-        },
-      ),
-    ]
+    return [sentStep(f.last, f.leader, seenSteps)]
   return [
     ...recoveredWriteSteps(f),
     ...(f.elected
@@ -207,11 +202,26 @@ function applicableSteps(f: RunFacts, showsLog: boolean): readonly TourStep[] {
   ]
 }
 
+/** Returns the step for a write in flight. It shows as much of the write's way as the tour has introduced. */
+function sentStep({ to, what }: Put, { name }: MemberView, seenSteps: readonly TourStepId[]): TourStep {
+  const facts = { word: codeCaptionValue(what.key) }
+  const prelude = { speed: 0.02, isPrelude: true }
+  if (!seenSteps.includes('log'))
+    return createStep('sent', 'sent', facts, { ...prelude, introduces: ['client'], seconds: 2.3 })
+  if (to === name && seenSteps.includes('inside'))
+    return createStep('sent', 'toWal', facts, { ...prelude, seconds: 6, inside: name })
+  return createStep('sent', to === name ? 'replicating' : 'sent', facts, {
+    ...prelude,
+    introduces: ['quorum', 'disk'],
+    seconds: 3.5,
+  })
+}
+
 function createStep(
   id: TourStepId,
   captionKey: TourCaptionKey,
   facts: CaptionValues,
-  rest: Partial<Pick<TourStep, 'introduces' | 'seconds' | 'speed' | 'isPrelude' | 'action'>> = {},
+  rest: Partial<Pick<TourStep, 'introduces' | 'seconds' | 'speed' | 'isPrelude' | 'action' | 'inside'>> = {},
 ): TourStep {
   return {
     id,
@@ -222,6 +232,7 @@ function createStep(
     speed: TOUR_IDLE_SPEED,
     isPrelude: false,
     action: GO_ON,
+    inside: null,
     ...rest,
   }
 }
@@ -350,9 +361,9 @@ function leaderlessSteps(f: RunFacts): readonly TourStep[] {
   ]
 }
 
-/** Returns the steps after an election: the new leader, its heartbeats, the log, commits, terms and indexes. */
+/** Returns the steps after an election: the new leader, its heartbeats, the log, commits, terms, indexes and its inside. */
 function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
-  const { members, word, quorum, gap, countFlying, entryAt } = f
+  const { members, word, quorum, gap, countFlying, entryAt, answered } = f
   const everywhere = members.every((one) => hasConfirmedKey(one, word))
   const facts: CaptionValues = {
     leader: memberCaptionValue(leader.name),
@@ -369,7 +380,8 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
   )
     .flatMap((index) => entryAt(index, termAtIndex(leader, index), leader.name) ?? [])
     .filter(({ kind }) => kind === 'put')
-  const young = writes.findLast(({ term, index }) => term === leader.term && index <= leader.applied)
+  const applied = writes.filter(({ term, index }) => term === leader.term && index <= leader.applied)
+  const young = applied.at(-1)
   const older = writes.findLast(({ term }) => term < leader.term)
   const oldLeader = older === undefined ? null : f.ledIn(older.term)
   return [
@@ -416,7 +428,25 @@ function newLeaderSteps(f: RunFacts, leader: MemberView): readonly TourStep[] {
             { introduces: ['term', 'value'], seconds: 4.5 },
           ),
           createStep('index', 'index', {}, { introduces: ['index', 'message'], seconds: 3.5 }),
-          { ...FINAL_STEP, facts: { word: codeCaptionValue(older.key) } },
+          createStep('inside', 'inside', facts, {
+            inside: leader.name,
+            action: { kind: 'write', to: leader.name },
+          }),
+          // The first write of the term introduced commits, and the second is made inside.
+          ...(applied.length < 2 || answered === undefined
+            ? []
+            : [
+                createStep(
+                  'revision',
+                  'revision',
+                  {
+                    word: codeCaptionValue(answered.what.key),
+                    revision: codeCaptionValue(String(answered.revision)),
+                  },
+                  { inside: leader.name, seconds: 6 },
+                ),
+                { ...FINAL_STEP, facts: { word: codeCaptionValue(older.key) } },
+              ]),
         ]),
   ]
 }

@@ -1,0 +1,112 @@
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { Input, Name } from '../../../model/input/input.ts'
+import { samplePair } from '../../../model/input/sample-pairs.ts'
+import type { INSIDE_ACTIONS } from '../../../model/protocol/view/plan.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { AppState } from '../../session/store/app-state.ts'
+import { selectStorage, startRevisionLine } from '../stage/inside-selection.ts'
+import { resumePlayback } from '../stage/use-tool.ts'
+import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
+
+/** Returns the action bar's actions on the opened member. Those that need its process are disabled while it has none. */
+export function useInsideActions(name: Name) {
+  const t = useT('actions')
+  const session = useSession()
+  const { status, isNew, key, watch, hasRevisions, line } = useApp((state) => {
+    const member = state.moment?.world.members.find((one) => one.name === name)
+    const { memory, db } = selectStorage(state) ?? {}
+    return {
+      status: member?.status,
+      isNew: member?.unstarted,
+      key: selectTargetKey(state),
+      watch: memory?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
+      hasRevisions: (db?.rowCount ?? 0) > 0,
+      line: state.view.line?.kind,
+    }
+  })
+  const isStopped = status !== 'running'
+  const act = (input: Input): void => void session.act(input).then(() => resumePlayback(session))
+  const send = (request: ClientRequest, to: Name): void =>
+    act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+  const write = (id: string, label: string, request: () => ClientRequest): BarAction => ({
+    id,
+    label,
+    run: () => {
+      const state = session.store.getState()
+      send(request(), selectOpenedVoter(state) ?? state.moment?.world.cluster.leader ?? name)
+    },
+  })
+  const ask = (label: string, request: ClientRequest): BarAction => ({
+    id: request.verb,
+    label,
+    isDisabled: isStopped,
+    run: () => send(request, name),
+  })
+  const plan = (id: (typeof INSIDE_ACTIONS)[number]): BarAction => ({
+    id,
+    label: t(id),
+    isDisabled: isStopped && id !== 'write-ten',
+    run: () => void session.showMe(id),
+  })
+  const drag = (id: 'read' | 'compact'): BarAction => ({
+    id,
+    label: t(id),
+    hint: t(`${id}Hint`),
+    isDisabled: isStopped || !hasRevisions,
+    isPressed: line === id,
+    run: () => (line === id ? session.setView({ line: null }) : startRevisionLine(session, id)),
+  })
+  return {
+    power: {
+      id: 'power',
+      label: t(status === 'down' ? 'restartMember' : 'crashMember', { name }),
+      run: () =>
+        act({ kind: status !== 'down' ? 'crash' : isNew === true ? 'start' : 'restart', member: name }),
+    },
+    writeTen: { ...plan('write-ten'), hint: t('writeTenHint') },
+    lines: [drag('read'), drag('compact')],
+    keys: [
+      write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
+      write('txn', t('txn'), () => sampleTxn(session.recording().inputs.length)),
+      watch === undefined
+        ? ask(t('watch', { key }), {
+            verb: 'watch',
+            key,
+            revision: 0,
+            prevKv: false,
+            filters: [],
+            progressNotify: false,
+          })
+        : {
+            id: 'watch',
+            label: t('stopWatch'),
+            run: () => act({ kind: 'interrupt', client: USER_CLIENT_NAME, request: watch }),
+          },
+      plan('lease'),
+    ],
+    files: [
+      plan('fill-page'),
+      ask(t('defragment'), { verb: 'defragment' }),
+      plan('purge'),
+      plan('torn-write'),
+    ],
+  } satisfies Record<string, BarAction | readonly BarAction[]>
+}
+
+/** Returns the selected key, or else the last written one that still exists. */
+function selectTargetKey(state: AppState): string {
+  const { selection } = state.view
+  if (selection?.kind === 'key') return selection.key
+  const rows = selectStorage(state)?.db?.rows ?? []
+  const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
+  return rows.findLast(({ key }) => exists(key))?.key ?? samplePair(0).key
+}
+
+/** Returns a transaction that puts the n-th sample and the next one with another key. */
+function sampleTxn(n: number): ClientRequest {
+  const [first, second] = [samplePair(n), samplePair(n + 1)]
+  const pairs = [first, second.key === first.key ? samplePair(n + 2) : second]
+  return { verb: 'txn', compare: [], success: pairs.map((pair) => ({ verb: 'put', ...pair })), failure: [] }
+}

@@ -1,0 +1,270 @@
+import { err, ok } from '../../base/result.ts'
+import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import { samplePair } from '../../model/input/sample-pairs.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { CLUSTER_TOPICS, PlanObstacle, PlanTopic } from '../../model/protocol/view/plan.ts'
+import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { PlanResult, Rehearsal } from './rehearsal.ts'
+import { NOT_FOUND, skipToQuiet, type ShowMeScript } from './scripts.ts'
+
+/** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */
+const BURST_MICROS: SimMicros = 80_000
+/** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
+const MARGIN_MICROS: SimMicros = 60_000
+/** A burst gives up after this many writes. An entry takes at least 50 bytes of a segment, so they reach any `MAX_LIMITS`. */
+const MAX_WRITES = 200
+const MAX_LIMITS = { walSegmentBytes: 8192, snapshotCount: 100 } as const
+/** Six values of this size in bytes overflow any leaf, since a page has 4096. */
+const LARGE_VALUE_BYTES = 700
+/** etcd's shortest lease at the default election timeout, in seconds. */
+const LEASE_TTL = 2
+
+type Limit = keyof typeof MAX_LIMITS
+type MemberScript = (rehearsal: Rehearsal, member: Name) => PlanResult
+
+/** The scripts for events inside one member. */
+export const STORAGE_SCRIPTS: Readonly<
+  Record<Exclude<PlanTopic, (typeof CLUSTER_TOPICS)[number]>, ShowMeScript>
+> = {
+  revisions: insideMember(showRevisions),
+  rotation: insideMember(
+    (rehearsal, member) => writeUntilEvent(rehearsal, member, 'wal-cut'),
+    'walSegmentBytes',
+  ),
+  snapshot: insideMember(showSnapshot, 'snapshotCount'),
+  'write-ten': { crashesLeader: false, obstacle: () => null, attempt: writeTen },
+  lease: insideMember(showLease),
+  'fill-page': insideMember(fillPage),
+  purge: insideMember(showPurge, 'walSegmentBytes', 'snapshotCount'),
+  'torn-write': insideMember(showTornWrite),
+}
+
+/** Makes a script that tries the opened member and then the leader. It is impractical if one of `limits` is large. */
+function insideMember(script: MemberScript, ...limits: readonly Limit[]): ShowMeScript {
+  return {
+    crashesLeader: false,
+    obstacle: ({ sim: { config } }) => {
+      const why = limits.find((limit) => config[limit] > MAX_LIMITS[limit])
+      return why === undefined ? null : { why, limit: config[why] }
+    },
+    attempt: (from, inside) => {
+      let result = NOT_FOUND
+      for (const name of new Set([inside, from.sim.leader()?.name])) {
+        const member = from.members.find((one) => one.name === name && one.status === 'running')?.name
+        if (member === undefined) continue
+        result = script(from.clone(), member)
+        if (result.ok) return ok({ ...result.value, inside: member })
+      }
+      return result
+    },
+  }
+}
+
+/** Returns the member that takes writes: `member` if it is a running voter, or else the leader or any running voter. */
+function contactFor({ sim, voters }: Rehearsal, member: Name | null): Name | undefined {
+  const running = voters.filter(({ status }) => status === 'running').map(({ name }) => name)
+  return running.find((name) => name === member) ?? sim.leader()?.name ?? running[0]
+}
+
+function sampleWrite({ sim }: Rehearsal): ClientRequest {
+  return { verb: 'put', ...samplePair(sim.cluster.requests) }
+}
+
+/** Returns why a request has not succeeded. */
+function obstacleOf(request: SimRequest | undefined): PlanObstacle {
+  return request?.state === 'error'
+    ? { why: 'write-rejected', text: request.error ?? request.text }
+    : { why: 'not-found' }
+}
+
+/** Sends a request for `member`'s storage, and waits for the reply. */
+function call(rehearsal: Rehearsal, member: Name, request: ClientRequest): SimRequest | undefined {
+  return rehearsal.call(request, contactFor(rehearsal, member) ?? member, rehearsal.electionMicros)
+}
+
+/** Returns a function that finds the first matching event of `member` after this call. */
+function watchEvents({ sim: { trace } }: Rehearsal, member: Name, matches: (event: TraceEvent) => boolean) {
+  let [next, found] = [trace.length, null as TraceEvent | null]
+  return (): TraceEvent | null => {
+    for (; found === null && next < trace.length; next++) {
+      const event = trace.at(next)
+      if ('member' in event && event.member === member && matches(event)) found = event
+    }
+    return found
+  }
+}
+
+/** Sends sample writes until `isDone` holds. Returns null then, or the obstacle if writes fail or do not reach `member`. */
+function writeUntil(rehearsal: Rehearsal, member: Name, isDone: () => boolean): PlanObstacle | null {
+  const revision = (): number => rehearsal.sim.member(member).server?.kv.rev ?? 0
+  let progress = { revision: revision(), at: rehearsal.now }
+  for (let i = 0; i < MAX_WRITES && !isDone(); i++) {
+    const sent = rehearsal.send(sampleWrite(rehearsal), contactFor(rehearsal, member) ?? member)
+    rehearsal.waitUntil(isDone, BURST_MICROS)
+    if (revision() > progress.revision) progress = { revision: revision(), at: rehearsal.now }
+    if (sent()?.state === 'error') return obstacleOf(sent())
+    if (rehearsal.now - progress.at > rehearsal.electionMicros / 2)
+      return obstacleOf(rehearsal.requests.findLast(({ state }) => state !== 'waiting'))
+  }
+  return isDone() ? null : { why: 'not-found' }
+}
+
+function writeUntilEvent(rehearsal: Rehearsal, member: Name, kind: TraceEvent['kind']): PlanResult {
+  const find = watchEvents(rehearsal, member, (event) => event.kind === kind)
+  const obstacle = writeUntil(rehearsal, member, () => find() !== null)
+  const event = find()
+  if (event === null) return err(obstacle ?? { why: 'not-found' })
+  rehearsal.endPhase({ kind: 'burst' }, event.at - MARGIN_MICROS)
+  return ok(rehearsal.toPlan(event))
+}
+
+/** Sends ten writes, whatever becomes of them, so that a member that is down falls behind. */
+function writeTen(from: Rehearsal, inside: Name | null): PlanResult {
+  const rehearsal = from.clone()
+  for (let i = 0; i < 10; i++) {
+    const contact = contactFor(rehearsal, inside)
+    if (contact === undefined) return NOT_FOUND
+    rehearsal.send(sampleWrite(rehearsal), contact)
+    rehearsal.wait(BURST_MICROS)
+  }
+  return ok({ ...rehearsal.toPlan(), ...(inside !== null && { inside }) })
+}
+
+/** Changes one key three times, with another write in between, and reads it at the revision of that other write. */
+function showRevisions(from: Rehearsal, member: Name): PlanResult {
+  const rehearsal = skipToQuiet(from, 5 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'idle' })
+  const key = 'city'
+  const revisions: number[] = []
+  for (const pair of [
+    { key, value: 'paris' },
+    { key, value: 'delhi' },
+    { key: 'pet', value: 'owl' },
+    { key, value: 'seoul' },
+  ]) {
+    const put = call(rehearsal, member, { verb: 'put', ...pair })
+    if (put?.state !== 'ok') return err(obstacleOf(put))
+    revisions.push(put.revision)
+  }
+  const [, , revision = 0, newest = 0] = revisions
+  rehearsal.waitUntil(
+    () => (rehearsal.sim.member(member).server?.kv.rev ?? 0) >= newest,
+    rehearsal.electionMicros,
+  )
+  // The backend commits meanwhile, and the read is no part of the burst.
+  rehearsal.wait(2 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'burst' })
+  const get = rehearsal.call(
+    { verb: 'get', key, revision, serializable: true },
+    member,
+    rehearsal.electionMicros,
+  )
+  return get?.state === 'ok' ? ok(rehearsal.toPlan()) : NOT_FOUND
+}
+
+/** Writes until a snapshot is saved, and continues to the next purge if that is practical. */
+function showSnapshot(rehearsal: Rehearsal, member: Name): PlanResult {
+  const saved = writeUntilEvent(rehearsal, member, 'snapshot-saved')
+  if (!saved.ok || STORAGE_SCRIPTS.purge.obstacle(rehearsal) !== null) return saved
+  const later = rehearsal.clone()
+  later.wait(2 * BURST_MICROS)
+  later.endPhase({ kind: 'event' })
+  const purged = showPurge(later, member)
+  return purged.ok ? ok({ ...purged.value, target: saved.value.target }) : saved
+}
+
+/** Writes until a segment can be deleted, and fast-forwards to the purge with the background traffic off. */
+function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
+  const { sim } = rehearsal
+  const { maxWals } = sim.config
+  const find = watchEvents(
+    rehearsal,
+    member,
+    (event) => event.kind === 'purged' && event.path.endsWith('.wal'),
+  )
+  const hasSurplus = (): boolean => {
+    const { disk, server } = sim.member(member)
+    const segments = findWalSegmentsFromIndex(disk, 0)
+    return segments.length > maxWals && server?.wal.isLocked(segments[0]?.path ?? '') === false
+  }
+  const tooMany: PlanObstacle = { why: 'maxWals', limit: maxWals }
+  if (maxWals === 0) return err(tooMany)
+  if (!hasSurplus()) {
+    const before = rehearsal.inputs.length
+    const obstacle = writeUntil(rehearsal, member, () => hasSurplus() || find() !== null)
+    if (obstacle !== null) return err(rehearsal.inputs.length - before === MAX_WRITES ? tooMany : obstacle)
+    rehearsal.wait(2 * BURST_MICROS)
+    rehearsal.endPhase({ kind: 'surplus', maxWals }, Math.min(rehearsal.now, find()?.at ?? Infinity))
+  }
+  const dueIn = (sim.timerDueAt(member, 'purge') ?? 0) - rehearsal.now
+  const hasTraffic = sim.cluster.workload.traffic ?? sim.config.workload > 0
+  const stopsTraffic = hasTraffic && find() === null && rehearsal.act({ kind: 'traffic', on: false })
+  rehearsal.waitUntil(() => find() !== null, dueIn + MARGIN_MICROS)
+  const purged = find()
+  if (purged === null) return NOT_FOUND
+  rehearsal.endPhase({ kind: 'skip', to: 'purge' }, purged.at - MARGIN_MICROS)
+  rehearsal.wait(5 * MARGIN_MICROS)
+  if (stopsTraffic) rehearsal.act({ kind: 'traffic', on: true })
+  return ok(rehearsal.toPlan(purged))
+}
+
+/** Writes a key with a short lease, and fast-forwards to its expiry. The target is the key's deletion in `member`. */
+function showLease(from: Rehearsal, member: Name): PlanResult {
+  const rehearsal = skipToQuiet(from, 2 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'idle' })
+  const lease = (0x1000 + rehearsal.sim.cluster.requests).toString(16)
+  for (const request of [
+    { verb: 'lease-grant', ttl: LEASE_TTL, id: lease },
+    { verb: 'put', key: 'lock', value: 'you', lease },
+  ] as const) {
+    const done = call(rehearsal, member, request)
+    if (done?.state !== 'ok') return err(obstacleOf(done))
+  }
+  rehearsal.wait(2 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'event' })
+  const expired = rehearsal.waitForEvent(
+    (event) => event.kind === 'lease-expired' && event.lease.endsWith(lease),
+    LEASE_TTL * 1_000_000 + 4 * rehearsal.electionMicros,
+  )
+  if (expired === null) return NOT_FOUND
+  rehearsal.endPhase({ kind: 'skip', to: 'expiry' }, expired.at - MARGIN_MICROS)
+  const revision = (): number | undefined => rehearsal.sim.member(member).server?.kv.rev
+  const before = revision()
+  rehearsal.waitUntil(() => revision() !== before, rehearsal.electionMicros)
+  return ok(rehearsal.toPlan())
+}
+
+/** Overwrites one key with more than a page of values, so that a leaf splits and a compaction can free pages. */
+function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
+  const contact = contactFor(rehearsal, member) ?? member
+  // The writes are close together, so that one backend commit splits the leaf.
+  const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter) => {
+    const put = rehearsal.send({ verb: 'put', key: 'blob', value: letter.repeat(LARGE_VALUE_BYTES) }, contact)
+    rehearsal.wait(BURST_MICROS / 8)
+    return put
+  })
+  const last = (): SimRequest | undefined => sent.at(-1)?.()
+  rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
+  if (last()?.state !== 'ok') return err(obstacleOf(last()))
+  rehearsal.endPhase({ kind: 'burst' })
+  const committed = watchEvents(rehearsal, member, ({ kind }) => kind === 'db-committed')
+  return rehearsal.waitUntil(() => committed() !== null, rehearsal.electionMicros)
+    ? ok(rehearsal.toPlan())
+    : NOT_FOUND
+}
+
+/** Cuts `member`'s power halfway through the fsync of a write. */
+function showTornWrite(from: Rehearsal, member: Name): PlanResult {
+  const rehearsal = skipToQuiet(from, BURST_MICROS)
+  const leader = rehearsal.sim.leader()?.name
+  if (leader === undefined) return NOT_FOUND
+  rehearsal.endPhase({ kind: 'idle' })
+  rehearsal.act({ kind: 'torn-write', member })
+  rehearsal.wait(MARGIN_MICROS / 10)
+  rehearsal.send(sampleWrite(rehearsal), leader)
+  const hasCrashed = (): boolean => rehearsal.sim.member(member).status === 'down'
+  return rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros) ? ok(rehearsal.toPlan()) : NOT_FOUND
+}
