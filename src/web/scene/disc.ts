@@ -28,7 +28,7 @@ const SLOT_GAP = 2
  * @param digits The length of the highest log index, which sets the width of a tile.
  */
 export function measureDisc(
-  { k, minFontSize }: Pick<StageLayout, 'k' | 'minFontSize'>,
+  { k, minFontSize, cutaways = [] }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
 ): DiscMetrics {
@@ -36,7 +36,9 @@ export function measureDisc(
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
-  const hasRows = has('list') || has('log')
+  // The smallest peers of an opened member have room only for their names.
+  const isBare = cutaways.length > 0 && r < 2.4 * minFontSize
+  const hasRows = (has('list') || has('log')) && !isBare
   const fontSize = clamp(r * (has('index') ? 0.133 : 0.16), minFontSize, 21)
   const statusSize = clamp(r * 0.125, minFontSize, 17)
   const nameSize = clamp(r * (hasRows ? 0.21 : 0.32), minFontSize + 1.5, 36)
@@ -57,7 +59,7 @@ export function measureDisc(
     log: { x: -width / 2, y: top, width, height: bottom - top },
     fontSize,
     hasTiles,
-    slots: clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
+    slots: isBare ? 0 : clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
     gaugeY: hasGauge ? 0.63 * r : null,
   }
 }

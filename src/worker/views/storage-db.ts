@@ -153,7 +153,7 @@ function summarizeDb(db: BoltDb): DbFile {
     leafCount: leaves.length,
     pages: foldPages(kinds),
     bytes: db.size,
-    bytesInUse: db.sizeInUse,
+    freeBytes: (db.size / kinds.length) * kinds.filter((kind) => kind === 'free').length,
   }
   return { view, leaves }
 }

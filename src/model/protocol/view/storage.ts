@@ -126,9 +126,9 @@ export interface DbView {
   readonly leafCount: number
   /** The file's pages in order. Beyond `STORAGE_LIMITS.pages`, each item stands for an equal share of them. */
   readonly pages: readonly ('key' | 'other' | 'free')[]
-  /** The size in bytes with and without free pages, as `etcdctl endpoint status` reports it. */
+  /** The size in bytes, as `etcdctl endpoint status` reports it, and the part of it in pages that no tree uses. */
   readonly bytes: number
-  readonly bytesInUse: number
+  readonly freeBytes: number
 }
 
 export interface DbRowView {

@@ -139,7 +139,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   pageNumber: (p) => `页 ${p.page}`,
   olderRows: (p) => `更早 ${p.n} 行`,
   noDb: '没有可读的 db 文件',
-  dbSize: (p) => `文件 ${p.size}，使用 ${p.used}`,
+  dbSize: (p) => `文件 ${p.size}，空闲 ${p.free}`,
   holdsUpTo: (p) => `已写到条目 ${p.index}`,
   upTo: (p) => `到条目 ${p.index}`,
   snapshotAt: (p) => `条目 ${p.index} 处的快照`,

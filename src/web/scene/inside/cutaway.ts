@@ -46,7 +46,7 @@ export function layoutCutaway(
     ? { x: 4, y: top, width: width - 8, height: height - top - 4 }
     : { x: RIM, y: top, width: width - RIM - 20, height: height - top - 10 }
   const port = isNarrow
-    ? { x: clamp(start + peers.length * pitch + 60, 0, width - 60), y: box.y }
+    ? { x: width - 56, y: box.y + 64 }
     : { x: box.x, y: box.y + clamp(0.22 * box.height, 90, 140) }
   const seatOf = (name: Name): Point => {
     const along = start + (peers.indexOf(name) + 0.5) * pitch
@@ -121,7 +121,7 @@ export function linkControlPoint({ cutaways = [] }: Pick<Seats, 'cutaways'>, a: 
   const { box, isNarrow } = cutaway
   const isBetweenPeers = Math.abs(isNarrow ? a.y - b.y : a.x - b.x) < 1
   const bent = isNarrow
-    ? { x: middle.x, y: box.y + (isBetweenPeers ? 6 : -4) }
+    ? { x: isBetweenPeers ? middle.x : (a.y < b.y ? a : b).x, y: box.y + (isBetweenPeers ? 6 : 56) }
     : { x: box.x - (isBetweenPeers ? -10 : 34), y: isBetweenPeers ? middle.y : (a.x < b.x ? a : b).y }
   return lerpPoint(middle, bent, clamp(cutaways.reduce((sum, { openness }) => sum + openness, 0)))
 }

@@ -14,6 +14,7 @@ import {
   FLAG,
   FONT,
   formatSize,
+  NAME_FONT,
   outlineOpacity,
   slotMarks,
   type Interior,
@@ -197,7 +198,7 @@ function pageMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
   const pages = machine.all('page')
   const color = termFillColor(db.rows.at(-1)?.term ?? 0)
   const right = Math.max(storeX, ...pages.map((page) => page.pose.x + page.pose.width * fadeOf(page))) + 10
-  const sizes = { size: formatSize(db.bytes), used: formatSize(db.bytesInUse), index: db.consistentIndex }
+  const sizes = { size: formatSize(db.bytes), free: formatSize(db.freeBytes), index: db.consistentIndex }
   const texts = [
     `${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`,
     `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`,
@@ -228,7 +229,7 @@ function pageMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
 
 function snapshotMarks(file: LivePiece<'snapshot'>, { frame, machine }: Interior): readonly Mark[] {
   const { id, name, index, pose, enter, exit } = file
-  const size = pose.width < 400 ? 11.5 : FONT.small
+  const size = NAME_FONT.small
   const item = {
     kind: 'snapshot',
     member: machine.view.member,

@@ -41,6 +41,8 @@ export interface Interior {
 
 /** Font sizes in pixels. */
 export const FONT = { small: 12, label: 13, title: 15 } as const
+/** Font sizes of file names. Their characters are a whole number of pixels wide, so hinting cannot shift their parts. */
+export const NAME_FONT = { small: 7 / 0.6, large: 8 / 0.6 } as const
 
 /** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
 export function fittingLabel(

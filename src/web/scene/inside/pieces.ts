@@ -1,3 +1,5 @@
+import { median } from 'd3'
+
 import type { EntrySummary } from '../../../model/events/trace.ts'
 import type {
   DbRowView,
@@ -115,6 +117,7 @@ function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): rea
   const spare = wal.height - named * NAME_HEIGHT
   const opened = clamp(Math.floor(spare / (wal.trayHeight + 2)), 1, 4)
   const gap = clamp(spare / opened - wal.trayHeight, 2, 12)
+  const entryBytes = typicalEntryBytes(segments)
   let { y } = wal
   return segments.toReversed().flatMap((segment, i): readonly Piece[] => {
     const id = `wal:${segment.name}`
@@ -123,44 +126,55 @@ function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): rea
     const levels = { opacity: Number(i < Math.max(1, named)), fill: Number(segment.state !== 'released') }
     return [
       { kind: 'tray', id, pose: pose(box, levels), segment },
-      ...recordPieces(id, segment, segmentBytes, wal.width - 8),
+      ...recordPieces(
+        id,
+        segment,
+        segment.state === 'open' ? Math.max(0, Math.ceil((segmentBytes - segment.bytes) / entryBytes)) : 0,
+        wal.width - 8,
+      ),
     ]
   })
 }
 
+/** Returns the typical bytes that an entry takes in the WAL, with the HardState records that accompany it. */
+function typicalEntryBytes(segments: readonly WalSegmentView[]): number {
+  const steps = segments.slice(-3).flatMap(({ records }) => {
+    const offsets = records.filter(({ type }) => type === 'entry').map(({ offset }) => offset)
+    return offsets.slice(1).map((offset, i) => offset - (offsets[i] ?? 0))
+  })
+  return median(steps) ?? 100
+}
+
 /**
- * Gives each entry its share of the segment's bytes, including the bookkeeping records before it, so that a full segment
- * fills its tray. If the entries would be too narrow to read, shows the last few at a fixed width instead.
+ * Divides a tray evenly among its entries and the `spare` ones that still fit, so that a full segment fills it. If they
+ * would be too narrow to read, shows the last few at a fixed width instead.
  */
-function recordPieces(tray: string, segment: WalSegmentView, limit: number, room: number): readonly Piece[] {
-  const { records, olderRecords, state, bytes } = segment
+function recordPieces(
+  tray: string,
+  { records, olderRecords }: WalSegmentView,
+  spare: number,
+  room: number,
+): readonly Piece[] {
   const cells = records.filter(({ type }) => type !== 'snapshot')
-  const least = DIGIT_WIDTH * String(Math.max(10, ...cells.map(({ index }) => index))).length + 6
-  const endOf = (record: WalRecordView | undefined): number =>
-    record === undefined ? 0 : record.offset + record.bytes
-  const scale = room / (state === 'open' ? Math.max(limit, bytes) : Math.max(1, endOf(cells.at(-1))))
-  const shares = cells.map((record, i) => (endOf(record) - endOf(cells[i - 1])) * scale)
-  const fits = olderRecords === 0 && cells.length * least <= room
-  // Widen the narrow entries at the expense of the empty space, and then of the wide ones.
-  const wanted = shares.map((share) => Math.max(least, share))
-  const excess = wanted.reduce((sum, width) => sum + width - least, 0)
-  const squeeze = Math.min(1, (room - cells.length * least) / Math.max(1, excess))
-  const slots = Math.floor(room / (least + 10)) - (state === 'open' ? 2 : 1)
-  const hidden = fits ? 0 : Math.max(0, cells.length - slots)
-  let x = fits ? 4 : 4 + least + 10
+  const least = DIGIT_WIDTH * String(Math.max(10, ...cells.map(({ index }) => index))).length + 7
+  const fits = olderRecords === 0 && (cells.length + Math.min(1, spare)) * least <= room
+  const width = fits ? Math.max(least, room / Math.max(1, cells.length + spare)) : least + 10
+  const hidden = fits ? 0 : Math.max(0, cells.length - Math.floor(room / width) + (spare > 0 ? 2 : 1))
   let seen = 0
   return records.map((record) => {
     const isCell = record.type !== 'snapshot'
-    const isShown = seen + Number(!isCell) > hidden || hidden === 0 || (isCell && seen === hidden)
-    const full = fits ? least + ((wanted[seen] ?? least) - least) * squeeze : least + 10
-    const box = { x, y: 0, width: isCell ? full : 0, height: 0 }
-    if (isCell && isShown) x += full
-    seen += Number(isCell)
+    const box = {
+      x: 4 + (Math.max(0, seen - hidden) + Number(!fits)) * width,
+      y: 0,
+      width: isCell ? width : 0,
+      height: 0,
+    }
     const levels = {
-      opacity: Number(isShown),
+      opacity: Number(seen >= hidden),
       hatch: Number(!record.isSynced),
       fill: Number(!record.isOverwritten),
     }
+    seen += Number(isCell)
     const id = `${tray}:${record.offset}:${record.type}:${record.index}:${record.term}`
     return { kind: 'record', id, pose: pose(box, levels), record, tray }
   })

@@ -73,7 +73,13 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
         height: isCompact ? 44 : 60,
         cells: clamp(Math.floor(width / 62), 3, 10),
       },
-      wal: { x: logX, y: walY, width, height: footerY - 16 - walY, trayHeight: isCompact ? 30 : 38 },
+      wal: {
+        x: logX,
+        y: walY,
+        width,
+        height: footerY - 16 - walY,
+        trayHeight: bottom - dividerY < 330 ? 30 : 38,
+      },
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
       leaves: {
         ...columns,

@@ -165,7 +165,7 @@ function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
   return [
     shapeMark(id, '', { item: { kind: 'quorum', member: member.name, text: tally.texts[0] ?? '', box } }),
     ...quorumBarMarks(`${id}:0`, bar, { x: box.x, y }, side),
-    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - 8, {
+    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - (quadrants.isCompact ? 8 : 180), {
       x: box.x - 8,
       y: y + 4.5,
       anchor: 'end',

@@ -12,6 +12,7 @@ import {
   fittingLabel,
   FONT,
   formatSize,
+  NAME_FONT,
   outlineOpacity,
   slotMarks,
   tokenMarks,
@@ -65,7 +66,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const opened = clamp((pose.height - 14) / (quadrants.wal.trayHeight - 14))
   const isOpen = segment.state === 'open'
   const named = enter?.phase === 'rotate' ? (enter.transition.phases.get('name') ?? 1) : 1
-  const size = quadrants.width < 400 ? 11.5 : FONT.label
+  const size = quadrants.width < 420 ? NAME_FONT.small : NAME_FONT.large
   const nameAt = { x: box.x, y: box.y - 6 }
   const itemBox = { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT }
   const item = { kind: 'wal-segment', member: machine.view.member, text: segment.name, box: itemBox } as const

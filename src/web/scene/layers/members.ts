@@ -61,7 +61,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     }),
     ...timerMarks(member, frame),
     ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
-    ...logTailMarks(member, motion, disc, frame),
+    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
     ...(member.unstarted ? [] : gaugeMarks(member, disc)),
     ...badgeMarks(member, frame),
   ]
@@ -119,7 +119,7 @@ function labelMarks(
   const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
   const weight = isBold ? 640 : 440
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
-  const shortName = truncateText(name, 1.1 * disc.radius, disc.name.size)
+  const shortName = truncateText(name, Math.max(20, 1.1 * disc.radius), disc.name.size)
   return [
     ...(name === '' ? [] : [textMark(`${id}:name`, shortName, { ...disc.name, weight: 700 })]),
     ...(status === undefined ? [] : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2' })]),

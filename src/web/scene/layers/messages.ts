@@ -234,7 +234,10 @@ function rowCenter(name: Name, index: number | null, frame: Frame): Point | null
   if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
   const member = frame.world.members.find((one) => one.name === name)
   const center = frame.layout.positions.get(name)
-  const slot = member === undefined || index === null ? null : findEntrySlot(member, index, frame.disc, frame)
+  const slot =
+    member === undefined || index === null || frame.disc.slots === 0
+      ? null
+      : findEntrySlot(member, index, frame.disc, frame)
   if (slot === null || center === undefined) return null
   const { x, y } = boxCenter(slot)
   return { x: center.x + x, y: center.y + y }
