@@ -32,7 +32,7 @@ import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
 import { advanceWithinBudget } from './load-budget.ts'
 import type * as lines from './run-line.ts'
 import type { handlePanelQuery } from './panels/handle-panel-query.ts'
-import { PLAYBACK_STEP_PREDICATES } from '../model/events/event-display.ts'
+import { getStepPredicate } from '../model/events/event-display.ts'
 import { findEventPosition, findViolationPosition, jumpToEventPredicate } from './find-position.ts'
 import { buildRunResetMessage } from './window.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
@@ -271,7 +271,7 @@ export class WorkerHost {
 
   private seek(run: SeekableRun, target: SeekTarget): Result<WorkerResponse, UserError> {
     const here = run.sim.pos
-    const resolved = resolveSeekTarget(run, target)
+    const resolved = resolveSeekTarget(run, target, this.inside)
     if (!resolved.ok) {
       // The search moved the run, so restore the page's position.
       run.moveTo(target.kind === 'pos' ? here : target.from)
@@ -477,12 +477,16 @@ function sameInputs(one: Recording, other: Recording): boolean {
   return one.seed === other.seed && JSON.stringify(one.inputs) === JSON.stringify(other.inputs)
 }
 
-function resolveSeekTarget(run: SeekableRun, target: SeekTarget): Result<Pos, UserError> {
+function resolveSeekTarget(
+  run: SeekableRun,
+  target: SeekTarget,
+  inside: Name | null,
+): Result<Pos, UserError> {
   switch (target.kind) {
     case 'pos':
       return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
     case 'step': {
-      const resolved = findEventPosition(run, target.from, target.n, PLAYBACK_STEP_PREDICATES[target.unit])
+      const resolved = findEventPosition(run, target.from, target.n, getStepPredicate(target.unit, inside))
       if (resolved !== null) return ok(resolved)
       if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
       return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })

@@ -7,12 +7,11 @@ import type { WriteOutcome } from '../model/claims/claim.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { RunHistory } from './views/history.ts'
-import { buildPacingSegment } from './views/segment.ts'
+import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
 import type { WriteOutcomeIndex } from '../model/explain/write-outcomes.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
 import type { Name } from '../model/name.ts'
-import { selectKeyEvents } from '../model/pacing/key-events.ts'
 
 const SECOND = 1_000_000
 /** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */
@@ -89,18 +88,16 @@ export class SeekableRun {
     return this.sim.tampered ? null : this.analyzer.checkerCount
   }
 
-  /** The run's pacing segments. The last one is open-ended. */
+  /** The run's pacing segments for the cluster view. */
   get segments(): readonly PacingSegment[] {
-    const from = this.closed.at(-1)?.to ?? START_POS
-    return [...this.closed, buildPacingSegment(this.analyzer.episodes, from, null, this.analyzer.pos.at)]
+    return this.segmentsFor(null)
   }
 
-  /** Returns the segments with the key events for one view: the inside of a member, or with null the cluster. */
+  /** Returns the pacing segments for the inside of a member, or with null for the cluster. The last is open-ended. */
   segmentsFor(inside: Name | null): readonly PacingSegment[] {
-    return this.segments.map((segment) => ({
-      ...segment,
-      keyEvents: selectKeyEvents(segment.keyEvents, inside),
-    }))
+    const from = this.closed.at(-1)?.to ?? START_POS
+    const open = buildPacingSegment(this.analyzer.episodes, from, null, this.analyzer.pos.at)
+    return [...this.closed, open].map((segment) => adaptSegmentToView(segment, inside))
   }
 
   get closedSegments(): number {

@@ -29,11 +29,21 @@ export interface PlaybackSample {
 
 /**
  * Plays a recording from `from` to `to` at the Auto speed with holds, and yields a sample every `stepMs` of playback.
- * It uses the worker's frames and the page's reducers and playhead, without a session or any timers.
+ * It uses the worker's frames and the page's reducers and playhead, without a session or any timers. `inside` is the opened member.
  */
 export function* samplePlayback(
   recording: Recording,
-  { from = 0, to, stepMs }: { readonly from?: SimMicros; readonly to: SimMicros; readonly stepMs: number },
+  {
+    from = 0,
+    to,
+    stepMs,
+    inside = null,
+  }: {
+    readonly from?: SimMicros
+    readonly to: SimMicros
+    readonly stepMs: number
+    readonly inside?: string | null
+  },
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(from))
@@ -43,13 +53,14 @@ export function* samplePlayback(
   let state = appendSimFrames(applyRunReset(createInitialAppState(), window), writer.flush(to))
   const head = new Playhead()
   head.jump(window.pos)
-  head.updatePacing(state.run.segments, recording, true)
+  const segments = run.segmentsFor(inside)
+  head.updatePacing(segments, recording, true)
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, 'director', 1, to)) {
     state = applyPlayheadPos(state, head.pos())
-    const { flights, entries, segments } = state.run
+    const { flights, entries } = state.run
     const [moment, at] = [state.moment!, head.exact()]
-    const caption = describeFrame({ moment, segments, at, isPaused: false, viewMs }, 'en')
+    const caption = describeFrame({ moment, segments, at, isPaused: false, inside, viewMs }, 'en')
     yield { world: moment.world, flights, events: moment.events, entries, at, viewMs, caption }
   }
 }

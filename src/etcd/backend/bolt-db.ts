@@ -112,6 +112,17 @@ export class BoltDb {
     return (root === null ? rows : itemsUnder(root)).map(({ key }) => key)
   }
 
+  /** Returns the number of leaf pages in a bucket's tree. An inline bucket counts as one. */
+  countLeaves(name: BoltKeyString): number {
+    const count = ({ leaf, items }: BoltTreePage): number => {
+      if (leaf) return 1
+      if ((items[0]?.value as BoltTreePage | undefined)?.leaf === true) return items.length
+      return items.reduce((sum, { value }) => sum + count(value as BoltTreePage), 0)
+    }
+    const { root } = this.bucket(name) ?? NO_BUCKET
+    return root === null ? 1 : count(root)
+  }
+
   /** All [name, bucket] pairs, sorted by name. */
   get buckets(): readonly (readonly [BoltKeyString, Bucket])[] {
     return itemsUnder(this.root).map(({ key, value }) => [key, value as Bucket])

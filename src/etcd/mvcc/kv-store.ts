@@ -214,6 +214,16 @@ export class KvStore extends KeySpace {
     return this.index.entries(from)
   }
 
+  /** Returns a key's index, which is empty if the key is unknown. */
+  keyIndex(key: Uint8Array): KeyIndex {
+    return this.index.history(keyText(key))
+  }
+
+  /** Number of rows, including tombstones. */
+  get rowCount(): number {
+    return this.rows.size
+  }
+
   /** Number of keys in the index, including deleted ones. */
   get keys(): number {
     return this.index.size

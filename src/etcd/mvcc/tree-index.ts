@@ -33,7 +33,7 @@ export class TreeIndex {
   }
 
   put(key: MvccKeyString, revision: Revision): void {
-    this.tree.set(key, (this.tree.get(key) ?? KeyIndex.EMPTY).put(revision))
+    this.tree.set(key, this.history(key).put(revision))
   }
 
   tombstone(key: MvccKeyString, revision: Revision): void {
@@ -51,6 +51,11 @@ export class TreeIndex {
     } else if (known === undefined) {
       this.tree.set(key, KeyIndex.restored(revision, kv.createRevision, kv.version))
     } else this.tree.set(key, known.put(revision))
+  }
+
+  /** Returns a key's history, which is empty if the key is unknown. */
+  history(key: MvccKeyString): KeyIndex {
+    return this.tree.get(key) ?? KeyIndex.EMPTY
   }
 
   get(key: MvccKeyString, main: number): KeyVersion | null {

@@ -1,5 +1,5 @@
-import { assert } from '../../base/assert.ts'
-import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { assert, defined } from '../../base/assert.ts'
+import { decodeUtf8, EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { DowngradeInfoSetRequest, InternalRaftRequest, V2Request } from '../../model/pb/etcdserverpb.ts'
@@ -9,6 +9,8 @@ import type { ConfChange, Entry } from '../../model/pb/raftpb.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
 import type { MemberChangeError } from '../../model/events/member-change-error.ts'
 import type { EntryKind } from '../../model/events/trace.ts'
+import type { RevisionChange } from '../../model/events/replication.ts'
+import type { KvStore } from '../mvcc/kv-store.ts'
 import { applyV3 } from './apply-v3.ts'
 import { minorNumberOf } from '../../model/releases/releases.ts'
 import { applyConfChangeV2, handleInvalidConfChange } from './membership/joint.ts'
@@ -48,6 +50,7 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
     !isLostPromotion(server, entry)
   )
     return
+  const { rev } = server.kv
   const kind =
     entry.type === 'EntryNormal'
       ? applyNormal(server, entry, isNew, host)
@@ -57,7 +60,24 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   if (!isNew || server.exited) return
   if (server.options.etcd.has('leaves-index-behind') && isAlarmListEntry(entry))
     server.consistentIndex = consistentIndex
-  host.event({ kind: 'applied', index: entry.index, term: entry.term, entry: kind, revision: server.kv.rev })
+  const { kv } = server
+  const applied = {
+    kind: 'applied',
+    index: entry.index,
+    term: entry.term,
+    entry: kind,
+    revision: kv.rev,
+  } as const
+  host.event(kv.rev > rev ? { ...applied, change: describeNewestRevision(kv) } : applied)
+}
+
+function describeNewestRevision(kv: KvStore): RevisionChange {
+  let rows = 1
+  while (kv.rowAt({ main: kv.rev, sub: rows }) !== undefined) rows++
+  const row = defined(kv.rowAt({ main: kv.rev, sub: 0 }), 'a new revision has a row')
+  if (row.kind === 'delete') return { rows, key: decodeUtf8(row.key), effect: 'deleted' }
+  const isRecreated = row.kv.version === 1 && kv.keyIndex(row.kv.key).closed.length > 0
+  return { rows, key: decodeUtf8(row.kv.key), effect: isRecreated ? 'recreated' : 'put' }
 }
 
 /**

@@ -50,7 +50,8 @@ export function completeWalSync(server: ServerState, host: ServerHost): void {
   const ready = defined(server.syncingReady, 'an fsync is in progress')
   server.syncingReady = null
   server.wal.sync()
-  host.event({ kind: 'synced', durable: ready.entries.at(-1)?.index ?? server.durableIndex })
+  const durable = ready.entries.at(-1)?.index ?? server.durableIndex
+  host.event({ kind: 'synced', durable, ...(server.disk.ignoresFsync && { isSkipped: true }) })
   finishReady(server, ready, host)
 }
 
@@ -91,6 +92,7 @@ function beginReady(server: ServerState, ready: Ready, host: ServerHost): void {
     crc: wal.runningCrc,
     mustSync,
     hardState: hardState !== null,
+    overwritten: Math.max(0, server.durableIndex + 1 - (entries[0]?.index ?? Infinity)),
   })
   if (saved.cut) host.event({ kind: 'wal-cut', path: wal.tailPath() })
   if (!mustSync) return finishReady(server, ready, host)

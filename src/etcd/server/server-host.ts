@@ -99,7 +99,7 @@ export type ServerTraceEvent =
         'snapshot-sent' | 'snapshot-received' | 'compacted' | 'alarm'
       >
     >
-  | Unstamped<'applied' | 'read-index'>
+  | Unstamped<'applied' | 'read-index' | 'read-served' | 'rows-compacted' | 'leaf-split' | 'watch-notified'>
   | Unstamped<'proposed', 'lead'>
   | (Unstamped<'believed', 'lead'> & { readonly lead: Id64 })
   | (Unstamped<'snapshot-sent', 'to'> & { readonly to: Id64 })

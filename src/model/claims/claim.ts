@@ -3,6 +3,7 @@ import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { DroppedProposal } from '../events/clients.ts'
 import type { CaptionedEventKind } from '../events/event-specs.ts'
+import type { StorageEventKind } from '../events/storage-topics.ts'
 import type { TraceEventOf } from '../events/trace.ts'
 
 /**
@@ -18,7 +19,7 @@ export type ClaimOfKind<K extends Claim['kind']> = Extract<Claim, { readonly kin
  * Kinds of events that have a caption and so count as claims. Invariant violations are excluded, because a checker
  * reports them.
  */
-export type ClaimEventKind = Exclude<CaptionedEventKind, 'violation'>
+export type ClaimEventKind = Exclude<CaptionedEventKind, 'violation'> | StorageEventKind
 export type EventClaim = TraceEventOf<ClaimEventKind>
 
 /**

@@ -19,8 +19,11 @@ export type DiskEvent =
       readonly crc: number
       readonly mustSync: boolean
       readonly hardState: boolean
+      /** The number of entries in the WAL that this write supersedes, because they have index `first` or later. */
+      readonly overwritten: number
     }
-  | { readonly kind: 'synced'; readonly member: Name; readonly durable: number }
+  /** `isSkipped` is set if the member runs with `--unsafe-no-fsync`, so that nothing became durable. */
+  | { readonly kind: 'synced'; readonly member: Name; readonly durable: number; readonly isSkipped?: true }
   /**
    * A snapshot at `index` started, because `applied` entries (more than `snapshotCount`) were applied since index
    * `since`.
@@ -35,7 +38,7 @@ export type DiskEvent =
     }
   /**
    * The snapshot file and its WAL record are durable. The in-memory log was compacted up to `compacted` (0 if not at
-   * all).
+   * all). `released` counts the WAL segments on disk that a restart no longer needs.
    */
   | {
       readonly kind: 'snapshot-saved'
@@ -43,6 +46,7 @@ export type DiskEvent =
       readonly index: number
       readonly term: number
       readonly compacted: number
+      readonly released: number
     }
   /**
    * The leader sends `to` a snapshot at `index`, because its log starts at `first` and no longer has the entries
@@ -92,8 +96,8 @@ export type DiskEvent =
     }
   /** The WAL rotated to a new segment. */
   | { readonly kind: 'wal-cut'; readonly member: Name; readonly path: string }
-  /** An obsolete file was purged. */
-  | { readonly kind: 'purged'; readonly member: Name; readonly path: string }
+  /** An obsolete file was purged. A purge keeps at least the newest `limit` files of its type. */
+  | { readonly kind: 'purged'; readonly member: Name; readonly path: string; readonly limit: number }
   /**
    * Defragmentation rewrites the db without its free pages, from `before` to `after` bytes. Reads block until it
    * finishes.

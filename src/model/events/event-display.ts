@@ -1,5 +1,7 @@
 import { getTraceEventSpec, type ExplainableEventKind, type TimelineMarkerEventKind } from './event-specs.ts'
 import type { CaptionPriority } from './event-spec.ts'
+import type { Name } from '../name.ts'
+import { isStorageEvent } from './storage-topics.ts'
 import type { TraceEvent, TraceEventOf } from './trace.ts'
 
 /** Returns the priority of an event's caption, or null if it has none. */
@@ -52,9 +54,23 @@ export function isNetworkMessageEvent(event: TraceEvent): boolean {
 export const PLAYBACK_STEP_UNITS = ['caption', 'event', 'message'] as const
 export type PlaybackStepUnit = (typeof PLAYBACK_STEP_UNITS)[number]
 
-/** For each step unit, the predicate for events that end a step. */
-export const PLAYBACK_STEP_PREDICATES: Readonly<Record<PlaybackStepUnit, (event: TraceEvent) => boolean>> = {
+const PLAYBACK_STEP_PREDICATES: Readonly<Record<PlaybackStepUnit, (event: TraceEvent) => boolean>> = {
   caption: hasCaption,
   event: isInEventLog,
   message: isNetworkMessageEvent,
 }
+
+/**
+ * Returns the predicate for events that end a step. While a member is open, stepping by caption stops at its storage
+ * events instead of the cluster's routine ones.
+ */
+export function getStepPredicate(
+  unit: PlaybackStepUnit,
+  inside: Name | null,
+): (event: TraceEvent) => boolean {
+  if (unit !== 'caption' || inside === null) return PLAYBACK_STEP_PREDICATES[unit]
+  return (event) =>
+    (isStorageEvent(event) && event.member === inside) || !ROUTINE_PRIORITIES.has(getCaptionPriority(event))
+}
+
+const ROUTINE_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set([null, 'other', 'commit'] as const)

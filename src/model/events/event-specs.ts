@@ -8,6 +8,7 @@ import { REPLICATION_EVENT_SPECS } from './replication.ts'
 import { MEMBERSHIP_EVENT_SPECS } from './membership.ts'
 import { NETWORK_EVENT_SPECS } from './network.ts'
 import { PROCESS_EVENT_SPECS } from './processes.ts'
+import { STORAGE_DETAIL_EVENT_SPECS } from './storage.ts'
 import type { TraceEvent, TraceEventData, TraceEventKind } from './trace.ts'
 
 /**
@@ -20,6 +21,7 @@ export const TRACE_EVENT_SPECS = {
   ...ELECTION_EVENT_SPECS,
   ...REPLICATION_EVENT_SPECS,
   ...DISK_EVENT_SPECS,
+  ...STORAGE_DETAIL_EVENT_SPECS,
   ...KEY_SPACE_EVENT_SPECS,
   ...MEMBERSHIP_EVENT_SPECS,
   ...CLIENT_EVENT_SPECS,

@@ -72,7 +72,17 @@ export type ReplicationEvent =
       readonly term: number
       readonly entry: EntryKind
       readonly revision: number
+      /** Set if the entry created `revision`. */
+      readonly change?: RevisionChange
     }
+
+/** The rows of one revision. `key` and `effect` describe the first. */
+export interface RevisionChange {
+  readonly rows: number
+  readonly key: string
+  /** `recreated` is a put to a key whose tombstone is still in the key index. */
+  readonly effect: 'put' | 'recreated' | 'deleted'
+}
 
 const changesState = ({
   before,

@@ -2,6 +2,7 @@ import type { SimMicros } from '../position.ts'
 import type { RunLevelEvent } from './run-events.ts'
 import type { ClientEvent } from './clients.ts'
 import type { DiskEvent } from './disks.ts'
+import type { StorageDetailEvent } from './storage.ts'
 import type { ElectionEvent } from './elections.ts'
 import type { KeySpaceEvent } from './key-space.ts'
 import type { ReplicationEvent } from './replication.ts'
@@ -37,6 +38,7 @@ export type TraceEventData =
   | ElectionEvent
   | ReplicationEvent
   | DiskEvent
+  | StorageDetailEvent
   | KeySpaceEvent
   | MembershipEvent
   | ClientEvent

@@ -3,6 +3,7 @@ import type { WhyCardData, WhyCardRuleId } from '../claims/why-card.ts'
 import type { ClusterStateClaim, PeerProgress } from '../claims/claim.ts'
 import { classifyFatalError } from '../events/fatal-error.ts'
 import { hasWhyCard } from '../events/event-display.ts'
+import { isStorageEvent, STORAGE_TOPICS, type StorageEvent } from '../events/storage-topics.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import { isMembershipRequest } from '../input/client-request.ts'
 import {
@@ -28,6 +29,7 @@ import { getEntryReplicationStatus } from './entry-status.ts'
  * explain.
  */
 export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCardData | null {
+  if (isStorageEvent(event)) return explainStorageEvent(event)
   if (!hasWhyCard(event)) return null
   switch (event.kind) {
     case 'vote':
@@ -90,6 +92,11 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
     case 'client-done':
       return explainFailedRequest(event, context)
   }
+}
+
+/** Builds the why-card for an event of the inside view, which needs no context. */
+export function explainStorageEvent(event: StorageEvent): WhyCardData {
+  return createWhyCard(event, STORAGE_TOPICS[event.kind])
 }
 
 /** Builds the why-card for an entry's commit status, or returns null if no member has the entry. */

@@ -15,11 +15,24 @@ export class SlowMotionEpisodeList {
     event: TraceEvent,
     root: number,
     member: Name | null,
-    { byUser = false }: { readonly byUser?: boolean } = {},
+    {
+      byUser = false,
+      burstGap = null,
+    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros | null } = {},
   ): number {
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
-    this.list.push({ kind, start: event.at, end: null, id: event.id, root, member, first, byUser })
+    this.list.push({
+      kind,
+      start: event.at,
+      end: null,
+      id: event.id,
+      root,
+      member,
+      first,
+      byUser,
+      ...(burstGap !== null && { burstGap }),
+    })
     return this.list.length - 1
   }
 

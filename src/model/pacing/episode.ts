@@ -30,6 +30,10 @@ export interface SlowMotionEpisode {
   /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
   readonly first: boolean
   readonly byUser: boolean
+  /** For a write that continues a burst, the time since the previous one. */
+  readonly burstGap?: SimMicros
+  /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */
+  readonly budget?: number
   /** Set once an election has ended without a winner. */
   readonly failed?: true
 }

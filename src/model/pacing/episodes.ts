@@ -1,4 +1,5 @@
 import type { ClusterConfig } from '../recording/config.ts'
+import { trackLatestPut, type LatestPut } from './bursts.ts'
 import { EventRootCauseIndex } from './cause-roots.ts'
 import { ElectionEpisodeTracker } from './election-tracker.ts'
 import { SlowMotionEpisodeList } from './episode-list.ts'
@@ -34,6 +35,7 @@ export class SlowMotionEpisodeBuilder {
   private elections: ElectionEpisodeTracker
   private leaderTracker: LeaderIntervalTracker
   private keyTracker = new KeyEventTracker()
+  private latestPut: LatestPut = null
   private writes = new Map<number, { index: number; until: SimMicros }>()
   /**
    * In-flight messages that are episodes themselves (rejection, leadership transfer, snapshot), mapped to their episode
@@ -57,7 +59,8 @@ export class SlowMotionEpisodeBuilder {
       this.writes.delete(request)
     }
     this.leaderTracker.observe(event)
-    this.keyTracker.observe(event)
+    this.latestPut = trackLatestPut(this.latestPut, event)
+    if (this.burstGapAt(event) === null) this.keyTracker.observe(event)
     this.elections.observe(event, root)
     this.observeOthers(event, root)
   }
@@ -82,11 +85,18 @@ export class SlowMotionEpisodeBuilder {
     copy.elections = this.elections.clone(copy.list)
     copy.leaderTracker = this.leaderTracker.clone()
     copy.keyTracker = this.keyTracker.clone()
+    copy.latestPut = this.latestPut
     copy.writes = new Map(this.writes)
     copy.flights = new Map(this.flights)
     copy.truncations = new Map(this.truncations)
     copy.replays = new Map(this.replays)
     return copy
+  }
+
+  /** For the input or the request of a put that continues a burst, returns the time since the previous put. Otherwise null. */
+  private burstGapAt(event: TraceEvent): SimMicros | null {
+    const isAction = event.kind === 'input' || (event.kind === 'client-sent' && event.byUser)
+    return isAction && this.latestPut?.at === event.at ? this.latestPut.gap : null
   }
 
   private observeOthers(event: TraceEvent, root: number): void {
@@ -105,7 +115,10 @@ export class SlowMotionEpisodeBuilder {
         this.end(this.replays, event.member, event.at)
         return
       case 'client-sent': {
-        const index = this.list.open('write', event, root, event.to, { byUser: event.byUser })
+        const index = this.list.open('write', event, root, event.to, {
+          byUser: event.byUser,
+          burstGap: this.burstGapAt(event),
+        })
         this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return
       }

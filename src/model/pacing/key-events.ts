@@ -2,7 +2,7 @@ import { getCaptionPriority } from '../events/event-display.ts'
 import type { CaptionPriority } from '../events/event-spec.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../input/input.ts'
-import type { StoragePart } from '../protocol/view/storage.ts'
+import { StorageKeyEventTracker, type StorageTiming } from './storage-key-events.ts'
 
 /** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
 export interface KeyEvent {
@@ -13,14 +13,36 @@ export interface KeyEvent {
   readonly readMs: number
   /**
    * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
-   * shows the half that has the last of them.
+   * shows the half that has the last of them. `request` is the user's request that the event serves, if any.
    */
-  readonly inside?: { readonly member: Name; readonly parts: readonly StoragePart[] }
+  readonly inside?: Omit<StorageTiming, 'holdMs'>
 }
 
 /** Returns the key events for one view: the inside of a member, or with null the cluster. */
 export function selectKeyEvents(all: readonly KeyEvent[], member: Name | null): readonly KeyEvent[] {
-  return all.filter(({ inside }) => inside === undefined || inside.member === member)
+  const own = all.filter(({ inside }) => inside === undefined || inside.member === member)
+  if (member === null) return own
+  const shown = new Set(own.map(({ inside }) => inside?.request))
+  return own.filter(({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown))
+}
+
+/** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */
+function isShownInside(event: TraceEvent, member: Name, shown: ReadonlySet<number | undefined>): boolean {
+  switch (event.kind) {
+    case 'appended':
+    case 'committed':
+    case 'compacted':
+      return true
+    case 'defragmented':
+      return event.member === member
+    case 'client-done':
+      return (
+        event.status === 'ok' &&
+        (shown.has(event.request) || ['compaction', 'defragment'].includes(event.what.verb))
+      )
+    default:
+      return false
+  }
 }
 
 /** How an event is timed the first time that its `group` occurs after a user action. */
@@ -51,8 +73,14 @@ export class KeyEventTracker {
   /** The indexes of uncommitted entries that hold a user's write or a membership change. */
   private watchedEntries = new Set<number>()
   private campaigns = new Map<Name, { readonly term: number; readonly pre: boolean }>()
+  private storage = new StorageKeyEventTracker()
 
   observe(event: TraceEvent): void {
+    const stored = this.storage.observe(event, this.userRequests)
+    if (stored !== null) {
+      const { holdMs, ...inside } = stored
+      this.found.push({ event, holdMs, readMs: 0, inside })
+    }
     if (event.kind === 'input') this.counts.clear()
     const timing = this.timingOf(event)
     this.track(event)
@@ -76,6 +104,7 @@ export class KeyEventTracker {
     copy.userRequests = new Set(this.userRequests)
     copy.watchedEntries = new Set(this.watchedEntries)
     copy.campaigns = new Map(this.campaigns)
+    copy.storage = this.storage.clone()
     return copy
   }
 

@@ -167,7 +167,7 @@ function budgeted(
   for (const episode of episodes) {
     if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
     let k = ordinals.get(episode.id) ?? 1
-    if (episode.start >= segment.from.at && !isBackgroundWrite(episode)) {
+    if (episode.start >= segment.from.at && !hasFixedBudget(episode)) {
       k = (counts.get(episode.kind) ?? 0) + 1
       counts.set(episode.kind, k)
       if (episode.start < countUntil) ordinals.set(episode.id, k)
@@ -184,19 +184,19 @@ function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
 }
 
-function isBackgroundWrite({ kind, byUser }: SlowMotionEpisode): boolean {
-  return kind === 'write' && !byUser
+function hasFixedBudget({ kind, byUser, budget }: SlowMotionEpisode): boolean {
+  return budget !== undefined || (kind === 'write' && !byUser)
 }
 
 function slack(episode: SlowMotionEpisode, k: number): number {
   const { kind, first, failed } = episode
-  if (k > 1 || failed === true || isBackgroundWrite(episode)) return Infinity
+  if (k > 1 || failed === true || hasFixedBudget(episode)) return Infinity
   if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
 function budget(episode: SlowMotionEpisode, k: number): number {
-  if (isBackgroundWrite(episode)) return BACKGROUND_WRITE
+  if (hasFixedBudget(episode)) return episode.budget ?? BACKGROUND_WRITE
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
   for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6

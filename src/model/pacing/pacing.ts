@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts'
+import { speedUpBursts } from './bursts.ts'
 import type { PacingSegment } from './episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
 import { exp, ln } from './ln-exp.ts'
@@ -39,7 +40,7 @@ const LOOK_AHEAD: SimMicros = 1_000_000
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before `simulatedTo`. `tempo` (¼ to 4) is the playback controls' speed multiplier.
- * With `hasHolds`, playback also holds at key events.
+ * With `hasHolds`, playback also holds at key events, and plays bursts of writes briskly.
  */
 export function buildPlaybackPacing(
   segments: readonly PacingSegment[],
@@ -85,7 +86,7 @@ function allPieces(
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
     const plateaus = targetPlaybackSpeeds(
-      segment,
+      hasHolds ? speedUpBursts(segment) : segment,
       to + LOOK_AHEAD,
       to,
       lastAction(recording, segment.from.at),

@@ -2,8 +2,10 @@ import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import { emitLogLine } from './log-lines.ts'
 import { assert } from '../../base/assert.ts'
 import type { ProcessStopReason } from '../../model/events/trace.ts'
-import type { CrashSurvivingBytes } from '../../etcd/disk/disk.ts'
+import type { CrashSurvivingBytes, Disk } from '../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
+import { BackendImage, readBackend } from '../../etcd/server/storage/backend-image.ts'
+import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { stopServer } from '../../etcd/server/server.ts'
 import { fatalLogLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
@@ -28,6 +30,18 @@ export function crashProcess(
   const kept = readPersistedRaftState(member.disk)
   const lostEntries = countLostEntries(server, kept)
   cluster.emit({ kind: 'crashed', member: name, role, lostEntries, lostBytes, shrankBy })
+  const consistentIndex = readConsistentIndex(member.disk)
+  if (consistentIndex !== null) {
+    const last = kept.snapshot.index + kept.entries.length
+    cluster.emit({
+      kind: 'memory-lost',
+      member: name,
+      lostEntries,
+      last,
+      consistentIndex,
+      isTorn: kept.isTorn === true,
+    })
+  }
   endProcess(cluster, member, kept)
 }
 
@@ -83,6 +97,15 @@ function endProcess(cluster: SimClusterState, member: SimMember, kept: Persisted
   for (const { incoming } of server?.api.pendingForwards ?? [])
     if (incoming.via !== null)
       notifyForwardedRequestLost(cluster, cluster.memberById(incoming.via), incoming.request)
+}
+
+/** Returns the index of the last entry that the db file includes, or null if there is no readable one. */
+function readConsistentIndex(disk: Disk): number | null {
+  if (!disk.has(DB_PATH)) return null
+  const content = disk.contentOf(DB_PATH)
+  if (content instanceof BackendImage) return content.consistentIndex
+  const db = readBackend(disk.read(DB_PATH))
+  return db.ok ? db.value.consistentIndex : null
 }
 
 /** Counts the entries, written or only in memory, that did not survive on disk. */

@@ -74,7 +74,11 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     db: server.backend.size,
     quotaBytes: options.quotaBytes,
   })
-  const { membership, applied } = server
+  const { membership, applied, consistentIndex } = server
+  if (restart) {
+    const [next, isRepaired] = [Math.max(applied, consistentIndex) + 1, repairs.includes('log')]
+    cluster.emit({ kind: 'replayed', member: name, snapshot: applied, last: lastIndex, next, isRepaired })
+  }
   const begins = registerCluster(
     cluster,
     member,

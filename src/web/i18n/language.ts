@@ -4,7 +4,12 @@ import type { CaptionedEventKind } from '../../model/events/event-specs.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import type { ExplainedClaimKind, WhyCardTemplate, WhyCardRuleText } from './explain/explanation-template.ts'
+import type {
+  ExplainedClaimKind,
+  StorageTexts,
+  WhyCardTemplate,
+  WhyCardRuleText,
+} from './explain/explanation-template.ts'
 import type { UserActionTextsByKind } from './inputs/input-texts.ts'
 import type { LocaleConventions } from './locale.ts'
 import type { PhraseFormatters } from './phrases.ts'
@@ -23,6 +28,7 @@ export interface LanguagePack {
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind
   readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
+  readonly storage: StorageTexts
   readonly facts: {
     readonly [K in ClusterStateClaim['kind']]: StateClaimTemplate<
       Extract<ClusterStateClaim, { readonly kind: K }>

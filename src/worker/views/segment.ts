@@ -1,6 +1,8 @@
 import type { PacingSegment } from '../../model/pacing/episode.ts'
 import type { SlowMotionEpisodeBuilder } from '../../model/pacing/episodes.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
+import { selectKeyEvents } from '../../model/pacing/key-events.ts'
+import type { Name } from '../../model/name.ts'
 
 const SECOND = 1_000_000
 
@@ -20,4 +22,17 @@ export function buildPacingSegment(
     leaderIntervals: episodes.leaderIntervals().filter((period) => (period.to ?? Infinity) >= since),
     simulatedTo,
   }
+}
+
+/**
+ * Keeps the key events for the inside of a member, or with null for the cluster. Inside, holds explain a write, so it needs
+ * less slow motion.
+ */
+export function adaptSegmentToView(segment: PacingSegment, inside: Name | null): PacingSegment {
+  const keyEvents = selectKeyEvents(segment.keyEvents, inside)
+  if (inside === null) return { ...segment, keyEvents }
+  const episodes = segment.episodes.map((episode) =>
+    episode.byUser || episode.kind === 'replay' ? { ...episode, budget: 1.5 * SECOND } : episode,
+  )
+  return { ...segment, keyEvents, episodes }
 }

@@ -7,6 +7,7 @@ import {
 } from '../../../src/model/claims/why-card.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
+import { listWalSegments } from '../../../src/etcd/wal/segments.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import type { InvariantDefinition } from '../../../src/sim/cluster/checkers/checker.ts'
 import { checkQuorumChecker } from '../../../src/sim/cluster/checkers/check-quorum.ts'
@@ -233,6 +234,40 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
   'snapshot-replaces-log': {
     'snapshot-restored': ({ member, index }, { sim }) =>
       (sim.member(member).server?.applied ?? index) >= index,
+  },
+  'append-only': { written: ({ last, bytes }) => last === 0 || bytes > 0 },
+  'segment-name': {
+    'wal-cut': ({ member, path }, { sim }) => {
+      const [previous, tail] = listWalSegments(sim.member(member).disk).slice(-2)
+      const last = sim.member(member).server?.syncingReady?.entries.at(-1)?.index
+      return (
+        tail?.path === path &&
+        tail.seq - 1 === previous?.seq &&
+        (last === undefined || tail.index === last + 1)
+      )
+    },
+  },
+  purge: {
+    purged: ({ member, path }, { sim }) => {
+      const { disk, server } = sim.member(member)
+      const next = listWalSegments(disk).find((segment) => segment.path > path)
+      return !path.endsWith('.wal') || (next?.index ?? Infinity) <= (server?.snapshots.last ?? Infinity)
+    },
+  },
+  'backend-batch': {
+    'db-committed': ({ member, index }, { sim }) => {
+      const { server } = sim.member(member)
+      return server === null || index <= Math.max(server.applied, server.consistentIndex)
+    },
+  },
+  recovery: { replayed: ({ snapshot, last, next }) => snapshot <= last && snapshot < next },
+  revisions: {
+    'read-served': ({ outcome, found, revision }) => found > revision === (outcome === 'compacted'),
+  },
+  'page-split': { 'leaf-split': ({ leaves }) => leaves > 0 },
+  watch: {
+    'watch-notified': ({ member, revision }, { sim }) =>
+      revision <= (sim.member(member).server?.kv.rev ?? revision),
   },
   'acked-entries-kept': fatalOnlyIf(/^panic: tocommit/, ({ tampered }) => tampered),
   'empty-dir': fatalOnlyIf(/already been bootstrapped/, ({ tampered }) => tampered),

@@ -105,6 +105,8 @@ export interface ObservedMemberState {
   readonly snapshot: number
   /** Size of the db file, in bytes. */
   readonly db: number
+  /** Number of rows in the key-value store. */
+  readonly rows: number
   readonly disk: Disk
 }
 
@@ -114,6 +116,7 @@ const ABSENT_MEMBER: ObservedMemberState = {
   firstIndex: 0,
   snapshot: 0,
   db: 0,
+  rows: 0,
   disk: new Disk(),
 }
 
@@ -343,6 +346,7 @@ export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
       firstIndex: server?.node.firstIndex ?? 0,
       snapshot: server?.snapshots.last ?? 0,
       db: server?.backend.size.total ?? 0,
+      rows: server?.kv.rowCount ?? 0,
       disk: disk.clone(),
     })
   }

@@ -2,6 +2,7 @@ import { parseId64, ID_NONE } from '../../../src/base/id64.ts'
 import { alarmMemberName } from '../../../src/etcd/server/payload.ts'
 import { snapDbPath } from '../../../src/etcd/server/storage/snap-dir.ts'
 import { snapFileName } from '../../../src/etcd/snap/snap-file.ts'
+import { listWalSegments } from '../../../src/etcd/wal/segments.ts'
 import type { SimFlight } from '../../../src/sim/cluster/flight.ts'
 import type { ClaimCheckers } from './check.ts'
 import {
@@ -24,9 +25,13 @@ export const storageClaimCheckers = {
     // The previous snapshot may have been taken in the same step.
     seen.before(member).snapshot <= since &&
     applied === index - since,
-  'snapshot-saved': ({ member, index, term, compacted }, { sim, before }) => {
+  'snapshot-saved': ({ member, index, term, compacted, released }, { sim, before }) => {
     const { server, disk } = sim.member(member)
+    // A segment is obsolete once the next one starts before the snapshot, or at it after a restart.
+    const later = listWalSegments(disk).slice(1)
     return (
+      released >= later.filter((segment) => segment.index < index).length &&
+      released <= later.filter((segment) => segment.index <= index).length &&
       disk.paths().some((path) => path.endsWith(snapFileName(term, index))) &&
       (server?.node.storage.firstIndex() ?? 0) ===
         (compacted === 0 ? before(member).firstIndex : compacted + 1)
@@ -65,8 +70,11 @@ export const storageClaimCheckers = {
     const isWal = (one: string): boolean => one.endsWith('.wal')
     return !before(member).disk.has(path) && sim.member(member).disk.paths().findLast(isWal) === path
   },
-  purged: ({ member, path }, { sim, before }) =>
-    before(member).disk.has(path) && !sim.member(member).disk.has(path),
+  purged: ({ member, path, limit }, { sim, before }) => {
+    const { disk, server } = sim.member(member)
+    const flag = server?.options.config[path.endsWith('.wal') ? 'maxWals' : 'maxSnapshots']
+    return before(member).disk.has(path) && !disk.has(path) && limit === flag
+  },
   'lease-expired': ({ id, member, lease, ttl, keys, ...pos }, seen) => {
     const { sim } = seen
     const lessor = sim.member(member).server?.api.lessor

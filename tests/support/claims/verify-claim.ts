@@ -2,6 +2,7 @@ import type { Claim } from '../../../src/model/claims/claim.ts'
 import type { ClaimCheckers } from './check.ts'
 import { clientClaimCheckers } from './client-claims.ts'
 import { storageClaimCheckers } from './storage-claims.ts'
+import { insideClaimCheckers } from './inside-claims.ts'
 import { electionClaimCheckers } from './election-claims.ts'
 import { stateClaimCheckers } from './state-claims.ts'
 import { inputClaimCheckers } from './input-claims.ts'
@@ -17,6 +18,7 @@ const CHECKERS: ClaimCheckers & typeof stateClaimCheckers = {
   ...processClaimCheckers,
   ...membershipClaimCheckers,
   ...storageClaimCheckers,
+  ...insideClaimCheckers,
   ...inputClaimCheckers,
   ...stateClaimCheckers,
 }

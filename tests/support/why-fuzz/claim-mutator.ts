@@ -3,6 +3,8 @@ import { partsToPlainText } from '../../../src/web/i18n/text-part.ts'
 import { formatEventCaption } from '../../../src/web/i18n/captions/event-caption.ts'
 import { formatWhyCard, formatClusterStateClaim } from '../../../src/web/i18n/explain/format-why-card.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
+import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
+import { formatStorageText } from '../../../src/web/i18n/captions/storage-caption.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>
@@ -62,7 +64,8 @@ export function renderClaimText(claim: Claim, includesCard: boolean): string {
     const card = includesCard
       ? formatWhyCard({ subject: claim, relatedFacts: [], counts: [], rule: 'commit' }, lang)
       : null
-    return [text, card?.title, card?.text].map((parts) => partsToPlainText(parts ?? []))
+    const inside = 'id' in claim && isStorageEvent(claim) ? formatStorageText(claim, 'caption', lang) : null
+    return [text, inside, card?.title, card?.text].map((parts) => partsToPlainText(parts ?? []))
   }).join('\n')
 }
 

@@ -11,6 +11,8 @@ import { parseLabScript } from '../../../src/model/script/lab-script.ts'
 import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/recording.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
 import { randomRecording } from '../../../src/sim/fuzz/random-run.ts'
+import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
+import { STORAGE_CONFIG, STORAGE_SCRIPT } from '../storage-script.ts'
 import { ClaimMutator, tryOrNull, renderClaimText } from './claim-mutator.ts'
 import { verifyExplanations, type ExplanationCheckResult } from './verify-explanations.ts'
 
@@ -151,6 +153,7 @@ wait 50ms
       quotaBytes: 44000,
     },
   ],
+  [STORAGE_SCRIPT, STORAGE_CONFIG],
   // Rejected votes.
   [
     `wait 50ms
@@ -337,7 +340,7 @@ function recordScript([script, over]: (typeof RUNS)[number]): readonly [recordin
 
 function isExplained(claim: Claim): boolean {
   if (!('id' in claim)) return claim.kind === 'entry' || claim.kind === 'sends'
-  return claim.kind !== 'progress' && hasWhyCard(claim)
+  return isStorageEvent(claim) || (claim.kind !== 'progress' && hasWhyCard(claim))
 }
 
 describe("the page's explanations of a run", () => {

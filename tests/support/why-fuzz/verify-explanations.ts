@@ -25,6 +25,8 @@ import type { Recording } from '../../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import { getIdleClusterStatus } from '../../../src/model/explain/idle-status.ts'
 import { getEntryReplicationStatus } from '../../../src/model/explain/entry-status.ts'
+import { explainStorageEvent } from '../../../src/model/explain/explain.ts'
+import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
 import { SeekableRun, CLUSTER_SETTLE_MICROS } from '../../../src/worker/seekable-run.ts'
 import { buildWhyCardInputs, buildWhyCard, buildWhyCardResponse } from '../../../src/worker/panels/why.ts'
@@ -121,6 +123,8 @@ class ExplanationVerifier {
   private verifyStep(sim: Simulation, events: readonly TraceEvent[]): void {
     for (const event of verifiableEvents(events)) if (isClaimed(event)) this.verify(event, sim.pos)
     for (const event of events) {
+      // A storage event's card claims nothing beyond the event.
+      if (isStorageEvent(event)) this.listener(explainStorageEvent(event), this.observer)
       if (!hasWhyCard(event)) continue
       this.asked++
       const card = this.cardFor(this.run, sim, { about: 'why', event: event.id })
@@ -225,5 +229,5 @@ class ExplanationVerifier {
 }
 
 function isClaimed(event: TraceEvent): event is EventClaim {
-  return event.kind !== 'violation' && formatEventCaption(event, 'en') !== null
+  return isStorageEvent(event) || (event.kind !== 'violation' && formatEventCaption(event, 'en') !== null)
 }

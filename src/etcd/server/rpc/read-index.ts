@@ -64,7 +64,7 @@ export function serveConfirmedReads(server: ServerState, host: ServerHost): void
     if (incoming === CORRUPTION_CHECK_READ) finishCorruptionCheck(server, host)
     else if (what.verb === 'downgrade') serveDowngrade(server, request, what, host)
     else if (what.verb === 'authenticate') serveAuthenticate(server, incoming, what, host)
-    else host.respond(request, executeRead(server, incoming))
+    else host.respond(request, executeRead(server, incoming, host))
   }
 }
 

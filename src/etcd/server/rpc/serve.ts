@@ -147,7 +147,7 @@ function serveRead(
   host: ServerHost,
 ): void {
   if (error !== null) return host.respond(incoming.request, errorResponse(error))
-  if (serializable) return host.respond(incoming.request, executeRead(server, incoming))
+  if (serializable) return host.respond(incoming.request, executeRead(server, incoming, host))
   queueLinearizableRead(server, incoming, host)
 }
 

@@ -3,6 +3,7 @@ import { errorResponse, okResponse, type ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { responseHeaderFactory } from './header.ts'
+import type { WatchNotification } from './watch.ts'
 
 /** Interval at which unsynced watchers are sent the events they missed. */
 
@@ -16,12 +17,15 @@ const MAX_NO_LEADER_COUNT = 3
 /** Sends the events of the newest revision to the synced watchers. */
 export function notifyWatchers(server: ServerState, host: ServerHost): void {
   const advancesMinRevision = !server.options.etcd.has('watches-from-the-start')
-  for (const { request, response, last } of server.api.watches.notify(
-    server.kv,
-    responseHeaderFactory(server),
-    advancesMinRevision,
-  )) {
+  send(server, server.api.watches.notify(server.kv, responseHeaderFactory(server), advancesMinRevision), host)
+}
+
+function send(server: ServerState, notifications: readonly WatchNotification[], host: ServerHost): void {
+  for (const { request, response, last } of notifications) {
     host.respond(request, okResponse(server, response, last))
+    const revision = response.events.at(-1)?.kv.modRevision ?? response.compactRevision
+    if (revision > 0)
+      host.event({ kind: 'watch-notified', request, events: response.events.length, revision })
   }
 }
 
@@ -34,13 +38,11 @@ export function scheduleWatcherSync(server: ServerState, host: ServerHost): void
 
 export function syncWatchers(server: ServerState, host: ServerHost): void {
   const keepsFutureRevision = !server.options.etcd.has('watches-too-early')
-  for (const { request, response, last } of server.api.watches.catchUp(
-    server.kv,
-    responseHeaderFactory(server),
-    keepsFutureRevision,
-  )) {
-    host.respond(request, okResponse(server, response, last))
-  }
+  send(
+    server,
+    server.api.watches.catchUp(server.kv, responseHeaderFactory(server), keepsFutureRevision),
+    host,
+  )
   scheduleWatcherSync(server, host)
 }
 
@@ -56,13 +58,7 @@ export function scheduleProgressNotify(server: ServerState, host: ServerHost): v
 }
 
 export function sendProgressNotifications(server: ServerState, host: ServerHost): void {
-  for (const { request, response, last } of server.api.watches.progress(
-    host.now,
-    server.kv,
-    responseHeaderFactory(server),
-  )) {
-    host.respond(request, okResponse(server, response, last))
-  }
+  send(server, server.api.watches.progress(host.now, server.kv, responseHeaderFactory(server)), host)
   scheduleProgressNotify(server, host)
 }
 

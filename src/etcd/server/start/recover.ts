@@ -107,6 +107,8 @@ export interface PersistedRaftState {
   /** The position after which `entries` begin. Index 0 means the start of the log. */
   readonly snapshot: { readonly index: number; readonly term: number }
   readonly entries: readonly Entry[]
+  /** Set if the WAL ends in a partial record, which the next start removes. */
+  readonly isTorn?: true
 }
 
 /** Reads the Raft state that a member's next start would find. An unreadable WAL yields an empty state. */
@@ -116,7 +118,12 @@ export function readPersistedRaftState(disk: Disk): PersistedRaftState {
   const contents = readWalContents(log, snapshot)
   if (!contents.ok) return { hardState: EMPTY_HARD_STATE, snapshot: LOG_START, entries: [] }
   const { hardState, rows } = contents.value
-  return { hardState, snapshot, entries: readWalEntriesAtRows(log, rows) }
+  return {
+    hardState,
+    snapshot,
+    entries: readWalEntriesAtRows(log, rows),
+    ...(log.torn !== null && { isTorn: true }),
+  }
 }
 
 const LOG_START: WalStartSnapshot = { index: 0, term: 0 }

@@ -32,6 +32,8 @@ export class Backend {
   /** When the commit that is being fsynced began, or null if there is none. */
   private syncingSince: SimMicros | null = null
   private committed: CommittedBackendState
+  /** True if a commit has added leaves to the `key` bucket, and no event has reported that yet. */
+  private hasSplit = false
 
   constructor(
     private readonly disk: Disk,
@@ -49,6 +51,7 @@ export class Backend {
     const copy = new Backend(disk, this.db, this.committed, this.startedAt)
     copy.consistentIndex = this.consistentIndex
     copy.dirty = this.dirty
+    copy.hasSplit = this.hasSplit
     copy.syncingSince = this.syncingSince
     return copy
   }
@@ -106,6 +109,7 @@ export class Backend {
     this.syncingSince = null
     this.disk.fsync(DB_PATH)
     host.event({ kind: 'db-committed', index: this.consistentIndexOnDisk(), db: this.size, took })
+    this.reportSplit(host)
     if (this.dirty) this.scheduleCommit(host)
   }
 
@@ -120,6 +124,7 @@ export class Backend {
     this.syncingSince = null
     host?.clearTimer('backend-commit')
     host?.clearTimer('backend-synced')
+    this.reportSplit(host)
   }
 
   /** Commits and returns a copy of the db, for a follower's snapshot or a client's backup. */
@@ -157,6 +162,7 @@ export class Backend {
     this.writeFile()
     this.disk.fsync(DB_PATH)
     this.dirty = false
+    this.hasSplit = false
     this.syncingSince = null
     host.clearTimer('backend-commit')
     host.clearTimer('backend-synced')
@@ -166,12 +172,19 @@ export class Backend {
     this.dirty = false
     // The stored membership reflects the last applied entry, whether or not that changed the key space.
     if (state.raft !== null) this.consistentIndex = state.consistentIndex
+    const leaves = this.db.countLeaves('key')
     this.db = commitBackendChanges(this.db, this.committed, {
       ...state,
       consistentIndex: this.consistentIndex,
     })
+    this.hasSplit ||= this.db.countLeaves('key') > leaves
     this.committed = toCommittedState(state)
     this.writeFile()
+  }
+
+  private reportSplit(host: ServerHost | null): void {
+    if (this.hasSplit) host?.event({ kind: 'leaf-split', leaves: this.db.countLeaves('key') })
+    this.hasSplit = false
   }
 
   private writeFile(): void {

@@ -30,11 +30,20 @@ export function runCompactionBatch(server: ServerState, host: ServerHost): void 
   // batch counts as full, and the mark comes one batch interval later, so that a crash between the two can be
   // reproduced.
   const hasLostRevisionBug = etcd.has('forgets-compacted-revision')
+  const { rowCount } = server.kv
   const finished = server.kv.compactBatch(COMPACTION_BATCH_ROWS, {
     keepsLastTombstones: !etcd.has('compacts-last-tombstone'),
     hashesCompactions: etcd.hashesCompactions,
     finishesInNextBatch: hasLostRevisionBug,
   })
+  const removed = rowCount - server.kv.rowCount
+  if (removed > 0 || !hasLostRevisionBug)
+    host.event({
+      kind: 'rows-compacted',
+      revision: server.kv.compactRev,
+      removed,
+      bytes: server.backend.size.total,
+    })
   if (hasLostRevisionBug && finished === null) server.backend.forceCommit(server.backendState, host)
   server.backend.markDirty(host)
   if (finished !== null) host.log(compactionFinishedLogLine(finished))

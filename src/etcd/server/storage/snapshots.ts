@@ -78,7 +78,8 @@ export function finishSnapshotWrite(server: ServerState, host: ServerHost): void
   wal.sync()
   releaseOldFiles(server, index)
   const compacted = compactLog(server, index, host.now)
-  host.event({ kind: 'snapshot-saved', index, term, compacted })
+  const released = disk.paths().filter((path) => isSegment(path) && !wal.isLocked(path)).length
+  host.event({ kind: 'snapshot-saved', index, term, compacted, released })
   host.log(SNAPSHOT_LOG_LINES.saved(index))
   if (compacted > 0) host.log(SNAPSHOT_LOG_LINES.compacted(compacted))
   if (rest.length > 0) scheduleWritten(host)
@@ -208,7 +209,6 @@ export function purgeSnapAndWalFiles(server: ServerState, host: ServerHost): voi
   const none = (): boolean => false
   const unfinished = new Set(snapshots.writing.map(snapPath))
   const isFinished = (path: string): boolean => isSnapFile(path) && !unfinished.has(path)
-  const isSegment = (path: string): boolean => parseWalSegmentPath(path) !== null
   const isLocked = (path: string): boolean => wal.isLocked(path)
   const purged = [
     ...(maxSnapshots > 0 ? purgeOldFiles(disk, isSnapDb, maxSnapshots, none) : []),
@@ -216,10 +216,14 @@ export function purgeSnapAndWalFiles(server: ServerState, host: ServerHost): voi
     ...(maxWals > 0 ? purgeOldFiles(disk, isSegment, maxWals, isLocked) : []),
   ]
   for (const path of purged) {
-    host.event({ kind: 'purged', path })
+    host.event({ kind: 'purged', path, limit: isSegment(path) ? maxWals : maxSnapshots })
     host.log(filePurgedLogLine(options.name, path))
   }
   host.setTimer(host.now + PURGE_INTERVAL_MICROS, 'purge')
+}
+
+function isSegment(path: string): boolean {
+  return parseWalSegmentPath(path) !== null
 }
 
 function updateSnapshotState(server: ServerState, changed: Partial<SnapshotBookkeeping>): void {

@@ -19,6 +19,15 @@ export function pathBaseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
+/** Parses a WAL segment's path: its sequence number, its first index in decimal and in hex, and its name without padding. */
+export function parseSegmentPath(path: string): Readonly<Record<'seq' | 'index' | 'hex' | 'name', string>> {
+  const [seq = 0, index = 0] = pathBaseName(path)
+    .split('-')
+    .map((field) => Number.parseInt(field, 16))
+  const hex = index.toString(16)
+  return { seq: String(seq), index: String(index), hex: `0x${hex}`, name: `…${seq.toString(16)}-…${hex}.wal` }
+}
+
 /** Returns the term of each truncated entry, or just the event's old term if the entry details are no longer known. */
 export function truncatedEntryTerms({
   entries,

@@ -4,7 +4,20 @@ import { getIdleClusterStatus } from '../../../model/explain/idle-status.ts'
 import { asCaptionData, type RichTextPart } from '../text-part.ts'
 import { getLanguagePack } from '../translator.ts'
 
-/** Returns the caption that describes the cluster's state when there is no event to narrate. */
-export function formatIdleCaption(world: World, lang: Lang): readonly RichTextPart[] {
-  return getLanguagePack(lang).facts.calm(asCaptionData(getIdleClusterStatus(world)))
+/**
+ * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
+ * if that is down or the cluster has nothing to report.
+ */
+export function formatIdleCaption(
+  world: World,
+  lang: Lang,
+  inside: string | null = null,
+): readonly RichTextPart[] {
+  const { facts, storage } = getLanguagePack(lang)
+  const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
+  if (member?.status === 'down') return storage.down(asCaptionData(member.name))
+  const status = getIdleClusterStatus(world)
+  if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
+    return storage.idle(asCaptionData(member.name))
+  return facts.calm(asCaptionData(status))
 }

@@ -1,6 +1,7 @@
 import type { Claim, ClaimOfKind } from '../../../model/claims/claim.ts'
-import type { BrandedCaptionData, RichTextPart } from '../text-part.ts'
+import type { BrandedCaptionData, RichTextPart, StateClaimTemplate } from '../text-part.ts'
 import type { ExplainableEventKind } from '../../../model/events/event-specs.ts'
+import type { StorageEventKind } from '../../../model/events/storage-topics.ts'
 
 /**
  * Question and answer templates for one kind of claim. The answer uses this run's values; general
@@ -13,6 +14,13 @@ export type WhyCardTemplate<K extends Claim['kind']> = {
 
 /** Why-card templates for one topic, keyed by the kind of claim they explain. */
 export type WhyCardTemplatesByKind = { readonly [K in Claim['kind']]?: WhyCardTemplate<K> }
+
+/** The texts of the inside view: a caption and a why-card for each storage event, and the captions of an idle member. */
+export type StorageTexts = {
+  readonly [K in StorageEventKind]: WhyCardTemplate<K> & {
+    readonly caption: StateClaimTemplate<ClaimOfKind<K>>
+  }
+} & Readonly<Record<'idle' | 'down', StateClaimTemplate<string>>>
 
 /**
  * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the

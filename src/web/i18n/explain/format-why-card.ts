@@ -4,12 +4,19 @@ import type { Claim, ClusterStateClaim } from '../../../model/claims/claim.ts'
 import { asCaptionData, type RichTextPart, type StateClaimTemplate, plainTextParts } from '../text-part.ts'
 import type { WhyCardTemplate, ExplainedClaimKind } from './explanation-template.ts'
 import { getLanguagePack } from '../translator.ts'
+import { isStorageEvent } from '../../../model/events/storage-topics.ts'
+import { formatStorageText } from '../captions/storage-caption.ts'
 
 /** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
 export function formatWhyCard(
   { subject, relatedFacts }: WhyCardData,
   lang: Lang,
 ): { readonly title: readonly RichTextPart[]; readonly text: readonly RichTextPart[] } {
+  if ('id' in subject && isStorageEvent(subject))
+    return {
+      title: formatStorageText(subject, 'question', lang),
+      text: formatStorageText(subject, 'answer', lang),
+    }
   const { explanations, locale } = getLanguagePack(lang)
   const template = explanations[subject.kind as ExplainedClaimKind] as unknown as WhyCardTemplate<
     Claim['kind']

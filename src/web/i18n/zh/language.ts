@@ -7,6 +7,7 @@ import { replicationCaptions } from './captions/replication.ts'
 import { processCaptions } from './captions/process.ts'
 import { membershipCaptions } from './captions/membership.ts'
 import { networkCaptions } from './captions/network.ts'
+import { storageTexts } from './captions/storage.ts'
 import { violationCaption } from './captions/violation.ts'
 import { voteCaption } from './captions/vote.ts'
 import { INVARIANT_DESCRIPTIONS } from './captions/invariants.ts'
@@ -60,6 +61,7 @@ export const language: LanguagePack = {
     ...logExplanations,
     ...memberAndClientExplanations,
   },
+  storage: storageTexts,
   facts: {
     entry: entryStatusCaption,
     calm: idleCaption,

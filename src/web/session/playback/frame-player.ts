@@ -9,7 +9,7 @@ import {
   type Pos,
   type SimMicros,
 } from '../../../model/position.ts'
-import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackSpeed } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import type { PlayheadClock } from './clock.ts'
@@ -211,8 +211,9 @@ export class FramePlayer {
 
   /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
   step(n: number, unit: PlaybackStepUnit): boolean {
-    const { frames } = this.store.getState().run
-    const near = this.ahead.coarse ? null : findStepInFrames(frames, this.currentPos(), n, unit)
+    const { run, view } = this.store.getState()
+    const counts = getStepPredicate(unit, view.inside)
+    const near = this.ahead.coarse ? null : findStepInFrames(run.frames, this.currentPos(), n, counts)
     if (near !== null) this.moveTo(near)
     return near !== null
   }

@@ -1,19 +1,18 @@
 import { comparePos, type Pos } from '../../../model/position.ts'
-import { PLAYBACK_STEP_PREDICATES, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { AppState, PlaybackFrame } from '../store/app-state.ts'
 import { frameIndexAt } from '../store/reducers.ts'
 
 /**
- * Returns the position `n` steps of the given unit from `pos` (backward if negative), or null if that is outside the
+ * Returns the position of the `n`th step from `pos` (backward if negative) with an event that `counts`, or null if that is outside the
  * loaded frames.
  */
 export function findStepInFrames(
   frames: readonly PlaybackFrame[],
   pos: Pos,
   n: number,
-  unit: PlaybackStepUnit,
+  counts: (event: TraceEvent) => boolean,
 ): Pos | null {
-  const counts = PLAYBACK_STEP_PREDICATES[unit]
   const direction = Math.sign(n)
   let left = Math.abs(n)
   let index = frameIndexAt(frames, pos)

@@ -1,5 +1,6 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 
+import type { Lang } from '../../../base/lang.ts'
 import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { formatIdleCaption } from '../../i18n/captions/idle.ts'
@@ -14,14 +15,12 @@ import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
-import { hasWhyCard } from '../../../model/events/event-display.ts'
 import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { RemoveMemberButton } from './RemoveMemberButton.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
-import { getIdleClusterStatus } from '../../../model/explain/idle-status.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { LookInsideLink } from '../stage/ViewTabs.tsx'
 
@@ -47,7 +46,7 @@ export function CaptionBar() {
   const parts = caption?.parts ?? idleCaption
   const { headline, detail } = splitCaption(parts ?? [])
   const isViolation = caption?.event.kind === 'violation'
-  const explainable = caption !== null && hasWhyCard(caption.event) ? caption.event : null
+  const explainable = caption?.hasWhyCard === true ? caption.event : null
   // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
   const [last, setLast] = useState(explainable)
   if (explainable !== null && explainable !== last) setLast(explainable)
@@ -112,17 +111,21 @@ function isLong(parts: readonly RichTextPart[] | null): boolean {
 /** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
 function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
   const t = useT()
-  const [select] = useState(createIdleWorldSelector)
-  const world = useApp(({ moment }) => (isIdle && moment !== null ? select(moment.world) : null))
-  return world === null ? null : formatIdleCaption(world, t.lang)
+  const inside = useApp(({ view }) => view.inside)
+  const select = useMemo(() => createIdleCaptionSelector(t.lang, inside), [t.lang, inside])
+  return useApp(({ moment }) => (isIdle && moment !== null ? select(moment.world) : null))
 }
 
-/** Creates a function that returns the same world for as long as its idle caption stays the same. */
-function createIdleWorldSelector(): (world: World) => World {
-  let [checked, kept, keptStatus]: [World | null, World | null, string] = [null, null, '']
+/** Creates a function that returns the same object for as long as the idle caption's text stays the same. */
+function createIdleCaptionSelector(
+  lang: Lang,
+  inside: string | null,
+): (world: World) => readonly RichTextPart[] {
+  let checked: World | null = null
+  let kept: readonly RichTextPart[] = []
   return (world) => {
-    const status = world === checked ? keptStatus : JSON.stringify(getIdleClusterStatus(world))
-    if (kept === null || status !== keptStatus) [kept, keptStatus] = [world, status]
+    const parts = world === checked ? kept : formatIdleCaption(world, lang, inside)
+    if (partsToPlainText(parts) !== partsToPlainText(kept)) kept = parts
     checked = world
     return kept
   }

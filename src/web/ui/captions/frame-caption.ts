@@ -1,6 +1,7 @@
 import type { Lang } from '../../../base/lang.ts'
-import { getCaptionPriority, hasCaption } from '../../../model/events/event-display.ts'
+import { getCaptionPriority, getStepPredicate } from '../../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../../model/events/event-spec.ts'
+import { isStorageEvent, STORAGE_TOPICS } from '../../../model/events/storage-topics.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
 import { groupByInstant, type KeyEvent } from '../../../model/pacing/key-events.ts'
@@ -18,6 +19,8 @@ export interface CaptionFrame {
   /** The playhead in simulated microseconds, including the phase. */
   readonly at: number
   readonly isPaused: boolean
+  /** The opened member, or null in the cluster view. */
+  readonly inside: string | null
   readonly viewMs: (at: number) => number
 }
 
@@ -30,17 +33,18 @@ export interface FrameCaption {
 
 /** Playback ms after its hold at which an event is no longer news, even if it is still true. */
 const MAX_AGE_MS = 7000
+const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
 
 /** Returns the caption of a frame (docs/pacing.md). It never describes an event after the playhead. */
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const caption = selectEventCaption(frame, lang)
-  const parts = caption?.parts ?? formatIdleCaption(frame.moment.world, lang)
+  const parts = caption?.parts ?? formatIdleCaption(frame.moment.world, lang, frame.inside)
   return { text: partsToPlainText(parts), event: caption?.event ?? null }
 }
 
 /** Returns the caption of the event that a frame is about, or null if the present state is described instead. */
 export function selectEventCaption(frame: CaptionFrame, lang: Lang): EventCaption | null {
-  const { moment, at, viewMs } = frame
+  const { moment, at, viewMs, inside } = frame
   const keys = latestKeyEvents(frame)
   const keyEvents = keys.map(({ event }) => event)
   const violation =
@@ -51,11 +55,11 @@ export function selectEventCaption(frame: CaptionFrame, lang: Lang): EventCaptio
   if (frame.isPaused && at === moment.pos.at) {
     const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
     const stepped =
-      topCaption(keyEvents.filter(isHere), lang) ??
-      topCaption(moment.events.filter(isHere).filter(hasCaption), lang)
+      topCaption(keyEvents.filter(isHere), lang, inside) ??
+      topCaption(moment.events.filter(isHere).filter(getStepPredicate('caption', inside)), lang, inside)
     if (stepped !== null) return stepped
   }
-  const caption = topCaption(keyEvents, lang)
+  const caption = topCaption(keyEvents, lang, inside)
   if (caption === null) return null
   const { event } = caption
   // A decision is drawn for as long as its instant is held.
@@ -72,13 +76,20 @@ function latestKeyEvents({ segments, moment: { pos } }: CaptionFrame): readonly 
 }
 
 /** Returns the caption of the first event with the highest priority, among those that have one. */
-function topCaption(events: readonly TraceEvent[], lang: Lang): EventCaption | null {
-  const captions = events.flatMap((event) => captionForEvent(event, lang) ?? [])
-  return captions.sort((a, b) => rank(a.event) - rank(b.event))[0] ?? null
+function topCaption(events: readonly TraceEvent[], lang: Lang, inside: string | null): EventCaption | null {
+  const captions = events.flatMap((event) => captionForEvent(event, lang, inside) ?? [])
+  return captions.sort((a, b) => rank(a.event, inside) - rank(b.event, inside))[0] ?? null
 }
 
-/** Ranks an event, lowest first. The effect of a user action says more than the action itself. */
-function rank(event: TraceEvent): number {
+/**
+ * Ranks an event, lowest first. The effect of a user action says more than the action itself. The opened member's
+ * storage events come right after violations.
+ */
+function rank(event: TraceEvent, inside: string | null): number {
+  if (inside !== null && 'member' in event && event.member === inside) {
+    if (event.kind === 'snapshot-restored' || event.kind === 'defragmented') return 0.01
+    if (isStorageEvent(event)) return (STORAGE_KINDS.indexOf(event.kind) + 1) / (STORAGE_KINDS.length + 1)
+  }
   const priority = event.kind === 'input' ? null : getCaptionPriority(event)
   return priority === null ? CAPTION_PRIORITIES.length : CAPTION_PRIORITIES.indexOf(priority)
 }

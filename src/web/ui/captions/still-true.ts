@@ -56,6 +56,11 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
       return world.clients.some(({ requests }) =>
         requests.some(({ request, state }) => request === event.request && state === 'waiting'),
       )
+    case 'written':
+      return isUp && (event.overwritten > 0 || member.durable < event.last)
+    case 'replayed':
+      return isUp && (event.next > event.last || member.applied < event.last)
+    case 'memory-lost':
     case 'crashed':
     case 'stopped':
       return !isUp

@@ -35,11 +35,12 @@ export function computeCaption(session: Session, lang: Lang): FrameCaption {
 }
 
 function captionFrameOf(session: Session): CaptionFrame | null {
-  const { moment, run } = session.store.getState()
+  const { moment, run, view } = session.store.getState()
   if (moment === null) return null
   return {
     moment,
     segments: run.segments,
+    inside: view.inside,
     at: session.clock().at,
     isPaused: selectPlaybackMode(session.modes.getSnapshot()) !== 'playing',
     viewMs: (at) => session.viewMs(at),

@@ -132,6 +132,30 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   snapshot: {
     rule: 'A follower whose next entry is no longer in the leader’s log gets the leader’s state instead. Nothing else is sent until it has arrived or failed, or the follower turns out to have caught up.',
   },
+  'append-only': {
+    rule: 'The WAL only grows at its end. If it has two records with the same index, a replay keeps the later one.',
+  },
+  'segment-name': {
+    rule: 'A segment is closed once it reaches its size limit, which is 64 MB in real etcd. The next one is named after its sequence number and the next log index.',
+  },
+  purge: {
+    rule: 'A WAL segment can be deleted only if a snapshot covers all of its entries. By default, etcd keeps the newest five even then.',
+  },
+  'backend-batch': {
+    rule: 'The backend commits its changes in batches, every 100 ms by default. It also stores its consistent index, the last entry that the db includes.',
+  },
+  recovery: {
+    rule: 'Memory is rebuilt from disk: the key index from the db, and the Raft log from the WAL. Entries up to the db’s consistent index do not change the keys a second time.',
+  },
+  revisions: {
+    rule: 'Values are never overwritten. An entry that changes keys creates one revision, and a read sees each key’s last change up to the revision that it asks for.',
+  },
+  'page-split': {
+    rule: 'The db is a B+tree of 4 KiB pages. A commit writes changed pages to new places and splits those that overflow.',
+  },
+  watch: {
+    rule: 'A watch receives changes in revision order, without gaps. If the history that it needs is compacted, it is canceled.',
+  },
   'acked-entries-kept': {
     rule: 'What a member has acknowledged stays on its disk. A data dir that was lost or is old must not be used again: remove the member, and add it as a new one.',
   },

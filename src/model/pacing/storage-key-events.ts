@@ -1,0 +1,143 @@
+import { isStorageEvent } from '../events/storage-topics.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../events/trace.ts'
+import type { Name } from '../name.ts'
+import type { StoragePart } from '../protocol/view/storage.ts'
+
+/** How an event is shown while its member is open. */
+export interface StorageTiming {
+  readonly holdMs: number
+  readonly member: Name
+  readonly parts: readonly StoragePart[]
+  /** The user's request that the event serves, if any. */
+  readonly request?: number
+}
+
+/**
+ * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
+ * (`PHASE_MS` in web/scene/inside/transitions.ts) plus 300 ms.
+ */
+const TIMINGS = {
+  written: [2200, 'log', 'wal'],
+  synced: [1400, 'wal'],
+  applied: [2800, 'log', 'index', 'db'],
+  'db-committed': [1800, 'db'],
+  'wal-cut': [5000, 'wal'],
+  'snapshot-saved': [4000, 'db', 'log', 'wal'],
+  purged: [3000, 'wal'],
+  'snapshot-sent': [3000, 'log', 'db'],
+  'snapshot-restored': [3500, 'log', 'wal', 'index', 'db'],
+  'memory-lost': [3000, 'log', 'index', 'db', 'wal'],
+  stopped: [2300, 'log', 'index', 'db', 'wal'],
+  replayed: [6000, 'index', 'db', 'log', 'wal'],
+  'read-served': [3500, 'index', 'db'],
+  'rows-compacted': [4000, 'index', 'db'],
+  defragmented: [3000, 'db'],
+  'leaf-split': [3000, 'db'],
+  'watch-notified': [2800, 'db', 'index'],
+} as const satisfies { readonly [K in TraceEventKind]?: readonly [number, ...StoragePart[]] }
+
+const OVERWRITE_MS = 3500
+/** The longest hold for an event that has already occurred on its member since the last user action. */
+const REPEAT_MS = 2500
+/** Watches and leases can fire with every background write, so only this many are shown after a user action. */
+const MAX_NOTIFICATIONS = 3
+/** The number of the user's latest writes that are followed into the db. */
+const MAX_FOLLOWED = 3
+
+/** Consumes a run's trace events in order to find the key events of each member's inside view. Clones are independent. */
+export class StorageKeyEventTracker {
+  /** The number of events per member and kind since the last user action. */
+  private counts = new Map<string, number>()
+  /** The log entries of the user's latest writes. */
+  private writes: readonly { readonly index: number; readonly request: number }[] = []
+  /** For each member and kind of sync, the index of a user's write that waits for it. */
+  private unsynced = new Map<string, number>()
+
+  /** Returns how to show an event, or null if it is not a key event. `userRequests` are the user's open requests. */
+  observe(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
+    if (event.kind === 'input') this.counts.clear()
+    if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
+    if (!isTimed(event)) return null
+    const { member, kind } = event
+    const [fullMs, ...parts] = TIMINGS[kind]
+    const timing = { holdMs: fullMs, member, parts }
+    switch (event.kind) {
+      case 'written':
+        if (event.overwritten > 0) return { ...timing, holdMs: OVERWRITE_MS }
+        return this.startWaiting('synced', timing, event.first, event.last)
+      case 'applied':
+        if (!isStorageEvent(event)) return null
+        if (event.entry === 'lease-revoke') return this.repeat(kind, timing, MAX_NOTIFICATIONS)
+        return this.startWaiting('db-committed', timing, event.index, event.index)
+      case 'synced':
+        return this.endWaiting(event.kind, member, event.durable) && isStorageEvent(event) ? timing : null
+      case 'db-committed':
+        return this.endWaiting(event.kind, member, event.index) ? timing : null
+      case 'read-served':
+        return userRequests.has(event.request) ? { ...timing, request: event.request } : null
+      case 'watch-notified':
+        return this.repeat(event.events > 0 ? kind : 'watch-canceled', timing, MAX_NOTIFICATIONS)
+      case 'defragmented':
+        return event.stage === 'done' ? timing : null
+      case 'purged':
+        return event.path.endsWith('.wal') ? timing : null
+      case 'memory-lost':
+      case 'stopped':
+        this.endWaiting('synced', member, Infinity)
+        this.endWaiting('db-committed', member, Infinity)
+        return timing
+      case 'snapshot-saved':
+        // A snapshot commits the backend without an event.
+        this.endWaiting('db-committed', member, event.index)
+        return this.repeat(kind, timing)
+      default:
+        return this.repeat(kind, timing)
+    }
+  }
+
+  clone(): StorageKeyEventTracker {
+    const copy = new StorageKeyEventTracker()
+    copy.counts = new Map(this.counts)
+    copy.writes = this.writes
+    copy.unsynced = new Map(this.unsynced)
+    return copy
+  }
+
+  private follow({ first, entries }: TraceEventOf<'appended'>, userRequests: ReadonlySet<number>): void {
+    const added = entries.flatMap(({ index, kind, asked }) =>
+      asked !== undefined && userRequests.has(asked.request) && ['put', 'delete', 'txn'].includes(kind)
+        ? [{ index, request: asked.request }]
+        : [],
+    )
+    this.writes = [...this.writes.filter(({ index }) => index < first), ...added].slice(-MAX_FOLLOWED)
+  }
+
+  /** If entries `first` to `last` include a user's write, returns its timing and marks the next `sync` as a key event. */
+  private startWaiting(sync: Sync, timing: StorageTiming, first: number, last: number): StorageTiming | null {
+    const write = this.writes.findLast(({ index }) => index >= first && index <= last)
+    if (write === undefined) return null
+    this.unsynced.set(`${timing.member} ${sync}`, write.index)
+    return { ...timing, request: write.request }
+  }
+
+  /** Returns whether a sync up to `index` is the one that a user's write was waiting for. */
+  private endWaiting(sync: Sync, member: Name, index: number): boolean {
+    if (this.unsynced.size === 0) return false
+    const key = `${member} ${sync}`
+    return (this.unsynced.get(key) ?? Infinity) <= index && this.unsynced.delete(key)
+  }
+
+  private repeat(group: string, timing: StorageTiming, max = Infinity): StorageTiming | null {
+    const key = `${timing.member} ${group}`
+    const count = (this.counts.get(key) ?? 0) + 1
+    this.counts.set(key, count)
+    if (count > max) return null
+    return count === 1 ? timing : { ...timing, holdMs: Math.min(timing.holdMs, REPEAT_MS) }
+  }
+}
+
+type Sync = 'synced' | 'db-committed'
+
+function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof TIMINGS> {
+  return event.kind in TIMINGS
+}
