@@ -100,18 +100,26 @@ for (const [width, height, least] of [
     }) => {
       await page.goto(site + RUN)
       await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
-      await expect(page.getByRole('tab')).toHaveCount(0)
+      const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
+      await expect(page.getByRole('tab')).toHaveText(['Cluster', /^Inside/])
       await openPanel(page, 'Log')
       await expect(page).toHaveURL(/panel=log/)
-      await expect(page.getByRole('tab')).toHaveText(['Log', 'Disk', 'Keys', 'Members', 'Console', 'Metrics'])
+      await expect(panels.getByRole('tab')).toHaveText([
+        'Log',
+        'Disk',
+        'Keys',
+        'Members',
+        'Console',
+        'Metrics',
+      ])
       const before = await stageBox(page)
-      for (const tab of await page.getByRole('tab').all()) {
+      for (const tab of await panels.getByRole('tab').all()) {
         await tab.click()
         await expect(tab).toHaveAttribute('aria-selected', 'true')
         expect(await stageBox(page)).toEqual(before)
       }
       await page.reload()
-      await expect(page.getByRole('tab', { selected: true })).toHaveText('Metrics')
+      await expect(panels.getByRole('tab', { selected: true })).toHaveText('Metrics')
       await button(page, 'Details').click()
       await expect(page).not.toHaveURL(/panel=/)
     })

@@ -1,4 +1,5 @@
 import {
+  chooseFromMenu,
   openPanel,
   locatePlaybackControls,
   locateMemberButton,
@@ -44,7 +45,7 @@ test('an isolated leader can be written to from its action row, and undo reports
   await locateMemberButton(page, leader).click()
   await page.getByRole('button', { name: 'Isolate', exact: true }).click()
   await locateMemberButton(page, leader).click()
-  await page.getByRole('button', { name: 'Write…', exact: true }).click()
+  await chooseFromMenu(page, 'Other actions', 'Write…')
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(

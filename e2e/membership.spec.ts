@@ -252,7 +252,7 @@ async function selectMembersTab(page: Page): Promise<void> {
   await tabTo(page, /^Log$/)
   const tab = page.getByRole('tab', { name: 'Members' })
   for (let i = 0; i < 6 && (await tab.getAttribute('aria-selected')) !== 'true'; i++) {
-    const selected = page.getByRole('tab', { selected: true })
+    const selected = tab.locator('..').getByRole('tab', { selected: true })
     const before = await selected.innerText()
     await page.keyboard.press('ArrowRight')
     await expect(selected).not.toHaveText(before)

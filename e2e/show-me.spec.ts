@@ -121,12 +121,18 @@ test('when etcd refuses a member because another is down, two more clicks replac
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('all four buttons are in one row and large enough to tap', async ({ page, site }) => {
+  test('all seven buttons are in one row that visibly scrolls, and large enough to tap', async ({
+    page,
+    site,
+  }) => {
     await open(page, site + STILL)
+    await expect(showMe(page, 'A commit')).toBeInViewport({ ratio: 0.2 })
+    await expect(showMe(page, 'A commit')).not.toBeInViewport({ ratio: 0.9 })
+    const buttons = await page.getByRole('region', { name: 'Show me' }).getByRole('button').all()
+    expect(buttons).toHaveLength(7)
     const tops = new Set<number>()
-    for (const name of ['Heartbeats', 'An election', 'A rejected vote', 'A commit']) {
-      await expect(showMe(page, name)).toBeInViewport({ ratio: 1 })
-      const box = (await showMe(page, name).boundingBox())!
+    for (const one of buttons) {
+      const box = (await one.boundingBox())!
       expect(box.height).toBeGreaterThanOrEqual(44)
       tops.add(box.y)
     }

@@ -7,7 +7,7 @@ type TourAction = 'on' | { readonly server: string } | { readonly word: string }
 
 /** Action sequences that walk through the tour. Each screenshot is named after the message key of its tour step. */
 export const TOUR_WALKTHROUGHS: Readonly<Record<string, readonly TourAction[]>> = {
-  opening: Array.from({ length: 11 }, () => 'on'),
+  opening: Array.from({ length: 13 }, () => 'on'),
   'opening-astray': [
     { word: 'mmmmmmmmmmmmmm' },
     { server: 'n1' },

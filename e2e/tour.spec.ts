@@ -28,7 +28,7 @@ test('the tour has a new user write a value and crash the leader, then opens the
   await page.addInitScript(CAPTION_RECORDER)
   await page.goto(site)
   await expect(tour(page)).toContainText(/This is etcd.*Raft/s)
-  await expect(tour(page).getByRole('progressbar')).toHaveAttribute('aria-valuetext', 'Step 1 of 11')
+  await expect(tour(page).getByRole('progressbar')).toHaveAttribute('aria-valuetext', 'Step 1 of 13')
   await expect(page.getByRole('tab')).toHaveCount(0)
   await tour(page).getByRole('textbox').fill('jam')
   expect(await axeViolations(page)).toEqual([])
@@ -51,13 +51,16 @@ test('the tour has a new user write a value and crash the leader, then opens the
     'in a log.',
     'the leader commits it.',
     'A new leader, a new color: term 3.',
+    'from the inside.',
+    'goes into the write-ahead log',
+    'and has revision 6.',
   ])
     expect(sentences).toContain(caption)
   await expect(tour(page)).toContainText(/Show me.*forget jam\?/)
   await expect(tour(page).getByRole('button', { name: /^(Lessons|Create an assignment)$/ })).toHaveCount(2)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
-  await expect(page.getByRole('tab')).toHaveCount(0)
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Cluster')
   await page.getByRole('button', { name: 'Add member' }).click()
   await expect(tour(page)).toHaveCount(0)
   await expect(page.locator('[data-member=n6]').first()).toBeVisible({ timeout: 30_000 })
@@ -141,19 +144,23 @@ test.describe('with reduced motion', () => {
     site,
   }) => {
     const progress: string[] = []
-    const drawnIds = () =>
+    const drawnParts = () =>
       page.evaluate<string[]>(
-        "etcdscope.drawn().marks.filter(({ kind }) => ['member', 'entry', 'quorum'].includes(kind)).map(({ id }) => id).sort()",
+        "etcdscope.drawn().marks.filter(({ kind }) => ['member', 'entry', 'quorum'].includes(kind)).map(({ kind, member }) => kind + member).sort()",
       )
     let lastPicture: string[] = []
     const display = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
     for await (const step of walkTour(page, site, TOUR_WALKTHROUGHS['opening']!, display)) {
       if (step === 'whole') break
       progress.push((await tour(page).getByRole('progressbar').getAttribute('aria-valuetext')) ?? '')
-      if (step === 'index') lastPicture = await drawnIds()
+      if (step === 'index') lastPicture = await drawnParts()
+      if (step === 'revision')
+        await expect
+          .poll(() => page.evaluate('JSON.stringify(etcdscope.drawn().marks)'))
+          .toMatch(/"db-row"[^}]*"6 rice/)
     }
-    expect(progress).toEqual(Array.from({ length: 11 }, (_, i) => `Step ${i + 1} of 11`))
-    await expect.poll(drawnIds).toEqual(lastPicture)
+    expect(progress).toEqual(Array.from({ length: 13 }, (_, i) => `Step ${i + 1} of 13`))
+    await expect.poll(drawnParts).toEqual(lastPicture)
     await page.getByRole('button', { name: 'Heartbeats' }).click()
     await expect(tour(page)).toHaveCount(0)
   })

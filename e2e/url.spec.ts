@@ -26,7 +26,7 @@ function readScreen(page: Page) {
       lang,
       theme: dataset.theme,
       title: text('header h2, header nav [aria-current]'),
-      panel: text('[role=tablist] [aria-selected=true]'),
+      tabs: [...document.querySelectorAll('[role=tab][aria-selected=true]')].map((tab) => tab.textContent),
       compared: document.querySelector('[data-run=B]')?.getAttribute('aria-label') ?? null,
       story: document.querySelector('[data-story]')?.getAttribute('data-story') ?? null,
       run: hasNoCluster
@@ -76,6 +76,7 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   undo: (page) => page.keyboard.press('Control+z'),
   'select a member': click('main button[data-member]'),
   'switch panel': click('[role=tablist] [aria-selected=false]:nth-of-type(4)'),
+  'switch view': (page) => page.keyboard.press('i'),
   'switch language': click('header button[lang]'),
   'next step': click('[aria-keyshortcuts=ArrowRight]'),
   'toggle Details': click('main button[aria-expanded]:text-is("Details")'),

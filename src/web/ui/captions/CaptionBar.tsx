@@ -144,7 +144,11 @@ function NoteLine() {
     undoable: state.run.undoable,
     redoable: state.run.redoable,
     leader: state.moment?.world.cluster.leaderHasQuorum === true ? state.moment.world.cluster.leader : null,
-    invited: state.view.invited && state.view.embed?.lock !== 'act' && state.view.embed?.lock !== 'all',
+    invited:
+      state.view.invited &&
+      state.view.inside === null &&
+      state.view.embed?.lock !== 'act' &&
+      state.view.embed?.lock !== 'all',
   }))
   const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const touch = useMediaQuery('(pointer: coarse)')

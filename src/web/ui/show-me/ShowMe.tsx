@@ -1,4 +1,4 @@
-import { useId } from 'react'
+import { useEffect, useId, useRef } from 'react'
 
 import { INSIDE_TOPICS, SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -22,12 +22,18 @@ export function ShowMe() {
   const isDisabled = useActionsLocked()
   const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
   const current = useThrottledSelector(selectHighlight, HIGHLIGHT_EVERY_MS)
+  const isInside = useApp(({ view }) => view.inside !== null)
+  const pills = useRef<HTMLDivElement>(null)
+  // On a phone, the row scrolls to the buttons of the current view.
+  useEffect(() => {
+    pills.current?.scrollTo({ left: isInside ? pills.current.scrollWidth : 0 })
+  }, [isInside])
   return (
     <div className={styles.showMe} role="region" aria-labelledby={titleId} style={termColorStyle(term)}>
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
-      <div className={styles.pills}>
+      <div ref={pills} className={styles.pills}>
         {SHOW_ME_TOPICS.map((topic) => (
           <button
             key={topic}
@@ -36,8 +42,7 @@ export function ShowMe() {
             data-first-inside={topic === INSIDE_TOPICS[0] || undefined}
             aria-current={topic === current || undefined}
             disabled={isDisabled}
-            onClick={({ currentTarget }) => {
-              currentTarget.scrollIntoView({ block: 'nearest', inline: 'center' })
+            onClick={() => {
               session.select(null)
               void session.showMe(topic)
             }}

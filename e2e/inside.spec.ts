@@ -1,0 +1,267 @@
+import type { Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import { advanceTime, INPUT_DEVICE_DRIVERS, locateMemberButton, openSharedLink } from './user-actions.ts'
+
+declare const etcdscope: Etcdscope
+
+/** The default run, led by n3. With reduced motion, an action leaves it paused, so nothing races with playback. */
+const STILL = '#v=1&motion=reduced'
+const INSIDE = `${STILL}&t=5.8s&view=inside&select=member:n2`
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
+const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true })
+const shownView = (page: Page) =>
+  page.getByRole('tablist', { name: 'View' }).getByRole('tab', { selected: true })
+const lastInput = (page: Page) =>
+  page.evaluate(() => (etcdscope.recording().inputs.at(-1) as { input: unknown }).input)
+
+/** Returns the texts of the drawn marks of one kind. */
+function drawn(page: Page, kind: string): Promise<string[]> {
+  return page.evaluate(
+    (wanted) => etcdscope.drawn().marks.flatMap((mark) => (mark.kind === wanted ? (mark.text ?? '') : [])),
+    kind,
+  )
+}
+
+const expectDrawn = (page: Page, kind: string) =>
+  expect.poll(async () => (await drawn(page, kind)).join('\n'))
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url)
+  await expectDrawn(page, 'wal-segment').toContain('.wal')
+}
+
+/** Performs an action, waits until it is recorded, and lets the cluster finish it. */
+async function perform(page: Page, action: () => Promise<void>, seconds = 0.2): Promise<void> {
+  const count = () => page.evaluate(() => etcdscope.recording().inputs.length)
+  const before = await count()
+  await action()
+  await expect.poll(count).toBeGreaterThan(before)
+  await advanceTime(page, seconds)
+}
+
+async function choose(page: Page, item: string): Promise<void> {
+  await button(page, 'More actions').click()
+  await page.getByRole('menuitem', { name: item, exact: true }).click()
+}
+
+for (const { name, use, press, pick } of INPUT_DEVICE_DRIVERS)
+  test.describe(name, () => {
+    test.use(use)
+
+    test('a member is opened, a peer is switched to, and the stage keeps its size', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(site + STILL)
+      await expect(shownView(page)).toHaveText('Cluster')
+      const before = await page.getByTestId('stage').boundingBox()
+      await press(locateMemberButton(page, 'n2'))
+      const actions = page.getByRole('toolbar').getByRole('button')
+      await expect(actions.nth(1)).toHaveText('Look inside')
+      if (name !== 'by keyboard') await press(actions.nth(1))
+      else {
+        await expect(actions.first()).toBeFocused()
+        await page.keyboard.press('ArrowRight')
+        await expect(actions.nth(1)).toBeFocused()
+        await page.keyboard.press('Enter')
+      }
+      await expect(shownView(page)).toHaveText('Inside n2')
+      await expectDrawn(page, 'wal-segment').toContain('.wal')
+      await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
+      await expect(button(page, 'Add member')).toHaveCount(0)
+      expect(await page.getByTestId('stage').boundingBox()).toEqual(before)
+      await press(locateMemberButton(page, 'n4'))
+      await expect(page).toHaveURL(/view=inside&select=member:n4/)
+      expect(await axeViolations(page)).toEqual([])
+      if (name !== 'by keyboard') await press(tab(page, 'Cluster'))
+      else await tab(page, 'Inside n4').press('ArrowLeft')
+      await expectDrawn(page, 'wal-segment').toBe('')
+      await expect(page).not.toHaveURL(/view=/)
+    })
+
+    test('the bar writes, crashes and restarts, and its menu deletes a key', async ({ page, site }) => {
+      await open(page, site + INSIDE)
+      await perform(page, () => press(button(page, 'Write a key')))
+      expect(await lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
+      await expectDrawn(page, 'wal-record').toContain('17')
+      await perform(page, () => press(button(page, 'Crash n2')))
+      await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
+      await perform(page, () => press(button(page, 'Restart n2')))
+      await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
+      await press(button(page, 'More actions'))
+      await perform(page, () => pick(page.getByRole('menuitem', { name: /^Delete/ })))
+      expect(await lastInput(page)).toMatchObject({ request: { verb: 'del' } })
+    })
+
+    test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(site + STILL)
+      for (const [topic, kind, text] of [
+        ['Revision history', 'db-row', 'delhi'],
+        ['WAL rotation', 'wal-segment', '0000000000000002-'],
+        ['A snapshot', 'snapshot', '.snap'],
+      ] as const) {
+        await press(button(page, topic))
+        await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
+        await expect(shownView(page)).toHaveText('Inside n3')
+        if (name === 'by touch') await press(button(page, kind === 'wal-segment' ? 'Log' : 'Keys'))
+        await expectDrawn(page, kind).toContain(text)
+      }
+      await press(button(page, 'A commit'))
+      await expect(shownView(page)).toHaveText('Cluster')
+    })
+  })
+
+test('the tab, the caption’s link and the keys switch the view', async ({ page, site }) => {
+  await page.goto(site + STILL)
+  for (const enter of [
+    () => tab(page, 'Inside n3').click(),
+    () => button(page, 'Look inside n3').click(),
+    () => page.keyboard.press('i'),
+  ]) {
+    await enter()
+    await expect(shownView(page)).toHaveText('Inside n3')
+    await page.keyboard.press('Escape')
+    await expect(shownView(page)).toHaveText('Cluster')
+  }
+  await page.keyboard.press('i')
+  await page.keyboard.press('2')
+  await expect(shownView(page)).toHaveText('Inside n2')
+  await locateMemberButton(page, 'n2').click()
+  await expect(button(page, 'Isolate')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(button(page, 'Isolate')).toHaveCount(0)
+  await expect(shownView(page)).toHaveText('Inside n2')
+  await page.keyboard.press('i')
+  await expect(shownView(page)).toHaveText('Cluster')
+})
+
+test('a URL opens the member that it selects without its menu, or else the leader or the first member', async ({
+  page,
+  site,
+}) => {
+  for (const [keys, member] of [
+    ['select=member:n2', 'n2'],
+    ['t=6s', 'n3'],
+    ['seed=7&members=7&t=3s&select=member:n7', 'n7'],
+    ['select=member:n9', 'n3'],
+    ['t=0.1s', 'n1'],
+  ]) {
+    await open(page, `${site}${STILL}&view=inside&${keys}`)
+    await expect(shownView(page)).toHaveText(`Inside ${member}`)
+    await expect(button(page, 'Isolate')).toHaveCount(0)
+  }
+})
+
+test('a shared link, the Back button and an embed show the same member, and a story shows none', async ({
+  page,
+  site,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await open(page, site + INSIDE)
+  await button(page, 'Share').click()
+  await expect(shownView(await openSharedLink(page))).toHaveText('Inside n2')
+  await page.goto(`${site}#scene=figure-8&motion=reduced`)
+  await expect(page.locator('[data-story]')).toBeVisible()
+  await expectDrawn(page, 'wal-segment').toBe('')
+  await page.goBack()
+  await expect(shownView(page)).toHaveText('Inside n2')
+  for (const controls of ['play', 'full']) {
+    await page.goto('about:blank')
+    await open(page, `${site}${INSIDE}&embed=stage&controls=${controls}`)
+    await expectDrawn(page, 'db-row').toContain('oslo')
+  }
+  await expect(button(page, 'Crash n2')).toBeVisible()
+})
+
+test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page, site }) => {
+  await open(page, site + INSIDE)
+  await button(page, 'Write 10').click()
+  await expectDrawn(page, 'revision').toContain('15')
+  expect(await drawn(page, 'wal-segment')).toHaveLength(3)
+  await choose(page, 'Undo')
+  await expect.poll(() => lastInput(page)).toEqual({ kind: 'traffic', on: true })
+})
+
+test('Read the past reads from the opened member, and Compact discards old revisions', async ({
+  page,
+  site,
+}) => {
+  await open(page, site + INSIDE)
+  await button(page, 'Read the past').click()
+  await perform(page, () => page.getByRole('slider', { name: 'Revision to read' }).press('Enter'))
+  expect(await lastInput(page)).toMatchObject({
+    request: { verb: 'get', key: 'city', revision: 3, serializable: true },
+    to: ['n2'],
+  })
+  await button(page, 'Compact').click()
+  await perform(page, () => page.getByRole('slider', { name: 'Revision to compact at' }).press('Enter'), 0.4)
+  await expectDrawn(page, 'db-row').not.toContain('oslo')
+  await expectDrawn(page, 'db-row').toContain('lima')
+})
+
+test('the menu watches and deletes the selected key, and writes a transaction', async ({ page, site }) => {
+  await open(page, site + INSIDE)
+  await page.getByRole('button', { name: 'Key pet' }).press('Enter')
+  await perform(page, () => choose(page, 'Watch “pet”'), 0.1)
+  await perform(page, () => choose(page, 'Delete “pet”'), 0.1)
+  await expectDrawn(page, 'db-row').toMatch(/^6 .*pet/m)
+  await perform(page, () => choose(page, 'Stop watching'), 0.1)
+  expect(await lastInput(page)).toMatchObject({ kind: 'interrupt' })
+  await perform(page, () => choose(page, 'Write two keys in a transaction'), 0.1)
+  await expectDrawn(page, 'db-row').toMatch(/^7\S* .*\n7\S* /m)
+})
+
+test('a full page splits the leaf, and after a compaction, Defragment shrinks the file', async ({
+  page,
+  site,
+}) => {
+  const leaves = async () => (await drawn(page, 'db-page')).filter((text) => text.includes('leaf')).length
+  await open(page, site + INSIDE)
+  await choose(page, 'Fill a db page')
+  await expect.poll(leaves).toBeGreaterThan(1)
+  await button(page, 'Compact').click()
+  await perform(page, () => page.getByRole('slider', { name: 'Revision to compact at' }).press('Enter'), 0.4)
+  const size = async () =>
+    Number(/(\d+) kB file/.exec((await page.getByTestId('stage').textContent()) ?? '')?.[1])
+  await expect.poll(leaves).toBe(1)
+  const before = await size()
+  await perform(page, () => choose(page, 'Defragment'), 0.5)
+  await expect.poll(size).toBeLessThan(before)
+})
+
+test('a lease expires, a purge deletes the first segment, and a torn write crashes the member', async ({
+  page,
+  site,
+}) => {
+  await open(page, site + INSIDE)
+  await choose(page, 'Write with a short lease')
+  await expectDrawn(page, 'db-row').toMatch(/lock.*lock/s)
+  await choose(page, 'Wait for the purge')
+  await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)
+  await advanceTime(page, 0.1)
+  await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
+  await choose(page, 'Crash during a write')
+  await expect(button(page, 'Restart n2')).toBeVisible()
+  await expect(button(page, 'Read the past')).toHaveAttribute('aria-disabled', 'true')
+})
+
+test('limits that take too many writes are explained, with a way back to the defaults', async ({
+  page,
+  site,
+}) => {
+  await open(page, `${site}${INSIDE}&set.walSegmentBytes=64000000`)
+  await button(page, 'WAL rotation').click()
+  await expect(page.getByText('A WAL segment holds 64,000,000 bytes')).toBeVisible()
+  await button(page, 'Reset to defaults').click()
+  await expect(page).not.toHaveURL(/walSegmentBytes/)
+  await button(page, 'WAL rotation').click()
+  await expect(button(page, 'WAL rotation')).toHaveAttribute('aria-current', 'true')
+})
