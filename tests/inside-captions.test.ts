@@ -143,5 +143,5 @@ test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about ten s
 test('the later writes of a burst have no key events, and take half a second each', () => {
   const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3'))
   expect(ten!.kinds).toEqual(one!.kinds)
-  expect(twenty!.seconds - ten!.seconds).toBeCloseTo(5, 0)
+  expect((twenty!.seconds - ten!.seconds) / 10).toBeCloseTo(0.5, 1)
 })

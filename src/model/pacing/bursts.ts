@@ -16,12 +16,12 @@ export function trackLatestPut(latest: LatestPut, event: TraceEvent): LatestPut 
   return { at: event.at, gap: gap <= MAX_GAP_MICROS ? gap : null }
 }
 
-/** Gives each write that continues a burst 0.4 s of playback until the next one is due. Smoothing adds about 0.1 s. */
+/** Gives each write that continues a burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
 export function speedUpBursts(segment: PacingSegment): PacingSegment {
   const episodes = segment.episodes.map((episode) =>
     episode.burstGap === undefined
       ? episode
-      : { ...episode, end: episode.start + episode.burstGap, budget: 400_000 },
+      : { ...episode, end: episode.start + episode.burstGap, budget: 350_000 },
   )
   return { ...segment, episodes }
 }

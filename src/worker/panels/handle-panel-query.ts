@@ -21,6 +21,7 @@ import { predictPowerLoss } from './power.ts'
 import { buildWalReplayView } from './replay.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
+import { buildWriteStages } from './write-stages.ts'
 
 /**
  * Handles a panel's query against the current simulation state, without modifying it. `past` returns the simulation at
@@ -69,6 +70,10 @@ export function handlePanelQuery(
       return run === null
         ? err({ why: 'no-run' })
         : ok({ about: 'life', steps: buildRequestLifecycle(run, query.line, query.until) })
+    case 'write':
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'write', stages: buildWriteStages(run, query.request) })
     case 'members':
       return ok({ about: 'members', members: buildMemberStatusList(sim) })
     case 'metrics':

@@ -10,6 +10,7 @@ import type { SourceLineDecision } from '../../claims/code-decision.ts'
 import type { MemberStatusList, MemberStatusQuery } from './members.ts'
 import type { MetricsView, MetricsQuery, MetricsScrapeQuery } from './metrics.ts'
 import type { WhyCardQuery } from './why.ts'
+import type { WriteStage } from './write-stages.ts'
 
 /**
  * A panel's query to the worker at one position of the run, for data that is too large or too rarely needed to send
@@ -27,6 +28,7 @@ export type PanelQuery =
    * The request lifecycle of the console command with this number, up to `until`, the latest time the user has seen.
    */
   | { readonly about: 'life'; readonly line: number; readonly until: SimMicros }
+  | { readonly about: 'write'; readonly request: number }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
   | MemberStatusQuery
   | MetricsQuery
@@ -43,6 +45,7 @@ export type PanelResponse =
   | { readonly about: 'pages'; readonly pages: DbPagesView }
   | { readonly about: 'console'; readonly console: ConsoleView }
   | { readonly about: 'life'; readonly steps: readonly RequestLifecycleStep[] }
+  | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'members'; readonly members: MemberStatusList }
   | { readonly about: 'metrics'; readonly metrics: MetricsView }

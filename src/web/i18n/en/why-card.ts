@@ -1,3 +1,5 @@
+type Stage = { member: string; index: number; revision: number }
+
 export const whyCardTexts = {
   narration: 'Narration',
   why: 'Why?',
@@ -10,6 +12,25 @@ export const whyCardTexts = {
   events: 'Events',
   noEvents: 'Nothing has happened yet.',
   goThere: (p: { time: string }) => `Go to ${p.time}`,
+
+  follow: 'Follow this write',
+  previousStage: 'Previous stage',
+  nextStage: 'Next stage',
+  stopFollowing: 'Stop following',
+  stageOf: (p: { number: number; count: number; label: string }) => `${p.number} of ${p.count}: ${p.label}`,
+  'stage.sent': (p: Stage) => `sent to ${p.member}`,
+  'stage.appended': (p: Stage) => `appended as entry ${p.index}`,
+  'stage.synced': (p: Stage) => `fsync on ${p.member}`,
+  'stage.acknowledged': (p: Stage) => `replicated, ${p.member} acknowledges`,
+  'stage.committed': (p: Stage) => `committed by ${p.member}`,
+  'stage.applied': (p: Stage) =>
+    p.revision === 0 ? 'applied, no key changed' : `applied as revision ${p.revision}`,
+  'stage.answered': (p: Stage) => `reply from ${p.member}`,
+  'stage.failed': (p: Stage) => `request to ${p.member} fails`,
+  'stage.stored': (p: Stage) => `in ${p.member}’s db file`,
+  'stage.unlogged': (p: Stage) => `Sent to ${p.member}, it has reached no log.`,
+  'stage.replaced': (p: Stage) => `It is lost: another entry ${p.index} was committed.`,
+  'stage.pending': (p: Stage) => `Entry ${p.index} is still not committed.`,
 
   lastEntry: 'last entry',
   term: 'term',

@@ -21,10 +21,12 @@ import { RemoveMemberButton } from './RemoveMemberButton.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
+import { useFollowedWrite } from './use-followed-write.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { LookInsideLink } from '../stage/ViewTabs.tsx'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
+const WriteStepper = lazyComponent(async () => (await import('./WriteStepper.tsx')).WriteStepper)
 
 /**
  * Shows the current caption, its actions (Why?, Undo) and a hint for new users, and announces the caption through
@@ -55,6 +57,7 @@ export function CaptionBar() {
   const toggle = (event: typeof explainable): void =>
     isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
   useWhyKey(() => toggle(explainable ?? last))
+  const { followed, follow } = useFollowedWrite(caption?.event ?? null)
   return (
     <section
       className={styles.captionBar}
@@ -82,6 +85,7 @@ export function CaptionBar() {
             </span>
           </p>
           <div className={styles.links}>
+            {followed !== null && <WriteStepper write={followed} />}
             {explainable !== null && (
               <button
                 type="button"
@@ -94,8 +98,13 @@ export function CaptionBar() {
               </button>
             )}
             <LookInsideLink className={`${controls.link} ${styles.why}`} />
+            {followed === null && follow !== null && (
+              <button type="button" className={`${controls.link} ${styles.why}`} onClick={follow}>
+                {t('why.follow')}
+              </button>
+            )}
             <RemoveMemberButton />
-            {isViolation ? <ViolationActions /> : <NoteLine />}
+            {isViolation ? <ViolationActions /> : followed === null && <NoteLine />}
           </div>
         </div>
       )}
