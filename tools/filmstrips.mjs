@@ -74,9 +74,9 @@ const puts = (count, value = '') =>
 /** The inside view's strips: the member to open, the steps, the caption to start at, and the milliseconds to cover. */
 const INSIDE_STRIPS = {
   append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
-  apply: ['leader', ['etcdctl put city oslo &'], 'revision \\d+', 2400],
-  rotation: ['leader', ['press WAL rotation'], 'segment is full|closes', 4500],
-  snapshot: ['leader', ['press A snapshot'], 'snapshot at', 3000],
+  apply: ['leader', ['etcdctl put city oslo &'], 'applies', 2400],
+  rotation: ['leader', ['press WAL rotation'], 'segment is full', 4500],
+  snapshot: ['leader', ['press A snapshot'], 'takes a snapshot', 3000],
   purge: ['leader', [...puts(30), 'seek 29.9s'], 'deletes|purge', 2000],
   'snapshot-transfer': [
     'follower',
@@ -102,15 +102,15 @@ const INSIDE_STRIPS = {
     'restarts',
     5400,
   ],
-  read: ['leader', ['press Revision history'], 'At revision', 1800],
+  read: ['leader', ['press Revision history'], 'To read', 1800],
   delete: ['leader', ['etcdctl del city', 'etcdctl put city rome &'], 'version 1', 2400],
   transaction: [
     'leader',
     ["printf '\\nput city rome\\nput pet dog\\n\\n\\n' | etcdctl txn &"],
-    'revision \\d+',
+    'applies',
     2400,
   ],
-  compaction: ['leader', ['etcdctl compaction 14 &'], 'Compaction|compacts', 3500],
+  compaction: ['leader', ['etcdctl compaction 14 &'], 'compacts at', 3500],
   split: ['leader', ['press More actions', 'choose page'], 'split', 1400],
   defrag: [
     'leader',
@@ -138,7 +138,7 @@ const INSIDE_STRIPS = {
   watch: [
     'leader',
     ['as c2 etcdctl --endpoints=<leader> watch city &', 'wait 200ms', 'etcdctl put city oslo &'],
-    'revision \\d+',
+    'applies',
     2400,
   ],
   lease: ['leader', ['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
