@@ -89,16 +89,16 @@ const INSIDE_STRIPS = {
     [
       'slow-disk <leader> 50ms',
       'etcdctl put pet cat',
-      'etcdctl put city oslo &',
+      'press Write a key',
       'wait 30ms',
-      'crash <leader>',
+      'press Crash <leader>',
     ],
     '',
     2100,
   ],
   replay: [
     'follower',
-    ['etcdctl put pet cat', 'wait 20ms', 'crash <follower>', 'wait 100ms', 'restart <follower>'],
+    ['etcdctl put pet cat', 'wait 20ms', 'crash <follower>', 'wait 100ms', 'press Restart <follower>'],
     'restarts',
     5400,
   ],
@@ -131,7 +131,7 @@ const INSIDE_STRIPS = {
   ],
   'torn-write': [
     'leader',
-    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'restart <leader>'],
+    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'press Restart <leader>'],
     'restarts|repairs',
     2800,
   ],

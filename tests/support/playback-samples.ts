@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../src/model/events/trace.ts'
-import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
+import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import type { Flight, World } from '../../src/model/protocol/view/world.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead } from '../../src/web/session/playback/playhead.ts'
@@ -11,9 +11,12 @@ import { SimFrameBuilder } from '../../src/worker/frame-writer.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { UndoHistory } from '../../src/worker/undo-history.ts'
 import { buildRunResetMessage } from '../../src/worker/window.ts'
+import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import type { StageMoment } from '../../src/web/scene/input.ts'
+import { listRecentSubjects } from '../../src/web/scene/inside/subject.ts'
 
 /** The page's state in one frame of playback. */
-export interface PlaybackSample {
+export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | 'subjects'>> {
   readonly world: World
   /** Messages by number, including ones that have not been sent yet or have already arrived. */
   readonly flights: ReadonlyMap<number, Flight>
@@ -47,8 +50,9 @@ export function* samplePlayback(
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(from))
-  const window = buildRunResetMessage(0, 'load', run, new UndoHistory())
-  const writer = new SimFrameBuilder(0, run, window.world)
+  const recorder = inside === null ? null : new StorageRecorder(run, inside)
+  const window = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
+  const writer = new SimFrameBuilder(0, run, window.world, recorder)
   run.advance(posAtEndOfInstant(to), (sim) => writer.writeChanges(sim, 0))
   let state = appendSimFrames(applyRunReset(createInitialAppState(), window), writer.flush(to))
   const head = new Playhead()
@@ -61,6 +65,21 @@ export function* samplePlayback(
     const { flights, entries } = state.run
     const [moment, at] = [state.moment!, head.exact()]
     const caption = describeFrame({ moment, segments, at, isPaused: false, inside, viewMs }, 'en')
-    yield { world: moment.world, flights, events: moment.events, entries, at, viewMs, caption }
+    const end = state.run.storage.findLastIndex(({ pos }) => comparePos(pos, moment.pos) <= 0) + 1
+    const [storage, subjects] = [
+      state.run.storage.slice(Math.max(0, end - 40), end),
+      listRecentSubjects(segments, at),
+    ]
+    yield {
+      storage,
+      subjects,
+      world: moment.world,
+      flights,
+      events: moment.events,
+      entries,
+      at,
+      viewMs,
+      caption,
+    }
   }
 }

@@ -20,7 +20,7 @@ import {
   type Interior,
 } from './parts.ts'
 import type { Quadrants } from './quadrants.ts'
-import type { LivePiece } from './transitions.ts'
+import { findPhase, type LivePiece } from './transitions.ts'
 
 /** Draws the db: the B+tree with its newest rows, the file's pages, and the newest snapshot file. */
 export function dbMarks(interior: Interior): readonly Mark[] {
@@ -154,9 +154,20 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
         ]
       : []),
   ]
+  if (piece.isDeleted) {
+    const sweep = findPhase(machine, 'sweep')?.transition
+    const isFalling = sweep?.before.db?.rows.some(
+      ({ main, sub, isIndexed }) => isIndexed && main === row.main && sub === row.sub,
+    )
+    const fallen = sweep !== undefined && isFalling === true ? sweptShare(pose, sweep, interior) : 1
+    return [
+      ...slotMarks(`${id}:slot`, pose, fadeOf(piece), exit === undefined ? item : undefined),
+      ...fallMarks(cellMarks(id, pose, row.term, lines, null), center, fallen, opacity),
+    ]
+  }
   if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })
   if (exit !== undefined) {
-    const fallen = exit.phase === 'sweep' ? sweptShare(piece, interior) : exit.progress
+    const fallen = exit.phase === 'sweep' ? sweptShare(pose, exit.transition, interior) : exit.progress
     return [
       ...slotMarks(`${id}:slot`, pose, opacity * outlineOpacity(exit)),
       ...fallMarks(cell, center, fallen, opacity),

@@ -29,7 +29,7 @@ import {
 } from './parts.ts'
 import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
-import { findPhase, type LivePiece } from './transitions.ts'
+import { findPhase, type LivePiece, type Transition } from './transitions.ts'
 
 /** Draws the key index: a lane per key, a bar per generation and a dot per revision, with its watches and leases. */
 export function keyIndexMarks(interior: Interior): readonly Mark[] {
@@ -189,7 +189,7 @@ function dotMarks(dot: LivePiece<'dot'>, isFound: boolean, interior: Interior): 
         undefined,
         99,
       ),
-      ...fallMarks(marks, pose, sweptShare(dot, interior), opacity),
+      ...fallMarks(marks, pose, sweptShare(pose, exit.transition, interior), opacity),
     ]
   if (exit !== undefined)
     return transformMarks(marks, {
@@ -226,10 +226,8 @@ function dotMarks(dot: LivePiece<'dot'>, isFound: boolean, interior: Interior): 
 }
 
 /** Returns how far a compacted dot or row has fallen, from 0 to 1. It starts when the compaction line passes it. */
-export function sweptShare({ pose, exit }: LivePiece, { quadrants: { lanes } }: Interior): number {
-  return clamp(
-    ((exit?.transition.phases.get('sweep') ?? 1) - 0.55 * clamp((pose.x - lanes.x) / lanes.width)) / 0.45,
-  )
+export function sweptShare({ x }: Box, { phases }: Transition, { quadrants: { lanes } }: Interior): number {
+  return clamp(((phases.get('sweep') ?? 1) - 0.55 * clamp((x - lanes.x) / lanes.width)) / 0.45)
 }
 
 /** Draws a watch as an eye at the end of its key's lane, and sends each new revision of that key to its client. */

@@ -18,7 +18,7 @@ import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
 export interface Pose extends Box {
   /** 0 for a piece that is folded away. */
   readonly opacity: number
-  /** How far the piece is hatched, because it would not survive a crash. */
+  /** How far the piece is hatched, because it would not survive a crash. For a tray, how far it is open. */
   readonly hatch: number
   /** How far it has its full color: an entry is committed, a segment still needed, a page in use. */
   readonly fill: number
@@ -34,7 +34,13 @@ export interface PieceData {
   readonly lane: { readonly key: string }
   readonly bar: { readonly row: DbRowView }
   readonly dot: { readonly row: DbRowView; readonly label: string; readonly isRecreated: boolean }
-  readonly row: { readonly row: DbRowView; readonly label: string; readonly followsGap: boolean }
+  /** A row `isDeleted` if a compaction has removed it, but the backend has not committed that yet. */
+  readonly row: {
+    readonly row: DbRowView
+    readonly label: string
+    readonly followsGap: boolean
+    readonly isDeleted: boolean
+  }
   readonly leaf: { readonly page: number }
   readonly older: { readonly rows: number; readonly leaves: number }
   readonly page: { readonly use: DbView['pages'][number] }
@@ -123,7 +129,11 @@ function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): rea
     const id = `wal:${segment.name}`
     const box = { ...wal, y: y + NAME_HEIGHT, height: i < opened ? wal.trayHeight : 0 }
     if (i + 1 < named) y += NAME_HEIGHT + (i < opened ? wal.trayHeight + gap : 0)
-    const levels = { opacity: Number(i < Math.max(1, named)), fill: Number(segment.state !== 'released') }
+    const levels = {
+      opacity: Number(i < Math.max(1, named)),
+      hatch: Number(segment.state === 'open'),
+      fill: Number(segment.state !== 'released'),
+    }
     return [
       { kind: 'tray', id, pose: pose(box, levels), segment },
       ...recordPieces(
@@ -192,7 +202,7 @@ function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes,
   for (const row of rows.toReversed()) {
     if (!keys.has(row.key) && keys.size === maxLanes) break
     if (shown.size < leaves.columns) shown.add(row)
-    else if (keys.size >= 4) break
+    else if (keys.size >= 3) break
     keys.add(row.key)
   }
   return { shown: rows.filter((row) => shown.has(row)), keys: [...keys].sort() }
@@ -234,6 +244,7 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
       row,
       label,
       followsGap,
+      isDeleted: memory !== null && !row.isIndexed,
     })
     if (!row.isIndexed) continue
     const history = rows.filter((other) => other.key === key && other.isIndexed)

@@ -105,7 +105,7 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   }
   if (exit !== undefined) {
     // A crash dissolves the entry where it is. After a snapshot, it leaves to the left.
-    const x = center.x - (exit.phase === 'settle' ? 26 * exit.progress : 0)
+    const x = center.x - (exit.phase === 'release' || exit.phase === 'settle' ? 26 * exit.progress : 0)
     return transformMarks(cell(false), {
       ...center,
       x,

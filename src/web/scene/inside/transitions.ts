@@ -22,6 +22,7 @@ const PHASE_MS = {
   truncate: 1300,
   append: 450,
   write: 900,
+  full: 800,
   rotate: 1300,
   name: 1500,
   commit: 450,
@@ -29,6 +30,7 @@ const PHASE_MS = {
   store: 650,
   sweep: 1700,
   snapshot: 1000,
+  release: 1100,
   purge: 1400,
   read: 1300,
   settle: 500,
@@ -97,13 +99,16 @@ function findTransitions(steps: readonly StorageStep[], frame: FrameContext): re
   let end = steps.length
   for (let last = steps[end - 1]; last !== undefined; last = steps[end - 1]) {
     const { at } = last.pos
-    const start = Math.max(1, steps.findLastIndex(({ pos }) => pos.at < at) + 1)
+    const first = steps.findLastIndex(({ pos }) => pos.at < at) + 1
+    // A crash during a hold ends that hold, so it starts from what the instant has done so far.
+    const crash = steps.findLastIndex(({ pos, causes }) => pos.at === at && causes.includes('crashed'))
+    const start = Math.max(1, first, crash)
     const before = steps[start - 1]?.view
     if (start >= end || before === undefined || frame.viewMs(frame.at) - frame.viewMs(at + 1) > MAX_EFFECT_MS)
       break
     const causes = steps.slice(start, end).flatMap((step) => step.causes)
     transitions.unshift(timeTransition(before, last.view, listPhases(before, last.view, causes), at, frame))
-    end = start
+    end = start > first ? 0 : start
   }
   const first = transitions.findIndex(({ phases, isStill }) => isStill || phases.get('settle') !== 1)
   return first < 0 ? [] : transitions.slice(first)
@@ -155,6 +160,7 @@ function listPhases(
     truncate: causes.includes('truncated'),
     append: runs && causes.includes('appended'),
     write: is !== null && lastRecord(before) !== lastRecord(after),
+    full: rotates,
     rotate: rotates,
     name: rotates,
     commit: runs && is.commit > was.commit,
@@ -164,9 +170,9 @@ function listPhases(
       runs &&
       !restores &&
       (after.db?.compacted !== before.db?.compacted ||
-        (after.db?.rowCount ?? 0) < (before.db?.rowCount ?? 0) ||
         (newRow === oldRow && indexed(after) < indexed(before))),
     snapshot: causes.includes('snapshot-saved') || after.snapshot?.name !== before.snapshot?.name,
+    release: causes.includes('snapshot-saved'),
     purge: causes.includes('purged'),
     read: is?.read != null && is.read.request !== was?.read?.request,
     settle: true,
@@ -176,10 +182,14 @@ function listPhases(
 
 /** For each kind of piece, the phases in which it may enter, move and leave. The first that occurs counts, or else `settle`. */
 const TIMING: Readonly<Record<PieceKind, Partial<Record<'enter' | 'move' | 'exit', readonly Phase[]>>>> = {
-  entry: { enter: ['replay', 'append'], move: ['append', 'commit'], exit: ['crash', 'truncate', 'restore'] },
+  entry: {
+    enter: ['replay', 'append'],
+    move: ['append', 'commit'],
+    exit: ['crash', 'truncate', 'restore', 'release'],
+  },
   marker: { move: ['commit', 'append'], exit: ['crash'] },
-  tray: { enter: ['rotate'], move: ['rotate'], exit: ['purge', 'rotate'] },
-  record: { enter: ['crash', 'write', 'snapshot'], move: ['write'], exit: ['crash', 'repair'] },
+  tray: { enter: ['rotate'], move: ['rotate', 'release'], exit: ['purge', 'rotate'] },
+  record: { enter: ['crash', 'write', 'snapshot'], move: ['write', 'snapshot'], exit: ['crash', 'repair'] },
   lane: { enter: ['rebuild', 'apply'], move: ['apply'], exit: ['crash', 'apply'] },
   bar: { enter: ['store', 'rebuild'], move: ['apply'], exit: ['crash', 'restore', 'sweep'] },
   dot: { enter: ['apply', 'rebuild'], move: ['apply', 'read'], exit: ['crash', 'restore', 'sweep'] },

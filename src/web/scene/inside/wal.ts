@@ -64,13 +64,15 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const center = boxCenter(pose)
   const box = boxAround(ORIGIN, pose.width, pose.height)
   const opened = clamp((pose.height - 14) / (quadrants.wal.trayHeight - 14))
-  const isOpen = segment.state === 'open'
+  const isOpen = pose.hatch > 0.9
   const named = enter?.phase === 'rotate' ? (enter.transition.phases.get('name') ?? 1) : 1
   const size = quadrants.width < 420 ? NAME_FONT.small : NAME_FONT.large
   const nameAt = { x: box.x, y: box.y - 6 }
   const itemBox = { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT }
   const item = { kind: 'wal-segment', member: machine.view.member, text: segment.name, box: itemBox } as const
-  const states = isPurged ? [frame.t('deleted')] : stateTexts(segment, interior)
+  const states = isPurged
+    ? [frame.t('deleted')]
+    : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment.bytes, interior)
   const marks = [
     shapeMark(id, boxPath(box, 5), {
       fill: isOpen ? 'bg2' : 'bg3',
@@ -96,7 +98,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
       ...((isOpen || isPurged) && { weight: 640, fill: 'i1' }),
     }),
     ...(opened > 0 ? transformMarks(recordsMarks(tray, box, interior), { ...ORIGIN, opacity: opened }) : []),
-    ...(isOpen && segment.seq > 0 ? nameNoteMarks(tray, box, size, named, interior) : []),
+    ...(segment.state === 'open' && segment.seq > 0 ? nameNoteMarks(tray, box, size, named, interior) : []),
   ]
   if (named > 0 && named < 1) flyIndexIntoName(tray, size, named, interior)
   if (isPurged)
@@ -111,7 +113,8 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
 }
 
 function stateTexts(
-  { state, bytes }: WalSegmentView,
+  state: WalSegmentView['state'],
+  bytes: number,
   { frame: { t }, machine }: Interior,
 ): readonly string[] {
   if (state !== 'open') return state === 'closed' ? [t('closed')] : [t('released'), t('releasedBrief')]
@@ -224,11 +227,15 @@ function recordMarks(
     const pole = {
       x: trayBox.x + pose.x,
       y,
-      scale: (trayBox.height + 4) / 20,
+      scale: (trayBox.height + 1) / 20,
       opacity: opacity * Math.max(0.01, clamp(6 * planted)) * (1 - (exit?.progress ?? 0)),
     }
     return [
-      shapeMark(id, 'M-.6 0V-20L6.5-17L.6-14V0Z', { ...pole, fill: 'i1', item: isListed ? item : undefined }),
+      shapeMark(id, 'M-.6 0V-20L6.5-17L.6-14V0Z', {
+        ...pole,
+        fill: tray.pose.fill > 0.5 ? 'i1' : 'l3',
+        item: isListed ? item : undefined,
+      }),
     ]
   }
   const item = { kind: 'wal-record', member, text: String(index), entry: { index, term } } as const

@@ -110,7 +110,12 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
     const taken = [...crownBoxes(frame, layout), ...cards.map(({ box }) => box)]
     const near = cardAnchor(client, layout)
-    const most = isNarrow || !frame.has('index') || layout.size.isPresenting === true ? 1 : isScripted ? 3 : 2
+    const most =
+      isNarrow || frame.inside !== undefined || !frame.has('index') || layout.size.isPresenting === true
+        ? 1
+        : isScripted
+          ? 3
+          : 2
     const sizes = CARD_SIZES.filter(
       ({ requests, columns, isTight }) =>
         requests <= most &&

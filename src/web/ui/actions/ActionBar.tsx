@@ -8,7 +8,7 @@ import controls from '../kit/controls.module.css'
 import { Menu, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { useStageControls } from '../stage/use-stage-controls.ts'
-import { resumePlayback } from '../stage/use-tool.ts'
+import { playAction } from '../stage/use-tool.ts'
 import styles from './ActionBar.module.css'
 import { prefillWrite, useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
 import type { Name } from '../../../model/name.ts'
@@ -202,7 +202,7 @@ function CrashItems() {
   const crash = (label: 'actions.crashLeader' | 'actions.crashMember', name: Name): BarAction => ({
     id: label,
     label: t(label, { name }),
-    run: () => void session.act({ kind: 'crash', member: name }).then(() => resumePlayback(session)),
+    run: () => playAction(session, session.act({ kind: 'crash', member: name })),
   })
   const crashes = [
     ...(leader === null ? [] : [crash('actions.crashLeader', leader)]),

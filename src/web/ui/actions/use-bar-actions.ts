@@ -4,7 +4,7 @@ import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn } from '../../session/store/traffic.ts'
-import { resumePlayback } from '../stage/use-tool.ts'
+import { playAction } from '../stage/use-tool.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import type { Name } from '../../../model/name.ts'
 import type { AppState } from '../../session/store/app-state.ts'
@@ -39,7 +39,7 @@ export function useBarActions() {
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
     label,
-    run: () => void change().then(() => resumePlayback(session)),
+    run: () => playAction(session, change()),
   })
   const arm = (label: string, tool: ArmedStageTool): BarAction => ({
     id: tool.kind,
@@ -128,6 +128,6 @@ export function useRestartActions(): readonly BarAction[] {
   return names.map((name) => ({
     id: 'restart',
     label: t('actions.restartMember', { name }),
-    run: () => void session.act({ kind: 'restart', member: name }).then(() => resumePlayback(session)),
+    run: () => playAction(session, session.act({ kind: 'restart', member: name })),
   }))
 }

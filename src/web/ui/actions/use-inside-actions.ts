@@ -7,7 +7,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import { selectStorage, startRevisionLine } from '../stage/inside-selection.ts'
-import { resumePlayback } from '../stage/use-tool.ts'
+import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 
 /** Returns the action bar's actions on the opened member. Those that need its process are disabled while it has none. */
@@ -27,7 +27,7 @@ export function useInsideActions(name: Name) {
     }
   })
   const isStopped = status !== 'running'
-  const act = (input: Input): void => void session.act(input).then(() => resumePlayback(session))
+  const act = (input: Input): void => playAction(session, session.act(input))
   const send = (request: ClientRequest, to: Name): void =>
     act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   const write = (id: string, label: string, request: () => ClientRequest): BarAction => ({

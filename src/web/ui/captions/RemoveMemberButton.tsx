@@ -4,7 +4,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar } from '../stage/use-stage-controls.ts'
-import { resumePlayback } from '../stage/use-tool.ts'
+import { playAction } from '../stage/use-tool.ts'
 import styles from './CaptionBar.module.css'
 
 /** After etcd has refused a new member because another is down, offers to remove that one. Stays until the next input. */
@@ -18,7 +18,7 @@ export function RemoveMemberButton() {
     <button
       type="button"
       className={`${controls.button} ${controls.solid} ${styles.followUp}`}
-      onClick={() => void session.removeMember(name).then(() => resumePlayback(session))}
+      onClick={() => playAction(session, session.removeMember(name))}
     >
       {t('remove', { name })}
     </button>

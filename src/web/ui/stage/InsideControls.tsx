@@ -18,7 +18,7 @@ import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { selectionOf, selectStorage } from './inside-selection.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
-import { resumePlayback } from './use-tool.ts'
+import { playAction } from './use-tool.ts'
 
 /** The controls on an opened member. `items` are those of the still picture, or null during playback. */
 export function InsideControls({
@@ -123,10 +123,11 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
       sent.kind === 'read'
         ? ({ verb: 'get', key: sent.key, revision: sent.revision, serializable: true } as const)
         : ({ verb: 'compaction', revision: sent.revision, physical: false } as const)
-    void session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [cutaway.member] }).then(() => {
-      session.setView({ line: null, half: 'store' })
-      resumePlayback(session)
-    })
+    const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [cutaway.member] })
+    playAction(
+      session,
+      sending.then(() => session.setView({ line: null, half: 'store' })),
+    )
   }
   const lineAt = (event: PointerEvent<HTMLDivElement>): RevisionLine => {
     const point = toLocalPoint(event, event.currentTarget)

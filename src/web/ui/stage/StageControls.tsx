@@ -8,7 +8,7 @@ import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
 import { useStageControls } from './use-stage-controls.ts'
-import { resumePlayback } from './use-tool.ts'
+import { playAction } from './use-tool.ts'
 import { ViewTabs } from './ViewTabs.tsx'
 
 /** The controls that float over the stage: the view tabs, the quorum display, Details and the empty seat that adds a member. */
@@ -26,7 +26,7 @@ export const StageControls = memo(function StageControls() {
         <button
           type="button"
           className={styles.seat}
-          onClick={() => void session.addMember().then(() => resumePlayback(session))}
+          onClick={() => playAction(session, session.addMember())}
         >
           <span>
             <Plus size={24} strokeWidth={1.6} aria-hidden />

@@ -54,10 +54,13 @@ export function applyPickedPartition(session: Session, world: World, armed: Arme
 function finishTool(session: Session, action: Promise<void>): void {
   session.armTool(null)
   session.select(null)
-  void action.then(() => resumePlayback(session))
+  playAction(session, action)
 }
 
-/** Resumes playback so that the user sees what their action causes. With reduced motion, they step through it instead. */
-export function resumePlayback(session: Session): void {
+/**
+ * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead.
+ * Playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
+ */
+export function playAction(session: Session, _action: Promise<unknown>): void {
   if (session.store.getState().view.motion === 'full') session.play()
 }
