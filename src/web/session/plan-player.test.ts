@@ -93,7 +93,9 @@ test('the wait for a purge is fast-forwarded with a notice, and the purge itself
   const isPurged = watchFor((event) => event.kind === 'purged' && event.member === 'n1')
   await session.showMe('snapshot')
   await playUntil(() => state().notice?.text.includes('30 seconds') === true)
-  expect(await playUntil(isPurged)).toBeLessThan(8000)
+  expect(await playUntil(isPurged)).toBeLessThan(6000)
+  // The purge is on screen during its hold, and not in a later batch of steps.
+  expect(session.playhead()).toBe(30_000_000)
   expect(session.clock().tempo).toBe(1)
   expect(state()).toMatchObject({ notice: null, view: { inside: 'n1' } })
 })
@@ -107,6 +109,7 @@ test('the opened member gives way to the leader when its addition is undone, and
   expect(state().view.inside).toBe('n3')
   session.compare()
   expect(state().view.inside).toBeNull()
+  await session.step(0, 'event')
 })
 
 test('leaving the inside view does not move a run that is being loaded', async () => {

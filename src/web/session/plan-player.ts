@@ -94,7 +94,7 @@ export class PlanPlayer {
     const spanMs = Math.max(EASE_OUT_MS, frameMs)
     const boost = Math.min(this.phase.boost, Math.max(1, leftMs / spanMs))
     // A long wait may be simulated in batches, as long as the look-ahead ends before the phase does.
-    const maxSpeed = phase.kind === 'skip' ? maxSpeedWithin(phase.until - at) : MAX_UNBATCHED_SPEED
+    const maxSpeed = phase.kind === 'skip' ? maxSpeedWithin(phase.until - at, spanMs) : MAX_UNBATCHED_SPEED
     frames.setSpeedBoost(Math.min(boost, this.maxBoost(maxSpeed, fromMs, boost * spanMs)))
   }
 

@@ -224,7 +224,7 @@ function showLease(from: Rehearsal, member: Name): PlanResult {
     if (done?.state !== 'ok') return err(obstacleOf(done))
   }
   rehearsal.wait(2 * BURST_MICROS)
-  rehearsal.endPhase({ kind: 'event' })
+  rehearsal.endPhase({ kind: 'burst' })
   const expired = rehearsal.waitForEvent(
     (event) => event.kind === 'lease-expired' && event.lease.endsWith(lease),
     LEASE_TTL * 1_000_000 + 4 * rehearsal.electionMicros,

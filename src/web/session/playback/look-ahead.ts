@@ -35,9 +35,10 @@ export class SimulationLookAhead {
   }
 }
 
-/** Returns the highest speed at which no batched frame is more than `micros` ahead of the playhead. */
-export function maxSpeedWithin(micros: SimMicros): number {
-  return micros > 1.5 * SECOND ? micros / (0.45 * SECOND) : MAX_UNBATCHED_SPEED
+/** Returns the highest speed for the next `ms` of real time at which no batched frame ends up more than `micros` ahead of now. */
+export function maxSpeedWithin(micros: SimMicros, ms: number): number {
+  const fastest = Math.min(micros / (0.45 * SECOND + 1000 * ms), (micros - 1.5 * SECOND) / (1000 * ms))
+  return Math.max(MAX_UNBATCHED_SPEED, fastest)
 }
 
 /**

@@ -80,6 +80,7 @@ test('a paused, slow and isolated member offers Resume, Normal disk and Heal', (
   )
   expect(labels({ kind: 'member', member: 'n1' }, world, t, 4000)).toEqual([
     'Crash',
+    'Look inside',
     'Resume',
     'Heal',
     'Normal disk',

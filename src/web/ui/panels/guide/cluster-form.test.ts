@@ -32,7 +32,7 @@ test('a new cluster runs the chosen patch release, also when opened from its URL
 })
 
 test('default settings are omitted from the URL', () => {
-  const parsed = parseClusterForm({ ...FORM, snapshotCount: '50' })
+  const parsed = parseClusterForm({ ...FORM, snapshotCount: '50', walSegmentBytes: '4096' })
   assert(parsed.ok, 'the defaults are valid')
   expect(hashFor(parsed.value)).toBe(`v=1&release=${DEFAULT_RELEASE}&seed=12&members=5`)
 })
