@@ -60,12 +60,14 @@ function isUp({ status }: MemberView): boolean {
 function check(
   recording: Recording,
   to: number,
+  maxLength = Infinity,
 ): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
   const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
   for (const { caption, world, at } of samplePlayback(recording, { to, stepMs: 500, inside: 'n1' })) {
     const [pattern, holds] = CLAIMS.find(([one]) => one.test(caption.text)) ?? []
     if (pattern === undefined || holds === undefined) continue
     seen.add(pattern)
+    if (caption.text.length > maxLength) wrong.add(caption.text)
     // The next stage may follow within the instant for which playback holds.
     const isOvertaken =
       caption.event?.at === Math.floor(at) && ['replayed', 'written'].includes(caption.event.kind)
@@ -87,6 +89,8 @@ test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
     const { wrong, seen } = check(
       { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
       runner.pos.at,
+      // The caption bar shrinks the font of anything longer.
+      150,
     )
     expect(wrong).toEqual([])
     expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])

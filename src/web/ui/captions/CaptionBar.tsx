@@ -99,7 +99,11 @@ export function CaptionBar() {
             )}
             <LookInsideLink className={`${controls.link} ${styles.why}`} />
             {followed === null && follow !== null && (
-              <button type="button" className={`${controls.link} ${styles.why}`} onClick={follow}>
+              <button
+                type="button"
+                className={`${controls.link} ${styles.why} ${styles.follow}`}
+                onClick={follow}
+              >
                 {t('why.follow')}
               </button>
             )}
@@ -187,7 +191,9 @@ function NoteLine() {
   if (undoable && action !== null) {
     return (
       <p className={styles.note}>
-        <RichText parts={formatCompletedUserAction(action.input, t.lang)} /> ·{' '}
+        <span className={styles.action}>
+          <RichText parts={formatCompletedUserAction(action.input, t.lang)} /> ·{' '}
+        </span>
         <button type="button" className={controls.link} onClick={() => void session.undo()}>
           {t('shell.undo')}
         </button>

@@ -24,7 +24,7 @@ export const storageTexts: StorageTexts = {
   written: {
     caption: (e) =>
       e.overwritten > 0
-        ? p`${b`${memberTextPart(e.member)} replaces ${count(e.overwritten, 'entry that conflicts', 'entries that conflict')} with the leader’s log.`} The WAL erases nothing. It appends ${range(e.first, e.last)}, and a replay keeps the later record.`
+        ? p`${b`${memberTextPart(e.member)} replaces ${count(e.overwritten, 'conflicting entry', 'conflicting entries')} in its log.`} The WAL erases nothing. It appends ${range(e.first, e.last)}, and a replay keeps the later record.`
         : p`${b`${memberTextPart(e.member)} appends ${range(e.first, e.last)} to its log and to the WAL.`} The write-ahead log is the copy on disk, but it is not durable until an fsync.`,
     question: (e) =>
       e.overwritten > 0 ? p`Why do the old entries stay in the WAL?` : p`Why is the entry written twice?`,
@@ -71,7 +71,7 @@ export const storageTexts: StorageTexts = {
   'wal-cut': {
     caption: (e) => {
       const { seq, index, hex } = parseSegmentPath(e.path)
-      return p`${b`The WAL segment is full, so ${memberTextPart(e.member)} closes it and starts the next.`} It is named after its sequence number, ${seq}, and its first entry, ${index}, which is ${hex} in hexadecimal.`
+      return p`${b`The WAL segment is full, so ${memberTextPart(e.member)} closes it and starts the next.`} Its name is its sequence number, ${seq}, and its first entry, ${index} (${hex} in hexadecimal).`
     },
     question: (e) => p`Why is the file named ${codeTextPart(parseSegmentPath(e.path).name)}?`,
     answer: (e) =>
@@ -121,10 +121,10 @@ export const storageTexts: StorageTexts = {
     caption: (e) => {
       const rest =
         e.next > e.last
-          ? p`The db already includes entry ${e.last}, so there is nothing to apply again.`
-          : p`The db lacks ${range(e.next, e.last)}, which will be applied once known to be committed.`
+          ? p`The db already includes entry ${e.last}, so nothing is applied again.`
+          : p`The db lacks ${range(e.next, e.last)}, which it will apply once committed.`
       return e.isRepaired
-        ? p`${b`${memberTextPart(e.member)} restarts, and cuts the torn record off its WAL.`} The record was incomplete, so no fsync had covered it. The log resumes after entry ${e.last}.`
+        ? p`${b`${memberTextPart(e.member)} restarts, and cuts the torn record off its WAL.`} No fsync had covered that record. The log resumes after entry ${e.last}.`
         : p`${b`${memberTextPart(e.member)} restarts: it rebuilds its index from the db, and its log from the WAL.`} ${rest}`
     },
     question: (e) => p`How does ${memberTextPart(e.member)} get its memory back?`,
@@ -136,7 +136,7 @@ export const storageTexts: StorageTexts = {
       const key = codeTextPart(e.key)
       switch (e.outcome) {
         case 'found':
-          return p`${b`To read ${key} at revision ${e.revision}, ${memberTextPart(e.member)} first looks in the index.`} The key’s last change up to there is revision ${e.found}, and the db has the value under that number.`
+          return p`${b`To read ${key} at revision ${e.revision}, ${memberTextPart(e.member)} first looks in the index.`} The key’s last change up to there is revision ${e.found}, so that db row has the value.`
         case 'deleted':
           return p`${b`At revision ${e.revision}, ${key} does not exist.`} Its last change up to there is the tombstone at revision ${e.found}.`
         case 'missing':
@@ -151,7 +151,7 @@ export const storageTexts: StorageTexts = {
   },
   'rows-compacted': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} compacts at revision ${e.revision}, which deletes ${e.removed === 0 ? 'no rows' : count(e.removed, 'old row', 'old rows')}.`} Each key keeps the value that it had then. Freed pages are reused, but only a defrag shrinks the file.`,
+      p`${b`${memberTextPart(e.member)} compacts at revision ${e.revision}, which deletes ${e.removed === 0 ? 'no rows' : count(e.removed, 'old row', 'old rows')}.`} Each key keeps the value it had then. Pages become free, but the file does not shrink.`,
     question: () => p`Why does the file not shrink?`,
     answer: (e) =>
       p`Compaction deletes the rows that no read at revision ${e.revision} or later needs. Their pages can be anywhere in the ${humanBytes(e.bytes)} file, so the db only marks them as free for later writes. Defragmentation copies the remaining rows into a new, smaller file.`,
