@@ -1,6 +1,18 @@
+import { assertNever } from '../base/assert.ts'
+import { err, ok, type Result } from '../base/result.ts'
+import { getStepPredicate } from '../model/events/event-display.ts'
+import type { Name } from '../model/name.ts'
+import type { UserError } from '../model/recording/user-error.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import type { JumpToEventKind } from '../model/protocol/messages.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
+import type { JumpToEventKind, SeekTarget } from '../model/protocol/messages.ts'
+import {
+  comparePos,
+  MAX_RUN_MICROS,
+  posAtEndOfInstant,
+  START_POS,
+  type Pos,
+  type SimMicros,
+} from '../model/position.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
@@ -13,7 +25,7 @@ type EventPredicate = (event: TraceEvent) => boolean
 /**
  * Returns a predicate for the events of a landmark kind. Violations are excluded, because they are not in the trace.
  */
-export function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>): EventPredicate {
+function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>): EventPredicate {
   switch (what) {
     case 'election':
       return (event) => event.kind === 'election' && event.result === 'won' && !event.pre
@@ -27,12 +39,7 @@ export function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>
 }
 
 /** Returns the n-th position after `from` (before it, for negative n) with a matching event, or null. Moves the run. */
-export function findEventPosition(
-  run: SeekableRun,
-  from: Pos,
-  n: number,
-  matches: EventPredicate,
-): Pos | null {
+function findEventPosition(run: SeekableRun, from: Pos, n: number, matches: EventPredicate): Pos | null {
   run.moveTo(from)
   return n < 0 ? findBefore(run.sim, from, -n, matches) : findAfter(run, from, n, matches)
 }
@@ -67,11 +74,7 @@ function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredica
 }
 
 /** Returns the position of the next or previous invariant violation, or null. */
-export function findViolationPosition(
-  run: SeekableRun,
-  from: Pos,
-  direction: 'next' | 'previous',
-): Pos | null {
+function findViolationPosition(run: SeekableRun, from: Pos, direction: 'next' | 'previous'): Pos | null {
   if (direction === 'next') {
     for (let at = from.at; at < from.at + EVENT_SEARCH_HORIZON_MICROS; at += 10 * CHUNK) {
       run.moveTo(posAtEndOfInstant(at))
@@ -81,4 +84,33 @@ export function findViolationPosition(
     return null
   }
   return run.violations.findLast(({ pos }) => comparePos(pos, from) < 0)?.pos ?? null
+}
+
+/** Returns the position that a seek asks for. `inside` is the opened member, whose storage events count as captions. */
+export function resolveSeekTarget(
+  run: SeekableRun,
+  target: SeekTarget,
+  inside: Name | null,
+): Result<Pos, UserError> {
+  switch (target.kind) {
+    case 'pos':
+      return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
+    case 'step': {
+      const resolved = findEventPosition(run, target.from, target.n, getStepPredicate(target.unit, inside))
+      if (resolved !== null) return ok(resolved)
+      if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
+      return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
+    }
+    case 'landmark': {
+      const { from, direction, what } = target
+      const found =
+        what === 'violation'
+          ? findViolationPosition(run, from, direction)
+          : findEventPosition(run, from, direction === 'next' ? 1 : -1, jumpToEventPredicate(what))
+      if (found !== null) return ok(found)
+      return err({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
+    }
+    default:
+      return assertNever(target)
+  }
 }

@@ -10,14 +10,7 @@ import {
 } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import type { Input, Name } from '../model/input/input.ts'
-import {
-  comparePos,
-  posAtEndOfInstant,
-  MAX_RUN_MICROS,
-  START_POS,
-  type Pos,
-  type SimMicros,
-} from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos, type SimMicros } from '../model/position.ts'
 import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
@@ -32,8 +25,7 @@ import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
 import { advanceWithinBudget } from './load-budget.ts'
 import type * as lines from './run-line.ts'
 import type { handlePanelQuery } from './panels/handle-panel-query.ts'
-import { getStepPredicate } from '../model/events/event-display.ts'
-import { findEventPosition, findViolationPosition, jumpToEventPredicate } from './find-position.ts'
+import { resolveSeekTarget } from './find-position.ts'
 import { buildRunResetMessage } from './window.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
 
@@ -475,32 +467,4 @@ export class WorkerHost {
  */
 function sameInputs(one: Recording, other: Recording): boolean {
   return one.seed === other.seed && JSON.stringify(one.inputs) === JSON.stringify(other.inputs)
-}
-
-function resolveSeekTarget(
-  run: SeekableRun,
-  target: SeekTarget,
-  inside: Name | null,
-): Result<Pos, UserError> {
-  switch (target.kind) {
-    case 'pos':
-      return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
-    case 'step': {
-      const resolved = findEventPosition(run, target.from, target.n, getStepPredicate(target.unit, inside))
-      if (resolved !== null) return ok(resolved)
-      if (target.n < 0 && comparePos(target.from, START_POS) > 0) return ok(START_POS)
-      return err({ why: target.n < 0 ? 'at-start' : 'nothing-more' })
-    }
-    case 'landmark': {
-      const { from, direction, what } = target
-      const found =
-        what === 'violation'
-          ? findViolationPosition(run, from, direction)
-          : findEventPosition(run, from, direction === 'next' ? 1 : -1, jumpToEventPredicate(what))
-      if (found !== null) return ok(found)
-      return err({ why: direction === 'next' ? 'none-ahead' : 'none-behind', what })
-    }
-    default:
-      return assertNever(target)
-  }
 }

@@ -57,6 +57,7 @@ export class Disk implements FileSet {
     copy.files = new Map(this.files)
     copy.nextFile = this.nextFile
     copy.full = this.full
+    copy.version = this.version
     copy.ignoresFsync = this.ignoresFsync
     return copy
   }
