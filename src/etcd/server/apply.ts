@@ -61,14 +61,8 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   if (server.options.etcd.has('leaves-index-behind') && isAlarmListEntry(entry))
     server.consistentIndex = consistentIndex
   const { kv } = server
-  const applied = {
-    kind: 'applied',
-    index: entry.index,
-    term: entry.term,
-    entry: kind,
-    revision: kv.rev,
-  } as const
-  host.event(kv.rev > rev ? { ...applied, change: describeNewestRevision(kv) } : applied)
+  const change = kv.rev > rev ? describeNewestRevision(kv) : undefined
+  host.event({ kind: 'applied', index: entry.index, term: entry.term, entry: kind, revision: kv.rev, change })
 }
 
 function describeNewestRevision(kv: KvStore): RevisionChange {

@@ -51,7 +51,9 @@ export function completeWalSync(server: ServerState, host: ServerHost): void {
   server.syncingReady = null
   server.wal.sync()
   const durable = ready.entries.at(-1)?.index ?? server.durableIndex
-  host.event({ kind: 'synced', durable, ...(server.disk.ignoresFsync && { isSkipped: true }) })
+  host.event(
+    server.disk.ignoresFsync ? { kind: 'synced', durable, isSkipped: true } : { kind: 'synced', durable },
+  )
   finishReady(server, ready, host)
 }
 

@@ -73,7 +73,7 @@ export type ReplicationEvent =
       readonly entry: EntryKind
       readonly revision: number
       /** Set if the entry created `revision`. */
-      readonly change?: RevisionChange
+      readonly change?: RevisionChange | undefined
     }
 
 /** The rows of one revision. `key` and `effect` describe the first. */
