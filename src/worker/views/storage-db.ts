@@ -38,7 +38,7 @@ export function buildDbView(
   read: StorageRead | null,
   origins: RevisionToEntryLookup,
 ): DbView | null {
-  const file = readDbFile(disk)
+  const file = readDbFile(disk, server !== null)
   if (file === null) return null
   const { leaves, view } = file
   const kv = server?.kv
@@ -108,9 +108,10 @@ function findPosition({ leaves, view }: DbFile, pending: readonly Change[], revi
 const FILES = new WeakMap<object, DbFile | null>()
 
 /** Reads the db file as of its last finished commit. Returns null if it is missing or unreadable. */
-function readDbFile(disk: Disk): DbFile | null {
+function readDbFile(disk: Disk, isRunning: boolean): DbFile | null {
   if (!disk.has(DB_PATH)) return null
-  const content = disk.syncedContentOf(DB_PATH)
+  // A process that exits in the middle of a commit leaves it in the page cache, where the next one finds it.
+  const content = isRunning ? disk.syncedContentOf(DB_PATH) : disk.contentOf(DB_PATH)
   const identity = content ?? disk.plainFile(DB_PATH) ?? disk
   if (!FILES.has(identity)) {
     const isIntact = content instanceof BackendImage
