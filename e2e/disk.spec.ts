@@ -3,10 +3,10 @@ import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
-import { advanceTime, pausePlayback, tabTo } from './user-actions.ts'
+import { advanceTime, tabTo } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
-/** Tests the Disk panel: WAL rotation, corrupted bytes, power loss, and the errors that etcd then reports. */
+/** Tests the Disk panel: WAL rotation, limits, corrupted bytes, the errors that etcd then reports, and *Show the bytes*. */
 
 const SMALL_WAL_HASH =
   'v=1&seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&panel=disk'
@@ -15,59 +15,83 @@ function diskPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Disk' })
 }
 
-function files(page: Page): Locator {
-  return diskPanel(page)
-    .getByRole('treeitem')
-    .filter({ hasText: /\.wal|\.snap|\.tmp|db/ })
+function fileSelect(page: Page): Locator {
+  return diskPanel(page).getByRole('combobox', { name: 'File' })
 }
 
 function records(page: Page): Locator {
-  return diskPanel(page).getByRole('option')
-}
-
-/** Locates the preview of what would survive a power loss. */
-function powerLossPreview(page: Page): Locator {
-  return diskPanel(page).getByRole('region', { name: 'If it lost power now' })
+  return diskPanel(page).getByRole('listbox').getByRole('option')
 }
 
 async function showDiskOf(page: Page, name: string): Promise<void> {
   const picker = diskPanel(page).getByRole('group', { name: 'Disk to show' })
   await picker.getByRole('button', { name, exact: true }).click()
-  await expect(diskPanel(page).getByRole('tree', { name: `Files of ${name}.etcd` })).toBeVisible()
+  await expect(diskPanel(page).getByRole('button', { name: `${name} only` })).toBeVisible()
 }
 
-test('a full WAL segment is cut, and the next one is named after its sequence number and first index', async ({
+test('a smaller segment size applies from now on, can be undone, and each file can be opened', async ({
   page,
   site,
 }) => {
-  await page.goto(`${site}#${SMALL_WAL_HASH}&speed=10&play=0`)
-  await expect(
-    diskPanel(page).getByRole('treeitem', { name: /^0{16}-0{16}\.wal, .*being written/ }),
-  ).toBeVisible()
-  await page.keyboard.press('Space')
-  const second = diskPanel(page).getByRole('treeitem', { name: /^0{15}1-0{14}[0-9a-f]{2}\.wal/ })
-  await expect(second).toBeVisible({ timeout: 60_000 })
-  await pausePlayback(page)
-  await expect(diskPanel(page).getByRole('listbox')).not.toHaveCount(1)
-  await expect(diskPanel(page).getByRole('treeitem', { name: /\.tmp, .*becomes segment/ })).toBeVisible()
+  await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
+  const [first, second] = [/0{16}-0{16}\.wal$/, /0{15}1-0{14}[0-9a-f]{2}\.wal$/]
+  await expect(fileSelect(page)).toHaveValue(first)
+  await expect(diskPanel(page).getByText(/ of 2,048 B · being written$/)).toBeVisible()
+  const count = await records(page).count()
+  const slider = diskPanel(page).getByRole('slider', { name: /segment size/ })
+  await slider.press('ArrowLeft')
+  await expect(slider).toHaveAttribute('aria-valuetext', '1,024 B')
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
+    'Real etcd would need a rebuild',
+  )
+  await expect(fileSelect(page)).toHaveValue(first)
+  await expect(records(page)).toHaveCount(count)
+  await page.getByRole('region', { name: 'Narration' }).getByRole('button', { name: 'Undo' }).click()
+  await expect(slider).toHaveAttribute('aria-valuetext', '2,048 B')
+
+  for (const [name, setting, value] of [
+    [/snapshot-count/, 'snapshotCount', 10],
+    [/max-wals/, 'maxWals', 1],
+    [/segment size/, 'walSegmentBytes', 1024],
+  ] as const) {
+    await diskPanel(page).getByRole('slider', { name }).press('ArrowLeft')
+    await expect
+      .poll(() => page.evaluate('etcdscope.recording().inputs.at(-1)?.input'))
+      .toEqual({ kind: 'limit', setting, value })
+  }
+  await advanceTime(page, 3)
+  await expect(fileSelect(page)).toHaveValue(second)
+  await fileSelect(page).selectOption('member/wal/0000000000000000-0000000000000000.wal')
+  await expect(records(page).first()).toBeVisible()
+  await fileSelect(page).selectOption('member/snap/db')
+  await expect(diskPanel(page).getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
+  await expect(records(page)).toHaveCount(0)
 })
 
-test('the power-loss preview matches what the restart finds', async ({ page, site }) => {
-  await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
-  const name = await readLeaderName(page)
-  await showDiskOf(page, name)
-  await expect(powerLossPreview(page)).toContainText(`If ${name} lost power now`)
-  const previewText = (await powerLossPreview(page).textContent()) ?? ''
-  const [, last, term] = /end with entry (\d+) of term (\d+)/.exec(previewText) ?? []
-  expect(Number(last)).toBeGreaterThan(3)
-  await diskPanel(page).getByRole('button', { name: 'Crash', exact: true }).click()
-  await expect(powerLossPreview(page)).toContainText(`end with entry ${last} of term ${term}`)
-  await diskPanel(page).getByRole('button', { name: 'Restart', exact: true }).click()
-  await diskPanel(page).getByRole('button', { name: 'Show what startup reads' }).click()
-  const replay = diskPanel(page).getByRole('region', { name: 'Replay' })
-  await expect(replay).toContainText(/Read at 4\.\d+s: \d+ records/)
-  await replay.getByRole('button', { name: 'Last record' }).click()
-  await expect(replay.getByRole('status')).toContainText(`last entry ${last} of term ${term}`)
+test('Show the bytes opens the newest record or the selection, and the panels follow the opened member', async ({
+  page,
+  site,
+}) => {
+  const link = page.getByRole('button', { name: 'Show the bytes' })
+  await page.goto(`${site}#seed=7&members=3&set.workload=0&t=9s&play=0`)
+  await readLeaderName(page)
+  await expect(link).toHaveCount(0)
+  await page.getByRole('tab', { name: /^Inside/ }).click()
+  await expect(page.getByRole('button', { name: /^Raft log entry 8 / })).toBeAttached()
+  await link.click()
+  await expect(diskPanel(page).getByRole('region', { name: /^Entry 8, / })).toBeVisible()
+
+  await showDiskOf(page, 'n1')
+  await showDiskOf(page, 'n2')
+  await expect(page.getByRole('tab', { name: 'Inside n2' })).toHaveAttribute('aria-selected', 'true')
+  await page.getByRole('button', { name: 'Details' }).click()
+  await page.evaluate('etcdscope.act("etcdctl put 颜色 red")')
+  await advanceTime(page, 1)
+  await page.getByRole('button', { name: 'Key 颜色' }).press('Enter')
+  const keysPanel = page.getByRole('region', { name: 'Keys' })
+  await link.click()
+  await expect(keysPanel.getByRole('combobox', { name: 'on n2' })).toBeVisible()
+  await expect(keysPanel.locator('[data-pointed]')).toContainText('颜色=red')
 })
 
 test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async ({
@@ -85,7 +109,7 @@ test('after one flipped byte, the restart fails with etcd’s CRC error, and the
   await expect(card).toContainText('the chain is valid')
   await diskPanel(page).getByRole('button', { name: 'Flip a byte of entry 5' }).click()
   await expect(card).toContainText('does not follow')
-  await expect(powerLossPreview(page)).toContainText('walpb: crc mismatch')
+  await expect(diskPanel(page).getByText(/^reading ends at byte \d+: walpb: crc mismatch/)).toBeVisible()
   await diskPanel(page).getByRole('button', { name: 'Crash', exact: true }).click()
   await diskPanel(page).getByRole('button', { name: 'Restart', exact: true }).click()
   await expect(
@@ -116,12 +140,12 @@ test('the data dirs download as one zip file, along with the commands that boot 
 test('the keyboard can select a WAL record and inject a fault', async ({ page, site }) => {
   await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
   await readLeaderName(page)
-  await expect(files(page).first()).toBeVisible()
+  await expect(records(page).first()).toBeVisible()
   const strip = diskPanel(page).getByRole('listbox').first()
   await strip.focus()
   await page.keyboard.press('End')
   const selectedLabel = (): Promise<string | null> =>
-    diskPanel(page).getByRole('option', { selected: true }).getAttribute('aria-label')
+    diskPanel(page).getByRole('listbox').getByRole('option', { selected: true }).getAttribute('aria-label')
   const newest = await selectedLabel()
   await page.keyboard.press('ArrowLeft')
   await expect.poll(selectedLabel).not.toBe(newest)
@@ -151,7 +175,7 @@ test('restoring a backup on every crashed member brings back the old value', asy
     await showDiskOf(page, name)
     await press('Crash')
     await press('Restore from a backup')
-    await expect(diskPanel(page).getByRole('treeitem', { name: /^db/ })).toBeVisible()
+    await expect(fileSelect(page).getByRole('option', { name: 'db', exact: true })).toHaveCount(1)
   }
   for (const name of ['n1', 'n2', 'n3']) {
     await showDiskOf(page, name)

@@ -150,7 +150,7 @@ test('the keyboard can put a key, read an older revision, select a revision and 
   expect(await axeViolations(page)).toEqual([])
 })
 
-test('a transaction writes several keys in one revision, a lease counts down, and the db pages have the same rows as the index', async ({
+test('a transaction writes several keys in one revision, a lease counts down, and the db pages have its rows', async ({
   page,
   site,
 }) => {
@@ -177,10 +177,8 @@ test('a transaction writes several keys in one revision, a lease counts down, an
     '3 rows in 1 leaf',
   )
   await expect(keysPanel(page).getByRole('rowheader', { name: '2_2' })).toBeVisible()
-  await keysPanel(page)
-    .getByRole('region', { name: 'treeIndex' })
-    .getByRole('button', { name: 'b', exact: true })
-    .click()
+  await keysPanel(page).getByRole('button', { name: 'b=2' }).click()
+  await expect(keysPanel(page).locator('[data-pointed]')).toContainText('2_1')
   const squares = keysPanel(page).getByRole('list', { name: 'The file, page by page' }).getByRole('listitem')
   const counted = /(\d+) pages/.exec(
     (await keysPanel(page)

@@ -141,7 +141,7 @@ test('a changed segment size survives a reload, and running a script changes the
   const slider = page.getByRole('slider', { name: /segment size/i })
   const initial = await slider.inputValue()
   await slider.press('ArrowLeft')
-  await expect(page).toHaveURL(/seed=8&.*set\.walSegmentBytes=/)
+  await expect(page).toHaveURL(/[#&]r=/)
   await page.reload()
   await expect(slider).toHaveValue(String(Number(initial) - 1))
 

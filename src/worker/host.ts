@@ -211,13 +211,10 @@ export class WorkerHost {
       case 'panel': {
         if (message.at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
         const lookUp = defined(this.chunks.panel, 'the panel chunk is loaded')
-        const view = lookUp(
-          run.simAt(message.at),
-          message.query,
-          (pos) => run.peek(pos),
-          run.history.revisions,
-          { run, at: message.at },
-        )
+        const view = lookUp(run.simAt(message.at), message.query, run.history.revisions, {
+          run,
+          at: message.at,
+        })
         return view.ok ? ok({ kind: 'panel', view: view.value }) : view
       }
       case 'events':

@@ -22,7 +22,8 @@ export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): 
   const { sim } = run
   const member = sim.member(step.view.member)
   const inside = { member: member.name, half: null, entry: null, key: null, line: null }
-  const world = buildWorldFromSim(sim, run.analysisAt(sim.pos))
+  // Placing the clients' cards would take most of the test's time.
+  const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const { marks } = drawTestScene(world, { inside, storage: [step], at: sim.pos.at, isStill: true })
   const picture: Picture = {
     items: (kind) =>

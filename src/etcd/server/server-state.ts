@@ -100,7 +100,7 @@ export class ServerState {
   corruptionCheck: { readonly own: KvHash; readonly peers: readonly PeerKvHash[] } | null = null
 
   constructor(
-    readonly options: ServerOptions,
+    public options: ServerOptions,
     readonly disk: Disk,
     readonly node: RawNode,
     readonly wal: Wal,
@@ -173,6 +173,13 @@ export class ServerState {
       downgrade: this.downgrade,
       keepsLearners: etcd.has('forgets-promotion'),
     }
+  }
+
+  /** Adopts the storage limits of `config`. They take effect at the next save, apply and purge. */
+  setLimits({ walSegmentBytes, snapshotCount, maxWals }: ServerConfig): void {
+    const config = { ...this.options.config, walSegmentBytes, snapshotCount, maxWals }
+    this.options = { ...this.options, config }
+    this.wal.resize(walSegmentBytes)
   }
 
   nextId(): Id64 {

@@ -65,7 +65,7 @@ export class Wal {
   private constructor(
     private readonly disk: Disk,
     private readonly metadata: Uint8Array,
-    private readonly segmentBytes: number,
+    private segmentBytes: number,
     private tail: WalSegment,
   ) {
     this.locks = [tail]
@@ -159,6 +159,13 @@ export class Wal {
     if (this.unsyncedPrevious !== null) this.disk.fsync(this.unsyncedPrevious)
     this.unsyncedPrevious = null
     this.disk.fsync(this.tail.path)
+  }
+
+  /** Changes the size in bytes at which the tail and later segments are cut. */
+  resize(segmentBytes: number): void {
+    this.segmentBytes = segmentBytes
+    this.disk.allocate(this.tail.path, segmentBytes)
+    preallocateSegment(this.disk, this.cuts, segmentBytes)
   }
 
   /** Unlocks the segments that are not needed for entries after `index`, so that they can be purged. */

@@ -329,7 +329,14 @@ export function textFieldSpec(max: number): InputFieldSpec<string> {
 }
 
 export function enumFieldSpec<const T extends string>(words: readonly [T, ...T[]]): InputFieldSpec<T> {
-  return { schema: s.enumSchema(words) }
+  return {
+    schema: s.enumSchema(words),
+    example: words[0],
+    parse: (typed) => {
+      const word = typed.shift()
+      return words.find((one) => one === word) ?? null
+    },
+  }
 }
 
 function repeatedName(lists: readonly (readonly Name[])[]): Name | undefined {

@@ -44,6 +44,10 @@ export interface SimInputSpec {
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER
 
+/** The settings that a `limit` input can change. */
+const STORAGE_SETTINGS = ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const
+export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
+
 /**
  * All kinds of input. An input changes the simulation and is recorded with its position. It is stored resolved:
  * `crash leader` records the actual member, by name and never by index.
@@ -324,6 +328,15 @@ export const SIM_INPUT_SPECS = {
   'restore-dir': {
     fields: { member: memberFieldSpec(), copy: dataDirCopyFieldSpec },
     lines: ['restore-dir {member} {copy}'],
+    fuzzWeight: 0,
+  },
+  /**
+   * Changes a storage limit on all members from now on.
+   * DIFF(etcd): `--snapshot-count` and `--max-wals` take a restart, and the segment size is compiled in.
+   */
+  limit: {
+    fields: { setting: enumFieldSpec(STORAGE_SETTINGS), value: integerFieldSpec(1_000_000_000, '2048') },
+    lines: ['limit {setting} {value}'],
     fuzzWeight: 0,
   },
   // Clients

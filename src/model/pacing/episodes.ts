@@ -19,6 +19,7 @@ const INSTANT_MICROS: SimMicros = 5000
 const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
   'client',
   'campaign',
+  'limit',
   'restart',
   'start',
   'traffic',

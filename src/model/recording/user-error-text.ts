@@ -114,6 +114,7 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'same-voters': 'these are already the voters',
   'no-target': 'a request needs at least one target member',
   'bad-loss': 'loss must be 0 to 1000 permille',
+  'bad-limit': 'only maxWals can be 0',
   'group-twice': 'a member can be in only one group',
   'group-empty': 'a group needs at least one member',
   'one-group': 'a partition needs at least two groups',

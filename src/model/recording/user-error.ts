@@ -41,6 +41,7 @@ type PlainActionErrorCode =
   | 'same-voters'
   | 'no-target'
   | 'bad-loss'
+  | 'bad-limit'
   | 'group-twice'
   | 'group-empty'
   | 'one-group'

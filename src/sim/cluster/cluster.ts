@@ -93,7 +93,8 @@ export class SimClusterState {
 
   private constructor(
     readonly seed: number,
-    readonly config: ClusterConfig,
+    /** The recording's config, with the changes of the `limit` inputs so far. */
+    public config: ClusterConfig,
     readonly rngs: SubsystemRngs,
     readonly links: SimNetworkLinks,
   ) {

@@ -20,6 +20,7 @@ const HEALTHY_WITHIN: SimMicros = 20_000_000
 export class DocsPageCluster {
   readonly sim: Simulation
   readonly jobs: EtcdctlJobRunner
+  private readonly initialConfig: Recording['config']
   private readonly inputs: RecordedInput[] = []
 
   constructor(release: EtcdRelease) {
@@ -35,6 +36,7 @@ export class DocsPageCluster {
       jitterMs: 0,
       fsyncMs: 1,
     })
+    this.initialConfig = this.sim.config
     this.jobs = new EtcdctlJobRunner(this.sim, (input) => this.tryApply(input))
     while (!this.isSettled && this.now < HEALTHY_WITHIN) this.step(HEALTHY_WITHIN)
   }
@@ -53,7 +55,7 @@ export class DocsPageCluster {
   }
 
   get recording(): Recording {
-    return { version: RECORDING_VERSION, seed: SEED, config: this.sim.config, inputs: [...this.inputs] }
+    return { version: RECORDING_VERSION, seed: SEED, config: this.initialConfig, inputs: [...this.inputs] }
   }
 
   /** Applies and records an input. Returns the error message if it is invalid, or else null. */

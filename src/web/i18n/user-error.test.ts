@@ -55,6 +55,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'same-voters': { why: 'same-voters' },
   'no-target': { why: 'no-target' },
   'bad-loss': { why: 'bad-loss' },
+  'bad-limit': { why: 'bad-limit' },
   'group-twice': { why: 'group-twice' },
   'group-empty': { why: 'group-empty' },
   'one-group': { why: 'one-group' },

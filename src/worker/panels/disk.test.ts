@@ -15,22 +15,17 @@ import {
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { WalStripRecord, WalStripItem } from '../../model/protocol/view/bytes.ts'
-import type {
-  DiskFilesView,
-  DiskPanelQuery,
-  PowerLossPrediction,
-  WalReplayView,
-} from '../../model/protocol/view/disk.ts'
+import type { DiskFilesView, DiskPanelQuery } from '../../model/protocol/view/disk.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
 import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000, maxWals: 2 }
 
-function query<Q extends PanelQuery>(sim: Simulation, request: Q, past = sim): PanelResponseOf<Q> {
+function query<Q extends PanelQuery>(sim: Simulation, request: Q): PanelResponseOf<Q> {
   const hash = sim.hash()
   const state = deepSnapshotObject(sim)
-  const view = handlePanelQuery(sim, request, () => past)
+  const view = handlePanelQuery(sim, request)
   if (!view.ok) throw new Error(view.error.why)
   // A query must not change the simulation.
   expect(sim.hash()).toBe(hash)
@@ -51,15 +46,6 @@ function disk(sim: Simulation, member: string, more: Partial<DiskPanelQuery> = {
   } as const
   return query(sim, request).disk
 }
-
-const power = (sim: Simulation, member: string): PowerLossPrediction =>
-  defined(query(sim, { about: 'power', member }).power, 'a started member')
-
-const replay = (sim: Simulation, member: string, past = sim): WalReplayView =>
-  defined(
-    query(sim, { about: 'replay', member, from: 0, count: 200 }, past).replay,
-    'there is something to read',
-  )
 
 function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
   const sim = createTestCluster(members, 1, changes)
@@ -183,49 +169,14 @@ describe('a data dir', () => {
   })
 })
 
-describe('the power-failure preview', () => {
-  test('predicts at every step what a crash and restart would recover', () => {
-    const sim = clusterWithWrites(3, 3, SMALL)
-    const { name } = leaderOf(sim)
-    put1(sim)
-    let lost = 0
-    for (let i = 0; i < 120; i++) {
-      sim.step()
-      const reported = power(sim, name)
-      const twin = sim.clone()
-      twin.apply({ kind: 'crash', member: name })
-      twin.apply({ kind: 'restart', member: name })
-      const { last, term, commit } = traceEventsOfKind(twin, 'started').at(-1)!
-      expect(reported.start).toMatchObject({ kind: 'runs', last, term, commit })
-      expect(reported.firstLostAckedIndex).toBeNull()
-      if (reported.lost !== null) {
-        lost++
-        expect(reported.lost.first).toBe(last.index + 1)
-      }
-    }
-    expect(lost).toBeGreaterThan(0)
-  })
-
-  test('reports the acknowledged entries at risk when a member responds before its fsync', () => {
-    const sim = createTestCluster(3, 1, { rulesOff: ['fsync-before-answer'], fsyncMs: 200 })
-    runUntilLeader(sim)
-    runSimFor(sim, 3)
-    put1(sim)
-    const [name = ''] = followerNames(sim)
-    runSimUntil(sim, () => power(sim, name).lost !== null && power(sim, name).firstLostAckedIndex !== null)
-    const { firstLostAckedIndex, ackedIndex, lost } = power(sim, name)
-    expect(firstLostAckedIndex).toBe(lost!.first)
-    expect(ackedIndex).toBeGreaterThanOrEqual(lost!.first)
-  })
-
-  test('predicts the fatal error of a corrupt WAL, which the next start then prints', () => {
+describe('faults and limits', () => {
+  test('a corrupt WAL record is marked, and the next start fails on it', () => {
     const sim = clusterWithWrites(3, 6)
     const [name = ''] = followerNames(sim)
     const item = records(disk(sim, name)).find(({ entry }) => entry?.key === 'k2')!
     const { path } = disk(sim, name).strips[0]!
     sim.apply({ kind: 'flip-byte', member: name, file: path, offset: item.offset + 20 })
     const text = 'discovery failed: walpb: crc mismatch'
-    expect(power(sim, name).start).toEqual({ kind: 'dies', text })
     const damaged = disk(sim, name, { selected: { path, offset: item.offset } })
     expect(damaged.strips[0]!.broken).toMatchObject({ offset: item.offset, kind: 'corrupt' })
     expect(damaged.card).toMatchObject({ kind: 'record', record: { crcValid: false } })
@@ -233,36 +184,29 @@ describe('the power-failure preview', () => {
     sim.apply({ kind: 'restart', member: name })
     expect(disk(sim, name).fatalError?.text).toBe(text)
   })
-})
 
-describe('a WAL replay', () => {
-  test('reads every record in order and ends in the state that the process starts with', () => {
-    const sim = clusterWithWrites(3, 12, SMALL)
-    const [name = ''] = followerNames(sim)
-    sim.apply({ kind: 'crash', member: name })
-    const would = replay(sim, name)
-    expect(would.before).toBeNull()
-    const past = sim.clone()
-    sim.apply({ kind: 'restart', member: name })
-    const did = replay(sim, name, past)
-    expect(did.before).toEqual(past.pos)
-    expect(did.steps).toEqual(would.steps)
-    expect(did.steps.length).toBe(did.total)
-    const { last, term, commit } = traceEventsOfKind(sim, 'started').at(-1)!
-    expect(did.end).toMatchObject({ kind: 'runs', last, term, commit })
-    expect(did.steps.at(-1)).toMatchObject({ last, term, commit })
-    expect(did.steps.filter(({ effect }) => effect.kind === 'snapshot' && effect.used).length).toBe(1)
-    expect(did.steps.some(({ effect }) => effect.kind === 'passed')).toBe(true)
-  })
-
-  test('stops at the record that has a corrupt byte', () => {
-    const sim = clusterWithWrites(1, 6)
-    const item = records(disk(sim, 'n1')).find(({ entry }) => entry?.key === 'k2')!
-    sim.apply({ kind: 'flip-byte', member: 'n1', file: 'wal', offset: item.offset + 20 })
+  test('a limit applies from now on, also after a restart, and leaves the existing files alone', () => {
+    const sim = clusterWithWrites(1, 20)
+    const segments = (): number => disk(sim, 'n1').olderSegments + disk(sim, 'n1').strips.length
+    const [before, wal] = [sim.clone(), records(disk(sim, 'n1'))]
+    const limits = { walSegmentBytes: 500, snapshotCount: 30, maxWals: 1 }
+    for (const setting of ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const)
+      sim.apply({ kind: 'limit', setting, value: limits[setting] })
+    expect(disk(sim, 'n1').limits).toEqual(limits)
+    expect(records(disk(sim, 'n1'))).toEqual(wal)
+    expect(before.member('n1').server?.options.config).toMatchObject(before.config)
+    for (let i = 0; i < 20; i++) putAndWait(sim, 'n1', 'more', String(i))
+    const rotated = segments()
+    expect(rotated).toBeGreaterThan(3)
+    expect(traceEventsOfKind(sim, 'snapshot-taken').map(({ index }) => index)).toEqual([31])
+    runSimFor(sim, 30)
+    expect(segments()).toBeLessThan(rotated)
     sim.apply({ kind: 'crash', member: 'n1' })
-    const { steps, end } = replay(sim, 'n1')
-    expect(steps.at(-1)!.item.offset + steps.at(-1)!.item.bytes).toBe(item.offset)
-    expect(end.kind).toBe('dies')
+    sim.apply({ kind: 'restart', member: 'n1' })
+    expect(sim.member('n1').server?.options.config).toMatchObject(limits)
+    expect(sim.validate({ kind: 'limit', setting: 'walSegmentBytes', value: 0 })).toEqual({
+      why: 'bad-limit',
+    })
   })
 })
 

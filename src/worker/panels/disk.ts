@@ -7,7 +7,6 @@ import { idToHex } from '../../base/id64.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type {
   DiskFilesView,
   DiskPanelQuery,
@@ -37,15 +36,10 @@ export function buildDiskView(sim: Simulation, member: SimMember, query: DiskPan
   const shown = chain.filter(
     ({ path }, i) => i >= chain.length - query.segments || path === location?.segment.path,
   )
-  const shownPaths = new Set(shown.map(({ path }) => path))
   const reached = getCommitAndAppliedIndex(member)
-  const tail = chain.at(-1)
+  const { walSegmentBytes, snapshotCount, maxWals } = sim.config
   return {
-    dir: `${member.name}.etcd`,
-    running: server !== null,
-    files: listDataDirFileInfos(sim, member).filter(
-      ({ path }) => parseWalSegmentPath(path) === null || shownPaths.has(path),
-    ),
+    files: listDataDirFileInfos(sim, member),
     olderSegments: chain.length - shown.length,
     strips: shown.map((segment) => {
       const from = query.scrolled.find(({ path }) => path === segment.path)?.from ?? null
@@ -53,7 +47,7 @@ export function buildDiskView(sim: Simulation, member: SimMember, query: DiskPan
       return buildWalStrip(segment, { from, bytes, foldBytes }, reached, nameOf)
     }),
     card: chosen === null ? null : cardOf(member, chosen, location, nameOf),
-    cutting: server !== null && tail !== undefined && tail.seq > 0 && tail.durableBytes === 0,
+    limits: { walSegmentBytes, snapshotCount, maxWals },
     fsyncMicros: member.fsyncMicros,
     full: disk.full,
     fsyncLies: disk.ignoresFsync,

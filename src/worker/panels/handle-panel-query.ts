@@ -4,7 +4,6 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { PanelQuery, PanelResponse } from '../../model/protocol/view/panel.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
-import type { Pos } from '../../model/position.ts'
 import type { RevisionSourceEntry } from '../views/history.ts'
 import { buildTabCompletions } from './completion.ts'
 import { buildConsoleView } from './console.ts'
@@ -17,20 +16,17 @@ import type { RunWithPosition } from './run-at-moment.ts'
 import { buildMemberStatusList } from './members.ts'
 import { buildMetricsView, renderMetricsEndpointText } from './metrics.ts'
 import { buildDbPagesView } from './pages.ts'
-import { predictPowerLoss } from './power.ts'
-import { buildWalReplayView } from './replay.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { buildWriteStages } from './write-stages.ts'
 
 /**
- * Handles a panel's query against the current simulation state, without modifying it. `past` returns the simulation at
- * an earlier position, valid until its next call. `origins` lists the entry that created each revision of the run.
+ * Handles a panel's query against the current simulation state, without modifying it. `origins` lists the entry that
+ * created each revision of the run.
  */
 export function handlePanelQuery(
   sim: Simulation,
   query: PanelQuery,
-  past: (pos: Pos) => Simulation,
   origins: readonly RevisionSourceEntry[] = [],
   run: RunWithPosition | null = null,
 ): Result<PanelResponse, UserError> {
@@ -39,16 +35,6 @@ export function handlePanelQuery(
       return withMember(sim, query.member, (member) => ({
         about: 'disk',
         disk: buildDiskView(sim, member, query),
-      }))
-    case 'power':
-      return withMember(sim, query.member, (member) => ({
-        about: 'power',
-        power: predictPowerLoss(sim, member),
-      }))
-    case 'replay':
-      return withMember(sim, query.member, (member) => ({
-        about: 'replay',
-        replay: buildWalReplayView(sim, member, query, past),
       }))
     case 'keys':
       return withMember(sim, query.member, (member) => ({

@@ -10,7 +10,7 @@ it('reports each member’s endpoint status, and none for a member that is down'
   const leader = sim.leader()
   const down = sim.members.find(({ name }) => name !== leader?.name)
   sim.apply({ kind: 'crash', member: down?.name ?? '' })
-  const result = handlePanelQuery(sim, { about: 'members' }, () => sim)
+  const result = handlePanelQuery(sim, { about: 'members' })
   if (!result.ok || result.value.about !== 'members') throw new Error('no answer about the members')
   for (const { name, clientURLs, status } of result.value.members.members) {
     expect(clientURLs).toEqual(sim.member(name).identity.clientURLs)

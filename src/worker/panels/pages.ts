@@ -1,7 +1,7 @@
 import { compareBytes } from '../../base/bytes.ts'
 import { openBolt, type ParsedBoltPage } from '../../etcd/backend/bolt-reader.ts'
 import { buildBoltPageMap, type BoltPageMap } from '../../etcd/backend/page-map.ts'
-import { decodeKeyBucketRow, decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
+import { decodeKeyBucketRow, decodeRevisionBytes, type KeyBucketRow } from '../../etcd/backend/key-rows.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { keyText } from '../../etcd/mvcc/key-range.ts'
 import { revisionToBytes } from '../../etcd/mvcc/revision.ts'
@@ -16,7 +16,6 @@ import type {
   DbPagesQuery,
   BoltTreeView,
 } from '../../model/protocol/view/pages.ts'
-import { buildKeyIndexView } from './index-view.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 /** Display limits: leaves side by side, rows per leaf, and children per branch page. */
@@ -25,20 +24,20 @@ const ROWS_SHOWN = 12
 const CHILDREN_SHOWN = 7
 const VALUE_BYTES = 64
 
-/** Builds the view of a member's db file on disk, page by page, and of its in-memory key index. */
+/** Builds the view of a member's db file on disk, page by page. */
 export function buildDbPagesView(
   member: SimMember,
   query: DbPagesQuery,
   origins: RevisionToEntryLookup,
 ): DbPagesView {
-  const kv = member.server?.kv ?? null
-  return {
-    file: member.disk.has(DB_PATH) ? fileView(member, query.focus, origins) : null,
-    index: kv === null ? null : buildKeyIndexView(kv, query),
-  }
+  return { file: member.disk.has(DB_PATH) ? fileView(member, query, origins) : null }
 }
 
-function fileView(member: SimMember, focus: number, origins: RevisionToEntryLookup): BoltFileView | string {
+function fileView(
+  member: SimMember,
+  query: DbPagesQuery,
+  origins: RevisionToEntryLookup,
+): BoltFileView | string {
   const content = member.disk.contentOf(DB_PATH)
   const bytes = content === null ? member.disk.read(DB_PATH) : content.bytes()
   const file = openBolt(bytes)
@@ -52,7 +51,7 @@ function fileView(member: SimMember, focus: number, origins: RevisionToEntryLook
     used: pages.used,
     free: pages.free,
     runs: runsOf(map),
-    tree: treeView(map, focus, origins),
+    tree: treeView(map, query, origins),
   }
 }
 
@@ -71,24 +70,39 @@ function runsOf({ kinds, bucketPages }: BoltPageMap): readonly BoltPageRange[] {
 
 function treeView(
   { levels, leaves }: BoltPageMap,
-  focus: number,
+  { focus, key }: DbPagesQuery,
   origins: RevisionToEntryLookup,
 ): BoltTreeView | null {
   if (leaves.length === 0) return null
+  const pointed = key === null ? null : findLastRow(leaves, key, focus || Infinity)
+  const main = focus || pointed?.main
   // A key that sorts after every row of the focused revision.
-  const end = revisionToBytes({ main: focus > 0 ? focus + 1 : Number.MAX_SAFE_INTEGER, sub: 0 }, false)
+  const end = revisionToBytes(
+    { main: main === undefined ? Number.MAX_SAFE_INTEGER : main + 1, sub: 0 },
+    false,
+  )
   const at = leafBefore(leaves, end)
   const first = Math.max(0, Math.min(at - 1, leaves.length - LEAVES_SHOWN))
   return {
     rows: leaves.reduce((sum, { items }) => sum + items.length, 0),
     leaves: leaves.length,
-    inline: leaves[0]?.id === 0,
+    pointed: pointed && `${pointed.main}_${pointed.sub}`,
     branches: openedBranches(levels, end),
     shown: leaves
       .slice(first, first + LEAVES_SHOWN)
       .map((leaf, i) => leafView(leaf, Math.sign(first + i - at), end, origins)),
     before: first,
   }
+}
+
+/** Returns a key's last row up to revision `main`, or null if it has none. */
+function findLastRow(leaves: readonly ParsedBoltPage[], key: string, main: number): KeyBucketRow | null {
+  for (const { items } of leaves.toReversed()) {
+    const rows = items.map(decodeKeyBucketRow)
+    const row = rows.findLast((one) => one !== null && one.main <= main && keyText(one.kv.key) === key)
+    if (row !== undefined) return row
+  }
+  return null
 }
 
 /** Returns the index of the last leaf that starts before `end`, or 0 if there is none. */

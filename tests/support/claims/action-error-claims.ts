@@ -14,6 +14,7 @@ type InputOnlyErrorCode =
   | 'file-ends'
   | 'no-link'
   | 'no-span'
+  | 'bad-limit'
   | 'client-message-delayed'
   | 'client-message-dropped'
   | 'no-voters'

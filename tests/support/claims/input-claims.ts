@@ -11,6 +11,7 @@ const INPUT_EFFECTS: InputEffectChecks = {
   'slow-disk': ({ member, micros }, sim) => sim.member(member).fsyncMicros === micros,
   'disk-full': ({ member, full }, sim) => sim.member(member).disk.full === full,
   'fsync-lies': ({ member, lies }, sim) => sim.member(member).disk.ignoresFsync === lies,
+  limit: ({ setting, value }, sim) => sim.config[setting] === value,
   stall: ({ client, stalled }, sim) =>
     sim.clients.some(({ name, deferredTasks }) => name === client && (deferredTasks !== null) === stalled),
   traffic: ({ on }, sim) => sim.cluster.workload.traffic === on,

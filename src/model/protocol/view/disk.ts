@@ -1,7 +1,7 @@
 import type { TermAndIndex } from '../../pb/raft-state.ts'
-import type { Name } from '../../input/input.ts'
-import type { Pos, SimMicros } from '../../position.ts'
-import type { WalRecordDetails, WalStripRecord, WalStripView } from './bytes.ts'
+import type { Name, StorageSetting } from '../../input/input.ts'
+import type { SimMicros } from '../../position.ts'
+import type { WalRecordDetails, WalStripView } from './bytes.ts'
 
 /** The Disk panel's query: a member's data dir, its newest WAL segments, and one selected record. */
 export interface DiskPanelQuery {
@@ -25,18 +25,15 @@ export type DiskPanelSelection =
   | { readonly index: number; readonly term: number }
 
 export interface DiskFilesView {
-  /** The name of the data dir, as in `etcd --data-dir`. */
-  readonly dir: string
-  readonly running: boolean
-  /** The files, sorted by path. Only the newest WAL segments are included. */
+  /** The files, sorted by path. */
   readonly files: readonly DiskFileInfo[]
-  /** The number of older segments that are not included. */
+  /** The number of segments without a strip. */
   readonly olderSegments: number
-  /** One strip per included segment, oldest first. */
+  /** The strips of the newest segments and of the selected one, oldest first. */
   readonly strips: readonly WalStripView[]
   readonly card: DiskFileDetails | null
-  /** Whether a WAL rotation is waiting for its fsync. */
-  readonly cutting: boolean
+  /** The cluster's storage limits at this moment. */
+  readonly limits: Readonly<Record<StorageSetting, number>>
   readonly fsyncMicros: SimMicros
   readonly full: boolean
   /** Whether fsync returns without persisting anything. */
@@ -134,91 +131,6 @@ export interface DbFileDetails {
   /** The row count of each bucket, sorted by name. */
   readonly buckets: readonly { readonly name: string; readonly rows: number }[]
 }
-
-/** A what-if query: what would happen if a member lost power now and then restarted. */
-export interface PowerLossQuery {
-  readonly about: 'power'
-  readonly member: Name
-}
-
-export interface PowerLossPrediction {
-  /** Whether the member is running and would first lose power. If not, it is only started. */
-  readonly running: boolean
-  /** The number of WAL records (and, in `lostBytes`, bytes) that are not yet fsynced. */
-  readonly lostRecords: number
-  readonly lostBytes: number
-  /** The range of entries that would be lost, or null if there are none. */
-  readonly lost: { readonly first: number; readonly last: number } | null
-  /** The outcome of the restart. */
-  readonly start: StartupOutcome | null
-  /** The last index that the member acknowledged to its leader, or counted for itself as leader. 0 for none. */
-  readonly ackedIndex: number
-  /** The first acknowledged entry that would be lost, or null if all of them survive. */
-  readonly firstLostAckedIndex: number | null
-  /**
-   * The last lost entry that is committed, and how many voters would still have it on disk. Null if no lost entry is
-   * committed.
-   */
-  readonly committed: { readonly index: number; readonly copies: number; readonly quorum: number } | null
-}
-
-export type StartupOutcome =
-  | {
-      readonly kind: 'runs'
-      readonly term: number
-      readonly last: TermAndIndex
-      readonly commit: number
-      /** The index of the snapshot that startup begins from, or 0 if it replays the whole WAL. */
-      readonly snapshot: number
-      /** The sequence numbers of the WAL segments that startup reads. */
-      readonly segments: readonly number[]
-      readonly repaired: boolean
-      /** Whether the data dir is empty, so that the member starts as a new one. */
-      readonly fresh: boolean
-    }
-  | { readonly kind: 'dies'; readonly text: string }
-
-/** A query for the record-by-record WAL replay of a member's last start, or of its next one. */
-export interface WalReplayQuery {
-  readonly about: 'replay'
-  readonly member: Name
-  readonly from: number
-  readonly count: number
-}
-
-export interface WalReplayView {
-  /** The position just before the start, or null if the start has not happened yet. */
-  readonly before: Pos | null
-  readonly total: number
-  readonly from: number
-  readonly steps: readonly WalReplayStep[]
-  readonly end: StartupOutcome
-}
-
-export interface WalReplayStep {
-  readonly path: string
-  readonly item: WalStripRecord
-  readonly effect: WalReplayEffect
-  /** With `vote`, `commit` and `last`, the state recovered after this record. */
-  readonly term: number
-  readonly vote: Name | null
-  readonly commit: number
-  readonly last: TermAndIndex
-}
-
-export type WalReplayEffect =
-  /** The record identifies the member and its cluster. */
-  | { readonly kind: 'identity' }
-  /** The record seeds the rolling CRC for this segment. */
-  | { readonly kind: 'chain' }
-  | { readonly kind: 'append' }
-  /** The entry overwrites existing entries from its index on. */
-  | { readonly kind: 'replace'; readonly entries: number }
-  /** The entry is skipped because the snapshot already covers it. */
-  | { readonly kind: 'passed' }
-  | { readonly kind: 'state' }
-  /** A snapshot record. `used` marks the snapshot that startup begins from. */
-  | { readonly kind: 'snapshot'; readonly used: boolean }
 
 /** A query that exports data dirs as a zip file that a real etcd can boot from. */
 export interface DataDirExportQuery {

@@ -1,24 +1,18 @@
 import type { Name } from '../../input/input.ts'
 
-/** A query for the pages of a member's bbolt file and for the in-memory index that points into it. */
+/** A query for the pages of a member's bbolt file. */
 export interface DbPagesQuery {
   readonly about: 'pages'
   readonly member: Name
-  /** Only index keys with this prefix are returned. */
-  readonly prefix: string
-  readonly first: number
-  readonly rows: number
-  /** The revision around which the B+tree is expanded, or 0 for the newest. */
+  /** The revision around which the B+tree is expanded. With 0, it is the last row of `key`, or else the newest. */
   readonly focus: number
-  /** The key whose revisions are all returned, or null for none. */
+  /** The selected key, or null. */
   readonly key: string | null
 }
 
 export interface DbPagesView {
   /** The file's pages, bbolt's error message if it cannot be opened, or null if there is no file yet. */
   readonly file: BoltFileView | string | null
-  /** The in-memory index, or null if the member is down. */
-  readonly index: TreeIndexView | null
 }
 
 export interface BoltFileView {
@@ -48,8 +42,8 @@ export interface BoltPageRange {
 export interface BoltTreeView {
   readonly rows: number
   readonly leaves: number
-  /** Whether the bucket is small enough to be stored inline in the root's leaf page. */
-  readonly inline: boolean
+  /** The selected key's last row up to the focus, as `main_sub`, or null if it has none. */
+  readonly pointed: string | null
   /** The branch pages from the root down. */
   readonly branches: readonly BranchPageView[]
   /** A range of adjacent leaves that includes the focused one. */
@@ -86,24 +80,4 @@ export interface LeafPageRowView {
   /** The first 64 bytes of the value, at most. */
   readonly value: Uint8Array
   readonly term: number
-}
-
-/** A view of etcd's treeIndex, which maps each key to its generations of revisions. */
-export interface TreeIndexView {
-  readonly keys: number
-  readonly first: number
-  readonly rows: readonly {
-    readonly key: string
-    readonly generations: readonly KeyIndexGeneration[]
-    readonly more: number
-  }[]
-}
-
-export interface KeyIndexGeneration {
-  /** The generation's most recent revisions. */
-  readonly revisions: readonly { readonly main: number; readonly sub: number }[]
-  /** The number of earlier revisions that are not listed. */
-  readonly more: number
-  /** Whether the generation ends in a tombstone. */
-  readonly closed: boolean
 }

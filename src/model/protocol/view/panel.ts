@@ -2,7 +2,6 @@ import type { SimMicros } from '../../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DrillSymptoms, DrillQuery } from './drill.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
-import type { PowerLossPrediction, PowerLossQuery, WalReplayView, WalReplayQuery } from './disk.ts'
 import type { KeysPanelResponse, KeysPanelQuery } from './keys.ts'
 import type { DbPagesView, DbPagesQuery } from './pages.ts'
 import type { WhyCardData } from '../../claims/why-card.ts'
@@ -18,8 +17,6 @@ import type { WriteStage } from './write-stages.ts'
  */
 export type PanelQuery =
   | DiskPanelQuery
-  | PowerLossQuery
-  | WalReplayQuery
   | DataDirExportQuery
   | KeysPanelQuery
   | DbPagesQuery
@@ -38,8 +35,6 @@ export type PanelQuery =
 
 export type PanelResponse =
   | { readonly about: 'disk'; readonly disk: DiskFilesView }
-  | { readonly about: 'power'; readonly power: PowerLossPrediction | null }
-  | { readonly about: 'replay'; readonly replay: WalReplayView | null }
   | { readonly about: 'data-dir'; readonly dataDir: DataDirExportView }
   | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
   | { readonly about: 'pages'; readonly pages: DbPagesView }

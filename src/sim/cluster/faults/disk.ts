@@ -1,5 +1,6 @@
 import { Disk } from '../../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../../etcd/server/start/recover.ts'
+import { resolveServerConfig } from '../../../model/recording/server-settings.ts'
 import type { SimClusterState } from '../cluster.ts'
 import { listFilesUnder, clientDataDirs, writeDirFiles } from '../data-files.ts'
 import { resolveDiskFilePath } from '../resolve-disk-file.ts'
@@ -56,6 +57,16 @@ export const diskFaultHandlers = {
     },
     apply(cluster, { member, full }) {
       cluster.member(member).disk.full = full
+    },
+  },
+
+  /** Changes the cluster's config and that of every process. A member's own flags still override it. */
+  limit: {
+    validate: (_, { setting, value }) => (value > 0 || setting === 'maxWals' ? null : { why: 'bad-limit' }),
+    apply(cluster, { setting, value }) {
+      cluster.config = { ...cluster.config, [setting]: value }
+      for (const { server, flags } of cluster.members)
+        server?.setLimits(resolveServerConfig(cluster.config, flags))
     },
   },
 

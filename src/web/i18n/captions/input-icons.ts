@@ -39,6 +39,7 @@ export const TIMELINE_ACTION_ICONS: Readonly<Record<SimInputKind, string>> = {
   'torn-write': `${DISK_ICON}M-2 3L0-3L2 3`,
   'fsync-lies': `${DISK_ICON}M-2 0L0 2L3-2`,
   'disk-full': `${DISK_ICON}M-4 0H4`,
+  limit: 'M-4-2H4M-4 2H4M-1-4V0M2 0V4',
   'flip-byte': DAMAGE_ICON,
   'bit-rot': DAMAGE_ICON,
   wipe: `${DISK_ICON}M-4-3L4 3M4-3L-4 3`,

@@ -5,20 +5,14 @@ interface Point {
   readonly term: number
 }
 
-const files = (n: number): string => pluralize(n, '1 older segment', `${n} older segments`)
 const entries = (n: number): string => pluralize(n, 'entry', 'entries')
 
 export const disk = {
   member: 'Disk to show',
-  tree: (p: { dir: string }) => `Files of ${p.dir}`,
-  file: (p: { name: string; bytes: string; why: string }) => `${p.name}, ${p.bytes}, ${p.why}`,
+  file: 'File',
   bytes: (p: { bytes: string }) => `${p.bytes} B`,
   bytesOf: (p: { bytes: string; size: string }) => `${p.bytes} of ${p.size} B`,
-  hexNames: 'names in hexadecimal',
-  fromEntry: (p: { index: number }) => `from entry ${p.index}`,
-  older: (p: { n: number }) => `${files(p.n)}: show more`,
   none: 'Nothing is on this disk yet.',
-  noneAction: 'Play',
   // Reasons why etcd keeps a file
   tail: 'being written',
   needed: 'needed: holds the log from the start',
@@ -45,16 +39,8 @@ export const disk = {
   // WAL strips
   wal: 'Write-ahead log',
   segment: (p: { seq: number }) => `segment ${p.seq}`,
-  released: 'released',
-  follows: (p: { crc: string }) => `the chain continues from ${p.crc}`,
-  begins: (p: { crc: string }) => `begins at CRC ${p.crc}`,
-  unsynced: (p: { bytes: string }) => `${p.bytes} B awaiting fsync`,
   brokenAt: (p: { offset: number; message: string }) => `reading ends at byte ${p.offset}: ${p.message}`,
   pick: 'Select a record to see its bytes.',
-  // Steps of a WAL cut
-  cut: 'cut',
-  cutDone: 'The last segment cut, step by step',
-  cutNow: 'A segment cut is in progress: one fsync here represents etcd’s three',
   // File detail cards
   snapTitle: (p: Point) => `Snapshot at entry ${p.index}, term ${p.term}`,
   snapCrc: (p: { crc: string }) => `${p.crc}, valid`,
@@ -83,7 +69,8 @@ export const disk = {
   maxWals: 'max-wals',
   off: 'off',
   ms: (p: { ms: string }) => `${p.ms} ms`,
-  otherRun: 'Replays the same run with this setting, up to this moment.',
+  needsRestart: 'Applies to all members from now on. Real etcd needs a restart.',
+  needsRebuild: 'Applies to all members from now on. Real etcd needs a rebuild.',
   thisMember: (p: { member: string }) => `Applies to ${p.member}’s disk, starting with its next fsync.`,
   // Fault buttons
   faults: 'Faults',
@@ -113,85 +100,10 @@ export const disk = {
   onlyDown: 'Only while the member is down.',
   died: (p: { member: string }) => `${p.member} exited with this error:`,
   why: 'why?',
-  // Power loss preview
-  power: 'If it lost power now',
-  powerHead: (p: { member: string }) => `If ${p.member} lost power now,`,
-  startHead: (p: { member: string }) => `If ${p.member} were started now,`,
-  reads: (p: { segments: string; last: Point }) =>
-    ` startup would read ${p.segments} and end with entry ${p.last.index} of term ${p.last.term}.`,
-  segmentsRead: (p: { first: number; last: number }) =>
-    p.first === p.last ? `segment ${p.first}` : `segments ${p.first} to ${p.last}`,
-  fromSnapshot: (p: { index: number }) => ` It would start from the snapshot at ${p.index}.`,
-  repairs: ' A torn write at the end would be truncated first.',
-  fresh: ' it would start as an empty member.',
-  dies: ' startup would fail with this error:',
-  keepsAll: ' Nothing would be lost.',
-  losesState: (p: { records: number }) =>
-    pluralize(
-      p.records,
-      ' One record that only updates the commit index would be lost; no guarantee depends on it.',
-      ` ${p.records} records that only update the commit index would be lost; no guarantee depends on them.`,
-    ),
-  losesEntry: (p: { first: number; last: number }) =>
-    p.first === p.last
-      ? ` Entry ${p.first} would be lost;`
-      : ` Entries ${p.first} to ${p.last} would be lost;`,
-  noPromise: (p: { member: string; vouched: number }) =>
-    ` ${p.member} has acknowledged entries only up to ${p.vouched}, so nothing acknowledged is lost.`,
-  promiseBreaks: (p: { member: string; vouched: number }) =>
-    ` but ${p.member} has acknowledged entries up to ${p.vouched}, so acknowledged data would be lost.`,
-  promiseBroken: (p: { member: string; vouched: number }) =>
-    ` ${p.member} has acknowledged entries up to ${p.vouched}, so acknowledged data would be lost.`,
-  committedSafe: (p: { index: number; copies: number; quorum: number }) =>
-    ` Entry ${p.index} is committed; voters that still hold it: ${p.copies}, the quorum is ${p.quorum}.`,
-  committedLost: (p: { index: number; copies: number; quorum: number }) =>
-    ` Entry ${p.index} is committed and would be on ${p.copies} ${pluralize(p.copies, 'disk', 'disks')}, fewer than the quorum of ${p.quorum}: an acknowledged write could be lost.`,
-  // WAL replay
-  replay: 'Replay',
-  replayOpen: 'Show what startup reads',
-  replayOpenDid: 'Show what the last startup read',
-  replayClose: 'Close',
-  replayDid: (p: { time: string; total: number }) =>
-    pluralize(p.total, `Read at ${p.time}: 1 record`, `Read at ${p.time}: ${p.total} records`),
-  replayWould: (p: { total: number }) =>
-    pluralize(
-      p.total,
-      'The next startup would read 1 record',
-      `The next startup would read ${p.total} records`,
-    ),
-  replayNone: 'It booted on an empty disk: there was nothing to read.',
-  step: (p: { n: number; total: number }) => `Record ${p.n} of ${p.total}`,
-  first: 'First record',
-  back: 'Back',
-  forward: 'Next record',
-  last: 'Last record',
-  playReplay: 'Play',
-  pauseReplay: 'Pause',
-  columns: 'Record',
-  columnEffect: 'Effect',
-  columnLast: 'last entry',
-  columnTerm: 'term',
-  columnVote: 'vote',
-  columnCommit: 'commit',
-  identity: 'identifies the log’s owner',
-  chain: 'continues the CRC chain',
-  append: 'is appended',
-  replace: (p: { entries: number }) =>
-    pluralize(p.entries, 'replaces 1 entry', `replaces ${p.entries} entries`),
-  passed: 'is in the snapshot: skipped',
-  state: 'sets term, vote, commit',
-  snapshotUsed: 'is where replay starts',
-  snapshotNamed: 'refers to a snapshot',
-  verdictRuns: (p: { last: Point; commit: number }) =>
-    `It starts: last entry ${p.last.index} of term ${p.last.term}, committed up to ${p.commit}.`,
-  verdictRepaired: ' A torn write was truncated; the old file is kept as .broken.',
-  verdictDies: 'It fails with this error:',
   // Data dir download
   download: 'Download data dir',
   downloadOf: (p: { member: string }) => `${p.member} only`,
   downloadAll: 'All members',
   downloaded: (p: { name: string }) => `${p.name}. Unpack it, then run:`,
-  copyCommand: 'Copy',
-  copied: 'Copied',
   closeCommand: 'Close',
 } as const

@@ -46,10 +46,6 @@ export const keys = {
     `create_revision ${p.create} · mod_revision ${p.mod}`,
   version: (p: { n: number }) => `version ${p.n}`,
   deletedAt: (p: { n: number }) => `deleted at revision ${p.n}`,
-  signVersion: 'version',
-  signTombstone: 'tombstone',
-  signGeneration: 'generation',
-  signReadLine: 'read line',
   entry: (p: { index: number; term: number }) => `entry ${p.index} of term ${p.term}`,
   showEntry: (p: { index: number; term: number }) => `Show entry ${p.index} of term ${p.term} in the log`,
   leaseOf: (p: { id: string }) => `lease ${p.id}`,
@@ -71,7 +67,6 @@ export const keys = {
   leaseKeys: (p: { keys: readonly string[]; more: number }) =>
     p.keys.length === 0 ? 'no key' : `${p.keys.join(', ')}${p.more === 0 ? '' : ` and ${p.more} more`}`,
   moreLeases: (p: { n: number }) => `and ${p.n} more ${pluralize(p.n, 'lease', 'leases')}`,
-  act: 'Request',
   ask: 'Request type',
   form: (p: { member: string }) => `Send to ${p.member}`,
   value: 'value',
@@ -84,7 +79,6 @@ export const keys = {
   at: 'Revision',
   atRead: 'to the read line',
   send: 'Send',
-  to: (p: { member: string }) => `to ${p.member}`,
   compare: 'If',
   target: 'Compare target',
   result: 'Operator',
@@ -105,7 +99,6 @@ export const keys = {
     `${p.pages} pages: ${p.used} in use, ${p.free} free`,
   size: (p: { size: string; used: string; percent: number }) =>
     `dbSize ${p.size}, in use ${p.used} (${p.percent}%)`,
-  fileHead: (p: { page: number }) => `member/snap/db, pages of ${p.page} bytes`,
   map: 'The file, page by page',
   mapFold: (p: { n: number }) => `a square is ${p.n} pages`,
   mapCell: (p: { from: number; to: number; kind: string }) =>
@@ -122,8 +115,7 @@ export const keys = {
   tree: 'B+tree of key bucket',
   treeSum: (p: { rows: number; leaves: number }) =>
     `${p.rows} ${pluralize(p.rows, 'row', 'rows')} in ${p.leaves} ${pluralize(p.leaves, 'leaf', 'leaves')}`,
-  deltas: 'each a delta',
-  order: 'by (main, sub, type)',
+  order: 'sorted by revision',
   treeEmpty: 'The key bucket is empty: no change has been written to the file yet.',
   branch: (p: { page: number; n: number }) =>
     `branch ${p.page} · ${p.n} ${pluralize(p.n, 'child', 'children')}`,
@@ -131,13 +123,6 @@ export const keys = {
   inline: 'inline in the root',
   rows: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'row', 'rows')}`,
   moreRows: (p: { n: number }) => `${p.n} more`,
-  moreLeaves: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'leaf', 'leaves')}`,
   earlier: 'Earlier rows',
   later: 'Later rows',
-  index: 'treeIndex',
-  indexHint: 'in memory: key → its revisions',
-  indexMore: (p: { n: number }) => `${p.n} earlier,`,
-  noIndex: 'no process, no index',
-  lagging: (p: { n: number }) =>
-    `${p.n} newer ${pluralize(p.n, 'revision is', 'revisions are')} in memory and not written to the file yet`,
 } as const

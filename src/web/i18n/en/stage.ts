@@ -52,6 +52,7 @@ export const stageTexts = {
   clusterView: 'Cluster',
   lookInside: 'Look inside',
   lookInsideOf: (p: { name: string }) => `Look inside ${p.name}`,
+  showBytes: 'Show the bytes',
   halves: 'Part of the member',
   logHalf: 'Log',
   storeHalf: 'Keys',

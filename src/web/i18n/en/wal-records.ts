@@ -39,6 +39,6 @@ export const walRecordTexts = {
   moreBytes: (p: { n: number }) => `… and ${p.n} more bytes`,
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
-  fit: 'Fit segments',
+  fit: 'Fit',
   scale: (p: { bytes: string }) => `${p.bytes} bytes per centimeter`,
 } as const

@@ -51,6 +51,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   clusterView: '集群',
   lookInside: '查看内部',
   lookInsideOf: (p) => `查看 ${p.name} 的内部`,
+  showBytes: '查看字节',
   halves: '成员的哪一部分',
   logHalf: '日志',
   storeHalf: '键',

@@ -18,6 +18,7 @@ import { useWhyCard } from '../kit/why-context.tsx'
 import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { RemoveMemberButton } from './RemoveMemberButton.tsx'
+import { ShowBytesLink } from './ShowBytesLink.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
@@ -107,6 +108,7 @@ export function CaptionBar() {
                 {t('why.follow')}
               </button>
             )}
+            <ShowBytesLink event={caption?.event} />
             <RemoveMemberButton />
             {isViolation ? <ViolationActions /> : followed === null && <NoteLine />}
           </div>

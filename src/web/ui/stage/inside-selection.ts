@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
 
+import { fromBinaryString, toBinaryString } from '../../../base/binary-string.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import type { StorageView } from '../../../model/protocol/view/storage.ts'
 import { comparePos } from '../../../model/position.ts'
 import { distance, nearestPointInBox, type Point } from '../../scene/geometry.ts'
@@ -15,11 +17,16 @@ export function useInsideOptions(): InsideOptions | undefined {
     ({ view }) => [view.inside, view.half, view.line, view.selection] as const,
   )
   const entry = selection?.kind === 'entry' ? selection.index : null
-  const key = line?.kind === 'read' ? line.key : selection?.kind === 'key' ? selection.key : null
+  const key = line?.kind === 'read' ? line.key : selectedKeyText(selection)
   return useMemo(
     () => (member === null ? undefined : { member, half, line, entry, key }),
     [member, half, line, entry, key],
   )
+}
+
+/** Returns the selected key as the inside view writes it. The selection holds its bytes. */
+function selectedKeyText(selection: AppSelection | null): string | null {
+  return selection?.kind === 'key' ? decodeUtf8(fromBinaryString(selection.key)) : null
 }
 
 /** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
@@ -32,7 +39,7 @@ export function selectStorage({ run, moment, view }: AppState): StorageView | nu
 export function selectionOf({ kind, member = '', entry, text = '' }: DrawnItem): AppSelection | null {
   if (entry !== undefined) return { kind: 'entry', member, ...entry }
   if (kind === 'wal-segment') return { kind: 'file', member, path: `member/wal/${text}`, offset: null }
-  return kind === 'key' ? { kind: 'key', key: text } : null
+  return kind === 'key' ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }
 
 /** Finds the topmost entry, record, revision, key or segment at a point of the inside view. */
@@ -52,7 +59,7 @@ export function startRevisionLine(session: Session, kind: RevisionLine['kind']):
   const { selection } = state.view
   const count = (key: string): number => recent.filter((row) => row.key === key).length
   const key =
-    selection?.kind === 'key' ? selection.key : recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
+    selectedKeyText(selection) ?? recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
   const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
   if (key === undefined || last === undefined) return
   const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)

@@ -3,6 +3,11 @@ import { b, codeTextPart, memberTextPart, p, type BrandedCaptionData } from '../
 import { formatLocalizedDuration } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 import { isSlowFsync } from '../../captions/caption-data.ts'
+const LIMIT_NAMES = {
+  walSegmentBytes: 'segment size',
+  snapshotCount: '--snapshot-count',
+  maxWals: '--max-wals',
+}
 /** Labels shared by the inputs that corrupt a file. */
 const DAMAGED = {
   label: (i: Damaged) => `${i.member} ${i.file} damaged`,
@@ -38,6 +43,14 @@ export const diskInputTexts = {
       i.full
         ? p`${b`${memberTextPart(i.member)}’s disk is full:`} no file can grow.`
         : p`${b`${memberTextPart(i.member)}’s disk has space again`}.`,
+  },
+  limit: {
+    label: (i) => `${LIMIT_NAMES[i.setting]} ${i.value}`,
+    done: (i) => p`${LIMIT_NAMES[i.setting]} set to ${i.value}`,
+    caption: (i) =>
+      i.setting === 'walSegmentBytes'
+        ? p`${b`From now on, WAL segments rotate at ${i.value} bytes.`} Real etcd would need a rebuild: its 64 MB are compiled in.`
+        : p`${b`From now on, ${codeTextPart(LIMIT_NAMES[i.setting])} is ${i.value}.`} Real etcd would need a restart with the new flag.`,
   },
   'flip-byte': {
     ...DAMAGED,

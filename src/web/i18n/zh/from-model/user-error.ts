@@ -99,6 +99,8 @@ export function formatUserErrorZh(r: UserError): string {
       return '投票成员本来就是这些。'
     case 'no-target':
       return '请求总得发给一个成员。'
+    case 'bad-limit':
+      return '只有 maxWals 可以设为 0。'
     case 'bad-loss':
       return '丢包率要在 0 到 1000‰ 之间。'
     case 'group-twice':

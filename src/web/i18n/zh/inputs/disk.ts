@@ -3,6 +3,8 @@ import { b, codeTextPart, memberTextPart, p, type BrandedCaptionData } from '../
 import { formatLocalizedDuration } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 import { isSlowFsync } from '../../captions/caption-data.ts'
+
+const LIMIT_NAMES = { walSegmentBytes: '段大小', snapshotCount: '--snapshot-count', maxWals: '--max-wals' }
 /** Labels shared by the inputs that corrupt a file. */
 const DAMAGED = {
   label: (i: Damaged) => `${i.member} 的 ${i.file} 坏了`,
@@ -37,6 +39,14 @@ export const diskInputTexts = {
       i.full
         ? p`${b`${memberTextPart(i.member)} 的磁盘满了：`}哪个文件也不能再变大。`
         : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
+  },
+  limit: {
+    label: (i) => `${LIMIT_NAMES[i.setting]} ${i.value}`,
+    done: (i) => p`${LIMIT_NAMES[i.setting]} 已设为 ${i.value}`,
+    caption: (i) =>
+      i.setting === 'walSegmentBytes'
+        ? p`${b`从现在起，WAL 段写满 ${i.value} 字节就切分。`}真实的 etcd 把 64 MB 写在代码里，要改只能重新编译。`
+        : p`${b`从现在起，${codeTextPart(LIMIT_NAMES[i.setting])} 为 ${i.value}。`}真实的 etcd 要带着新参数重启才会生效。`,
   },
   'flip-byte': {
     ...DAMAGED,

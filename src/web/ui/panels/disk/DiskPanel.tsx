@@ -1,10 +1,10 @@
 import { useState } from 'react'
 
+import { pathBaseName } from '../../../i18n/captions/caption-data.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { WalStripRecord } from '../../../../model/protocol/view/bytes.ts'
 import type {
-  DiskFilesView,
+  DiskFileInfo,
   DiskPanelQuery,
   DiskPanelSelection,
 } from '../../../../model/protocol/view/disk.ts'
@@ -12,32 +12,27 @@ import type { MemberView, World } from '../../../../model/protocol/view/world.ts
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { clampWalStripScale, walStripScaleToFit } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
+import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { useCaptionHighlights } from '../../kit/use-highlights.ts'
 import { useElementSize } from '../../kit/use-size.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
-import { WalCutSteps } from './WalCutSteps.tsx'
 import { DataDirDownload } from './DataDirDownload.tsx'
 import { DiskSettingSliders } from './DiskSettingSliders.tsx'
 import { FatalErrorBanner } from './FatalErrorBanner.tsx'
 import styles from './DiskPanel.module.css'
 import { DiskFaultButtons } from './DiskFaultButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
-import { FileTree } from './FileTree.tsx'
-import { PowerLossPreview } from './PowerLossPreview.tsx'
-import { WalReplayStepper } from './WalReplayStepper.tsx'
+import { describeFileRole, formatFileSize } from './disk-texts.ts'
 import { pickDisplayedMember } from './displayed-member.ts'
-import { WalStrips } from './WalStrips.tsx'
+import { SegmentRecords } from './SegmentRecords.tsx'
 
-/**
- * The "Disk" panel: one member's data dir down to the bytes, what would survive a power loss, and disk faults and
- * settings.
- */
+/** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
 export function DiskPanel() {
   const t = useT('disk')
   const world = useApp(({ moment }) => moment?.world ?? null)
-  const selection = useApp(({ view }) => view.selection)
+  const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
   const highlights = useCaptionHighlights()
-  const name = world === null ? null : pickDisplayedMember(world, selection, highlights?.members[0])
+  const name = inside ?? (world && pickDisplayedMember(world, selection, highlights?.members[0]))
   const member = world?.members.find((one) => one.name === name)
   return (
     <section className={styles.panel} aria-label={t('wal')}>
@@ -55,106 +50,86 @@ interface MemberDiskProps {
   readonly selection: AppSelection | null
 }
 
-const INITIAL_SEGMENTS = 4
-const SEGMENTS_PER_PAGE = 20
-
 function MemberDisk({ member, world, selection }: MemberDiskProps) {
   const t = useT('disk')
   const session = useSession()
-  const [segments, setSegments] = useState(INITIAL_SEGMENTS)
   const [userScale, setUserScale] = useState<number | null>(null)
-  const [longest, setLongest] = useState(1)
+  const [length, setLength] = useState(1)
   const [scrolled, setScrolled] = useState<DiskPanelQuery['scrolled']>([])
   const { ref, size } = useElementSize<HTMLDivElement>()
-  const scale = clampWalStripScale(userScale ?? walStripScaleToFit(longest, size.width), longest)
+  const scale = clampWalStripScale(userScale ?? walStripScaleToFit(length, size.width), length)
+  const selected = toDiskSelection(selection, member.name)
   const response = usePanelQuery({
     about: 'disk',
     member: member.name,
-    segments,
+    segments: 1,
     // Request three viewports of data, rounded up to 1 KiB, so that a growing strip does not change the query at every
     // byte.
     windowBytes: Math.ceil((3 * Math.max(320, size.width)) / scale / 1024) * 1024,
     foldBytes: Math.max(1, Math.floor(5 / scale)),
     scrolled,
-    selected: toDiskSelection(selection, member.name),
+    selected,
   })
   const disk = response === null || typeof response === 'string' ? null : response.view.disk
-  const widest = disk === null ? longest : Math.max(1, ...disk.strips.map(({ bytes }) => bytes))
-  if (widest !== longest) setLongest(widest)
-  const choose = (path: string, item: WalStripRecord | null): void =>
-    session.select({ kind: 'file', member: member.name, path, offset: item?.offset ?? null })
-  /** Records the byte offset from which to load a scrolled strip. With null, the strip follows the end of its file. */
-  const scroll = (path: string, from: number | null): void =>
-    setScrolled((before) => [
-      ...before.filter((one) => one.path !== path),
-      ...(from === null ? [] : [{ path, from }]),
-    ])
+  // The first strip is that of the selected segment, or else of the newest.
+  const [first] = disk?.strips ?? []
+  const find = (path: string | undefined) => disk?.files.find((one) => one.path === path)
+  const file =
+    find(selected !== null && 'path' in selected ? selected.path : '') ?? find(first?.path) ?? disk?.files[0]
+  const strip = first?.path === file?.path ? first : undefined
+  if (strip !== undefined && Math.max(1, strip.bytes) !== length) setLength(Math.max(1, strip.bytes))
+  const choose = (path: string, offset: number | null): void =>
+    session.select({ kind: 'file', member: member.name, path, offset })
   return (
     <>
       {typeof response === 'string' && <p role="alert">{response}</p>}
-      <div className={styles.panes}>
-        <div className={styles.picker}>
-          <MemberPicker world={world} shown={member.name} />
-        </div>
-        <DataDirDownload member={member.name} />
-        <div className={styles.strips} ref={ref}>
-          {disk !== null && disk.files.length === 0 && <EmptyDisk />}
-          {disk !== null && <FatalErrorBanner disk={disk} member={member.name} />}
-          {disk !== null && <WalCutSteps disk={disk} member={member.name} />}
-          {disk !== null && (
-            <WalStrips
+      <div className={styles.bar} ref={ref}>
+        <MemberPicker world={world} shown={member.name} />
+        {disk !== null && file !== undefined && (
+          <FileSelect files={disk.files} shown={file.path} onSelect={(path) => choose(path, null)} />
+        )}
+      </div>
+      {disk !== null && (
+        <>
+          <FatalErrorBanner disk={disk} member={member.name} />
+          <p className={styles.role}>
+            {strip !== undefined && (
+              <>
+                <GlossaryTerm about="segment">{t('segment', strip)}</GlossaryTerm>
+                {' · '}
+              </>
+            )}
+            {file === undefined ? t('none') : `${formatFileSize(file, t)} · ${describeFileRole(file.why, t)}`}
+          </p>
+          {strip !== undefined && (
+            <SegmentRecords
+              key={strip.path}
               disk={disk}
+              strip={strip}
               member={member.name}
               scale={scale}
               onScale={setUserScale}
-              selection={selection}
-              onSelect={choose}
-              onLoadFrom={scroll}
+              onSelect={(offset) => choose(strip.path, offset)}
+              onLoadFrom={(from) => setScrolled(from === null ? [] : [{ path: strip.path, from }])}
             />
           )}
-        </div>
-        {disk !== null && (
-          <>
-            <div className={styles.card}>
-              <DiskSelectionDetails disk={disk} />
-            </div>
-            <PowerLossPreview member={member.name} />
-            <div className={styles.controls}>
-              <DiskSettingSliders disk={disk} member={member.name} />
-              <DiskFaultButtons disk={disk} member={member} />
-            </div>
-            <div className={styles.replay}>
-              <WalReplayStepper member={member.name} />
-            </div>
-            <div className={styles.tree}>
-              <FileTree
-                disk={disk}
-                selectedPath={selectedPath(selection, disk)}
-                onSelect={(path) => choose(path, null)}
-                onShowOlder={() => setSegments(segments + SEGMENTS_PER_PAGE)}
-              />
-            </div>
-          </>
-        )}
-      </div>
+          <DiskSelectionDetails disk={disk} />
+          <div className={styles.controls}>
+            <DiskFaultButtons disk={disk} member={member} />
+            <DiskSettingSliders disk={disk} member={member.name} />
+            <DataDirDownload member={member.name} />
+          </div>
+        </>
+      )}
     </>
   )
-
-  function EmptyDisk() {
-    return (
-      <p className={styles.empty}>
-        {t('none')}{' '}
-        <button type="button" className={controls.button} onClick={() => session.play()}>
-          {t('noneAction')}
-        </button>
-      </p>
-    )
-  }
 }
 
+/** Chooses the member. In the inside view, that opens it. */
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
   const t = useT('disk')
   const session = useSession()
+  const isInside = useApp(({ view }) => view.inside !== null)
   return (
     <div className={controls.segments} role="group" aria-label={t('member')}>
       {world.members.map(({ name }) => (
@@ -163,12 +138,44 @@ function MemberPicker({ world, shown }: { readonly world: World; readonly shown:
           type="button"
           className={controls.segment}
           aria-pressed={name === shown}
-          onClick={() => session.select({ kind: 'member', member: name })}
+          onClick={() =>
+            isInside ? session.lookInside(name) : session.select({ kind: 'member', member: name })
+          }
         >
           {name}
         </button>
       ))}
     </div>
+  )
+}
+
+interface FileSelectProps {
+  readonly files: readonly DiskFileInfo[]
+  readonly shown: string
+  readonly onSelect: (path: string) => void
+}
+
+function FileSelect({ files, shown, onSelect }: FileSelectProps) {
+  const t = useT('disk')
+  return (
+    <select
+      className={`${controls.select} ${styles.file}`}
+      aria-label={t('file')}
+      value={shown}
+      onChange={({ target }) => onSelect(target.value)}
+    >
+      {['member/wal/', 'member/snap/'].map((folder) => (
+        <optgroup key={folder} label={folder}>
+          {files
+            .filter(({ path }) => path.startsWith(folder))
+            .map(({ path }) => (
+              <option key={path} value={path}>
+                {pathBaseName(path)}
+              </option>
+            ))}
+        </optgroup>
+      ))}
+    </select>
   )
 }
 
@@ -179,9 +186,4 @@ function toDiskSelection(selection: AppSelection | null, member: string): DiskPa
   if (selection?.kind === 'entry' && selection.member === member)
     return { index: selection.index, term: selection.term }
   return null
-}
-
-function selectedPath(selection: AppSelection | null, { card }: DiskFilesView): string | null {
-  if (selection?.kind === 'file') return selection.path
-  return card?.kind === 'record' ? card.record.path : null
 }

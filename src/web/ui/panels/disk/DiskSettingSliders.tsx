@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
+import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
-import type { ClusterConfig } from '../../../../model/recording/config.ts'
+import type { StorageSetting } from '../../../../model/input/input.ts'
 import { formatThousands } from './disk-texts.ts'
 import styles from './DiskSettingSliders.module.css'
 
@@ -12,12 +12,7 @@ const SEGMENT_BYTES = [1024, 2048, 4096, 8192, 16_384, 65_536, 1_048_576, 64_000
 const SNAPSHOT_COUNT = [5, 10, 20, 50, 100, 1000, 10_000, 100_000]
 const MAX_WALS = [1, 2, 3, 5, 10, 0]
 
-type Setting = 'walSegmentBytes' | 'snapshotCount' | 'maxWals'
-
-/**
- * Sliders for the member's fsync latency and the cluster's WAL and snapshot settings. Changing a cluster setting
- * replays the run with the new value.
- */
+/** Sliders for the member's fsync latency and the cluster's storage limits. Each change is an input. */
 export function DiskSettingSliders({
   disk,
   member,
@@ -27,14 +22,8 @@ export function DiskSettingSliders({
 }) {
   const t = useT('disk')
   const session = useSession()
-  const config = useApp(({ run }) => run.recording?.config ?? null)
-  const pos = useApp(({ moment }) => moment?.pos ?? null)
-  if (config === null) return null
-  const change = (setting: Setting, value: number): void => {
-    const recording = session.recording()
-    const changed: ClusterConfig = { ...recording.config, [setting]: value }
-    void session.load({ ...recording, config: changed }, pos)
-  }
+  const change = (setting: StorageSetting, value: number): void =>
+    void session.act({ kind: 'limit', setting, value })
   const bytes = (n: number): string => t('bytes', { bytes: formatThousands(n) })
   return (
     <div className={styles.sliders} role="group" aria-label={t('dials')}>
@@ -48,25 +37,25 @@ export function DiskSettingSliders({
       />
       <StepSlider
         name={t('segmentBytes')}
-        hint={t('otherRun')}
+        hint={t('needsRebuild')}
         values={SEGMENT_BYTES}
-        value={config.walSegmentBytes}
+        value={disk.limits.walSegmentBytes}
         format={bytes}
         onChange={(value) => change('walSegmentBytes', value)}
       />
       <StepSlider
         name={t('snapshotCount')}
-        hint={t('otherRun')}
+        hint={t('needsRestart')}
         values={SNAPSHOT_COUNT}
-        value={config.snapshotCount}
+        value={disk.limits.snapshotCount}
         format={formatThousands}
         onChange={(value) => change('snapshotCount', value)}
       />
       <StepSlider
         name={t('maxWals')}
-        hint={t('otherRun')}
+        hint={t('needsRestart')}
         values={MAX_WALS}
-        value={config.maxWals}
+        value={disk.limits.maxWals}
         format={(value) => (value === 0 ? t('off') : String(value))}
         onChange={(value) => change('maxWals', value)}
       />

@@ -10,12 +10,6 @@ export type DiskPanelTranslator = CatalogTranslator<'disk'>
 /** Formats a number with comma separators (`64,000,000`), regardless of the browser's locale. */
 export const formatThousands = format(',')
 
-/** Returns the index of a WAL segment's first entry, parsed from its hexadecimal file name, or null for other files. */
-export function parseSegmentFirstIndex(name: string): number | null {
-  const named = /^[0-9a-f]{16}-([0-9a-f]{16})\.wal$/.exec(name)?.[1]
-  return named === undefined ? null : Math.max(1, Number.parseInt(named, 16))
-}
-
 export function formatFileSize({ bytes, size }: DiskFileInfo, t: DiskPanelTranslator): string {
   if (bytes === size) return t('bytes', { bytes: formatThousands(bytes) })
   return t('bytesOf', { bytes: formatThousands(bytes), size: formatThousands(size) })

@@ -5,28 +5,22 @@ import brackets from '../../kit/brackets.module.css'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { termLineCssColor } from '../../kit/term-colors.ts'
-import { BoltBranchPages } from './BoltBranchPages.tsx'
 import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
 import styles from './BoltPagesView.module.css'
 
-/**
- * Shows the B+tree of the `key` bucket around the read line: the branch pages from the root down, and the nearby
- * leaves.
- */
+/** Lists the rows of a few adjacent leaves of the `key` bucket. */
 export function BoltPageTree({
   tree,
-  pointed,
   read,
   onRead,
 }: {
   readonly tree: BoltTreeView | null
-  readonly pointed: string | null
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
   const t = useT('keys')
   if (tree === null) return <p className={styles.note}>{t('treeEmpty')}</p>
-  const { branches, shown, before, leaves, rows } = tree
+  const { pointed, shown, before, leaves, rows } = tree
   const first = shown[0]?.rows[0]
   const last = shown.at(-1)?.rows.at(-1)
   const begins = before === 0 && (shown[0]?.before ?? 0) === 0
@@ -40,10 +34,8 @@ export function BoltPageTree({
           <GlossaryTerm about="b-tree">{t('tree')}</GlossaryTerm>
         </b>
         <span>{t('treeSum', { rows, leaves })}</span>
-        <GlossaryTerm about="delta">{t('deltas')}</GlossaryTerm>
         <GlossaryTerm about="main-sub-type">{t('order')}</GlossaryTerm>
       </p>
-      {branches.length > 0 && <BoltBranchPages branches={branches} />}
       <div className={styles.leaves}>
         {shown.map((leaf) => (
           <Leaf key={leaf.page} leaf={leaf} pointed={pointed} read={read} onRead={onRead} />

@@ -8,7 +8,6 @@ import { useElementSize } from '../../kit/use-size.ts'
 import controls from '../../kit/controls.module.css'
 import { RevisionRuler } from './RevisionRuler.tsx'
 import { textWidthInColumns, formatKeyForDisplay } from '../key-text.ts'
-import { KeyTimelineLegend } from './KeyTimelineLegend.tsx'
 import { KeyTimelineRow } from './KeyTimelineRow.tsx'
 import { RevisionMarkerLines } from './RevisionMarkerLines.tsx'
 import { SelectedKeyDetails } from './SelectedKeyDetails.tsx'
@@ -134,9 +133,7 @@ export function KeyTimeline({
           onFrom={onFrom}
         />
       </div>
-      {space.selected === null ? (
-        <KeyTimelineLegend />
-      ) : (
+      {space.selected !== null && (
         <SelectedKeyDetails member={member} lane={space.selected.lane} space={space} />
       )}
     </>

@@ -6,6 +6,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
+import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
 import { BoltPagesView } from './BoltPagesView.tsx'
@@ -22,15 +23,15 @@ export function KeysPanel() {
   const t = useT('keys')
   const world = useApp((state) => state.moment?.world ?? null)
   const chosen = useApp(({ view }) => (view.selection?.kind === 'member' ? view.selection.member : null))
-  const pages = useApp(({ view }) => view.showsDbPages)
+  const [pages, inside] = useApp(({ view }) => [view.showsDbPages, view.inside] as const)
   const session = useSession()
   const [view, setView] = useState<KeysPanelState>({ prefix: '', read: 0 })
   const [lastMember, setLastMember] = useState<string | null>(null)
   // Keep showing the last selected member when something else is selected.
   if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
-  const member = world === null ? null : pickMember(world, chosen ?? lastMember)
+  const member = world === null ? null : pickMember(world, inside ?? chosen ?? lastMember)
   if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
-  const viewProps = { member, prefix: toBinaryString(encodeUtf8(view.prefix)), read: view.read }
+  const viewProps = { member, read: view.read, onRead: (read: number) => setView({ ...view, read }) }
   return (
     <section className={styles.panel} aria-label={t('title')}>
       <div className={styles.bar}>
@@ -52,22 +53,27 @@ export function KeysPanel() {
             {t('pages')}
           </button>
         </div>
-        <MemberSelect member={member} onChoose={setLastMember} />
-        <label className={`${styles.field} ${styles.filter}`}>
-          <span>{t('filterShort')}</span>
-          <input
-            aria-label={t('filter')}
-            value={view.prefix}
-            placeholder={t('filterShort')}
-            size={6}
-            autoComplete="off"
-            autoCapitalize="off"
-            spellCheck={false}
-            onChange={(event) => setView({ ...view, prefix: event.currentTarget.value })}
-          />
-        </label>
-        <label className={styles.field}>
-          <span>--rev</span>
+        <MemberSelect
+          member={member}
+          onChoose={inside === null ? setLastMember : (name) => session.lookInside(name)}
+        />
+        {!pages && (
+          <label className={`${styles.field} ${styles.filter}`}>
+            <span>{t('filterShort')}</span>
+            <input
+              aria-label={t('filter')}
+              value={view.prefix}
+              placeholder={t('filterShort')}
+              size={6}
+              autoComplete="off"
+              autoCapitalize="off"
+              spellCheck={false}
+              onChange={(event) => setView({ ...view, prefix: event.currentTarget.value })}
+            />
+          </label>
+        )}
+        <span className={styles.field}>
+          <GlossaryTerm about="read-line">--rev</GlossaryTerm>
           <input
             type="number"
             min={1}
@@ -76,7 +82,7 @@ export function KeysPanel() {
             placeholder={t('now')}
             onChange={(event) => setView({ ...view, read: parseRevision(event.currentTarget.value) })}
           />
-        </label>
+        </span>
         {view.read > 0 && (
           <button
             type="button"
@@ -90,11 +96,11 @@ export function KeysPanel() {
         )}
       </div>
       {pages ? (
-        <BoltPagesView {...viewProps} onRead={(read) => setView({ ...view, read })} />
+        <BoltPagesView {...viewProps} />
       ) : (
         <KeyHistoryTab
           {...viewProps}
-          onRead={(read) => setView({ ...view, read })}
+          prefix={toBinaryString(encodeUtf8(view.prefix))}
           onPages={() => session.setView({ showsDbPages: true })}
         />
       )}

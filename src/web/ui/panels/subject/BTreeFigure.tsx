@@ -12,7 +12,7 @@ const ROWS = 4
  */
 export function BTreeFigure({ member: { name } }: FigureProps) {
   const t = useT('storyFigure')
-  const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
+  const query = { about: 'pages', member: name, focus: 0, key: null } as const
   const file = usePanelQueryData(query)?.pages.file
   const tree = file == null || typeof file === 'string' ? null : file.tree
   const leaves = tree?.shown ?? []

@@ -9,7 +9,7 @@ const MAX_PAGES = 96
 /** Shows a member's bbolt file as used and free pages, with the quota if it is close and any active alarms. */
 export function DbPagesFigure({ member: { name } }: FigureProps) {
   const t = useT('storyFigure')
-  const query = { about: 'pages', member: name, prefix: '', first: 0, rows: 0, focus: 0, key: null } as const
+  const query = { about: 'pages', member: name, focus: 0, key: null } as const
   const file = usePanelQueryData(query)?.pages.file
   const status = usePanelQueryData({ about: 'members' })?.members.members.find(
     (one) => one.name === name,

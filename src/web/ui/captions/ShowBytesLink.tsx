@@ -1,0 +1,54 @@
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { listRecentSubjects } from '../../scene/inside/subject.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
+import type { AppState } from '../../session/store/app-state.ts'
+import controls from '../kit/controls.module.css'
+import { selectStorage } from '../stage/inside-selection.ts'
+import { useStageControls } from '../stage/use-stage-controls.ts'
+import styles from './CaptionBar.module.css'
+
+/** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */
+export function ShowBytesLink({ event }: { readonly event: TraceEvent | undefined }) {
+  const t = useT('stage')
+  const session = useSession()
+  const isInside = useApp(({ view }) => view.inside !== null)
+  if (!useStageControls().hasDetails || !isInside) return null
+  return (
+    <button
+      type="button"
+      className={`${controls.link} ${styles.why}`}
+      onClick={() => session.setView(findBytes(session.store.getState(), event))}
+    >
+      {t('showBytes')}
+    </button>
+  )
+}
+
+const DB_PAGES = { panel: 'keys', showsDbPages: true } as const
+
+/** Returns the view that shows the bytes. Without a selection or a caption, they are those of the newest WAL record. */
+function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<Session['setView']>[0] {
+  const kind = state.view.selection?.kind
+  const storage = selectStorage(state)
+  if (kind === 'key') return DB_PAGES
+  if (kind === 'entry' || kind === 'file' || storage === null) return { panel: 'disk' }
+  const { member, wal, snapshot } = storage
+  const openFile = (path: string, offset: number | null) =>
+    ({ panel: 'disk', selection: { kind: 'file', member, path: `member/${path}`, offset } }) as const
+  if (event?.kind.startsWith('snapshot-') === true && snapshot !== null)
+    return openFile(`snap/${snapshot.name}`, null)
+  const subject = event && listRecentSubjects(state.run.segments, event.at).find(({ at }) => at === event.at)
+  const part = subject?.parts.at(-1)
+  if (part === 'index' || part === 'db') return DB_PAGES
+  if (event?.kind === 'wal-cut') return openFile(`wal/${wal.segments.at(-1)?.name}`, null)
+  const records = wal.segments.flatMap(({ name, records: own }) => own.map((record) => ({ name, ...record })))
+  const named = event !== undefined && 'index' in event ? event.index : null
+  const record = records.findLast(({ index }) => index === named) ?? records.at(-1)
+  if (record === undefined) return { panel: 'disk' }
+  const { type, name, offset, index, term } = record
+  return type === 'entry'
+    ? { panel: 'disk', selection: { kind: 'entry', member, index, term } }
+    : openFile(`wal/${name}`, offset)
+}
