@@ -61,8 +61,8 @@ test(
       const run = new SeekableRun(recording, [])
       let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
       for (const sample of samplePlayback(recording, {
-        from: 1_000_000,
-        to: 3_500_000,
+        from: seed % 8 === 0 ? 9_000_000 : 1_000_000,
+        to: seed % 8 === 0 ? 13_000_000 : 3_500_000,
         stepMs: 1000 / 60,
         inside: MEMBER,
       })) {

@@ -93,7 +93,7 @@ const INSIDE_STRIPS = {
       'wait 30ms',
       'press Crash <leader>',
     ],
-    '',
+    'crashed',
     2100,
   ],
   replay: [
@@ -111,17 +111,18 @@ const INSIDE_STRIPS = {
     2400,
   ],
   compaction: ['leader', ['etcdctl compaction 14 &'], 'compacts at', 3500],
-  split: ['leader', ['press More actions', 'choose page'], 'split', 1400],
+  split: ['leader', ['press More actions', 'choose page'], 'split', 2600],
   defrag: [
     'leader',
     [
       ...puts(12, '.'.repeat(900)),
       'etcdctl compaction 25',
       'wait 1s',
-      'etcdctl --endpoints=<leader> defrag &',
+      'press More actions',
+      'choose Defragment',
     ],
-    'efrag',
-    4000,
+    'defragmented|shrinks|rewr',
+    2400,
   ],
   overwrite: [
     'leader',
@@ -137,7 +138,7 @@ const INSIDE_STRIPS = {
   ],
   watch: [
     'leader',
-    ['as c2 etcdctl --endpoints=<leader> watch city &', 'wait 200ms', 'etcdctl put city oslo &'],
+    ['press More actions', 'choose Watch', 'wait 200ms', 'etcdctl put size XL &'],
     'applies',
     2400,
   ],
@@ -197,12 +198,14 @@ async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
       const { caption = '', marks = [] } = window.etcdscope?.drawn() ?? {}
       const texts = isInside ? [caption] : marks.map(({ kind, text }) => `${kind} ${text}`)
       const isThere = texts.some((text) => new RegExp(pattern).test(text))
-      if (isThere) window.etcdscope?.pause()
+      // A pause at the very start of a hold would skip it.
+      if (isThere) setTimeout(() => window.etcdscope?.pause(), isInside ? 150 : 0)
       return isThere
     },
     [from, inside],
     { timeout: 30_000 },
   )
+  await page.waitForTimeout(200)
   const frames = [await page.screenshot()]
   for (const interval of ms) {
     await page.evaluate(async (wait) => {

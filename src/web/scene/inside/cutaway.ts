@@ -35,7 +35,9 @@ export function layoutCutaway(
   const peers = members.filter((name) => name !== member)
   const isNarrow = width < MIN_WIDE_WIDTH
   // The clients' cards are above the peers.
-  const start = isNarrow ? 6 : TOP + clamp(0.24 * height, 100, 170)
+  const start = isNarrow
+    ? 6
+    : Math.max(TOP + clamp(0.24 * height, 100, 170), height - 40 - 128 * peers.length)
   const pitch = Math.min(
     isNarrow ? 72 : 128,
     ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length),

@@ -142,7 +142,7 @@ export function outlineOpacity({ transition }: Passage): number {
 
 /** Draws a write's token around the origin, as it looks between members. */
 export function tokenMarks(id: string, label: string): readonly Mark[] {
-  const text = truncateText(label, 140, FONT.label, true)
+  const text = truncateText(label, 104, FONT.label, true)
   const box = boxAround(ORIGIN, estimateTextWidth(text, FONT.label, 640, true) + 14, 24)
   return [
     shapeMark(id, boxPath(box, 4), { fill: 'i1', item: { kind: 'token', text: label, box } }),
@@ -172,7 +172,7 @@ export function arrowMarks(
  * drawn. Returns how far the receiving piece has appeared, from 0 to 1.
  */
 export function carry(
-  { overlay }: Interior,
+  { overlay, quadrants }: Interior,
   id: string,
   label: string,
   from: Box,
@@ -199,7 +199,8 @@ export function carry(
   const at = pointOnCurve(start, control, end, easeCubicInOut(clamp(progress / 0.9)))
   overlay.push(
     ...transformMarks(tokenMarks(`${id}:token`, label), {
-      ...at,
+      y: at.y,
+      x: Math.min(at.x, quadrants.storeX + quadrants.width - 34),
       opacity: visible,
       scale: 0.7 + 0.3 * visible,
     }),

@@ -16,7 +16,8 @@ import type { Quadrants } from './quadrants.ts'
 const PHASE_MS = {
   crash: 1500,
   repair: 1000,
-  restore: 1200,
+  discard: 800,
+  restore: 1000,
   rebuild: 1300,
   replay: 2600,
   truncate: 1300,
@@ -31,7 +32,9 @@ const PHASE_MS = {
   sweep: 1700,
   snapshot: 1000,
   release: 1100,
-  purge: 1400,
+  split: 1300,
+  defrag: 1800,
+  purge: 1900,
   read: 1300,
   settle: 500,
 } as const
@@ -151,16 +154,18 @@ function listPhases(
   const indexed = ({ db }: StorageView): number => db?.rows.filter(({ isIndexed }) => isIndexed).length ?? 0
   const runs = was !== null && is !== null
   const rotates = oldTray !== undefined && newTray !== undefined && newTray.seq > oldTray.seq
+  const splits = runs && !restores && (after.db?.leafCount ?? 0) > (before.db?.leafCount ?? 0)
   const occurs: Readonly<Record<Phase, boolean>> = {
     crash: was !== null && is === null,
     repair: starts && has(before, 'torn') && !has(after, 'torn'),
+    discard: restores,
     restore: restores,
     rebuild: starts || restores,
     replay: starts,
     truncate: causes.includes('truncated'),
     append: runs && causes.includes('appended'),
     write: is !== null && lastRecord(before) !== lastRecord(after),
-    full: rotates,
+    full: rotates || splits,
     rotate: rotates,
     name: rotates,
     commit: runs && is.commit > was.commit,
@@ -173,6 +178,8 @@ function listPhases(
         (newRow === oldRow && indexed(after) < indexed(before))),
     snapshot: causes.includes('snapshot-saved') || after.snapshot?.name !== before.snapshot?.name,
     release: causes.includes('snapshot-saved'),
+    split: splits,
+    defrag: runs && !restores && (after.db?.bytes ?? 0) < (before.db?.bytes ?? 0),
     purge: causes.includes('purged'),
     read: is?.read != null && is.read.request !== was?.read?.request,
     settle: true,
@@ -185,18 +192,18 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<'enter' | 'move' | 'exit
   entry: {
     enter: ['replay', 'append'],
     move: ['append', 'commit'],
-    exit: ['crash', 'truncate', 'restore', 'release'],
+    exit: ['crash', 'truncate', 'discard', 'release'],
   },
   marker: { move: ['commit', 'append'], exit: ['crash'] },
   tray: { enter: ['rotate'], move: ['rotate', 'release'], exit: ['purge', 'rotate'] },
   record: { enter: ['crash', 'write', 'snapshot'], move: ['write', 'snapshot'], exit: ['crash', 'repair'] },
   lane: { enter: ['rebuild', 'apply'], move: ['apply'], exit: ['crash', 'apply'] },
-  bar: { enter: ['store', 'rebuild'], move: ['apply'], exit: ['crash', 'restore', 'sweep'] },
-  dot: { enter: ['apply', 'rebuild'], move: ['apply', 'read'], exit: ['crash', 'restore', 'sweep'] },
-  row: { enter: ['store', 'restore'], move: ['apply', 'read'], exit: ['crash', 'restore', 'sweep'] },
-  leaf: { move: ['apply', 'read'] },
-  older: { move: ['apply', 'read'] },
-  page: {},
+  bar: { enter: ['store', 'rebuild'], move: ['split', 'apply', 'read'], exit: ['crash', 'discard', 'sweep'] },
+  dot: { enter: ['apply', 'rebuild'], move: ['split', 'apply', 'read'], exit: ['crash', 'discard', 'sweep'] },
+  row: { enter: ['store', 'restore'], move: ['split', 'apply', 'read'], exit: ['crash', 'discard', 'sweep'] },
+  leaf: { enter: ['split'], move: ['split', 'apply', 'read'] },
+  older: { move: ['split', 'apply', 'read'] },
+  page: { enter: ['split'], move: ['defrag', 'split'], exit: ['defrag'] },
   snapshot: { enter: ['snapshot'], exit: ['snapshot'] },
   watch: { move: ['apply'], exit: ['crash', 'sweep'] },
   read: { enter: ['read'], move: ['apply'], exit: ['crash'] },
@@ -227,6 +234,8 @@ function applyTransition(live: Map<string, LivePiece>, transition: Transition, q
       const group = pieces.filter(
         (one) => one.kind === piece.kind && one.pose.opacity > 0 && phaseOf(one, way) === phase,
       )
+      // The oldest segment, at the bottom, goes first.
+      if (piece.kind === 'tray') group.reverse()
       const delay = (0.5 * Math.max(0, group.indexOf(piece))) / Math.max(1, group.length - 1)
       const progress = clamp(((phases.get(phase) ?? 1) - delay) / (group.length > 1 ? 0.5 : 1))
       return [piece, { phase, progress, transition }]
