@@ -25,6 +25,11 @@ const MIN_WIDE_WIDTH = 1000
 /** Pixels at the top that the view's controls take, and at the left for the clients and peers. */
 const [TOP, RIM] = [56, 176]
 
+/** Returns the least height in pixels at which the quadrants do not overlap, on a stage of this width. */
+export function minInsideHeight(width: number): number {
+  return width < MIN_WIDE_WIDTH ? 420 : 350
+}
+
 /** Opens `member`, and lines up the other members beside or above it. Its own position is where its messages arrive. */
 export function layoutCutaway(
   members: readonly Name[],

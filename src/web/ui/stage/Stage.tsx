@@ -42,6 +42,7 @@ import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { InsideControls } from './InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside-selection.ts'
+import { minInsideHeight } from '../../scene/inside/cutaway.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -58,6 +59,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
+  const [isInside, isInTour] = useApp(({ view }) => [view.inside !== null, view.tour?.endedAtAction === null])
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
@@ -67,16 +69,23 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div ref={ref} className={styles.stage} data-testid="stage">
-        {world !== null && size.width > 80 && size.height > 40 && (
-          <StageScene
-            world={world}
-            size={size}
-            isHalf={isHalf}
-            docked={shouldDock}
-            onCrowded={() => dock(selected)}
-          />
-        )}
+      <div className={styles.scroller} data-from-end={isInTour || undefined}>
+        <div
+          ref={ref}
+          className={styles.stage}
+          style={isInside ? { minHeight: minInsideHeight(size.width) } : undefined}
+          data-testid="stage"
+        >
+          {world !== null && size.width > 80 && size.height > 40 && (
+            <StageScene
+              world={world}
+              size={size}
+              isHalf={isHalf}
+              docked={shouldDock}
+              onCrowded={() => dock(selected)}
+            />
+          )}
+        </div>
       </div>
       {!isHandheld && <StageFooter docked={shouldDock} />}
     </div>
