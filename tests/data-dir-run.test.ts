@@ -16,10 +16,13 @@ import { scanWalSegment } from '../src/etcd/wal/scan.ts'
 import type { ClusterConfig } from '../src/model/recording/config.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import { validateDataDirs } from '../src/model/data-dirs/parse-data-dirs.ts'
-import { posAtEndOfInstant } from '../src/model/position.ts'
+import { posAtEndOfInstant, START_POS } from '../src/model/position.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
+import { SeekableRun } from '../src/worker/seekable-run.ts'
+import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
+import { expectPictureToMatchFiles } from './support/inside-truth.ts'
 
 interface Served {
   readonly revision: number
@@ -129,6 +132,16 @@ describe('running a real data dir in the simulator', () => {
       Object.values(dirs).map(({ name, member_id }) => [name, member_id]),
     )
     expect(sim.tampered).toBe(true)
+  })
+
+  test('the inside view shows the imported files, before and after the start', () => {
+    const run = new SeekableRun(recordingOf(configOf(filesOf('b-three'))), [], false)
+    for (const pos of [START_POS, posAtEndOfInstant(3_000_000)]) {
+      run.moveTo(pos)
+      const step = new StorageRecorder(run, run.sim.members[0]!.name).recent.at(-1)!
+      expect(step.view.db?.rows.length).toBeGreaterThan(0)
+      expectPictureToMatchFiles(run, step)
+    }
   })
 
   test('the run is deterministic: seeking back or replaying gives an identical state', () => {
