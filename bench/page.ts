@@ -52,6 +52,13 @@ export async function run(): Promise<BenchResult[]> {
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
     const throttled = await measureFps(page, THROTTLED_SECONDS)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+    await page.keyboard.press('i')
+    await page.waitForTimeout(3000)
+    const inside = await measureMainThread(page, cdp, THROTTLED_SECONDS)
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
+    const insideThrottled = await measureFps(page, THROTTLED_SECONDS)
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+    await page.keyboard.press('i')
     await page.getByRole('contentinfo').getByRole('button', { name: 'Pause', exact: true }).click()
     await page.mouse.move(1, 1)
     await page.waitForTimeout(1500)
@@ -72,7 +79,14 @@ export async function run(): Promise<BenchResult[]> {
       { name: 'page, 5 members running: script', value: running.script, unit: 'script ms / s', max: 20 },
       { name: 'page, 5 members running', value: running.frames, unit: 'frames / s', min: 55 },
       { name: 'page, 5 members running: layouts', value: running.layouts, unit: 'layouts / s' },
-      { name: 'page at 4x CPU throttle', value: throttled, unit: 'frames / s', min: 55 },
+      { name: 'page at 4x CPU throttle', value: throttled, unit: 'frames / s', min: 58 },
+      {
+        name: 'page, inside view: main thread',
+        value: inside.task / running.task,
+        unit: '× cluster view',
+        max: 1.3,
+      },
+      { name: 'page, inside view at 4x CPU throttle', value: insideThrottled, unit: 'frames / s', min: 58 },
       { name: 'page, paused: paints in 5 s', value: paints, unit: 'paints', max: 0 },
       {
         name: `page, 9 members, ${crowd.messages} messages in flight`,

@@ -127,7 +127,7 @@ const INSIDE_STRIPS = {
   overwrite: [
     'leader',
     ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
-    'truncates',
+    'replaces',
     3000,
   ],
   'torn-write': [
@@ -138,7 +138,7 @@ const INSIDE_STRIPS = {
   ],
   watch: [
     'leader',
-    ['press More actions', 'choose Watch', 'wait 200ms', 'etcdctl put size XL &'],
+    ['press More actions', 'choose Watch', 'wait 200ms', 'press Write a key'],
     'applies',
     2400,
   ],

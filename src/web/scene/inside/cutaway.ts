@@ -53,7 +53,7 @@ export function layoutCutaway(
     ? { x: 4, y: top, width: width - 8, height: height - top - 4 }
     : { x: RIM, y: top, width: width - RIM - 20, height: height - top - 10 }
   const port = isNarrow
-    ? { x: width - 56, y: box.y + 64 }
+    ? { x: 0.55 * width, y: box.y + 64 }
     : { x: box.x, y: box.y + clamp(0.22 * box.height, 90, 140) }
   const seatOf = (name: Name): Point => {
     const along = start + (peers.indexOf(name) + 0.5) * pitch

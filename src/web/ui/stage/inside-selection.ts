@@ -58,8 +58,7 @@ export function startRevisionLine(session: Session, kind: RevisionLine['kind']):
   const recent = rows.slice(-6)
   const { selection } = state.view
   const count = (key: string): number => recent.filter((row) => row.key === key).length
-  const key =
-    selectedKeyText(selection) ?? recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
+  const key = selectedKeyText(selection) ?? recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
   const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
   if (key === undefined || last === undefined) return
   const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)
