@@ -20,6 +20,8 @@ const SIZES = [
   { width: 1256, height: 680 },
   { width: 1182, height: 548 },
   { width: 390, height: 500 },
+  { width: 656, height: 450 },
+  { width: 390, height: 270 },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/

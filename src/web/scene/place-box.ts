@@ -60,7 +60,7 @@ export function placeBox(
   const { size, positions, partitionLines, k } = layout
   const boxes = [...layout.reserved, ...taken].map((box) => inflateBox(box, Math.max(1, clearance)))
   const discs = [...positions].filter(([name]) => name !== layout.cutaways?.at(-1)?.member)
-  const links = (spare === undefined && layout.cutaways === undefined ? discs : []).flatMap(([, a], i) =>
+  const links = (spare === undefined ? discs : []).flatMap(([, a], i) =>
     discs.slice(i + 1).map(([, b]) => lineBetween(a, b)),
   )
   const depthIn = (box: Box, center: Point): number =>

@@ -41,7 +41,7 @@ export function layoutSeating(
   }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside'>,
 ): StageLayout {
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
-  if (inside !== undefined && seating.members.includes(inside.member)) {
+  if (inside !== undefined) {
     const { member, half } = inside
     return layouts.getOrCompute(JSON.stringify([params, member, half]), () =>
       layoutInside(params, member, half),

@@ -193,17 +193,15 @@ function recordPieces(
 /** The least distance in pixels between two lanes, and the gap between the rows of two leaves. */
 const [MIN_LANE_PITCH, LEAF_GAP] = [20, 16]
 
-/** Returns the newest rows that fit the columns and whose keys fit the lanes, and the row that a read has found. */
+/** Returns the newest rows that fit the columns, with the row that a read has found, and the newest keys that fit the lanes. */
 function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes, leaves }: Quadrants) {
   const maxLanes = Math.max(2, Math.floor(lanes.height / MIN_LANE_PITCH))
   const found = rows.filter(({ main, sub }) => main === read?.found?.main && sub === read.found.sub)
   const shown = new Set(found)
   const keys = new Set(read === null ? [] : [read.key])
   for (const row of rows.toReversed()) {
-    if (!keys.has(row.key) && keys.size === maxLanes) break
     if (shown.size < leaves.columns) shown.add(row)
-    else if (keys.size >= 3) break
-    keys.add(row.key)
+    if (keys.size < (shown.has(row) ? maxLanes : Math.min(3, maxLanes))) keys.add(row.key)
   }
   return { shown: rows.filter((row) => shown.has(row)), keys: [...keys].sort() }
 }
@@ -254,7 +252,7 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     pieces.push({
       kind: 'dot',
       id: `index:${id}`,
-      pose: pose({ x, y, width: 0, height }, { opacity }),
+      pose: pose({ x, y, width: 0, height }, { opacity: opacity * Number(keys.includes(key)) }),
       row,
       label,
       isRecreated,

@@ -153,6 +153,7 @@ function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
   const tally = member?.role === 'leader' && member.status !== 'down' ? countAcks(member, frame) : null
   if (member === undefined || tally === null) return []
   const { x, y } = ackBarEnd(quadrants)
+  if (y > quadrants.dividerY - 10) return []
   const [bar] = tally.bars
   const side = quadrants.isCompact ? 10 : 13
   const box = {

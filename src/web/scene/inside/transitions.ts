@@ -1,4 +1,4 @@
-import { easeCubicInOut } from 'd3'
+import { easeCubicInOut, group } from 'd3'
 
 import type { TraceEventKind } from '../../../model/events/trace.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -87,8 +87,7 @@ export function blendStates(
   const transitions = findTransitions(steps, frame)
   const live = new Map<string, LivePiece>(layoutPieces(transitions[0]?.before ?? view, quadrants))
   for (const transition of transitions) applyTransition(live, transition, quadrants)
-  const byKind = new Map<PieceKind, LivePiece[]>()
-  for (const piece of live.values()) byKind.get(piece.kind)?.push(piece) ?? byKind.set(piece.kind, [piece])
+  const byKind = group(live.values(), ({ kind }) => kind)
   return {
     view,
     transitions,
@@ -231,13 +230,13 @@ function applyTransition(live: Map<string, LivePiece>, transition: Transition, q
   ): readonly (readonly [Piece, Passage])[] =>
     pieces.map((piece) => {
       const phase = phaseOf(piece, way)
-      const group = pieces.filter(
+      const alike = pieces.filter(
         (one) => one.kind === piece.kind && one.pose.opacity > 0 && phaseOf(one, way) === phase,
       )
       // The oldest segment, at the bottom, goes first.
-      if (piece.kind === 'tray') group.reverse()
-      const delay = (0.5 * Math.max(0, group.indexOf(piece))) / Math.max(1, group.length - 1)
-      const progress = clamp(((phases.get(phase) ?? 1) - delay) / (group.length > 1 ? 0.5 : 1))
+      if (piece.kind === 'tray') alike.reverse()
+      const delay = (0.5 * Math.max(0, alike.indexOf(piece))) / Math.max(1, alike.length - 1)
+      const progress = clamp(((phases.get(phase) ?? 1) - delay) / (alike.length > 1 ? 0.5 : 1))
       return [piece, { phase, progress, transition }]
     })
   for (const [id, piece] of after) {

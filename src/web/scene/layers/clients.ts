@@ -17,7 +17,7 @@ import {
 import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, type Mark } from '../mark.ts'
-import { outerRimPoint } from '../place-box.ts'
+import { outerRimPoint, type PlacedBox } from '../place-box.ts'
 import { placeBoxCached } from '../placement.ts'
 import { formatCommand, formatRequestState } from '../request-text.ts'
 import { estimateTextWidth, truncateText, wrapText } from '../text-width.ts'
@@ -132,18 +132,34 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
       const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
       const width = Math.ceil(Math.max(minWidth, ...widths) + 2 * PAD * fontSize)
       const height = Math.ceil((lines.length * LEADING + PAD) * fontSize)
-      const { box, isFree } = placeBoxCached(layout, {
-        width,
-        height,
-        near,
-        taken,
-        ...(size.isTight && { clearance: -7 }),
-      })
+      const { box, isFree } =
+        layout.cutaways !== undefined
+          ? placeOnRim(layout, width, height, taken)
+          : placeBoxCached(layout, {
+              width,
+              height,
+              near,
+              taken,
+              ...(size.isTight && { clearance: -7 }),
+            })
       if (isFree) cards.push({ client: client.name, box, lines, fontSize })
       if (isFree) break
     }
   }
   return cards
+}
+
+/** Stacks a card below the earlier ones, left of an opened member and above its peers. */
+function placeOnRim(
+  { cutaways, positions, k, size }: StageLayout,
+  width: number,
+  height: number,
+  taken: readonly Box[],
+): PlacedBox {
+  const { x, y } = cutaways?.at(-1)?.box ?? { x: 0, y: 0 }
+  const box = { x: 8, y: Math.max(y, ...taken.map((other) => other.y + other.height + 6)), width, height }
+  const peers = [...positions.values()].filter((center) => center.x < x).map((center) => center.y - 90 * k)
+  return { box, isFree: width + 14 <= x && box.y + height <= Math.min(size.height, ...peers) }
 }
 
 /** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
