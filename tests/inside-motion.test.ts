@@ -12,6 +12,7 @@ import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
 import { drawTestScene } from './support/worlds.ts'
+import { minInsideHeight } from '../src/web/scene/inside/cutaway.ts'
 
 /** Checks the motion inside a member frame by frame. tests/inside-true.test.ts checks what it shows. */
 
@@ -21,7 +22,7 @@ const SIZES = [
   { width: 1182, height: 548 },
   { width: 390, height: 500 },
   { width: 656, height: 450 },
-  { width: 390, height: 270 },
+  { width: 390, height: minInsideHeight(390) },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/

@@ -42,9 +42,7 @@ describe('the inside view of random runs with faults', () => {
         const config = { ...recording.config, walSegmentBytes: rng.between(600, 3000) }
         const run = new SeekableRun({ ...recording, config }, [], false)
         for (let moment = 1; moment <= 5; moment++) {
-          const member = rng.pick(
-            run.sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed'),
-          ).name
+          const member = rng.pick(run.sim.members).name
           const from = (1 + 0.7 * moment) * SECOND
           // Most changes are over within milliseconds, so stop shortly after an input.
           const input = recording.inputs.find(({ pos }) => pos.at > from)

@@ -89,7 +89,7 @@ function contentMarks(
   base: Pick<Interior, 'frame' | 'quadrants' | 'machine'>,
 ): readonly Mark[] {
   const { frame, quadrants, machine } = base
-  const { box, dividerY, isNarrow, hasMemory } = quadrants
+  const { box, dividerY, isNarrow } = quadrants
   const interior: Interior = { ...base, selected: frame.inside?.entry ?? null, overlay: [] }
   const shift = shiftOf(cutaway, frame)
   const dark = darknessOf(machine)
@@ -98,7 +98,6 @@ function contentMarks(
     const isLog = part === 'log' || part === 'wal'
     if (isNarrow && shift === (isLog ? box.width : 0)) return []
     const isMemory = part === 'log' || part === 'index'
-    if (isMemory && !hasMemory) return []
     const dimming = dimmingOf(part, frame) * (isMemory ? 1 - dark : 1)
     const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), {
       fill: isMemory ? 'bg2' : 'bg1',
@@ -110,7 +109,6 @@ function contentMarks(
       ...(dimming > 0 ? [veil] : []),
     ]
   })
-  if (!hasMemory) return [...transformMarks(parts, { x: -shift, y: 0 }), ...mediumMarks(interior)]
   const empty = {
     x: box.x + box.width / 2,
     y: (quadrants.memoryTitleY + dividerY) / 2,
@@ -177,7 +175,7 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
 /** Says which side of the line survives a crash. */
 function mediumMarks({ frame, quadrants }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
-  return (['memory', 'disk'] as const).slice(quadrants.hasMemory ? 0 : 1).flatMap((medium) => {
+  return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [frame.t(`${medium}Name`), frame.t(`${medium}Note`)]
     const widths = [
       estimateTextWidth(name, FONT.small, 700) + 5,

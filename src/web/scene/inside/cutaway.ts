@@ -22,8 +22,6 @@ export interface Cutaway {
 
 /** A narrower stage, in pixels, has no room for both halves. */
 const MIN_WIDE_WIDTH = 1000
-/** A lower stage, in pixels, has no room for the peers. */
-const MIN_PEERS_HEIGHT = 420
 /** Pixels at the top that the view's controls take, and at the left for the clients and peers. */
 const [TOP, RIM] = [56, 176]
 
@@ -39,7 +37,7 @@ export function layoutCutaway(
   half: CutawayHalf | null,
   { width, height }: StageSize,
 ): { readonly k: number; readonly positions: ReadonlyMap<Name, Point>; readonly cutaway: Cutaway } {
-  const peers = height < MIN_PEERS_HEIGHT ? [] : members.filter((name) => name !== member)
+  const peers = members.filter((name) => name !== member)
   const isNarrow = width < MIN_WIDE_WIDTH
   // The clients' cards are above the peers.
   const start = isNarrow
@@ -50,7 +48,7 @@ export function layoutCutaway(
     ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length),
   )
   const radius = clamp(pitch / 2 - (isNarrow ? 3 : 8), 12, isNarrow ? 20 : 44)
-  const top = isNarrow && peers.length > 0 ? TOP + 2 * radius + 14 : TOP
+  const top = isNarrow ? TOP + 2 * radius + 14 : TOP
   const box = isNarrow
     ? { x: 4, y: top, width: width - 8, height: height - top - 4 }
     : { x: RIM, y: top, width: width - RIM - 20, height: height - top - 10 }

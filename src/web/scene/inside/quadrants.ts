@@ -11,8 +11,6 @@ export interface Quadrants {
   readonly isNarrow: boolean
   /** Whether there is no room for subtitles and full-size cells. */
   readonly isCompact: boolean
-  /** Whether there is room for memory. Otherwise only the disk is drawn. */
-  readonly hasMemory: boolean
   /** The left edges of the two halves, and the width of each. */
   readonly logX: number
   readonly storeX: number
@@ -47,8 +45,7 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
     const width = isNarrow ? box.width - 2 * pad : (box.width - 2 * pad - gutter) / 2
     const [top, bottom] = [box.y + (isNarrow ? NARROW_HEADER - 8 : 0), box.y + box.height]
     const isCompact = bottom - top < 470
-    const hasMemory = bottom - top >= 290
-    const dividerY = Math.round(top + (hasMemory ? clamp(0.41 * (bottom - top), 124, 290) : 2))
+    const dividerY = Math.round(top + clamp(0.41 * (bottom - top), 124, 290))
     const logX = box.x + pad
     const storeX = logX + (isNarrow ? box.width : width + gutter)
     const memoryTitleY = top + (isCompact ? 21 : 36)
@@ -63,7 +60,6 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
       box,
       isNarrow,
       isCompact,
-      hasMemory,
       logX,
       storeX,
       width,
