@@ -199,9 +199,10 @@ describe('Show me', () => {
 
   it('a snapshot is followed by a purge that deletes a segment, and the traffic resumes', () => {
     const { later, player } = perform(open(), { kind: 'show', topic: 'snapshot', inside: 'n1' }, 30 * SECOND)
-    expect(later).toContainEqual(
-      expect.objectContaining({ kind: 'purged', member: 'n1', path: expect.stringMatching(/\.wal$/) }),
+    const purged = later.flatMap((event) =>
+      event.kind === 'purged' && event.member === 'n1' ? event.path : [],
     )
+    expect(purged).toContain('member/wal/0000000000000000-0000000000000000.wal')
     expect(player.sim.cluster.workload.traffic).toBe(true)
   })
 

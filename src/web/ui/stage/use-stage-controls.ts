@@ -42,7 +42,8 @@ export function useStageControls() {
     hasQuorum: hasActions && !isEmbedded && page !== 'compare' && !isInside,
     hasDetails,
     hasSeat: hasDetails && !phone && !isInside,
-    hasTabs: isPlayground && (phone || isEmbedded || (isTight && isDetailsOpen)),
+    // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.
+    hasTabs: isPlayground && (isEmbedded || (phone ? isInside || !isDetailsOpen : isTight && isDetailsOpen)),
   }
 }
 
