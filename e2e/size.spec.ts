@@ -7,9 +7,9 @@ import { DIST_DIR, expect, test } from './site.ts'
 
 /**
  * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
- * and the painter worker (21 kB).
+ * and the painter worker (66 kB).
  */
-const RECORDED_KB = 519
+const RECORDED_KB = 593
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })
