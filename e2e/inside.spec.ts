@@ -87,6 +87,8 @@ for (const { name, use, press, pick } of INPUT_DEVICE_DRIVERS)
       await open(page, site + INSIDE)
       await perform(page, () => press(button(page, 'Write a key')))
       expect(await lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
+      // A phone has followed the write to the db.
+      if (name === 'by touch') await press(button(page, 'Log'))
       await expectDrawn(page, 'wal-record').toContain('17')
       await perform(page, () => press(button(page, 'Crash n2')))
       await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
