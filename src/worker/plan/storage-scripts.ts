@@ -1,5 +1,5 @@
 import { err, ok } from '../../base/result.ts'
-import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
+import { listWalSegments } from '../../etcd/wal/segments.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { samplePair } from '../../model/input/sample-pairs.ts'
@@ -187,7 +187,7 @@ function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
   )
   const hasSurplus = (): boolean => {
     const { disk, server } = sim.member(member)
-    const segments = findWalSegmentsFromIndex(disk, 0)
+    const segments = listWalSegments(disk)
     return segments.length > maxWals && server?.wal.isLocked(segments[0]?.path ?? '') === false
   }
   const tooMany: PlanObstacle = { why: 'maxWals', limit: maxWals }
