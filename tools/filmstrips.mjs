@@ -149,7 +149,7 @@ for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
     inside,
     steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
     from,
-    ms: Array(7).fill(ms / 7),
+    ms: Array(7).fill(Number(ms) / 7),
   }
 
 const defaults = { size: '1440x900', theme: 'light', members: '5', out: 'test-results/filmstrips' }

@@ -206,6 +206,13 @@ describe('Show me', () => {
     expect(player.sim.cluster.workload.traffic).toBe(true)
   })
 
+  it('a later purge needs no writes if a released segment is already waiting', () => {
+    const player = open()
+    player.runTo({ at: 55 * SECOND, seq: 0 })
+    const { inputs } = perform(player, { kind: 'show', topic: 'purge', inside: 'n1' })
+    expect(inputs.map(({ input }) => input.kind)).toEqual(['traffic', 'traffic'])
+  })
+
   it('explains limits that would take too many writes', () => {
     const explain = (topic: PlanTopic, config = defaultClusterConfig(3)) =>
       planGoal(open(config).sim, { kind: 'show', topic })
