@@ -145,6 +145,6 @@ describe('the inside view of one member', () => {
     const { steps, wal, db } = play([...puts, crash, ...flips, flip('wal', 2000)], {}, 20_000)
     expect(steps.some(({ view }) => view.db === null && view.wal.segments.length > 0)).toBe(true)
     expect(db).not.toBeNull()
-    expect(wal.segments[0]?.records.at(-1)?.type).toBe('torn')
+    expect(wal.segments[0]?.records.at(-1)?.type).toBe('corrupt')
   })
 })

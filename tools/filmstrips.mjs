@@ -71,7 +71,11 @@ const puts = (count, value = '') =>
     (_, i) => `etcdctl put ${['city', 'pet', 'city', 'size'][i % 4]} v${i}${value}`,
   )
 
-/** The inside view's strips: the member to open, the steps, the caption to start at, and the milliseconds to cover. */
+/**
+ * The inside view's strips: the member to open, the steps, the caption to start at, and the milliseconds to cover.
+ *
+ * @type {Record<string, [string, string[], string, number]>}
+ */
 const INSIDE_STRIPS = {
   append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
   apply: ['leader', ['etcdctl put city oslo &'], 'applies', 2400],
@@ -138,9 +142,15 @@ const INSIDE_STRIPS = {
   ],
   watch: [
     'leader',
-    ['press More actions', 'choose Watch', 'wait 200ms', 'press Write a key'],
+    ['press More actions', 'choose Watch “', 'wait 200ms', 'press Write a key'],
     'applies',
     2400,
+  ],
+  'watch-canceled': [
+    'leader',
+    ['etcdctl compaction 14', 'wait 300ms', 'press More actions', 'choose compacted'],
+    'cancels',
+    1600,
   ],
   lease: ['leader', ['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
 }
@@ -149,7 +159,7 @@ for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
     inside,
     steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
     from,
-    ms: Array(7).fill(Number(ms) / 7),
+    ms: Array(7).fill(ms / 7),
   }
 
 const defaults = { size: '1440x900', theme: 'light', members: '5', out: 'test-results/filmstrips' }

@@ -56,7 +56,7 @@ export interface MarkItem {
     | 'partition'
     | 'wal-segment'
     | 'wal-record'
-    | 'torn-record'
+    | 'damaged-record'
     | 'revision'
     | 'db-row'
     | 'db-page'
@@ -67,6 +67,8 @@ export interface MarkItem {
   readonly text?: string
   /** Inside a member, the log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined
+  /** The revision of a dot or a row. */
+  readonly revision?: number
   readonly box: Box
 }
 

@@ -68,9 +68,14 @@ export function createSession(options: SessionOptions): Session {
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
   const stopFollowingView = followInsideMember(store, () => {
-    void run.change(() => {
+    const opening = run.change(() => {
       const { run: shown, view } = store.getState()
       return { kind: 'open', epoch: shown.epoch, at: frames.currentPos(), member: view.inside }
+    })
+    void opening.then((response) => {
+      if (response.ok || response.error.why !== 'not-loaded') return
+      viewMethods.lookInside(null)
+      run.reportIfError(response)
     })
   })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)

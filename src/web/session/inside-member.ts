@@ -13,11 +13,11 @@ export function selectInsideMember({ view: { inside, selection }, moment }: AppS
   const { members } = seatMembers(moment.world)
   const selected = selection !== null && 'member' in selection ? selection.member : null
   const wanted = [inside, selected, moment.world.cluster.leader, ...members]
-  return wanted.find((name) => name !== null && members.includes(name)) ?? null
+  return wanted.find((name) => moment.world.members.some((member) => member.name === name)) ?? null
 }
 
 /**
- * Calls `onChange` whenever another member, or none, is opened. If the opened member is not on the stage, as after undoing
+ * Calls `onChange` whenever another member, or none, is opened. If the opened member does not exist, as after undoing
  * its addition, opens the default one. Returns a function that stops both.
  */
 export function followInsideMember(store: StoreApi<AppState>, onChange: () => void): () => void {

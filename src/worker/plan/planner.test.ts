@@ -197,6 +197,12 @@ describe('Show me', () => {
     expect(opened([{ kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }])).toBe('n3')
   })
 
+  it('a torn write hits the opened member even if it is cut off', () => {
+    const cutOff = open(undefined, [{ kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }])
+    const { inputs } = perform(cutOff, { kind: 'show', topic: 'torn-write', inside: 'n1' })
+    expect(inputs.map(({ input }) => input)).toContainEqual({ kind: 'torn-write', member: 'n1' })
+  })
+
   it('a snapshot is followed by a purge that deletes a segment, and the traffic resumes', () => {
     const { later, player } = perform(open(), { kind: 'show', topic: 'snapshot', inside: 'n1' }, 30 * SECOND)
     const purged = later.flatMap((event) =>

@@ -36,10 +36,10 @@ export const STORAGE_SCRIPTS: Readonly<
   ),
   snapshot: insideMember(showSnapshot, 'snapshotCount'),
   'write-ten': { crashesLeader: false, obstacle: () => null, attempt: writeTen },
-  lease: insideMember(showLease),
-  'fill-page': insideMember(fillPage),
-  purge: insideMember(showPurge, 'walSegmentBytes', 'snapshotCount'),
-  'torn-write': insideMember(showTornWrite),
+  lease: onlyOpened(insideMember(showLease)),
+  'fill-page': onlyOpened(insideMember(fillPage)),
+  purge: onlyOpened(insideMember(showPurge, 'walSegmentBytes', 'snapshotCount')),
+  'torn-write': onlyOpened(insideMember(showTornWrite)),
 }
 
 /** Makes a script that tries the opened member and then the leader. It is impractical if one of `limits` is large. */
@@ -59,6 +59,17 @@ function insideMember(script: MemberScript, ...limits: readonly Limit[]): ShowMe
         if (result.ok) return ok({ ...result.value, inside: member })
       }
       return result
+    },
+  }
+}
+
+/** Keeps an action on the opened member from falling back to the leader, so that the cluster is repaired instead. */
+function onlyOpened(script: ShowMeScript): ShowMeScript {
+  return {
+    ...script,
+    attempt: (from, inside) => {
+      const result = script.attempt(from, inside)
+      return result.ok && inside !== null && result.value.inside !== inside ? NOT_FOUND : result
     },
   }
 }

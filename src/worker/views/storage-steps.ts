@@ -55,6 +55,7 @@ export class StorageRecorder {
     const db = buildDbView(member, served, new RevisionToEntryLookup(this.run.history.revisions))
     this.view = reuseIfEqual(before, {
       member: member.name,
+      ignoresFsync: member.disk.ignoresFsync,
       memory: reuseIfEqual(before?.memory, buildMemoryView(sim, member, served, db?.rows ?? [])),
       wal: reuseIfEqual(before?.wal, this.wal.build(sim, member)),
       db: reuseIfEqual(before?.db, db),
@@ -68,7 +69,7 @@ export class StorageRecorder {
 
 /** Returns values of which at least one changes whenever the view does. Events would not do: some timers emit none. */
 function fingerprintOf(sim: Simulation, { disk, server, flags, clock }: SimMember): readonly unknown[] {
-  const files = [disk, disk.version, flags, server]
+  const files = [disk, disk.version, disk.ignoresFsync, flags, server]
   if (server === null) return files
   const { node, kv, api } = server
   const { lastIndex, lastTerm, committed } = node.status()

@@ -67,7 +67,7 @@ function listRecords(
     records.unshift({ ...record, isSynced: record.offset + record.bytes <= durableBytes })
   if (end.kind !== 'clean')
     add({
-      type: 'torn',
+      type: end.kind,
       index: 0,
       term: 0,
       offset: validBytes,

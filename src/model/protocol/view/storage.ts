@@ -33,6 +33,8 @@ export interface StorageView {
   readonly member: Name
   /** Null while the member is down. */
   readonly memory: MemoryView | null
+  /** Whether fsync reports success without writing, so that a crash can lose more than is marked as not synced. */
+  readonly ignoresFsync: boolean
   readonly wal: WalView
   /** Null if the member has no readable db file. */
   readonly db: DbView | null
@@ -99,8 +101,8 @@ export interface WalSegmentView {
 }
 
 export interface WalRecordView {
-  /** `torn` stands for the unreadable bytes at which a segment's valid records end. Its index and term are 0. */
-  readonly type: 'entry' | 'snapshot' | 'torn'
+  /** `torn` and `corrupt` stand for unreadable bytes, with index and term 0. A restart repairs only a torn write. */
+  readonly type: 'entry' | 'snapshot' | 'torn' | 'corrupt'
   readonly index: number
   readonly term: number
   /** The record's position and size in its file. */

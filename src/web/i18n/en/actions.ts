@@ -30,6 +30,7 @@ export const actionTexts = {
   delete: (p: { key: string }) => `Delete “${p.key}”`,
   txn: 'Write two keys in a transaction',
   watch: (p: { key: string }) => `Watch “${p.key}”`,
+  watchCompacted: 'Watch from a compacted revision',
   stopWatch: 'Stop watching',
   lease: 'Write with a short lease',
   'fill-page': 'Fill a db page',

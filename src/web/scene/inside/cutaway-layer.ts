@@ -173,10 +173,13 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
 }
 
 /** Says which side of the line survives a crash. */
-function mediumMarks({ frame, quadrants }: Interior): readonly Mark[] {
+function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
   return (['memory', 'disk'] as const).flatMap((medium) => {
-    const [name, note] = [frame.t(`${medium}Name`), frame.t(`${medium}Note`)]
+    const [name, note] = [
+      frame.t(`${medium}Name`),
+      frame.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
+    ]
     const widths = [
       estimateTextWidth(name, FONT.small, 700) + 5,
       estimateTextWidth(note, FONT.small, 440),

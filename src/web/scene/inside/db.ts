@@ -134,6 +134,7 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
   const entry = row.index > 0 ? { index: row.index, term: row.term } : undefined
   const item = {
     kind: 'db-row',
+    revision: row.main,
     member: machine.view.member,
     text: `${label} ${rowLabel(row, interior)}`,
     entry,

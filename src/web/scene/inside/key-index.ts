@@ -139,6 +139,7 @@ function dotMarks(dot: LivePiece<'dot'>, isFound: boolean, interior: Interior): 
   const color = isFound || (row.index === selected && selected > 0) ? 'i1' : termLineColor(row.term)
   const item = {
     kind: 'revision',
+    revision: row.main,
     member: machine.view.member,
     text: `${label} ${row.key}`,
     entry: row.index > 0 ? { index: row.index, term: row.term } : undefined,

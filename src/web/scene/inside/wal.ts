@@ -70,9 +70,11 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const nameAt = { x: box.x, y: box.y - 6 }
   const itemBox = { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT }
   const item = { kind: 'wal-segment', member: machine.view.member, text: segment.name, box: itemBox } as const
-  const states = isPurged
-    ? [frame.t('deleted')]
-    : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment.bytes, interior)
+  const damage = segment.records.findLast(({ type }) => type === 'torn' || type === 'corrupt')?.type
+  const states =
+    isPurged || damage !== undefined
+      ? [frame.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
+      : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment.bytes, interior)
   const marks = [
     shapeMark(id, boxPath(box, 5), {
       fill: isOpen ? 'bg2' : 'bg3',
@@ -240,8 +242,8 @@ function recordMarks(
   }
   const item = { kind: 'wal-record', member, text: String(index), entry: { index, term } } as const
   const cell =
-    type === 'torn'
-      ? tornMarks(id, box)
+    type !== 'entry'
+      ? damagedMarks(id, box, type)
       : entryRecordMarks(piece, box, tray.pose.fill, isListed ? item : null, interior)
   if (exit !== undefined) {
     const isLost = exit.phase !== 'settle'
@@ -286,11 +288,16 @@ function entryRecordMarks(
   ]
 }
 
-/** Draws the half of a record that a torn write has left, around the origin. */
-function tornMarks(id: string, { width, height }: Box): readonly Mark[] {
+/** Draws the half of a record that a torn write has left, or a corrupt record, around the origin. */
+function damagedMarks(id: string, { width, height }: Box, type: 'torn' | 'corrupt'): readonly Mark[] {
   const [left, top, step] = [-width / 2, -height / 2, height / 4]
   const d = `M${left} ${top}h${0.7 * width}l-7 ${step}l9 ${step}l-9 ${step}l6 ${step}H${left}Z`
-  const item = { kind: 'torn-record', box: boxAround(ORIGIN, width, height) } as const
+  const item = { kind: 'damaged-record', text: type, box: boxAround(ORIGIN, width, height) } as const
+  if (type === 'corrupt')
+    return [
+      shapeMark(id, boxPath(item.box, 4), { fill: 'i1', item }),
+      textMark(`${id}:text`, '!', { y: 5, weight: 700, fill: 'bg0' }),
+    ]
   return [shapeMark(id, d, { fill: 'l2', stroke: 'i1', width: 1.5, item })]
 }
 

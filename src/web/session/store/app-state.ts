@@ -138,7 +138,14 @@ export type AppSelection =
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }
   | { readonly kind: 'partition' }
-  | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
+  /** `revision` is set if the entry was selected by its revision's dot or row. */
+  | {
+      readonly kind: 'entry'
+      readonly member: Name
+      readonly index: number
+      readonly term: number
+      readonly revision?: number
+    }
   /** A file in a member's data dir. `offset` selects a record in it, or is null for the whole file. */
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: number | null }
   | { readonly kind: 'event'; readonly id: number }

@@ -6,7 +6,7 @@ import type { INSIDE_ACTIONS } from '../../../model/protocol/view/plan.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
-import { selectStorage, startRevisionLine } from '../stage/inside-selection.ts'
+import { selectedKeyText, selectStorage, startRevisionLine } from '../stage/inside-selection.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 
@@ -14,18 +14,23 @@ import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 export function useInsideActions(name: Name) {
   const t = useT('actions')
   const session = useSession()
-  const { status, isNew, key, watch, hasRevisions, line } = useApp((state) => {
-    const member = state.moment?.world.members.find((one) => one.name === name)
-    const { memory, db } = selectStorage(state) ?? {}
-    return {
-      status: member?.status,
-      isNew: member?.unstarted,
-      key: selectTargetKey(state),
-      watch: memory?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
-      hasRevisions: (db?.rowCount ?? 0) > 0,
-      line: state.view.line?.kind,
-    }
-  })
+  const { status, isNew, isLearner, key, watch, hasRevisions, compacted, isCompacted, line } = useApp(
+    (state) => {
+      const member = state.moment?.world.members.find((one) => one.name === name)
+      const { memory, db } = selectStorage(state) ?? {}
+      return {
+        status: member?.status,
+        isNew: member?.unstarted,
+        isLearner: member?.isLearner === true,
+        compacted: db?.compacted ?? 0,
+        isCompacted: (db?.compacted ?? 0) >= (memory?.revision ?? 0),
+        key: selectTargetKey(state),
+        watch: memory?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
+        hasRevisions: (db?.rowCount ?? 0) > 0,
+        line: state.view.line?.kind,
+      }
+    },
+  )
   const isStopped = status !== 'running'
   const act = (input: Input): void => playAction(session, session.act(input))
   const send = (request: ClientRequest, to: Name): void =>
@@ -41,8 +46,16 @@ export function useInsideActions(name: Name) {
   const ask = (label: string, request: ClientRequest): BarAction => ({
     id: request.verb,
     label,
-    isDisabled: isStopped,
+    isDisabled: isStopped || isLearner,
     run: () => send(request, name),
+  })
+  const watchFrom = (revision: number): ClientRequest => ({
+    verb: 'watch',
+    key,
+    revision,
+    prevKv: false,
+    filters: [],
+    progressNotify: false,
   })
   const plan = (id: (typeof INSIDE_ACTIONS)[number]): BarAction => ({
     id,
@@ -54,7 +67,7 @@ export function useInsideActions(name: Name) {
     id,
     label: t(id),
     hint: t(`${id}Hint`),
-    isDisabled: isStopped || !hasRevisions,
+    isDisabled: isStopped || !hasRevisions || (id === 'compact' && isCompacted),
     isPressed: line === id,
     run: () => (line === id ? session.setView({ line: null }) : startRevisionLine(session, id)),
   })
@@ -71,19 +84,13 @@ export function useInsideActions(name: Name) {
       write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
       write('txn', t('txn'), () => sampleTxn(session.recording().inputs.length)),
       watch === undefined
-        ? ask(t('watch', { key }), {
-            verb: 'watch',
-            key,
-            revision: 0,
-            prevKv: false,
-            filters: [],
-            progressNotify: false,
-          })
+        ? ask(t('watch', { key }), watchFrom(0))
         : {
             id: 'watch',
             label: t('stopWatch'),
             run: () => act({ kind: 'interrupt', client: USER_CLIENT_NAME, request: watch }),
           },
+      ...(compacted > 1 ? [ask(t('watchCompacted'), watchFrom(compacted - 1))] : []),
       plan('lease'),
     ],
     files: [
@@ -97,8 +104,8 @@ export function useInsideActions(name: Name) {
 
 /** Returns the selected key, or else the last written one that still exists. */
 function selectTargetKey(state: AppState): string {
-  const { selection } = state.view
-  if (selection?.kind === 'key') return selection.key
+  const selected = selectedKeyText(state.view.selection)
+  if (selected !== null) return selected
   const rows = selectStorage(state)?.db?.rows ?? []
   const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
   return rows.findLast(({ key }) => exists(key))?.key ?? samplePair(0).key

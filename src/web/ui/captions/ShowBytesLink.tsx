@@ -30,9 +30,10 @@ const DB_PAGES = { panel: 'keys', showsDbPages: true } as const
 
 /** Returns the view that shows the bytes. Without a selection or a caption, they are those of the newest WAL record. */
 function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<Session['setView']>[0] {
-  const kind = state.view.selection?.kind
+  const { selection } = state.view
+  const kind = selection?.kind
   const storage = selectStorage(state)
-  if (kind === 'key') return DB_PAGES
+  if (kind === 'key' || (selection?.kind === 'entry' && selection.revision !== undefined)) return DB_PAGES
   if (kind === 'entry' || kind === 'file' || storage === null) return { panel: 'disk' }
   const { member, wal, snapshot } = storage
   const openFile = (path: string, offset: number | null) =>

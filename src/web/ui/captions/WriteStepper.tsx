@@ -5,15 +5,19 @@ import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import styles from './CaptionBar.module.css'
 import type { FollowedWrite } from './use-followed-write.ts'
+import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
 
 /** Steps through the stages of one write with buttons or the arrow keys. Escape closes it. */
 export function WriteStepper({ write: { stages, current, goTo, close } }: { readonly write: FollowedWrite }) {
   const t = useT('why')
   const next = useRef<HTMLButtonElement>(null)
+  useBorrowedFocus(next)
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const { key, target } = event
     const isTaken =
-      target instanceof Element && target.closest('input, textarea, select, dialog, [role=tablist]') !== null
+      target instanceof Element &&
+      target.closest('input, textarea, select, dialog, [role=tablist], [role=slider], [role=toolbar]') !==
+        null
     if (isTaken || isOverlayOpen() || event.altKey || event.ctrlKey || event.metaKey) return
     if (key === 'Escape') close()
     else if (key === 'ArrowLeft' || key === 'ArrowRight') goTo(current + (key === 'ArrowLeft' ? -1 : 1))
@@ -22,7 +26,6 @@ export function WriteStepper({ write: { stages, current, goTo, close } }: { read
     event.stopPropagation()
   })
   useEffect(() => {
-    next.current?.focus({ preventScroll: true })
     // Capturing gets the keys before the page's own shortcuts do.
     addEventListener('keydown', onKeyDown, { capture: true })
     return () => removeEventListener('keydown', onKeyDown, { capture: true })

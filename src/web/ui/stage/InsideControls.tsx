@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react'
+import { useRef, type KeyboardEvent, type PointerEvent } from 'react'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -19,6 +19,7 @@ import { selectionOf, selectStorage } from './inside-selection.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 import { playAction } from './use-tool.ts'
+import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
 
 /** The controls on an opened member. `items` are those of the still picture, or null during playback. */
 export function InsideControls({
@@ -34,7 +35,7 @@ export function InsideControls({
     <>
       {items !== null && line === null && <PartButtons member={cutaway.member} items={items} />}
       {cutaway.isNarrow && line === null && <HalfSwitch cutaway={cutaway} />}
-      {line !== null && !isLocked && <LineSlider cutaway={cutaway} line={line} />}
+      {line !== null && !isLocked && <LineSlider key={line.kind} cutaway={cutaway} line={line} />}
     </>
   )
 }
@@ -57,7 +58,9 @@ function PartButtons({ member, items }: { readonly member: string; readonly item
               className={styles.part}
               style={boxStyle(item.box)}
               aria-label={t(`stage.part ${kind}`, { text: item.text ?? '' })}
-              aria-pressed={JSON.stringify(selectionOf(item)) === selected}
+              aria-pressed={
+                selectionOf(item) === null ? undefined : JSON.stringify(selectionOf(item)) === selected
+              }
               onClick={() => session.select(selectionOf(item))}
             />
           )),
@@ -111,7 +114,7 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
   const storage = useApp(selectStorage)
   const slider = useRef<HTMLDivElement>(null)
   usePlaybackHold(true)
-  useEffect(() => slider.current?.focus({ preventScroll: true }), [line.kind])
+  useBorrowedFocus(slider)
   const quadrants = measureQuadrants(cutaway)
   const { lanes, dividerY, box, isNarrow, storeX, width } = quadrants
   const shift = isNarrow ? box.width : 0
@@ -123,7 +126,11 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
       sent.kind === 'read'
         ? ({ verb: 'get', key: sent.key, revision: sent.revision, serializable: true } as const)
         : ({ verb: 'compaction', revision: sent.revision, physical: false } as const)
-    const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [cutaway.member] })
+    const { members = [], cluster } = session.store.getState().moment?.world ?? {}
+    // A learner serves reads, but rejects a compaction.
+    const isLearner = members.some(({ name, isLearner: is }) => name === cutaway.member && is)
+    const to = (sent.kind === 'compact' && isLearner ? cluster?.leader : null) ?? cutaway.member
+    const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
     playAction(
       session,
       sending.then(() => session.setView({ line: null, half: 'store' })),

@@ -25,7 +25,7 @@ export function useInsideOptions(): InsideOptions | undefined {
 }
 
 /** Returns the selected key as the inside view writes it. The selection holds its bytes. */
-function selectedKeyText(selection: AppSelection | null): string | null {
+export function selectedKeyText(selection: AppSelection | null): string | null {
   return selection?.kind === 'key' ? decodeUtf8(fromBinaryString(selection.key)) : null
 }
 
@@ -36,8 +36,15 @@ export function selectStorage({ run, moment, view }: AppState): StorageView | nu
 }
 
 /** Returns what a click on a drawn item selects, or null if it selects nothing. */
-export function selectionOf({ kind, member = '', entry, text = '' }: DrawnItem): AppSelection | null {
-  if (entry !== undefined) return { kind: 'entry', member, ...entry }
+export function selectionOf({
+  kind,
+  member = '',
+  entry,
+  revision,
+  text = '',
+}: DrawnItem): AppSelection | null {
+  if (entry !== undefined)
+    return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision }) }
   if (kind === 'wal-segment') return { kind: 'file', member, path: `member/wal/${text}`, offset: null }
   return kind === 'key' ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }

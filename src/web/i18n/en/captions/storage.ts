@@ -63,7 +63,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} The backend commits in batches. Until then, the WAL kept the write safe.`,
+      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} The backend commits in batches, so the db always lags a little behind the WAL.`,
     question: () => p`Why can the db lag behind the WAL?`,
     answer: (e) =>
       p`Rewriting B+tree pages for every write would be slow, and clients need not wait for it. After a crash, ${memberTextPart(e.member)} would find entry ${e.index} recorded in the db, and apply the later ones from the WAL.`,
@@ -151,7 +151,7 @@ export const storageTexts: StorageTexts = {
   },
   'rows-compacted': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} compacts at revision ${e.revision}, which deletes ${e.removed === 0 ? 'no rows' : count(e.removed, 'old row', 'old rows')}.`} Each key keeps the value it had then. Pages become free, but the file does not shrink.`,
+      p`${b`${memberTextPart(e.member)} compacts at revision ${e.revision}, which deletes ${e.removed === 0 ? 'no rows' : count(e.removed, 'old row', 'old rows')}.`} Each key keeps the value it had then. The space is reused, but the file does not shrink.`,
     question: () => p`Why does the file not shrink?`,
     answer: (e) =>
       p`Compaction deletes the rows that no read at revision ${e.revision} or later needs. Their pages can be anywhere in the ${humanBytes(e.bytes)} file, so the db only marks them as free for later writes. Defragmentation copies the remaining rows into a new, smaller file.`,
@@ -161,7 +161,7 @@ export const storageTexts: StorageTexts = {
       p`${b`A leaf page in ${memberTextPart(e.member)}’s db is full, so it splits.`} The B+tree now has ${count(e.leaves, 'leaf', 'leaves')}, and a branch page records the revision at which each one starts.`,
     question: () => p`Why does the leaf split?`,
     answer: (e) =>
-      p`Rows are sorted by revision, so new ones always go into the last leaf, until they no longer fit in its page. With ${count(e.leaves, 'leaf', 'leaves')} under the root, a lookup still reads only one page per level.`,
+      p`Rows are sorted by revision, so new ones always go into the last leaf, until they no longer fit in its page. With ${count(e.leaves, 'leaf', 'leaves')}, a lookup still reads only one page per level.`,
   },
   'watch-notified': {
     caption: (e) => {

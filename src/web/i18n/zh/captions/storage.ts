@@ -59,7 +59,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 的 db 文件追到了条目 ${e.index}。`}后端成批写入文件。在此之前，这次写入靠 WAL 保住。`,
+      p`${b`${memberTextPart(e.member)} 的 db 文件追到了条目 ${e.index}。`}后端成批写入文件，所以 db 总比 WAL 落后一点。`,
     question: () => p`db 为什么可以落后于 WAL？`,
     answer: (e) =>
       p`每次写入都重写 B+ 树的页太慢，客户端也不必等它。万一宕机，${memberTextPart(e.member)} 会从 db 里读到它已包含条目 ${e.index}，再从 WAL 应用之后的条目。`,
@@ -146,7 +146,7 @@ export const storageTexts: StorageTexts = {
   },
   'rows-compacted': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 把历史压缩到修订号 ${e.revision}，${e.removed === 0 ? '没有可删除的行' : p`删除了 ${e.removed} 行旧数据`}。`}每个键保留它当时的值。空出的页会被复用，但只有整理碎片才能缩小文件。`,
+      p`${b`${memberTextPart(e.member)} 把历史压缩到修订号 ${e.revision}，${e.removed === 0 ? '没有可删除的行' : p`删除了 ${e.removed} 行旧数据`}。`}每个键保留它当时的值。腾出的空间会被复用，但只有整理碎片才能缩小文件。`,
     question: () => p`文件为什么没有变小？`,
     answer: (e) =>
       p`压缩历史删除的，是读修订号 ${e.revision} 及之后都用不到的行。这些行所在的页散布在 ${humanBytes(e.bytes)} 的文件里，db 只把它们标为空闲，留给以后的写入。整理碎片才会把剩下的行复制到一个更小的新文件。`,

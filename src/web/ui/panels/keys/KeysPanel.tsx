@@ -31,7 +31,14 @@ export function KeysPanel() {
   if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
   const member = world === null ? null : pickMember(world, inside ?? chosen ?? lastMember)
   if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
-  const viewProps = { member, read: view.read, onRead: (read: number) => setView({ ...view, read }) }
+  const selected = useApp(({ view: { selection, showsDbPages } }) =>
+    showsDbPages && selection?.kind === 'entry' ? selection.revision : undefined,
+  )
+  const viewProps = {
+    member,
+    read: view.read || (selected ?? 0),
+    onRead: (read: number) => setView({ ...view, read }),
+  }
   return (
     <section className={styles.panel} aria-label={t('title')}>
       <div className={styles.bar}>

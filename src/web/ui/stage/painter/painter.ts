@@ -40,6 +40,8 @@ self.addEventListener('message', ({ data }: MessageEvent<PaintWorkerRequest>) =>
   animator.receive(data)
   if (data.canvas !== undefined) {
     canvas = data.canvas
+    // The browser may discard the canvas's contents, for example after a GPU reset.
+    canvas.addEventListener('contextrestored', () => (painted = null))
     void begin(data.fonts ?? [])
   }
   if (data.ackId !== undefined) pendingAckId = data.ackId
