@@ -126,3 +126,22 @@ test('no text covers another or leaves the stage once a member stands still', { 
       }
   expect([...problems]).toEqual([])
 })
+
+test('marks keep distinct IDs while a member opens or closes', () => {
+  const [sample] = samplePlayback(DEFAULT_RECORDING, {
+    from: 9_000_000,
+    to: 9_100_000,
+    stepMs: 1000,
+    inside: 'n3',
+  })
+  const { world, at, viewMs, storage } = sample!
+  const inside = { member: 'n3', half: null, entry: null, key: null, line: null }
+  const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
+  for (const [from, to] of [views, views.toReversed()])
+    for (const share of [0.1, 0.5, 0.9]) {
+      const ids = drawTestScene(world, to, { from: drawTestScene(world, from).layout, share }).marks.map(
+        ({ id }) => id,
+      )
+      expect(ids).toEqual([...new Set(ids)])
+    }
+})

@@ -2,7 +2,7 @@ import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
 import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
 import type { StageMoment, StageOptions } from '../../src/web/scene/input.ts'
-import { buildStageScene, type StageScene } from '../../src/web/scene/stage-scene.ts'
+import { buildStageScene, type LayoutTween, type StageScene } from '../../src/web/scene/stage-scene.ts'
 import { STILL_OPTIONS } from '../../src/web/scene/still-scene.ts'
 
 /** Simulated time of the hand-built fixtures that the scene tests use. */
@@ -105,7 +105,11 @@ export function createTestFlight(id: number, overrides: Partial<Flight> = {}): F
 }
 
 /** Draws a world in English at `FIXTURE_TIME`. A millisecond of playback takes 10 simulated microseconds. */
-export function drawTestScene(world: World, overrides: Partial<StageOptions & StageMoment> = {}): StageScene {
+export function drawTestScene(
+  world: World,
+  overrides: Partial<StageOptions & StageMoment> = {},
+  tween: LayoutTween | null = null,
+): StageScene {
   const input = {
     ...STILL_OPTIONS,
     size: { width: 1260, height: 650 },
@@ -120,5 +124,5 @@ export function drawTestScene(world: World, overrides: Partial<StageOptions & St
     restedAt: null,
     ...overrides,
   }
-  return buildStageScene(input, input, createCatalogTranslator('picture', 'en'))
+  return buildStageScene(input, input, createCatalogTranslator('picture', 'en'), tween)
 }

@@ -9,6 +9,7 @@ import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { LazyAuthoringStrip, useAuthoringMode } from './use-authoring-mode.ts'
+import { LinePrompt } from '../ui/stage/LinePrompt.tsx'
 
 const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
 const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.tsx')).TourStrip)
@@ -49,6 +50,7 @@ function DefaultCaption({ armed }: { readonly armed: boolean }) {
     <>
       <CaptionBar />
       {armed && <CaptionAreaToolPrompt />}
+      <LinePrompt />
     </>
   )
   // Nest the notices inside the strip so that an error never covers the instructions.

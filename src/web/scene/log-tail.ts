@@ -180,7 +180,10 @@ function rowMarks(
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
   const pad = Math.max(2, 0.4 * disc.fontSize - 2)
   const indent =
-    number === '' ? 0 : estimateTextWidth(number, disc.fontSize, 420, true) + 0.45 * disc.fontSize
+    number === ''
+      ? 0
+      : estimateTextWidth(number, disc.fontSize, 420, true) +
+        (kind === 'snapshot' ? 0.75 : 0.45) * disc.fontSize
   const room = box.width - 1.5 * pad - indent
   const label =
     labels.find((text) => estimateTextWidth(text, disc.fontSize, 420, true) <= room) ?? labels.at(-1)

@@ -67,7 +67,9 @@ export function buildStageScene(
     ...options,
     ...moment,
     t,
-    flights: [...moment.flights].filter(
+    // While the user places a line, the member stands still and no message covers it.
+    ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
+    flights: [...(options.inside?.line == null ? moment.flights : [])].filter(
       (flight) =>
         flight.sent.at <= at &&
         (flightEnd(flight) >= Math.floor(at) || nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),

@@ -134,13 +134,14 @@ function summarizeDb(db: BoltDb): DbFile {
   const kinds = Array.from({ length: db.meta.highWater }, (): DbView['pages'][number] => 'other')
   for (const id of [...db.free, ...db.pending]) kinds[id] = 'free'
   const leaves: DbFile['leaves'][number][] = []
-  let [rowCount, depth] = [0, 1]
+  let [rowCount, rowBytes, depth] = [0, 0, 1]
   const visit = (page: BoltTreePage, level: number): void => {
     kinds.fill('key', page.id, page.id + page.span)
     depth = Math.max(depth, level)
     if (!page.leaf) return page.items.forEach(({ value }) => visit(value as BoltTreePage, level + 1))
     leaves.push({ page, start: rowCount })
     rowCount += page.items.length
+    for (const { bytes } of page.items) rowBytes += bytes
   }
   const bucket = db.bucket('key')
   visit(bucket?.root ?? { id: 0, span: 0, leaf: true, items: bucket?.rows ?? [] }, 1)
@@ -154,7 +155,8 @@ function summarizeDb(db: BoltDb): DbFile {
     leafCount: leaves.length,
     pages: foldPages(kinds),
     bytes: db.size,
-    freeBytes: (db.size / kinds.length) * kinds.filter((kind) => kind === 'free').length,
+    pageCount: kinds.length,
+    rowBytes,
   }
   return { view, leaves }
 }

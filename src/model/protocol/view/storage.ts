@@ -128,9 +128,10 @@ export interface DbView {
   readonly leafCount: number
   /** The file's pages in order. Beyond `STORAGE_LIMITS.pages`, each item stands for an equal share of them. */
   readonly pages: readonly ('key' | 'other' | 'free')[]
-  /** The size in bytes, as `etcdctl endpoint status` reports it, and the part of it in pages that no tree uses. */
+  /** The size in bytes, as `etcdctl endpoint status` reports it, its number of pages, and the bytes of its rows. */
   readonly bytes: number
-  readonly freeBytes: number
+  readonly pageCount: number
+  readonly rowBytes: number
 }
 
 export interface DbRowView {

@@ -61,6 +61,8 @@ export const stageTexts = {
   'part wal-segment': (p: { text: string }) => `WAL segment ${p.text}`,
   'part key': (p: { text: string }) => `Key ${p.text}`,
   'part db-row': (p: { text: string }) => `Revision ${p.text}`,
+  'drag read': 'Drag the line along a key’s lane to pick a revision, or use the arrow keys.',
+  'drag compact': 'Drag the line to choose where history begins. Crossed revisions will be deleted.',
   'line read': 'Revision to read',
   'line compact': 'Revision to compact at',
   'confirm read': (p: { revision: number; key: string }) => `Read ${p.key} at ${p.revision}`,

@@ -32,7 +32,7 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
   delete: (p) => `删除“${p.key}”`,
   txn: '用一个事务写入两个键',
   watch: (p) => `监听“${p.key}”`,
-  watchCompacted: '从压缩掉的修订号开始监听',
+  watchCompacted: '从压缩点之前开始监听',
   stopWatch: '停止监听',
   lease: '写入带短租约的键',
   'fill-page': '写满 db 的一页',

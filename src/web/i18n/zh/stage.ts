@@ -60,6 +60,8 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   'part wal-segment': (p) => `段 ${p.text}`,
   'part key': (p) => `键 ${p.text}`,
   'part db-row': (p) => `修订号 ${p.text}`,
+  'drag read': '沿着某个键的那一行拖动竖线来选修订号，也可以用方向键。',
+  'drag compact': '拖动竖线，选择历史从哪里开始。划掉的修订号会被删除。',
   'line read': '要读取的修订号',
   'line compact': '要压缩到的修订号',
   'confirm read': (p) => `读取修订号 ${p.revision} 的 ${p.key}`,

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { boxCenter, boxPath, clamp, curvePath, lerpPoint, ORIGIN, type Point } from '../geometry.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { estimateTextWidth } from '../text-width.ts'
-import { dotBox, elide, findRead, rowLabel, sweptShare } from './key-index.ts'
+import { doomedMarks, dotBox, elide, findRead, rowLabel, sweptShare } from './key-index.ts'
 import {
   carry,
   cellMarks,
@@ -127,7 +127,7 @@ function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): re
 
 function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior): readonly Mark[] {
   const { id, row, label, pose, enter, exit } = piece
-  const { machine, selected, quadrants } = interior
+  const { machine, selected, quadrants, frame } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
@@ -139,10 +139,17 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
     text: `${label} ${rowLabel(row, interior)}`,
     entry,
   } as const
-  const lines = [label, elide(row.key, pose.width, FONT.small), row.value ?? '×']
+  // Log entries have numbers too, so say which kind this is.
+  const named = frame.t('revisionLabel', { label })
+  const lines = [
+    estimateTextWidth(named, FONT.small, 440, true) <= pose.width + 1 ? named : label,
+    elide(row.key, pose.width, FONT.small),
+    row.value ?? '×',
+  ]
   const isSelected = isFound || (entry !== undefined && row.index === selected)
   const cell = [
     ...cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected),
+    ...doomedMarks(id, row, pose.width, interior),
     // Rows that are folded away lie between this one and the one before it.
     ...(piece.followsGap
       ? [
@@ -210,11 +217,17 @@ function pageMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
   const pages = machine.all('page')
   const color = termFillColor(db.rows.at(-1)?.term ?? 0)
   const right = Math.max(storeX, ...pages.map((page) => page.pose.x + page.pose.width * fadeOf(page))) + 10
-  const sizes = { size: formatSize(db.bytes), free: formatSize(db.freeBytes), index: db.consistentIndex }
+  const sizes = {
+    size: formatSize(db.bytes),
+    pages: db.pageCount,
+    rows: formatSize(db.rowBytes),
+    index: db.consistentIndex,
+  }
   const texts = [
     `${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`,
     `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`,
     frame.t('dbSize', sizes),
+    frame.t('dbSizeBrief', sizes),
   ]
   return [
     ...pages.flatMap((page) => {

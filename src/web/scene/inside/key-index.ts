@@ -170,6 +170,7 @@ function dotMarks(dot: LivePiece<'dot'>, isFound: boolean, interior: Interior): 
             fill: color === 'i1' ? 'bg0' : 'on-term',
           }),
         ]
+  marks.push(...doomedMarks(id, row, box.width, interior))
   if (dot.isRecreated && pose.height > 22)
     marks.push(
       textMark(`${id}:version`, 'v1', {
@@ -224,6 +225,31 @@ function dotMarks(dot: LivePiece<'dot'>, isFound: boolean, interior: Interior): 
     scale: 0.6 + 0.4 * easeBackOut(shown),
     opacity: opacity * Math.max(0.01, shown),
   })
+}
+
+/** While the user places the compaction line, strikes out a dot or row if a later change up to the line supersedes it. */
+export function doomedMarks(
+  id: string,
+  row: DbRowView,
+  width: number,
+  { frame, machine }: Interior,
+): readonly Mark[] {
+  const line = frame.inside?.line
+  if (line?.kind !== 'compact') return []
+  const isSuperseded = machine.view.db?.rows.some(
+    ({ key, position, main }) => key === row.key && position > row.position && main <= line.revision,
+  )
+  const isDoomed = isSuperseded === true || (row.value === null && row.main < line.revision)
+  const reach = width / 2 + 1
+  return isDoomed
+    ? [
+        shapeMark(`${id}:doomed`, `M${-reach} ${reach}L${reach} ${-reach}`, {
+          stroke: 'i1',
+          width: 2.5,
+          round: true,
+        }),
+      ]
+    : []
 }
 
 /** Returns how far a compacted dot or row has fallen, from 0 to 1. It starts when the compaction line passes it. */
@@ -317,11 +343,7 @@ function drawCompactionLine(interior: Interior): void {
   const drag = frame.inside?.line
   if (drag?.kind === 'compact') {
     const x = revisionX(interior, drag.revision)
-    const veil = { x: lanes.x, y: lanes.y - 2, width: x - lanes.x, height: bottom - lanes.y + 2 }
-    overlay.push(
-      shapeMark('compact:preview', boxPath(veil), { fill: 'i1', opacity: 0.07 }),
-      ...lineMarks('compact', x, bottom, `‹ ${frame.t('compactAt', drag)} ›`, 0, interior),
-    )
+    overlay.push(...lineMarks('compact', x, bottom, `‹ ${frame.t('compactAt', drag)} ›`, 0, interior))
     return
   }
   const revision = machine.view.db?.compacted ?? 0

@@ -91,7 +91,7 @@ export function cellMarks(
   if (isSelected) marks.push(shapeMark(`${id}:selected`, d, { stroke: 'i1', width: 2.5 }))
   for (const [i, line] of lines.entries())
     marks.push(
-      textMark(`${id}:${i}`, truncateText(line, Math.max(width, 20), size, true), {
+      textMark(`${id}:${i}`, truncateText(line, Math.max(width + 1, 20), size, true), {
         y: (i - (lines.length - 1) / 2) * leading + 0.35 * size,
         size,
         mono: true,

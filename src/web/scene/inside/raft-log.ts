@@ -162,7 +162,7 @@ function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
     width: quorumBarWidth(bar, side),
     height: 2 * side,
   }
-  const id = `quorum:${member.name}`
+  const id = 'log:acks'
   return [
     shapeMark(id, '', { item: { kind: 'quorum', member: member.name, text: tally.texts[0] ?? '', box } }),
     ...quorumBarMarks(`${id}:0`, bar, { x: box.x, y }, side),

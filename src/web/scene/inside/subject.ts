@@ -26,7 +26,11 @@ export function listRecentSubjects(segments: readonly PacingSegment[], at: numbe
 }
 
 /** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
-export function dimmingOf(part: StoragePart, { subjects = [], age, at, viewMs }: FrameContext): number {
+export function dimmingOf(
+  part: StoragePart,
+  { subjects = [], age, at, viewMs, inside }: FrameContext,
+): number {
+  if (inside?.line != null) return Number(part === 'log' || part === 'wal')
   return subjects.reduce((before, subject) => {
     const isOver =
       age(subject.at) === Infinity

@@ -102,8 +102,10 @@ function findTransitions(steps: readonly StorageStep[], frame: FrameContext): re
   for (let last = steps[end - 1]; last !== undefined; last = steps[end - 1]) {
     const { at } = last.pos
     const first = steps.findLastIndex(({ pos }) => pos.at < at) + 1
-    // A crash during a hold ends that hold, so it starts from what the instant has done so far.
-    const crash = steps.findLastIndex(({ pos, causes }) => pos.at === at && causes.includes('crashed'))
+    // A crash or restart during a hold ends that hold, so it starts from what the instant has done so far.
+    const crash = steps.findLastIndex(
+      ({ pos, causes }) => pos.at === at && (causes.includes('crashed') || causes.includes('started')),
+    )
     const start = Math.max(1, first, crash)
     const before = steps[start - 1]?.view
     if (start >= end || before === undefined || frame.viewMs(frame.at) - frame.viewMs(at + 1) > MAX_EFFECT_MS)

@@ -74,7 +74,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const states =
     isPurged || damage !== undefined
       ? [frame.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
-      : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment.bytes, interior)
+      : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment, interior)
   const marks = [
     shapeMark(id, boxPath(box, 5), {
       fill: isOpen ? 'bg2' : 'bg3',
@@ -116,10 +116,13 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
 
 function stateTexts(
   state: WalSegmentView['state'],
-  bytes: number,
+  { bytes, seq }: WalSegmentView,
   { frame: { t }, machine }: Interior,
 ): readonly string[] {
-  if (state !== 'open') return state === 'closed' ? [t('closed')] : [t('released'), t('releasedBrief')]
+  const { segments, maxSegments } = machine.view.wal
+  const isKept = maxSegments === 0 || (segments.at(-1)?.seq ?? 0) - seq < maxSegments
+  if (state === 'closed') return [t('closed')]
+  if (state === 'released') return isKept ? [t('kept'), t('keptBrief')] : [t('released'), t('releasedBrief')]
   const percent = Math.min(100, Math.floor((100 * bytes) / machine.view.wal.segmentBytes))
   return [t('openAndFull', { percent }), t('percentFull', { percent }), t('open')]
 }

@@ -1,7 +1,5 @@
-import { X } from 'lucide-react'
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react'
 
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { boxCenter, clamp } from '../../scene/geometry.ts'
 import type { RevisionLine } from '../../scene/input.ts'
@@ -11,14 +9,12 @@ import { measureQuadrants } from '../../scene/inside/quadrants.ts'
 import { listRecentSubjects, panOf } from '../../scene/inside/subject.ts'
 import type { DrawnItem } from '../../scene/mark.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
-import controls from '../kit/controls.module.css'
 import { toLocalPoint } from '../kit/local-point.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
-import { selectionOf, selectStorage } from './inside-selection.ts'
+import { selectionOf, selectStorage, sendRevisionLine } from './inside-selection.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
-import { playAction } from './use-tool.ts'
 import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
 
 /** The controls on an opened member. `items` are those of the still picture, or null during playback. */
@@ -121,21 +117,7 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
   const min = Math.max(1, (storage?.db?.compacted ?? 0) + Number(line.kind === 'compact'))
   const max = Math.max(min, storage?.memory?.revision ?? 0)
   const close = (): void => session.setView({ line: null })
-  const send = (sent: RevisionLine): void => {
-    const request =
-      sent.kind === 'read'
-        ? ({ verb: 'get', key: sent.key, revision: sent.revision, serializable: true } as const)
-        : ({ verb: 'compaction', revision: sent.revision, physical: false } as const)
-    const { members = [], cluster } = session.store.getState().moment?.world ?? {}
-    // A learner serves reads, but rejects a compaction.
-    const isLearner = members.some(({ name, isLearner: is }) => name === cutaway.member && is)
-    const to = (sent.kind === 'compact' && isLearner ? cluster?.leader : null) ?? cutaway.member
-    const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
-    playAction(
-      session,
-      sending.then(() => session.setView({ line: null, half: 'store' })),
-    )
-  }
+  const send = (sent: RevisionLine): void => sendRevisionLine(session, sent)
   const lineAt = (event: PointerEvent<HTMLDivElement>): RevisionLine => {
     const point = toLocalPoint(event, event.currentTarget)
     const [x, y] = [point.x + storeX, point.y + lanes.y]
@@ -164,39 +146,26 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
   }
   const confirm = t(`stage.confirm ${line.kind}`, { key: '', ...line })
   return (
-    <>
-      <div
-        ref={slider}
-        className={styles.slider}
-        style={boxStyle({ x: storeX - shift, y: lanes.y, width, height: dividerY - lanes.y })}
-        role="slider"
-        tabIndex={0}
-        aria-label={t(`stage.line ${line.kind}`)}
-        aria-valuemin={min}
-        aria-valuemax={max}
-        aria-valuenow={line.revision}
-        aria-valuetext={confirm}
-        onKeyDown={handleKeyDown}
-        onPointerDown={(event) => {
-          event.currentTarget.setPointerCapture(event.pointerId)
-          session.setView({ line: lineAt(event) })
-        }}
-        onPointerMove={(event) => {
-          if (event.currentTarget.hasPointerCapture(event.pointerId)) session.setView({ line: lineAt(event) })
-        }}
-        onPointerUp={(event) => (line.kind === 'read' ? send(lineAt(event)) : undefined)}
-      />
-      <div
-        className={styles.confirm}
-        style={{ top: isNarrow ? box.y : box.y - 48, right: isNarrow ? 8 : 130 }}
-      >
-        <button type="button" className={`${controls.button} ${controls.solid}`} onClick={() => send(line)}>
-          {confirm}
-        </button>
-        <button type="button" className={controls.quiet} aria-label={t('stage.close')} onClick={close}>
-          <X size={16} aria-hidden />
-        </button>
-      </div>
-    </>
+    <div
+      ref={slider}
+      className={styles.slider}
+      style={boxStyle({ x: storeX - shift, y: lanes.y, width, height: dividerY - lanes.y })}
+      role="slider"
+      tabIndex={0}
+      aria-label={t(`stage.line ${line.kind}`)}
+      aria-valuemin={min}
+      aria-valuemax={max}
+      aria-valuenow={line.revision}
+      aria-valuetext={confirm}
+      onKeyDown={handleKeyDown}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId)
+        session.setView({ line: lineAt(event) })
+      }}
+      onPointerMove={(event) => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) session.setView({ line: lineAt(event) })
+      }}
+      onPointerUp={(event) => (line.kind === 'read' ? send(lineAt(event)) : undefined)}
+    />
   )
 }

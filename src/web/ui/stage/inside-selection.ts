@@ -10,6 +10,8 @@ import type { DrawnItem } from '../../scene/mark.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { AppSelection, AppState } from '../../session/store/app-state.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { playAction } from './use-tool.ts'
 
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
@@ -70,4 +72,23 @@ export function startRevisionLine(session: Session, kind: RevisionLine['kind']):
   if (key === undefined || last === undefined) return
   const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)
   session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision }, half: 'store' })
+}
+
+/** Sends the read or the compaction that a line stands for, and plays it. */
+export function sendRevisionLine(session: Session, line: RevisionLine): void {
+  const { view, moment } = session.store.getState()
+  const member = moment?.world.members.find(({ name }) => name === view.inside)
+  if (member === undefined) return
+  const request =
+    line.kind === 'read'
+      ? ({ verb: 'get', key: line.key, revision: line.revision, serializable: true } as const)
+      : ({ verb: 'compaction', revision: line.revision, physical: false } as const)
+  // A learner serves reads, but rejects a compaction.
+  const to =
+    (line.kind === 'compact' && member.isLearner ? moment?.world.cluster.leader : null) ?? member.name
+  const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+  playAction(
+    session,
+    sending.then(() => session.setView({ line: null, half: 'store' })),
+  )
 }

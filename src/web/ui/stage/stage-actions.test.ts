@@ -41,7 +41,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
     'Remove member',
     'Server log',
   ])
-  expect(on('n3')).toEqual(['Restart', 'Look inside', 'Isolate', 'Slow disk', 'Remove member', 'Server log'])
+  expect(on('n3')).toEqual(['Restart', 'Look inside', 'Remove member', 'Isolate', 'Slow disk', 'Server log'])
 })
 
 test('a member on an older release is offered an upgrade to the next one', () => {

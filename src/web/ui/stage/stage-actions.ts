@@ -101,7 +101,7 @@ function memberActions(
   return [
     crashOrRestartAction(member, t),
     { id: 'inside', label: t('stage.lookInside'), inputs: [], inside: name },
-    ...(status === 'down' ? [] : [pauseOrResumeAction(member, t)]),
+    ...(status === 'down' ? [remove] : [pauseOrResumeAction(member, t)]),
     isIsolated
       ? { id: 'isolate', label: t('stage.heal'), inputs: [{ kind: 'heal' }] as const }
       : { id: 'isolate', label: t('stage.isolate'), inputs: [createPartitionFault(world, [name])] },
@@ -119,7 +119,7 @@ function memberActions(
       ? { id: 'disk', label: t('stage.normalDisk'), inputs: [createSlowDiskFault(name, fsyncMicros)] }
       : { id: 'disk', label: t('stage.slowDisk'), inputs: [createSlowDiskFault(name, SLOW_FSYNC_MICROS)] },
     ...upgradeAction(member, world, t),
-    remove,
+    ...(status === 'down' ? [] : [remove]),
     log,
   ]
 }

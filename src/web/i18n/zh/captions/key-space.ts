@@ -22,5 +22,5 @@ export const keySpaceCaptions = {
   defragmented: (e) =>
     e.stage === 'begun'
       ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件`}，去掉里面的空位：写完之前，向它读取要等着。`
-      : p`${b`${memberTextPart(e.member)} 整理完了 db 文件`}：原来 ${humanBytes(e.before)}，现在 ${humanBytes(e.after)}。`,
+      : p`${b`${memberTextPart(e.member)} 整理完了 db 文件`}：原来 ${humanBytes(e.before)}，现在 ${humanBytes(e.after)}。${e.after < e.before ? '' : '空闲页太少，所以没有变小。'}`,
 } satisfies EventCaptionTable

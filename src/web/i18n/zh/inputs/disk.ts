@@ -45,7 +45,7 @@ export const diskInputTexts = {
     done: (i) => p`${LIMIT_NAMES[i.setting]} 已设为 ${i.value}`,
     caption: (i) =>
       i.setting === 'walSegmentBytes'
-        ? p`${b`从现在起，WAL 段写满 ${i.value} 字节就切分。`}真实的 etcd 把 64 MB 写在代码里，要改只能重新编译。`
+        ? p`${b`从现在起，段写满 ${i.value} 字节就切分。`}真实的 etcd 把 64 MB 写在代码里，要改只能重新编译。`
         : p`${b`从现在起，${codeTextPart(LIMIT_NAMES[i.setting])} 为 ${i.value}。`}真实的 etcd 要带着新参数重启才会生效。`,
   },
   'flip-byte': {
