@@ -82,12 +82,7 @@ const INSIDE_STRIPS = {
   rotation: ['leader', ['press WAL rotation'], 'segment is full', 4500],
   snapshot: ['leader', ['press A snapshot'], 'takes a snapshot', 3000],
   purge: ['leader', [...puts(30), 'seek 29.9s'], 'deletes|purge', 2000],
-  'snapshot-transfer': [
-    'follower',
-    ['crash <follower>', ...puts(30), 'restart <follower>'],
-    'sends .* snapshot',
-    7000,
-  ],
+  'snapshot-transfer': ['follower', ['press More actions', 'choose Catch up'], 'sends .* snapshot', 7000],
   crash: [
     'leader',
     [
@@ -213,7 +208,7 @@ async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
       return isThere
     },
     [from, inside],
-    { timeout: 30_000 },
+    { timeout: 60_000 },
   )
   await page.waitForTimeout(200)
   const frames = [await page.screenshot()]

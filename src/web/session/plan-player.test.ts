@@ -178,3 +178,21 @@ test('the traffic switch starts and stops background writes', async () => {
   await session.setTraffic(false)
   expect(await revisionAt(9)).toBe(5)
 })
+
+test('an action during a hold ends it, and can still come between a write and its fsync', async () => {
+  await open({ view: { inside: 'n3' } })
+  await session.act({
+    kind: 'client',
+    client: 'you',
+    request: { verb: 'put', key: 'a', value: '1' },
+    to: ['n3'],
+  })
+  await playUntil(watchFor((event) => event.kind === 'written' && event.member === 'n3' && event.mustSync))
+  await playUntil(() => session.clock().at % 1 > 0.2)
+  const heldAt = session.playhead()
+  await session.act({ kind: 'crash', member: 'n3' })
+  expect(state().moment?.events.findLast(({ kind }) => kind === 'crashed')).toMatchObject({
+    at: heldAt + 1,
+    lostEntries: 1,
+  })
+})

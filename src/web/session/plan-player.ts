@@ -36,6 +36,7 @@ const PHASE_MS: Readonly<Record<PlanPhase['kind'], readonly [number, number]>> =
   wait: [2500, 3000],
   repair: [3000, 3000],
   'fall-behind': [2800, 2800],
+  'miss-writes': [4000, 4000],
   crash: [0, 1100],
   idle: [0, 900],
   climax: [0, 3000],
@@ -103,7 +104,7 @@ export class PlanPlayer {
     // This comes first because the worker simulates the plan in coarse frames if the speed is high.
     if (goal.kind === 'show') frames.setSpeed('director')
     const response = run.reportIfError(
-      await run.change(() => ({ kind: 'plan', at: frames.currentPos(), goal })),
+      await run.change(() => ({ kind: 'plan', at: frames.actionPos(), goal })),
     )
     if (!response.ok || response.value.kind !== 'plan') return
     const { outcome } = response.value

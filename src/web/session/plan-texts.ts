@@ -13,6 +13,8 @@ export function describePhase(t: CatalogTranslator<'showMe'>, phase: PlanPhase):
     }
     case 'fall-behind':
       return t('fallBehind', phase)
+    case 'miss-writes':
+      return t('missWrites', phase)
     case 'surplus':
       return t('surplus', phase)
     case 'skip':

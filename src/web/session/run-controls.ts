@@ -58,7 +58,7 @@ export function createRunMutationMethods(
   recording: () => Recording,
 ): RunMutationMethods {
   const act = async (input: Input): Promise<void> => {
-    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.currentPos(), input })))
+    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), input })))
     dismissInvitation()
   }
   /** Hides the invitation to act once the user has done so. */

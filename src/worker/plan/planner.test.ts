@@ -238,6 +238,8 @@ describe('Show me', () => {
     expect(ten.inputs).toHaveLength(10)
     expect(has(ten.events, 'wal-cut')).toBe(true)
     expect(has(act('purge').last, 'purged')).toBe(true)
+    const transfer = act('snapshot-transfer')
+    expect(transfer.last).toContainEqual(expect.objectContaining({ kind: 'snapshot-restored', member: 'n1' }))
     expect(has(act('torn-write').last, 'crashed')).toBe(true)
     const leased = act('lease')
     expect(leased.events.some(({ kind }) => kind === 'lease-expired')).toBe(true)

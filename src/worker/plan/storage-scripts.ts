@@ -39,6 +39,7 @@ export const STORAGE_SCRIPTS: Readonly<
   lease: onlyOpened(insideMember(showLease)),
   'fill-page': onlyOpened(insideMember(fillPage)),
   purge: onlyOpened(insideMember(showPurge, 'walSegmentBytes', 'snapshotCount')),
+  'snapshot-transfer': { ...insideMember(showSnapshot, 'snapshotCount'), attempt: showSnapshotTransfer },
   'torn-write': onlyOpened(insideMember(showTornWrite)),
 }
 
@@ -278,4 +279,31 @@ function showTornWrite(from: Rehearsal, member: Name): PlanResult {
   rehearsal.send(sampleWrite(rehearsal), leader)
   const hasCrashed = (): boolean => rehearsal.sim.member(member).status === 'down'
   return rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros) ? ok(rehearsal.toPlan()) : NOT_FOUND
+}
+
+/** Crashes a follower, preferably the opened one, writes until the leader has dropped entries that it lacks, and restarts it. */
+function showSnapshotTransfer(from: Rehearsal, inside: Name | null): PlanResult {
+  const rehearsal = from.clone()
+  const leader = rehearsal.sim.leader()
+  const followers = rehearsal.members.filter(({ name, unstarted }) => name !== leader?.name && !unstarted)
+  const member = (followers.find(({ name }) => name === inside) ?? followers[0])?.name
+  if (member === undefined) return err({ why: 'one-voter' })
+  if (leader === null) return NOT_FOUND
+  const lastIndex = leader.server?.node.status().lastIndex ?? 0
+  rehearsal.act({ kind: 'crash', member })
+  rehearsal.wait(2 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'event' })
+  const obstacle = writeUntil(
+    rehearsal,
+    leader.name,
+    () => (rehearsal.sim.leader()?.server?.node.firstIndex ?? 0) > lastIndex + 2,
+  )
+  if (obstacle !== null) return err(obstacle)
+  rehearsal.wait(2 * BURST_MICROS)
+  rehearsal.endPhase({ kind: 'miss-writes', member })
+  const restored = watchEvents(rehearsal, member, ({ kind }) => kind === 'snapshot-restored')
+  rehearsal.act({ kind: 'restart', member })
+  rehearsal.waitUntil(() => restored() !== null, 3 * rehearsal.electionMicros)
+  const event = restored()
+  return event === null ? NOT_FOUND : ok({ ...rehearsal.toPlan(event), inside: member })
 }

@@ -9,7 +9,14 @@ export const SHOW_ME_TOPICS = [...CLUSTER_TOPICS, ...INSIDE_TOPICS] as const
 export type ShowMeTopic = (typeof SHOW_ME_TOPICS)[number]
 
 /** The actions of the inside view that are planned and played like a Show me topic. */
-export const INSIDE_ACTIONS = ['write-ten', 'lease', 'fill-page', 'purge', 'torn-write'] as const
+export const INSIDE_ACTIONS = [
+  'write-ten',
+  'lease',
+  'fill-page',
+  'purge',
+  'torn-write',
+  'snapshot-transfer',
+] as const
 
 export type PlanTopic = ShowMeTopic | (typeof INSIDE_ACTIONS)[number]
 
@@ -29,6 +36,8 @@ export type PlanPhase = { readonly until: SimMicros } &
     | { readonly kind: 'repair'; readonly members: readonly Name[]; readonly others: readonly RepairKind[] }
     /** Cuts `member` off while the leader accepts writes. */
     | { readonly kind: 'fall-behind'; readonly member: Name }
+    /** Writes while `member` is down, until the leader's log no longer reaches back to it. */
+    | { readonly kind: 'miss-writes'; readonly member: Name }
     /** Shows the leader's crash. */
     | { readonly kind: 'crash' }
     /** Nothing happens but timers running out. */

@@ -36,6 +36,7 @@ export const actionTexts = {
   'fill-page': 'Fill a db page',
   defragment: 'Defragment',
   purge: 'Wait for the purge',
+  'snapshot-transfer': 'Catch up by snapshot',
   'torn-write': 'Crash during a write',
 
   quorum: 'Quorum',

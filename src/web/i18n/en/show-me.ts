@@ -20,6 +20,8 @@ export const showMeTexts = {
   'repair-clocks': 'correcting the clocks',
   'repair-alarms': 'clearing the alarms',
   'repair-client': 'resuming your client',
+  missWrites: (p: { member: string }) =>
+    `While ${p.member} is down, the others write until the leader has dropped entries that ${p.member} lacks.`,
   fallBehind: (p: { member: string }) => `First, ${p.member} is cut off and misses two writes.`,
   surplus: (p: { maxWals: number }) =>
     `etcd keeps its newest ${pluralize(p.maxWals, 'WAL segment', `${p.maxWals} WAL segments`)} and any that a restart needs. Writing until an older one can go.`,

@@ -26,7 +26,7 @@ export const timelineTexts = {
 
   reasonElection: 'slow: election',
   reasonRefusal: 'slow: a rejection',
-  reasonWrite: 'slow: a write',
+  reasonWrite: 'slow: a request',
   reasonTruncation: 'slow: log truncated',
   reasonStepDown: 'slow: a leader steps down',
   reasonFault: 'slow: a fault',

@@ -38,6 +38,7 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
   'fill-page': '写满 db 的一页',
   defragment: '整理碎片',
   purge: '等待清理旧文件',
+  'snapshot-transfer': '靠快照追赶',
   'torn-write': '写一半就断电',
 
   quorum: '法定人数',

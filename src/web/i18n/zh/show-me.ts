@@ -20,6 +20,7 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   'repair-clocks': '校准时钟',
   'repair-alarms': '解除告警',
   'repair-client': '让你的客户端继续运行',
+  missWrites: (p) => `${p.member} 宕机期间，其他成员继续写入，直到领导者丢弃了 ${p.member} 缺少的条目。`,
   fallBehind: (p) => `先隔离 ${p.member}，让它错过两次写入。`,
   surplus: (p) => `etcd 会保留最新的 ${p.maxWals} 个段，以及重启时要用的段。继续写入，直到有旧段可以删除。`,
   'skip-purge': '快进到下一次清理。etcd 每 30 秒检查一次有没有旧文件可以删除。',

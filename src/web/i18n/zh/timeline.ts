@@ -29,7 +29,7 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
 
   reasonElection: '放慢：选举',
   reasonRefusal: '放慢：拒绝',
-  reasonWrite: '放慢：写入',
+  reasonWrite: '放慢：请求',
   reasonTruncation: '放慢：截掉条目',
   reasonStepDown: '放慢：领导者不再领导',
   reasonFault: '放慢：故障',

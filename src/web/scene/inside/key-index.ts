@@ -355,7 +355,8 @@ function drawCompactionLine(interior: Interior): void {
     clamp((sweep?.progress ?? 1) / 0.55),
   )
   // The line leaves with the last column before it, and makes way for the read line.
-  const opacity = clamp((x - lanes.x) / 20) * (findRead(interior) === null ? 1 : 0)
+  const opacity =
+    clamp((x - lanes.x) / 20) * (findRead(interior) === null && machine.view.memory !== null ? 1 : 0)
   if (revision > 0)
     overlay.push(
       ...transformMarks(lineMarks('compact', x, bottom, frame.t('compactedAt', { revision }), -1, interior), {

@@ -148,7 +148,11 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
       const look = describeMessage(flight, frame)
       return look === null ? [] : { flight, look }
     })
-    .sort((a, b) => Number(b.look.shape === 'dot') - Number(a.look.shape === 'dot'))
+    .sort((a, b) => paintRank(a.look) - paintRank(b.look))
+}
+
+function paintRank({ shape }: MessageLook): number {
+  return shape === 'dot' ? 0 : shape === 'snapshot' ? 2 : 1
 }
 
 function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly Mark[] {

@@ -197,6 +197,12 @@ export class FramePlayer {
       : { at: pos.at, seq: END_OF_INSTANT_SEQ }
   }
 
+  /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
+  actionPos(): Pos {
+    const isHolding = !Number.isInteger(this.head.exact()) && this.pacing.runningPace().reason === 'holding'
+    return isHolding ? { at: this.head.micros() + 1, seq: END_OF_INSTANT_SEQ } : this.currentPos()
+  }
+
   /** Moves to a position within the loaded frames. Returns false if it is outside them. */
   jump(to: Pos): boolean {
     const { frames, simulatedTo } = this.store.getState().run

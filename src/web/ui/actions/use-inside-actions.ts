@@ -97,6 +97,7 @@ export function useInsideActions(name: Name) {
       plan('fill-page'),
       ask(t('defragment'), { verb: 'defragment' }),
       plan('purge'),
+      plan('snapshot-transfer'),
       plan('torn-write'),
     ],
   } satisfies Record<string, BarAction | readonly BarAction[]>

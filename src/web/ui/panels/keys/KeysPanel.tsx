@@ -30,10 +30,10 @@ export function KeysPanel() {
   // Keep showing the last selected member when something else is selected.
   if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
   const member = world === null ? null : pickMember(world, inside ?? chosen ?? lastMember)
-  if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
   const selected = useApp(({ view: { selection, showsDbPages } }) =>
     showsDbPages && selection?.kind === 'entry' ? selection.revision : undefined,
   )
+  if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
   const viewProps = {
     member,
     read: view.read || (selected ?? 0),
