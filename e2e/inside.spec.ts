@@ -232,7 +232,7 @@ test('a full page splits the leaf, and after a compaction, Defragment shrinks th
   await button(page, 'Compact').click()
   await perform(page, () => page.getByRole('slider', { name: 'Revision to compact at' }).press('Enter'), 0.4)
   const size = async () =>
-    Number(/(\d+) kB file/.exec((await page.getByTestId('stage').textContent()) ?? '')?.[1])
+    Number(/pages = (\d+) kB/.exec((await page.getByTestId('stage').textContent()) ?? '')?.[1])
   await expect.poll(leaves).toBe(1)
   const before = await size()
   await perform(page, () => choose(page, 'Defragment'), 0.5)

@@ -196,3 +196,9 @@ test('an action during a hold ends it, and can still come between a write and it
     lostEntries: 1,
   })
 })
+
+test('of two seeks in quick succession, the later one wins', async () => {
+  await open({ play: false })
+  await Promise.all([session.seek({ at: 20_000_000, seq: 0 }), session.seek(PLAYGROUND_START_POS)])
+  expect(session.playhead()).toBe(PLAYGROUND_START_POS.at)
+})

@@ -55,6 +55,7 @@ export function createPlayheadMethods(
   modes: UiModesActor,
 ): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
+  let lastSeek = Promise.resolve()
   const scrubber = new ScrubSeekQueue(async (at) => {
     await seekPos(posAtEndOfInstant(Math.floor(at)))
     frames.seekPhase(at)
@@ -88,14 +89,19 @@ export function createPlayheadMethods(
       modes.send({ type: 'PAUSE' })
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
     },
-    seek: async (to) => {
-      await run.settled()
-      const pos =
-        comparePos(to, START_POS) === 0 || !Number.isInteger(to.at)
-          ? posAtEndOfInstant(Math.floor(to.at))
-          : to
-      if (!frames.jump(pos)) await seekPos(pos)
-      frames.seekPhase(to.at)
+    seek: (to) => {
+      // A jump within the loaded frames must not overtake an earlier seek that the worker is still answering.
+      const seeking = lastSeek.then(async () => {
+        await run.settled()
+        const pos =
+          comparePos(to, START_POS) === 0 || !Number.isInteger(to.at)
+            ? posAtEndOfInstant(Math.floor(to.at))
+            : to
+        if (!frames.jump(pos)) await seekPos(pos)
+        frames.seekPhase(to.at)
+      })
+      lastSeek = seeking.catch(() => undefined)
+      return seeking
     },
     seekLandmark: async (direction, what) => {
       await run.settled()
