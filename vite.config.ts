@@ -9,6 +9,7 @@ import { bundleScript } from './tools/build/bundle-script.ts'
 import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
 import { codeBlocksPlugin } from './tools/build/code-blocks.ts'
 import { bootScriptPlugin } from './tools/build/boot-script.ts'
+import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
 
 /**
@@ -40,6 +41,7 @@ export default defineConfig({
     customElementPlugin(),
     codeBlocksPlugin(),
     bootScriptPlugin(),
+    devSitePlugin('../src/web/app/fonts/inter-latin-opsz-normal.woff2'),
   ],
   worker: {
     format: 'es',

@@ -9,15 +9,14 @@ export const REQUIRE_SHIM =
   "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);"
 
 /**
- * Bundles a TypeScript module and calls its `start` export. A bundle starts in half the time of separately loaded
+ * Bundles a TypeScript module and returns its exports. A bundle starts in half the time of separately loaded
  * modules and simulates 50% faster.
  *
  * @param {URL} entry Also the value of `import.meta.url` in every bundled module.
  */
-export async function runBundled(entry) {
+export async function importBundled(entry) {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-'))
   const outfile = join(folder, 'main.mjs')
-  let start
   try {
     buildSync({
       entryPoints: [fileURLToPath(entry)],
@@ -29,9 +28,14 @@ export async function runBundled(entry) {
       format: 'esm',
       logLevel: 'warning',
     })
-    ;({ start } = await import(pathToFileURL(outfile).href))
+    return await import(pathToFileURL(outfile).href)
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** Bundles a TypeScript module and calls its `start` export. */
+export async function runBundled(entry) {
+  const { start } = await importBundled(entry)
   await start()
 }

@@ -2,7 +2,8 @@ import { createServer } from 'node:http'
 import { readFile, stat } from 'node:fs/promises'
 import { extname, join, normalize, resolve, sep } from 'node:path'
 
-const MIME_TYPES = {
+/** @type {Readonly<Record<string, string>>} */
+export const MIME_TYPES = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -10,15 +11,17 @@ const MIME_TYPES = {
   '.woff2': 'font/woff2',
   '.json': 'application/json',
   '.png': 'image/png',
+  '.xml': 'application/xml',
   '.txt': 'text/plain; charset=utf-8',
 }
 
 /**
  * Starts a static file server on loopback. `prefix` is the URL path that the folder is served under ('/' for none),
- * `headers` are sent with every response, and `onRequest` is called with each requested path. If the port is taken, uses
+ * `headers` are sent with every response, and `onRequest` is called with each requested path. `render` supplies the
+ * text of a file that the folder lacks, given its relative path, or null. If the port is taken, uses
  * the next free one.
  * @param
- * {{ root: string, port?: number, prefix?: string, headers?: Readonly<Record<string, string>>, onRequest?: (path: string) => void }}
+ * {{ root: string, port?: number, prefix?: string, headers?: Readonly<Record<string, string>>, onRequest?: (path: string) => void, render?: (path: string) => Promise<string | null> }}
  * options
  * @returns {Promise<{ url: string, close: () => Promise<void> }>}
  */
@@ -28,10 +31,11 @@ export async function serveStaticFiles({
   prefix = '/',
   headers = {},
   onRequest = () => undefined,
+  render = () => Promise.resolve(null),
 }) {
   const server = createServer((request, response) => {
     onRequest(request.url ?? '/')
-    void handleRequest(root, prefix, headers, request, response)
+    void handleRequest({ root, prefix, headers, render }, request, response)
   })
   const bound = await listen(server, port)
   return {
@@ -44,7 +48,7 @@ export async function serveStaticFiles({
   }
 }
 
-async function handleRequest(root, prefix, headers, request, response) {
+async function handleRequest({ root, prefix, headers, render }, request, response) {
   const path = decodePath(request.url)
   if (path === null || !path.startsWith(prefix)) return fail(response, 404, headers)
   const relative = normalize(path.slice(prefix.length)).replace(/^([/\\]|\.\.)+/, '')
@@ -52,15 +56,18 @@ async function handleRequest(root, prefix, headers, request, response) {
   let file = join(base, relative)
   if (file !== base && !file.startsWith(base + sep)) return fail(response, 404, headers)
   try {
-    if ((await stat(file)).isDirectory()) file = join(file, 'index.html')
-    const body = await readFile(file)
+    if (path.endsWith('/') || (await stat(file).catch(() => null))?.isDirectory())
+      file = join(file, 'index.html')
+    const body = await readFile(file).catch(() => render(file.slice(base.length + 1).replaceAll(sep, '/')))
+    if (body === null) return fail(response, 404, headers)
     response.writeHead(200, {
       'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
       ...headers,
     })
     response.end(request.method === 'HEAD' ? undefined : body)
-  } catch {
-    fail(response, 404, headers)
+  } catch (error) {
+    console.error(error)
+    fail(response, 500, headers)
   }
 }
 

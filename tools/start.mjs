@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { build } from 'vite'
 
+import { findBuiltFont, loadSite } from './build/prerendered-site.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '4173' } } })
@@ -12,5 +13,10 @@ if (!Number.isInteger(port) || port < 0 || port > 65_535) {
 }
 const root = fileURLToPath(new URL('..', import.meta.url))
 await build({ root, logLevel: 'warn' })
-const { url } = await serveStaticFiles({ root: fileURLToPath(new URL('../dist', import.meta.url)), port })
+const dist = fileURLToPath(new URL('../dist', import.meta.url))
+// Rendering all of `guide/` takes much longer than the build, so each of its files is rendered on first request.
+let site
+const render = async (path) =>
+  path.startsWith('guide/') ? (await (site ??= loadSite(`../${findBuiltFont(dist)}`))).renderFile(path) : null
+const { url } = await serveStaticFiles({ root: dist, port, render })
 console.log(`etcdscope is running at ${url}`)

@@ -1,0 +1,109 @@
+import { readFileSync } from 'node:fs'
+
+import { DEFAULT_LANG, LANGS, LANGUAGES } from '../../base/lang.ts'
+import { storyPosterPath } from '../../embed/element/frame-url.ts'
+import { loadGlossary } from '../../web/i18n/story-texts.ts'
+import { getTranslator } from '../../web/i18n/translator.ts'
+import { readGuide } from '../cli/read-guide.ts'
+import {
+  listPrerenderedStories,
+  prerenderGuideIndexFiles,
+  prerenderStoryFiles,
+  type PrerenderedFile,
+  type PrerenderOptions,
+} from './guide-files.ts'
+import { buildHexPalettes } from './palette.ts'
+import { staticStoryBaseName } from './story-pages.ts'
+
+/** Generates a group of files that share their work, such as everything that needs one story to be played. */
+interface Renderer {
+  /** Matches every site-relative path that `render` returns. It may match others too. */
+  readonly paths: RegExp
+  readonly render: () => readonly PrerenderedFile[]
+}
+
+/** Everything that the site has besides the output of `vite build`. Add a line here for a new static page. */
+function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Renderer[] {
+  const stories = new Set(options.languages.flatMap(({ guide }) => listPrerenderedStories(guide)))
+  return [
+    { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
+    { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
+    ...[...stories].map((name) => ({
+      paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|\\d).*|\\.\\w+)$`),
+      render: () => prerenderStoryFiles(name, options),
+    })),
+  ]
+}
+
+export interface PrerenderedSite {
+  /** Renders every file, for the build. Throws if a renderer returns a file that `renderFile` would not find. */
+  readonly renderAll: () => Iterable<PrerenderedFile>
+  /** Renders one file for a server, and caches it. Returns null if the site has no such file. */
+  readonly renderFile: (path: string) => string | null
+  /** Site-relative paths of the posters that become link preview images, each with the path of its PNG. */
+  readonly previewCards: readonly (readonly [poster: string, png: string])[]
+  /** HTML for the `<noscript>` section of the app, which leads crawlers to the static pages. */
+  readonly noscriptLinks: string
+  readonly options: PrerenderOptions
+}
+
+/**
+ * Loads the guide in every language, without rendering anything yet.
+ * @param site The site's public URL with a trailing slash, or null if it is unknown.
+ * @param fontUrl The URL of the Inter font, relative to `guide/`.
+ */
+export async function loadPrerenderedSite(site: string | null, fontUrl: string): Promise<PrerenderedSite> {
+  const languages = await Promise.all(
+    LANGS.map(async (lang) => ({ guide: readGuide(lang), glossary: await loadGlossary(lang) })),
+  )
+  const options = { languages, palettes: buildHexPalettes(readSource('../../web/app/tokens.css')), site }
+  const renderers = listRenderers(options, fontUrl)
+  const rendered = new Map<Renderer, readonly PrerenderedFile[]>()
+  const guide = readGuide(DEFAULT_LANG)
+  const anchors = LANGS.map(
+    (lang) =>
+      `<a href="guide/${lang}/index.html" lang="${LANGUAGES[lang].tag}">${getTranslator(lang)('guidePages.noscriptLink')}</a>`,
+  )
+  return {
+    options,
+    noscriptLinks: `<p>${anchors.join(' ')}</p>`,
+    *renderAll() {
+      for (const { paths, render } of renderers)
+        for (const file of render()) {
+          if (!paths.test(file.path)) throw new Error(`${file.path} does not match ${String(paths)}`)
+          yield file
+        }
+    },
+    renderFile(path) {
+      for (const renderer of renderers.filter(({ paths }) => paths.test(path))) {
+        const files = rendered.get(renderer) ?? renderer.render()
+        rendered.set(renderer, files)
+        const file = files.find((one) => one.path === path)
+        if (file !== undefined) return file.text
+      }
+      return null
+    },
+    previewCards: listPrerenderedStories(guide)
+      .filter((name) => guide.cards.get(name)?.links === null)
+      .map(staticStoryBaseName)
+      .map((id) => [storyPosterPath(DEFAULT_LANG, id, 1), `guide/cards/${id}.png`]),
+  }
+}
+
+/** Builds the stylesheet of the static pages: the app's colors and font, followed by `guide.css`. */
+function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): PrerenderedFile {
+  const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i3'] as const
+  const colors = (theme: 'light' | 'dark'): string =>
+    tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
+  const text = [
+    `@font-face{font-family:'Inter V';src:url('${fontUrl}') format('woff2');font-weight:400 900;font-display:swap}`,
+    `:root{color-scheme:light dark;${colors('light')}}`,
+    `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
+    readSource('./guide.css'),
+  ].join('\n')
+  return { path: 'guide/guide.css', text }
+}
+
+function readSource(path: string): string {
+  return readFileSync(new URL(path, import.meta.url), 'utf8')
+}

@@ -1,0 +1,32 @@
+import { extname } from 'node:path'
+import type { Plugin } from 'vite'
+
+import { MIME_TYPES } from '../serve.mjs'
+import { bundleScript } from './bundle-script.ts'
+import { loadSite } from './prerendered-site.mjs'
+
+/** Makes the dev server render `etcd-scope.js` and the files under `guide/` on request, from the current sources. */
+export function devSitePlugin(fontUrl: string): Plugin {
+  return {
+    name: 'dev-site',
+    configureServer({ middlewares, watcher }) {
+      let site: ReturnType<typeof loadSite> | null = null
+      watcher.on('all', () => (site = null))
+      const render = async (path: string): Promise<string | null> => {
+        if (path === 'etcd-scope.js') return bundleScript('embed/element/etcd-scope.ts')
+        // The Markdown files in `guide/` are modules of the app.
+        if (!path.startsWith('guide/') || path.endsWith('.md')) return null
+        return (await (site ??= loadSite(fontUrl))).renderFile(path)
+      }
+      middlewares.use((request, response, next) => {
+        const path = new URL(request.url ?? '/', 'http://localhost').pathname
+          .slice(1)
+          .replace(/\/$/, '/index.html')
+        render(path).then((text) => {
+          if (text === null) next()
+          else response.setHeader('content-type', MIME_TYPES[extname(path)] ?? 'text/plain').end(text)
+        }, next)
+      })
+    },
+  }
+}
