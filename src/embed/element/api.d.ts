@@ -173,7 +173,14 @@ export interface EtcdScopeAttributes {
   bug?: string
   lesson?: string
   exercise?: string
+  /** The step to start at, counted from 1. */
   step?: string | number
+  /** Makes a clip: the story ends at this step, and asks no questions. */
+  until?: string | number
+  /** Shows a running cluster that the reader can write to and break, instead of a story. */
+  playground?: boolean | ''
+  /** What the playground shows. The default is `cluster`. */
+  view?: 'cluster' | 'wal' | 'revisions' | 'inside'
   /** URL of a Markdown file with your own story. */
   src?: string
   href?: string
@@ -184,11 +191,9 @@ export interface EtcdScopeAttributes {
   parts?: string
   controls?: 'none' | 'play' | 'full'
   lock?: 'act' | 'seek' | '1'
-  layers?: 'all'
   theme?: 'light' | 'dark'
   lang?: string
   load?: 'near' | 'now'
-  ratio?: string
   poster?: string
 }
 

@@ -1,17 +1,17 @@
+import { EMBED_HEIGHT } from './frame-url.ts'
+
 /**
  * CSS for the shadow root of `<etcd-scope>`. The cover places its image, caption and button where the frame will show
- * its own. `--kept` is the aspect ratio of the element's content before the script loaded, which is preserved to avoid
- * a layout shift.
+ * its own.
  */
 export const EMBED_COVER_CSS = `
-:host{display:block;position:relative;box-sizing:border-box;max-width:var(--most,100%);margin:var(--margin,1.5em 0);overflow:hidden;border:1px solid #8884;border-radius:6px;container-type:inline-size}
+:host{display:block;position:relative;box-sizing:border-box;height:${EMBED_HEIGHT}px;max-width:var(--most,100%);margin:1.5em 0;overflow:hidden;border:1px solid #8884;border-radius:6px;container-type:inline-size}
 :host([hidden]){display:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;color-scheme:normal;opacity:0}
 iframe[data-ready]{opacity:1}
 iframe[data-new]{pointer-events:none}
-figure{position:relative;display:flex;flex-direction:column;max-width:100%;min-height:var(--least);aspect-ratio:var(--kept,var(--ratio,3/2));margin:0;background:light-dark(#fcfbf9,#0d0d0b);color:light-dark(#171613,#f4f3f0)}
+figure{position:relative;display:flex;flex-direction:column;max-width:100%;height:100%;margin:0;background:light-dark(#fcfbf9,#0d0d0b);color:light-dark(#171613,#f4f3f0)}
 figure[data-over]{visibility:hidden}
-figure[data-kept]{min-height:auto}
 [name]{position:relative;display:block;flex:1;min-height:120px;cursor:pointer}
 img,::slotted([slot]){position:absolute;display:block;box-sizing:border-box;width:100%!important;height:100%!important;margin:0!important;object-fit:contain}
 ::slotted(p){margin:0!important}
@@ -20,5 +20,5 @@ figcaption div{flex:1}
 b,small{display:block}small{font-size:13px;line-height:20px}a{color:inherit}div:has(>b){font-size:15px;line-height:22px}b{font-size:18px;line-height:26px}
 button{min-width:132px;min-height:44px;padding:0 12px;border:0;border-radius:4px;background:light-dark(#171613,#f4f3f0);color:light-dark(#fcfbf9,#0d0d0b);font:600 15px/18px system-ui;cursor:pointer}
 [aria-busy]{opacity:.5}
-@container(width<560px){figcaption{flex-direction:column;align-items:stretch;gap:8px;font-size:16px;line-height:21px}[data-kept] figcaption{flex-direction:row;align-items:center;padding:6px 8px 6px 12px;font-size:15px;line-height:19px}[data-kept] button{width:64px;min-width:0;padding:0 6px;font-size:14px;line-height:16px}}
-@media print{:host{break-inside:avoid}button,figure:not([data-bare])~iframe{display:none}figure:not([data-bare]){min-height:0;aspect-ratio:auto;visibility:visible;color-scheme:light!important}[name]{flex:none;aspect-ratio:40/21}}`
+@container(width<560px){figcaption{flex-direction:column;align-items:stretch;gap:8px;font-size:16px;line-height:21px}}
+@media print{:host{break-inside:avoid;height:auto!important}button,figure:not([data-bare])~iframe{display:none}figure:not([data-bare]){visibility:visible;color-scheme:light!important}[name]{flex:none;aspect-ratio:40/21}}`

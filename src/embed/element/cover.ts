@@ -70,7 +70,7 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
         ? null
         : site +
           (bug === null
-            ? storyPosterPath(lang, story, step, element.getAttribute('layers'))
+            ? storyPosterPath(lang, story, step)
             : storyPosterPath(lang, story, BUG_COVER_FILE_SUFFIX))
     const poster = element.getAttribute('poster') ?? builtPoster
     if (authorImage !== undefined) authorImage.slot = 'poster'

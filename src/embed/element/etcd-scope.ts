@@ -1,7 +1,7 @@
 import type { Call, EtcdScopeAttributes } from './api.d.ts'
 import { EMBED_COVER_CSS } from './cover-style.ts'
-import { createEmbedCover, findCustomCoverImage, type EmbedCoverElements } from './cover.ts'
-import { buildEmbedIframeUrl, minEmbedHeight, type EmbedUrlOptions } from './frame-url.ts'
+import { createEmbedCover, type EmbedCoverElements } from './cover.ts'
+import { buildEmbedIframeUrl, type EmbedUrlOptions } from './frame-url.ts'
 import { getCurrentScript } from './current-script.ts'
 import { isInDarkTheme } from './host-theme.ts'
 import { fetchEncodedStory } from './story-file.ts'
@@ -59,6 +59,8 @@ const MESSAGES = import.meta.glob<ElementMessages>('../../web/i18n/*/embed.ts', 
 const IGNORE_CLICKS_MS = 700
 
 interface PendingCall {
+  readonly call: string
+  readonly args: readonly unknown[]
   readonly done: (value: unknown) => void
   readonly fail: (error: Error) => void
 }
@@ -70,6 +72,9 @@ class EtcdScope extends HTMLElement {
     'lesson',
     'exercise',
     'step',
+    'until',
+    'playground',
+    'view',
     'href',
     'src',
     'theme',
@@ -83,21 +88,16 @@ class EtcdScope extends HTMLElement {
   private isStarted = false
   /** The story fetched from `src`, encoded as for `#story=`. Null if there is no `src`. */
   private story: string | null = null
-  /** Calls that are waiting for the frame or for its response, by request id. */
+  /** Calls without a response, by request id, oldest first. They are sent to each frame that becomes ready. */
   private readonly pendingCalls = new Map<number, PendingCall>()
-  private queue: readonly (() => void)[] = []
+  /** Why `src` could not be fetched, or null. */
+  private loadError: Error | null = null
   private lastCallId = 0
   private cleanups: readonly (() => void)[] = []
 
   connectedCallback(): void {
-    const initialHeight =
-      this.shadowRoot === null && findCustomCoverImage(this) !== undefined ? this.parentHeight : null
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' })
     root.adoptedStyleSheets = [createStyleSheet(EMBED_COVER_CSS)]
-    const ratio = this.getAttribute('ratio')
-    if (ratio !== null && /^[\d.]+(\s*\/\s*[\d.]+)?$/.test(ratio)) this.style.setProperty('--ratio', ratio)
-    const parts = new URLSearchParams(this.frameUrl.split('#')[1]).get('embed')
-    this.style.setProperty('--least', `${minEmbedHeight(parts ?? '')}px`)
     this.cleanups = [this.listenToFrame(), this.watchHostTheme(), this.matchTextWidth()]
     const messages = pickByLang(MESSAGES, this.language)
     this.cover = createEmbedCover(this, {
@@ -112,28 +112,33 @@ class EtcdScope extends HTMLElement {
     root.replaceChildren(this.cover.figure)
     this.syncThemeAndLang()
     const when = this.getAttribute('load')
-    if (initialHeight !== null) this.preserveHeight(initialHeight)
-    if (when === 'now') this.open()
+    if (when === 'now' || this.pendingCalls.size > 0) this.open()
     else if (when === 'near') this.openWhenNear()
   }
 
   disconnectedCallback(): void {
     for (const cleanup of this.cleanups) cleanup()
-    this.frame = null
+    this.frame = this.cover = this.loadError = null
     this.isReady = this.isStarted = false
-    for (const { fail } of this.pendingCalls.values())
-      fail(new Error('The element was removed from the page.'))
-    this.pendingCalls.clear()
+    // Moving the element disconnects it too, and its calls then go to its new frame.
+    queueMicrotask(
+      () => this.isConnected || this.failCalls(new Error('The element was removed from the page.')),
+    )
   }
 
   attributeChangedCallback(name: string, before: string | null, after: string | null): void {
-    if (this.frame === null || before === after) return
-    if (name === 'theme' || name === 'lang') this.syncThemeAndLang()
-    else void this.navigateFrame(this.frame)
+    if (this.cover === null || !this.isConnected || before === after) return
+    if (name === 'theme' || name === 'lang') return this.syncThemeAndLang()
+    // Start over with a new frame, because the old one could answer a call before it has seen the change.
+    const wasStarted = this.isStarted
+    this.disconnectedCallback()
+    this.connectedCallback()
+    if (wasStarted) this.open()
   }
 
   /** Starts the embed if necessary and calls a `window.etcdscope` method in the frame once it is ready. */
   call(call: string, args: readonly unknown[]): Promise<unknown> {
+    if (this.loadError !== null) return Promise.reject(this.loadError)
     this.open()
     return this.sendCall(call, args)
   }
@@ -141,11 +146,23 @@ class EtcdScope extends HTMLElement {
   private sendCall(call: string, args: readonly unknown[]): Promise<unknown> {
     return new Promise((done, fail) => {
       const id = ++this.lastCallId
-      this.pendingCalls.set(id, { done, fail })
-      const send = (): void => this.frame?.contentWindow?.postMessage({ etcdscope: 1, id, call, args }, '*')
-      if (this.isReady) send()
-      else this.queue = [...this.queue, send]
+      this.pendingCalls.set(id, { call, args, done, fail })
+      if (this.isReady) this.post(id, call, args)
     })
+  }
+
+  private post(id: number, call: string, args: readonly unknown[]): void {
+    try {
+      this.frame?.contentWindow?.postMessage({ etcdscope: 1, id, call, args }, '*')
+    } catch (error) {
+      // The arguments cannot be cloned.
+      this.settleCall(id, null, String(error))
+    }
+  }
+
+  private failCalls(error: Error): void {
+    for (const { fail } of this.pendingCalls.values()) fail(error)
+    this.pendingCalls.clear()
   }
 
   private get language(): Lang {
@@ -169,24 +186,6 @@ class EtcdScope extends HTMLElement {
     return buildEmbedIframeUrl(APP_URL, options)
   }
 
-  /** Height of the parent element in px. */
-  private get parentHeight(): number {
-    return this.parentElement?.getBoundingClientRect().height ?? 0
-  }
-
-  /**
-   * Sizes the cover to the space that the element's fallback content took, to avoid a layout shift if that was already
-   * painted.
-   */
-  private preserveHeight(before: number): void {
-    const { figure } = this.cover as EmbedCoverElements
-    this.style.setProperty('--margin', '0 0 1em')
-    const { width, height } = figure.getBoundingClientRect()
-    if (width === 0) return
-    this.style.setProperty('--kept', `${width}/${Math.max(1, height + before - this.parentHeight)}`)
-    figure.toggleAttribute('data-kept', true)
-  }
-
   /**
    * Matches the max width of the surrounding paragraphs, which some sites keep narrower than the column. Returns a
    * cleanup function.
@@ -205,15 +204,18 @@ class EtcdScope extends HTMLElement {
   }
 
   private handleCoverClick(): void {
-    if (this.hasAttribute('ratio')) this.style.removeProperty('--kept')
+    if (this.isStarted) return
     this.open()
     this.frame?.toggleAttribute('data-new', true)
+    // A story waits for Next, but a clip and a playground start to move at once.
+    const plays = this.hasAttribute('until') || this.hasAttribute('playground')
+    if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches)
+      void this.sendCall('play', []).catch(() => undefined)
   }
 
   private open(): void {
-    if (this.isStarted || !this.isConnected) return
+    if (this.isStarted || this.cover === null) return
     this.isStarted = true
-    this.cover?.figure.removeAttribute('data-kept')
     this.cover?.button.setAttribute('aria-busy', 'true')
     this.createFrame()
     this.reveal()
@@ -232,17 +234,16 @@ class EtcdScope extends HTMLElement {
   /** Sets the frame's URL, after fetching the story from `src` if there is one. */
   private async navigateFrame(frame: HTMLIFrameElement): Promise<void> {
     const src = this.getAttribute('src')
-    this.isReady = false
     try {
       this.story = src === null ? null : await fetchEncodedStory(src)
     } catch (error) {
       console.warn(error, this)
       this.cover?.button.replaceWith(pickByLang(MESSAGES, this.language).missing)
-      for (const { fail } of this.pendingCalls.values()) fail(error as Error)
-      return
+      this.loadError = error as Error
+      return this.failCalls(this.loadError)
     }
     frame.src = this.frameUrl
-    this.pollUntilReady()
+    frame.onload = () => this.post(0, 'ready', [])
   }
 
   private createFrame(): void {
@@ -259,13 +260,6 @@ class EtcdScope extends HTMLElement {
     this.frame = frame
     void this.navigateFrame(frame)
     this.shadowRoot?.append(frame)
-  }
-
-  /** Sends `ready` to the frame until it responds, because a page that is still loading drops messages. */
-  private pollUntilReady(): void {
-    if (this.frame === null || this.isReady) return
-    this.frame.contentWindow?.postMessage({ etcdscope: 1, id: 0, call: 'ready' }, '*')
-    setTimeout(() => this.pollUntilReady(), 250)
   }
 
   private openWhenNear(): void {
@@ -314,10 +308,8 @@ class EtcdScope extends HTMLElement {
     if (this.isReady) return
     this.isReady = true
     this.reveal()
+    for (const [id, { call, args }] of this.pendingCalls) this.post(id, call, args)
     this.syncThemeAndLang()
-    const { queue } = this
-    this.queue = []
-    for (const send of queue) send()
   }
 
   /** Applies the host page's theme and language to the frame, and its color scheme to the cover and its image. */

@@ -18,15 +18,18 @@ const PASSTHROUGH_ATTRIBUTES = [
   'lesson',
   'exercise',
   'step',
+  'until',
   'controls',
   'lock',
-  'layers',
   'select',
   'release',
 ] as const
 
 /** Stands in for the step number in the file names of a bug's cover image and card text. */
 export const BUG_COVER_FILE_SUFFIX = 'card'
+
+/** The height of an embed in CSS pixels, at every width. A page can override it in CSS. */
+export const EMBED_HEIGHT = 600
 
 /** The parts that an embed shows by default. */
 export const DEFAULT_EMBED_PARTS = 'stage+narration'
@@ -51,6 +54,8 @@ export function buildEmbedIframeUrl(
   }
   const bug = attribute('bug')
   if (bug !== null) params.set('scene', `bug-${encodeURIComponent(bug)}`)
+  if (attribute('playground') !== null)
+    params.set('playground', encodeURIComponent(attribute('view') ?? 'cluster'))
   if (story !== null) params.set('story', story)
   const parts = attribute('parts')
   if (parts !== null || !params.has('embed')) params.set('embed', parts ?? DEFAULT_EMBED_PARTS)

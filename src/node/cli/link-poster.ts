@@ -22,10 +22,7 @@ export async function renderLinkPoster(
   const { state } = parseUrlHash(hash)
   const { embed, selection } = state
   const isFullDetail =
-    embed !== null &&
-    (embed.layers === 'all' ||
-      embed.parts.some((part) => part !== 'narration') ||
-      hash.includes('controls=full'))
+    embed !== null && (embed.parts.some((part) => part !== 'narration') || hash.includes('controls=full'))
   const scene = posterSceneFromHash(state, isFullDetail)
   if (!scene.ok) return scene
   const { lang } = scene.value

@@ -18,10 +18,13 @@ import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
-import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
+import { playClip } from '../session/clip.ts'
+import { isStoryNarrating, waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import type { AppState, Notice, PlaybackSpeed } from '../session/store/app-state.ts'
+import { selectIsReady } from '../session/store/readiness.ts'
 import { formatSelectionParam } from '../session/store/share-state.ts'
 import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
+import { createCallQueue } from './call-queue.ts'
 import { buildApiStateSnapshot } from './snapshot.ts'
 import { viewStateFromUrlHash, parseUrlHash } from './url-state.ts'
 
@@ -43,36 +46,44 @@ export function createPublicApi(
 ): Etcdscope {
   const lines: ClientLine[] = []
   let queue: Promise<unknown> = Promise.resolve()
-  const act: Etcdscope['act'] = (line, how = {}) => {
-    const run = queue.then(async () => {
-      const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
-      lines.push({ line, ...result })
-      return result
-    })
+  const calls = createCallQueue(session)
+  const runLine: Etcdscope['act'] = (line, how = {}) => {
+    // Another story may have been opened while the previous line was running.
+    const run = queue.then(() =>
+      calls.run(async () => {
+        const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
+        lines.push({ line, ...result })
+        return result
+      }),
+    )
     queue = run.catch(() => undefined)
     return run
   }
   return {
     version: ETCDSCOPE_VERSION,
-    ready: () => whenReady(session),
+    ready: () => calls.run(() => throwIfFailed(session)),
     state: () => buildApiStateSnapshot(session, lines),
     drawn,
-    act,
+    act: (line, how) => calls.run(() => runLine(line, how)),
     play(speed) {
-      if (speed === undefined) session.play()
-      else session.play(parseSpeedChoice(speed))
+      const chosen = speed === undefined ? undefined : parseSpeedChoice(speed)
+      calls.post(() => {
+        const clip = session.store.getState().view.embed?.clip
+        if (clip === undefined || !isStoryNarrating(session.story.getSnapshot())) session.play(chosen)
+        else if (!session.story.getSnapshot().matches('playing')) playClip(session, clip)
+      })
     },
-    pause: () => session.pause(),
+    pause: () => calls.post(() => session.pause()),
     step: (n = 1, unit = 'event') => {
       if (!Number.isInteger(n) || Math.abs(n) > 1000) return reject('The step must be an integer up to 1000.')
       if (!PLAYBACK_STEP_UNITS.includes(unit))
         return reject('The step unit must be "caption", "event" or "message".')
-      return runOrThrow(session, () => session.step(n, unit))
+      return calls.run(() => runOrThrow(session, () => session.step(n, unit)))
     },
-    undo: () => runOrThrow(session, () => session.undo()),
-    show: (view) => show(session, view),
-    seek: (at) => seek(session, at),
-    load: (source) => load(session, source, lines, act),
+    undo: () => calls.run(() => runOrThrow(session, () => session.undo())),
+    show: (view) => calls.post(prepareShow(session, view)),
+    seek: (at) => calls.run(() => seek(session, at)),
+    load: (source) => calls.run(() => load(session, source, lines, runLine)),
     recording: () => session.recording(),
     traceHash: () => session.traceHash(),
     link: () => session.link(),
@@ -120,25 +131,12 @@ function isErrorNotice({ tone, error }: Notice): boolean {
   return tone === 'error' || (error !== null && !isReplayMismatch(error))
 }
 
-/** Resolves once the cluster has started and any scene or lesson named in the URL has opened. */
-async function whenReady(session: Session): Promise<void> {
-  await whenStarted(session)
-  await waitForStoryLoaded(session.story)
-}
-
-function whenStarted(session: Session): Promise<void> {
-  return new Promise((resolve, rejectStart) => {
-    const settle = ({ status }: AppState): boolean => {
-      if (status.kind === 'loading') return false
-      if (status.kind === 'failed') rejectStart(new Error(status.reason))
-      else resolve()
-      return true
-    }
-    if (settle(session.store.getState())) return
-    const stop = session.store.subscribe((state) => {
-      if (settle(state)) stop()
-    })
-  })
+/** Throws if the cluster could not start, or if the story that the URL names could not be opened. */
+function throwIfFailed({ store, story }: Session): void {
+  const { status } = store.getState()
+  const { problem } = story.getSnapshot().context
+  if (status.kind === 'failed') throw new Error(status.reason)
+  if (problem !== null) throw new Error(problem.replace(/^there/, 'There'))
 }
 
 const LANDMARKS: readonly JumpToEventKind[] = ['election', 'refusal', 'commit', 'fault', 'violation']
@@ -201,11 +199,12 @@ async function openStory(
   const source = { kind, id: expectString(id, `A ${kind}`) }
   if (!Number.isSafeInteger(step) || step < 1) throw new Error('The step must be a positive integer.')
   session.openStory(source, step - 1)
-  const { context } = await waitForStoryLoaded(session.story)
-  if (context.problem !== null) throw new Error(context.problem.replace(/^there/, 'There'))
+  await waitForStoryLoaded(session.story)
+  throwIfFailed(session)
 }
 
-function show(session: Session, view: ShowView): void {
+/** Validates a view at once, and returns the function that shows it. */
+function prepareShow(session: Session, view: ShowView): () => void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
     throw new Error('Specify what to show: panel, select, theme, lang or present.')
@@ -222,13 +221,15 @@ function show(session: Session, view: ShowView): void {
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromUrlHash(state)
-  session.setView({
-    ...(panel !== undefined && { panel }),
-    ...(theme !== undefined && { theme }),
-    ...(lang !== undefined && { lang }),
-    ...(view.present !== undefined && { present: view.present }),
-  })
-  if (state.selection !== null) session.select(state.selection)
+  return () => {
+    session.setView({
+      ...(panel !== undefined && { panel }),
+      ...(theme !== undefined && { theme }),
+      ...(lang !== undefined && { lang }),
+      ...(view.present !== undefined && { present: view.present }),
+    })
+    if (state.selection !== null) session.select(state.selection)
+  }
 }
 
 function listen<K extends ApiEvent['event']>(
@@ -270,7 +271,7 @@ function currentLessonStep({ story }: Session): { readonly lesson: string; reado
 /** Returns the public API events that a change of app state emits. */
 export function apiEventsForStateChange(before: AppState, after: AppState): readonly ApiEvent[] {
   const out: ApiEvent[] = []
-  if (before.status.kind !== 'ready' && after.status.kind === 'ready') out.push({ event: 'ready' })
+  if (!selectIsReady(before) && selectIsReady(after)) out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {
     out.push({ event: 'error', message: `The simulation stopped: ${after.status.claim}.` })
   }

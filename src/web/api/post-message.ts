@@ -19,6 +19,8 @@ const PUBLIC_CALLS = [
 /** Calls that change the run or the view. Another origin may make them only if it is listed in `allow=`. */
 const TRUSTED_CALLS = ['act', 'undo', 'show', 'load'] as const
 
+const SYNCHRONOUS_READS: readonly Call[] = ['state', 'drawn', 'recording', 'traceHash', 'link']
+
 /** Maximum number of pending calls. Further calls are rejected so that a flood cannot tie up the page or the worker. */
 const MAX_PENDING_CALLS = 100
 /** Length limits, in characters, for request ids and error messages, so that replies never echo unbounded input. */
@@ -59,6 +61,8 @@ export interface PostMessageOptions {
    * suppressed then.
    */
   readonly blockedReason: () => string | null
+  /** Messages that arrived before the API was served. */
+  readonly earlyMessages?: readonly MessageEvent<unknown>[]
   /** API events to forward to the parent window. */
   readonly events: typeof PUBLIC_API_EVENT_NAMES
 }
@@ -87,6 +91,7 @@ export function servePostMessageApi(api: Etcdscope, page: Window, options: PostM
     )
   }
   page.addEventListener('message', onMessage)
+  options.earlyMessages?.forEach(onMessage)
   const stops =
     page.parent === page
       ? []
@@ -145,6 +150,8 @@ export async function handlePostMessageRequest(
     return fail(`"${call}" is not accepted from ${origin}: the frame's URL does not allow it.`)
   }
   try {
+    // The calls that only read return at once, so they cannot wait by themselves.
+    if (SYNCHRONOUS_READS.includes(call)) await api.ready().catch(() => undefined)
     return { etcdscope: 1, id, result: (await invoke(api, call, args)) ?? null }
   } catch (error) {
     return fail(error instanceof Error ? error.message : 'The call failed.')

@@ -18,6 +18,8 @@ import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
 import { STORY_KINDS, type StoryUrlRef } from '../../model/story/source.ts'
 import { AUTHORING_EDITOR_IDS } from '../session/route.ts'
+import { PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/element/playground.ts'
+import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
 import { LANGS } from '../../base/lang.ts'
 
 export { formatUrlHash }
@@ -41,7 +43,8 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 type Draft = Mutable<UrlHashParams> & {
   controls: EmbedSettings['controls'] | null
   lock: EmbedSettings['lock']
-  layers: 'all' | null
+  until: number | null
+  playground: PlaygroundView | null
 }
 
 /** Result of parsing one value from the URL hash. */
@@ -52,7 +55,14 @@ type UrlParseResult<T> = Result<T, UrlError>
  * still apply.
  */
 export function parseUrlHash(hash: string): ParsedUrlHash {
-  const draft: Draft = { ...EMPTY_URL_HASH_PARAMS, settings: [], controls: null, lock: null, layers: null }
+  const draft: Draft = {
+    ...EMPTY_URL_HASH_PARAMS,
+    settings: [],
+    controls: null,
+    lock: null,
+    until: null,
+    playground: null,
+  }
   const warnings: string[] = []
   const errors: UserError[] = []
   for (const part of hash.replace(/^#/, '').split('&')) {
@@ -75,9 +85,18 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
     const problem = read(draft, value)
     if (problem !== null) errors.push(invalidUrlValue(key, value.slice(0, 40), problem))
   }
-  const { controls, lock, layers, ...state } = draft
-  if (state.embed !== null)
-    state.embed = { ...state.embed, controls: controls ?? 'full', lock, ...(layers !== null && { layers }) }
+  const { controls, lock, until, playground, ...state } = draft
+  if (state.embed !== null) {
+    const first = (state.step ?? 1) - 1
+    const hasStory = storyRefFromUrlHash(state) !== null
+    state.embed = {
+      ...state.embed,
+      controls: controls ?? 'full',
+      lock,
+      ...(hasStory && until !== null && { clip: { first, last: Math.max(first, until - 1) } }),
+      ...(!hasStory && playground !== null && { playground }),
+    }
+  }
   return { state, warnings, errors }
 }
 
@@ -109,8 +128,13 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
   // Embeds, comparisons and explicit seeds show the first election, and a story loads its own run.
   const isPlayground = state.embed === null && state.compared === null && storyRefFromUrlHash(state) === null
   const startsSettled = state.panel === 'members' || (isPlayground && !isCustom)
-  const at = state.at ?? (startsSettled ? PLAYGROUND_START_POS : null)
-  if (!isCustom) return { recording: DEFAULT_RECORDING, at, warnings, errors }
+  const playground = state.embed?.playground
+  const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
+  if (!isCustom) {
+    const recording =
+      playground === undefined ? DEFAULT_RECORDING : EMBEDDED_PLAYGROUNDS[playground].recording
+    return { recording, at, warnings, errors }
+  }
   let config = defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE)
   for (const [key, value] of settings) {
     const next = applyClusterSetting(config, key, value)
@@ -194,7 +218,8 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
     oneOf(['act', 'seek', '1']),
     (draft, value) => (draft.lock = value === '1' ? 'all' : value),
   ),
-  layers: keyParser(oneOf(['all']), (draft, value) => (draft.layers = value)),
+  until: keyParser(integerIn(1, 99), (draft, value) => (draft.until = value)),
+  playground: keyParser(oneOf(PLAYGROUND_VIEWS), (draft, value) => (draft.playground = value)),
   present: keyParser(oneOf(['0', '1']), (draft, value) => (draft.present = value === '1')),
   compare: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
   engine: keyParser(parseEngine, (draft, value) => (draft.engine = value)),

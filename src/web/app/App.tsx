@@ -52,7 +52,9 @@ function useLoadedLang(): Lang {
  */
 function useDocumentAttributes(lang: Lang): void {
   const [theme, motion] = useApp(({ view }) => [view.theme, view.motion])
-  const status = useApp((state) => state.status.kind)
+  const status = useApp(({ status, isOpeningUrl }) =>
+    status.kind === 'ready' && isOpeningUrl ? 'loading' : status.kind,
+  )
   const dark = useMediaQuery('(prefers-color-scheme: dark)')
 
   useEffect(() => {

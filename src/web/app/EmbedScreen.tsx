@@ -1,12 +1,25 @@
-import { ExternalLink } from 'lucide-react'
+import { ExternalLink, Pause, Play } from 'lucide-react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { selectPlaybackMode } from '../session/machines/modes.ts'
+import { selectSideBySideRun } from '../session/machines/story-machine.ts'
+import {
+  useActionsLocked,
+  useApp,
+  useSession,
+  useStorySelector,
+  useUiModeSelector,
+} from '../session/session-context.tsx'
 import type { EmbedSettings } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
+import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
+import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { PlaygroundBar } from '../ui/actions/PlaygroundBar.tsx'
+import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
 import { LazyTimeline } from './lazy-timeline.ts'
@@ -14,33 +27,71 @@ import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './Notices.tsx'
+import { urlHashToDestination } from './page-url.ts'
+import { playAction } from '../ui/stage/use-tool.ts'
 import { StageBody } from './StageBody.tsx'
-import { useMinimalEmbedLayers } from './use-minimal-layers.ts'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { toFullPageUrl } from './share-url.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
+
+/** From this width, a story's figure fits beside the stage. Below it, the figure replaces the stage, as on a phone. */
+const WIDE_MEDIA_QUERY = '(min-width: 700px)'
 
 /** Layout for an embed: the stage plus only the parts named in the URL, with no page chrome. */
 export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const t = useT()
   const session = useSession()
+  const { parts, controls, playground } = embed
   const shown = useApp((state) => state.moment !== null)
-  const hasTimeline = embed.parts.includes('timeline')
-  const hasPanel = embed.parts.some((part) => part !== 'timeline' && part !== 'narration')
+  const hasTimeline = parts.includes('timeline')
+  const hasNarration = parts.includes('narration')
+  const hasPanel = parts.some((part) => part !== 'timeline' && part !== 'narration')
   const why = useWhyCard()
   const hasActions = useHasActionBar()
-  // A story's caption strip has its own navigation buttons.
-  const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && embed.parts.includes('narration')
+  const isLocked = useActionsLocked()
+  const sideView = useStorySideView()
+  const figure = hasPanel ? null : sideView
+  const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
+  const isFigureBeside = useMediaQuery(WIDE_MEDIA_QUERY) && figure !== null && !hasTwoRuns
+  useBackgroundPlayback(figure !== null && !isFigureBeside)
+  // A story's caption strip has its own navigation buttons, and a playground only needs Pause.
+  const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && hasNarration
+  const hasFooter =
+    hasTimeline ||
+    controls === 'full' ||
+    (controls === 'play' && !hasStoryNav && !(playground !== undefined && hasNarration))
   useKeyboardShortcuts(() => undefined)
-  useMinimalEmbedLayers(embed)
-  const fullPageUrl = (): string => toFullPageUrl(session.link(), session.store.getState().view)
+  const reset = (): void => {
+    const { recording, at } = urlHashToDestination(location.hash)
+    session.setView({ selection: null, line: null })
+    playAction(session, session.load(recording, at))
+  }
   return (
     <div className={styles.frame}>
-      <div className={`${styles.embed} ${hasPanel ? styles.withPanel : ''}`}>
-        {/* Comes first so that the story navigation precedes the stage's controls in tab order. */}
-        {embed.parts.includes('narration') ? (
-          <div className={styles.narration}>
-            <CaptionArea armed={false} />
+      <div className={`${styles.embed} ${hasPanel || isFigureBeside ? styles.withPanel : ''}`}>
+        {/* The buttons and the story navigation precede the stage's controls in tab order. */}
+        {playground !== undefined && !isLocked ? (
+          <div className={styles.buttons}>
+            <PlaygroundBar view={playground} onReset={reset} />
+          </div>
+        ) : (
+          hasActions && (
+            <div className={styles.actions}>
+              <ActionBar layout="row" />
+            </div>
+          )
+        )}
+        {hasNarration ? (
+          <div className={styles.narration} data-kind={hasStoryNav ? 'story' : playground && 'playground'}>
+            <div className={styles.words}>
+              <CaptionArea armed={false} />
+            </div>
+            {!hasFooter && controls !== 'none' && (
+              <div className={styles.tools}>
+                {playground !== undefined && <PauseButton />}
+                <FullPageLink />
+              </div>
+            )}
           </div>
         ) : (
           <div className={styles.notices}>
@@ -49,43 +100,36 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         )}
         <main className={styles.stage} aria-label={t('shell.stage')}>
           <h1 className={kit.srOnly}>etcdscope</h1>
-          <StageBody />
-          {embed.controls !== 'none' && (
-            <a
-              className={`${kit.button} ${styles.open}`}
-              href="./"
-              target="_blank"
-              rel="noopener"
-              onPointerDown={(event) => (event.currentTarget.href = fullPageUrl())}
-              onFocus={(event) => (event.currentTarget.href = fullPageUrl())}
-            >
-              <span>{t('shell.openWhole')}</span>
-              <ExternalLink size={17} aria-hidden />
-            </a>
+          {figure === null || isFigureBeside ? (
+            <StageBody />
+          ) : (
+            <LazyStoryFigure shown={figure}>
+              <StageBody />
+            </LazyStoryFigure>
           )}
         </main>
-        {hasActions && (
-          <div className={styles.actions}>
-            <ActionBar layout="row" />
-          </div>
-        )}
         {why.target !== null && (
           <div className={styles.whyCard}>
             <LazyWhyCard />
           </div>
         )}
-        {hasPanel && (
+        {(hasPanel || isFigureBeside) && (
           <aside className={styles.panel} aria-label={t('shell.panel')}>
-            {shown && <PanelTabs />}
+            {figure !== null ? <LazyStoryFigure shown={figure} /> : shown && <PanelTabs />}
           </aside>
         )}
-        {(hasTimeline || embed.controls === 'full' || (embed.controls === 'play' && !hasStoryNav)) && (
+        {hasFooter && (
           <footer
-            className={`${styles.time} ${embed.controls === 'full' ? styles.full : ''} ${hasTimeline ? '' : styles.compact}`}
+            className={`${styles.time} ${hasTimeline ? '' : styles.compact}`}
+            data-controls={controls}
             aria-label={t('shell.timeline')}
           >
-            {embed.controls === 'play' && <CompactControls />}
-            {embed.controls === 'full' && (
+            {controls === 'play' && (
+              <div className={styles.transport} role="group" aria-label={t('timeline.deck')}>
+                <PlaybackButtons />
+              </div>
+            )}
+            {controls === 'full' && (
               <div className={styles.playbackControls}>
                 <PlaybackControls />
               </div>
@@ -95,6 +139,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
                 <LazyTimeline />
               </div>
             )}
+            {controls !== 'none' && <FullPageLink />}
           </footer>
         )}
       </div>
@@ -102,12 +147,43 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   )
 }
 
-/** Minimal playback controls for an inline embed. */
-function CompactControls() {
-  const t = useT()
+function PauseButton() {
+  const t = useT('timeline')
+  const session = useSession()
+  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
+  const [Icon, label] = isPlaying ? [Pause, t('pause')] : [Play, t('play')]
   return (
-    <div className={styles.transport} role="group" aria-label={t('timeline.deck')}>
-      <PlaybackButtons />
-    </div>
+    <button
+      type="button"
+      className={styles.tool}
+      aria-label={label}
+      title={label}
+      onClick={() => session.toggle()}
+    >
+      <Icon size={17} fill="currentColor" aria-hidden />
+    </button>
+  )
+}
+
+/** Opens the displayed moment in the full page. */
+function FullPageLink() {
+  const t = useT('shell')
+  const session = useSession()
+  const update = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }): void => {
+    currentTarget.href = toFullPageUrl(session.link(), session.store.getState().view)
+  }
+  return (
+    <a
+      className={styles.tool}
+      href="./"
+      target="_blank"
+      rel="noopener"
+      aria-label={t('openWhole')}
+      title={t('openWhole')}
+      onPointerDown={update}
+      onFocus={update}
+    >
+      <ExternalLink size={18} aria-hidden />
+    </a>
   )
 }

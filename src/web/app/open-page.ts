@@ -28,16 +28,18 @@ export function createSessionFromUrl(): Session {
     play: first.play,
     speed: first.url.speed ?? 'director',
   })
-  servePostMessageApi(installPublicApi(session, window, drawn), window, {
+  const api = installPublicApi(session, window, drawn)
+  trackProgress(session)
+  syncStageLayersToStory(session)
+  startRouter(session, first)
+  servePostMessageApi(api, window, {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.
     ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
     blockedReason: () => (session.store.getState().view.hasPrivateFiles ? PRIVATE_DATA_OPEN_MESSAGE : null),
+    earlyMessages: globalThis.etcdscopeTakeMessages?.() ?? [],
     events: PUBLIC_API_EVENT_NAMES,
   })
-  trackProgress(session)
-  syncStageLayersToStory(session)
-  startRouter(session, first)
   return session
 }
 

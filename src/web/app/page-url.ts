@@ -29,6 +29,7 @@ export function urlHashToDestination(hash: string) {
     : resolveRunFromUrlHash(url)
   const seenSteps = startsTour ? [] : url.tour
   const route = parseRoute(url)
+  const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster'
   const view = {
     ...loadViewPreferences(),
     panel: 'log',
@@ -38,7 +39,10 @@ export function urlHashToDestination(hash: string) {
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    ...insideFromUrl(route.page === 'playground' && url.view === 'inside', url.selection),
+    ...insideFromUrl(
+      route.page === 'playground' && (url.view === 'inside' || isStoragePlayground),
+      url.selection,
+    ),
   } satisfies Partial<UiViewState>
   return {
     url,

@@ -32,6 +32,8 @@ export function undoStackFromHistoryState(): readonly UndoPoint[] {
 export function startRouter(session: Session, first: UrlDestination): void {
   const { store, story, modes } = session
   let current = first
+  /** The URL that was applied last, even if the user has left its page since. */
+  let latest = first
   /** The hash that was last read or written. If `location.hash` differs, a `hashchange` event is on its way. */
   let knownHash = location.hash
   /** The `urlInputs` at the last read or write, or null while a URL is being applied. */
@@ -48,8 +50,9 @@ export function startRouter(session: Session, first: UrlDestination): void {
   })
 
   async function show(to: UrlDestination, isFirst: boolean): Promise<void> {
-    current = to
+    current = latest = to
     synced = null
+    store.setState({ isOpeningUrl: true })
     const navigate = (route: Route): void => {
       session.navigate(route)
       // The browser has already made this history entry.
@@ -57,7 +60,9 @@ export function startRouter(session: Session, first: UrlDestination): void {
     }
     const isReady = apply({ ...session, navigate }, to, isFirst, () => current === to)
     const isUntouched = watchUserInput()
-    await isReady
+    await isReady.finally(() => {
+      if (latest === to) store.setState({ isOpeningUrl: false })
+    })
     // The URL stays as it was typed, unless the user or a script changed something while it was loading.
     const hasActed = store.getState().run.userActions.length > undoStackFromHistoryState().length
     const inputs = isUntouched() && !hasActed ? urlInputs(screen()) : []

@@ -8,7 +8,7 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
   const [page = '', hash = ''] = link.split('#')
   const kept = hash
     .split('&')
-    .filter((part) => !/^(embed|controls|lock|layers|allow|play|lang|theme)=/.test(part))
+    .filter((part) => !/^(embed|controls|lock|until|playground|allow|play|lang|theme)=/.test(part))
   return `${page}#${[...kept, `lang=${lang}`, `theme=${theme}`].join('&')}`
 }
 

@@ -3,13 +3,9 @@ import { getStoryCaptionAt, getStoryMode } from '../session/machines/story-state
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 
-/**
- * Keeps the stage's layers and annotation in sync with the open story's caption. Embeds use `useMinimalEmbedLayers`
- * instead.
- */
+/** Keeps the stage's layers and annotation in sync with the open story's caption. */
 export function syncStageLayersToStory(session: Session): void {
   const { store, story: storyActor } = session
-  if (store.getState().view.embed !== null) return
   let wasOpen = false
   const sync = (): void => {
     const now = storyActor.getSnapshot()

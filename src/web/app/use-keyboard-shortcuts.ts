@@ -92,10 +92,10 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (event.key === 'PageDown') return next
     // The user's changes would be lost with the story, so Escape does not close it either.
     if (now.matches('diverged')) return null
-    if (event.key === 'Escape') return () => session.closeStory()
+    if (event.key === 'Escape' && embed === null) return () => session.closeStory()
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next
     if (event.key === 'ArrowLeft' || event.key === 'PageUp') return press('ArrowLeft')
-    if (/^[1-9]$/.test(event.key) && isAwaitingQuizAnswer(now))
+    if (/^[1-9]$/.test(event.key) && isAwaitingQuizAnswer(now) && embed?.clip === undefined)
       return () => story.send({ type: 'ANSWER', answer: Number(event.key) - 1 })
     return null
   }

@@ -2,6 +2,7 @@
 import { loadViewPreferences } from '../session/preferences.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
 import { shouldStartTour } from '../ui/tour/first-visit.ts'
+import { holdEarlyMessages } from './early-messages.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
 import { showNoticeOnSlowLoad } from './loading-notice.ts'
 import { spawnWorkerAndWait } from './spawn-worker.ts'
@@ -14,6 +15,8 @@ declare const SCRIPT_URLS: Readonly<
 >
 
 globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
+
+holdEarlyMessages()
 
 const params = new URLSearchParams(location.hash.slice(1))
 const view = loadViewPreferences()

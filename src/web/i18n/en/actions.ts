@@ -4,6 +4,8 @@ export const actionTexts = {
   selection: 'Selection',
   more: 'More actions',
   write: 'Write a key',
+  writeShort: 'Write',
+  deleteShort: 'Delete',
   writeHint: 'Put a sample key and value',
   editRequest: 'Edit the request',
   crash: 'Crash…',

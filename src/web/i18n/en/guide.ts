@@ -74,6 +74,8 @@ export const guideTexts = {
   failed: 'This could not be set up.',
   again: 'Start over',
   answers: 'Answers',
+  chooseAnswer: 'Choose an answer',
+  replayClip: 'Replay',
   readOn: 'More',
   reasoning: 'Explanation',
   whatIf: 'What if…?',

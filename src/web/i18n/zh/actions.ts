@@ -6,6 +6,8 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
   selection: '所选对象',
   more: '更多操作',
   write: '写入一个键',
+  writeShort: '写入',
+  deleteShort: '删除',
   writeHint: '写入一对示例键值',
   editRequest: '编辑请求',
   crash: '宕机…',

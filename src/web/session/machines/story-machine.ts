@@ -47,6 +47,8 @@ export type StoryMachineEvent =
   | { readonly type: 'NEXT' }
   /** Replays the playback that led to the current step or quiz answer. */
   | { readonly type: 'REPLAY' }
+  /** Goes back to an earlier step and plays from there to the caption after it. */
+  | { readonly type: 'REPLAY_FROM'; readonly step: number }
   | { readonly type: 'BACK' }
   | { readonly type: 'GO'; readonly step: number }
   /** Picks a quiz answer by index. Follow-up questions are numbered after the answers. */
@@ -180,6 +182,16 @@ export const storyMachine = setup({
     goToStep: assign(({ context, event }) =>
       event.type === 'GO' ? storyPositionAtStep(context, event.step) : {},
     ),
+    advanceFrom: assign(({ context, event }) => {
+      assertEvent(event, 'REPLAY_FROM')
+      const start = storyPositionAtStep(context, event.step)
+      const { step, answer, part } = start
+      return {
+        ...start,
+        captionAt: { step, answer, part },
+        ...computeNextStoryPosition({ ...context, ...start }),
+      }
+    }),
     translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
@@ -284,6 +296,7 @@ export const storyMachine = setup({
           { guard: 'hasNext', target: 'playing', actions: 'advance' },
         ],
         REPLAY: { guard: 'canReplay', target: 'rewinding' },
+        REPLAY_FROM: { target: 'rewinding', actions: 'advanceFrom' },
         ANSWER: { guard: 'hasAnswer', target: 'playing', actions: 'choose' },
         ANOTHER: { guard: 'hasAnother', target: 'loading', actions: 'askAnother' },
         DIVERGE: 'diverged',

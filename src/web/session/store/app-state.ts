@@ -13,6 +13,7 @@ import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
+import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
 import type { InsideOptions } from '../../scene/input.ts'
@@ -32,6 +33,8 @@ export interface AppState {
   readonly playback: PlaybackState
   readonly view: UiViewState
   readonly status: SimulationStatus
+  /** Whether the router is still loading the story or the run that the URL names. */
+  readonly isOpeningUrl: boolean
   /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
 }
@@ -228,8 +231,14 @@ export interface EmbedSettings {
   readonly parts: readonly (EmbeddablePanelId | 'narration' | 'timeline')[]
   readonly controls: 'none' | 'play' | 'full'
   readonly lock: 'act' | 'seek' | 'all' | null
-  /** Set to draw full member glyphs even in a small inline embed. */
-  readonly layers?: 'all'
+  readonly clip?: StoryClip
+  readonly playground?: PlaygroundView
+}
+
+/** The zero-based steps of a story that an embed plays, without their questions. Both ends are included. */
+export interface StoryClip {
+  readonly first: number
+  readonly last: number
 }
 
 export type SimulationStatus =

@@ -15,6 +15,7 @@ export function createInitialAppState(
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
+    isOpeningUrl: false,
     notice: null,
   }
 }

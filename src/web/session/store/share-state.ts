@@ -140,7 +140,8 @@ export function formatUrlHash(state: UrlHashParams): string {
   if (state.embed !== null) {
     add('embed', ['stage', ...state.embed.parts].join('+'))
     if (state.embed.controls !== 'full') add('controls', state.embed.controls)
-    if (state.embed.layers !== undefined) add('layers', state.embed.layers)
+    if (state.embed.clip !== undefined) add('until', state.embed.clip.last + 1)
+    add('playground', state.embed.playground ?? null)
     if (state.embed.lock !== null) add('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
   }
   if (state.present) add('present', 1)

@@ -38,7 +38,6 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
 }
 
 function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
-  const t = useT()
   const { hasSeat } = useStageControls()
   const { write, addMember, network, traffic, undo, redo, reset, tools } = useBarActions()
   const restarts = useRestartActions()
@@ -53,16 +52,15 @@ function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
     >
       {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
       {!hasSeat && <ActionButtons actions={[addMember]} />}
-      <Menu side="top" trigger={<BarButton>{t('actions.crash')}</BarButton>}>
-        <CrashItems />
-      </Menu>
+      <CrashMenu />
     </Rows>
   )
 }
 
 function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonly member: Name }) {
   const { write, addMember, network, traffic, undo, redo, reset } = useBarActions()
-  const { power, writeTen, lines, keys, files } = useInsideActions(member)
+  const { power, writeTen, read, compact, deleteKey, keys, files } = useInsideActions(member)
+  const lines = [read, compact]
   const restarts = useRestartActions().filter(({ label }) => label !== power.label)
   return (
     <Rows
@@ -70,7 +68,7 @@ function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonl
       holds
       secondRow={isBlock ? lines : null}
       menu={[
-        [...(isBlock ? [] : lines), ...keys],
+        [...(isBlock ? [] : lines), deleteKey, ...keys],
         files,
         [...restarts, ...network, addMember],
         [...traffic, undo, redo, ...reset],
@@ -125,14 +123,7 @@ function Rows({
       <div>
         {children}
         <span className={styles.write}>
-          <BarButton
-            className={controls.solid}
-            title={`${write.hint} ( N )`}
-            aria-keyshortcuts="n"
-            onClick={write.run}
-          >
-            {write.label}
-          </BarButton>
+          <WriteButton action={write} />
           <BarButton
             className={`${controls.solid} ${styles.icon}`}
             aria-label={t('actions.editRequest')}
@@ -154,6 +145,23 @@ function Rows({
   )
 }
 
+export function WriteButton({ action: { label, hint, run } }: { readonly action: BarAction }) {
+  return (
+    <BarButton className={controls.solid} title={`${hint} ( N )`} aria-keyshortcuts="n" onClick={run}>
+      {label}
+    </BarButton>
+  )
+}
+
+export function CrashMenu() {
+  const t = useT()
+  return (
+    <Menu side="top" trigger={<BarButton>{t('actions.crash')}</BarButton>}>
+      <CrashItems />
+    </Menu>
+  )
+}
+
 function PlaybackHold() {
   usePlaybackHold(true)
   return null
@@ -163,7 +171,7 @@ function BarButton({ className = '', ...props }: ComponentProps<'button'>) {
   return <button type="button" className={`${controls.button} ${styles.button} ${className}`} {...props} />
 }
 
-function ActionButtons({ actions }: { readonly actions: readonly BarAction[] }) {
+export function ActionButtons({ actions }: { readonly actions: readonly BarAction[] }) {
   return actions.map(({ id, label, hint, isDisabled, isPressed, run }) => (
     <BarButton
       key={id}

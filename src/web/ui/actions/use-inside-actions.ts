@@ -79,9 +79,10 @@ export function useInsideActions(name: Name) {
         act({ kind: status !== 'down' ? 'crash' : isNew === true ? 'start' : 'restart', member: name }),
     },
     writeTen: { ...plan('write-ten'), hint: t('writeTenHint') },
-    lines: [drag('read'), drag('compact')],
+    read: drag('read'),
+    compact: drag('compact'),
+    deleteKey: write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
     keys: [
-      write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
       write('txn', t('txn'), () => sampleTxn(session.recording().inputs.length)),
       watch === undefined
         ? ask(t('watch', { key }), watchFrom(0))

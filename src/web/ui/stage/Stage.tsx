@@ -48,8 +48,7 @@ import { minInsideHeight } from '../../scene/inside/cutaway.ts'
 const MIN_FLOATING_WIDTH = 440
 
 /**
- * Draws the cluster, filling its container. `isHalf` marks one side of a comparison: no corner is reserved, so that
- * both sides get the same layout.
+ * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
  */
 export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const isPresenting = useApp(({ view }) => view.present)
@@ -63,7 +62,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   // If a story's cutaway has to scroll, it starts at the disk, unless the step follows a key in the index.
   const inside = useInsideOptions()
   const isAboutDisk = inside?.focus != null && inside.key === null
-  const hasControls = useReservedBoxes(size, isHalf).length > 0
+  const hasControls = useReservedBoxes(size).length > 0
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
@@ -204,7 +203,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   ])
   const armed = useUiModeSelector(selectArmedTool)
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
-  const reserved = useReservedBoxes(size, isHalf)
+  const reserved = useReservedBoxes(size)
   const highlights = useCaptionHighlights()
   const inside = useInsideOptions()
   return useMemo(

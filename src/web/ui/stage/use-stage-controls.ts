@@ -63,39 +63,32 @@ export function useStageControls() {
   }
 }
 
-/** Width in pixels of the link in an embed's top right corner. */
-const EMBED_LINK_WIDTH = 154
-
 /**
  * Returns the boxes, in stage pixels, that floating controls cover and the scene must avoid. They match
- * `StageControls.module.css`. `isHalf` marks one side of a comparison, which has no embed link.
+ * `StageControls.module.css`.
  */
-export function useReservedBoxes(
-  { width, height }: { readonly width: number; readonly height: number },
-  isHalf: boolean,
-): readonly Box[] {
+export function useReservedBoxes({
+  width,
+  height,
+}: {
+  readonly width: number
+  readonly height: number
+}): readonly Box[] {
   const { hasQuorum, hasDetails, hasSeat, hasTabs } = useStageControls()
-  const hasLink =
-    useApp(({ view }) => !view.present && (view.embed?.controls ?? 'none') !== 'none') && !isHalf
   const world = useCoarseWorld()
   // One line is always reserved, so that the members do not move during a membership change.
   const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
   return useMemo(() => {
-    const isSmall = width < 400 || height < 220
-    const link = isSmall
-      ? { x: width - 50, y: 6, width: 44, height: 44 }
-      : { x: width - EMBED_LINK_WIDTH - 12, y: 10, width: EMBED_LINK_WIDTH, height: 34 }
     const top = hasTabs ? 48 : 0
     const quorum =
       width < 760
         ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
         : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
     return [
-      ...(hasLink ? [link] : []),
       ...(hasTabs ? [{ x: 8, y: 8, width: 154, height: 44 }] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasLink, hasQuorum, hasDetails, hasSeat, hasTabs, notes])
+  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, notes])
 }

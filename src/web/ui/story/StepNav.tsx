@@ -3,6 +3,7 @@ import { useEffect, useRef, type ReactNode } from 'react'
 
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { isAtClipEnd, playClip } from '../../session/clip.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
@@ -19,12 +20,17 @@ export function StoryStepNav({
   now,
   source,
   guide,
+  onChoose,
+  onReread,
   children,
 }: {
   readonly now: StoryMachineState
   readonly source: StoryUrlRef
   /** The guide, or null if this story cannot lead to another. */
   readonly guide: Guide | null
+  /** Where the caption and the answers take turns, Next shows the answers, and Back the caption again. */
+  readonly onChoose: (() => void) | null
+  readonly onReread: (() => void) | null
   /** Content shown below the buttons instead of the default hint. */
   readonly children: ReactNode
 }) {
@@ -34,7 +40,7 @@ export function StoryStepNav({
   const { story, step, answer, streak, randomQuestion } = now.context
   const isRandomQuestion = randomQuestion !== null
   const ready = now.context.captionAt !== null || now.matches('failed')
-  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const [isEmbedded, clip] = useApp(({ view }) => [view.embed !== null, view.embed?.clip] as const)
   const hasSummary = story !== null && story.summary.length > 0
   const after = isRandomQuestion || hasSummary ? null : findNextStory(source, guide)
   const before = findPreviousStory(now.context, guide)
@@ -44,22 +50,35 @@ export function StoryStepNav({
     computeNextStoryPosition(now.context) === null &&
     !now.matches('diverged')
   const startsOver = isEmbedded && isLast && !hasSummary
+  const replays = clip !== undefined && now.matches('here') && isAtClipEnd(now.context, clip)
+  const first = clip?.first ?? 0
+  const count = Math.min(story?.steps.length ?? 0, (clip?.last ?? Infinity) + 1) - first
+  const goOn = (): void => {
+    if (onChoose !== null) onChoose()
+    else if (clip !== undefined && !now.matches('failed')) playClip(session, clip)
+    else if (startsOver) session.story.send({ type: 'GO', step: 0 })
+    else goToNextStep(session, now, guide)
+  }
   // Focus Next from the first step on, for keyboard users. Taking the focus would close an open menu.
   useEffect(() => {
     if (!isEmbedded && ready && !isOverlayOpen()) next.current?.focus({ preventScroll: true })
   }, [source, isEmbedded, ready])
   const label =
-    now.matches('failed') || startsOver
-      ? t('again')
-      : now.matches('playing')
-        ? t('showEnd')
-        : now.matches('diverged')
-          ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
-          : !isLast
-            ? t('next')
-            : isRandomQuestion
-              ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
-              : t(hasSummary ? 'summary' : nextLabelKey(after))
+    onChoose !== null
+      ? t('chooseAnswer')
+      : replays
+        ? t('replayClip')
+        : now.matches('failed') || (startsOver && clip === undefined)
+          ? t('again')
+          : now.matches('playing')
+            ? t('showEnd')
+            : now.matches('diverged')
+              ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
+              : !isLast || clip !== undefined
+                ? t('next')
+                : isRandomQuestion
+                  ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
+                  : t(hasSummary ? 'summary' : nextLabelKey(after))
   return (
     <div className={styles.stepNav}>
       <button
@@ -68,8 +87,11 @@ export function StoryStepNav({
         aria-label={t('back')}
         title={t('back')}
         aria-keyshortcuts="ArrowLeft"
-        disabled={story === null || (step === 0 && answer === null && !isRandomQuestion && before === null)}
-        onClick={() => goToPreviousStep(session, now, guide)}
+        disabled={
+          story === null ||
+          (step <= first && answer === null && !isRandomQuestion && before === null && onReread === null)
+        }
+        onClick={onReread ?? (() => goToPreviousStep(session, now, guide))}
       >
         <ArrowLeft size={24} aria-hidden="true" />
       </button>
@@ -79,13 +101,20 @@ export function StoryStepNav({
         className={`${controls.button} ${ready ? controls.solid : ''} ${styles.next}`}
         aria-keyshortcuts="ArrowRight"
         disabled={!ready}
-        onClick={() =>
-          startsOver ? session.story.send({ type: 'GO', step: 0 }) : goToNextStep(session, now, guide)
-        }
+        onClick={goOn}
       >
         {label}
         {label === t('next') && <ArrowRight size={22} strokeWidth={2.2} aria-hidden="true" />}
       </button>
+      {isEmbedded && count > 1 && (
+        <span
+          className={styles.counter}
+          role="img"
+          aria-label={t('stepOf', { n: step - first + 1, of: count })}
+        >
+          {step - first + 1}/{count}
+        </span>
+      )}
       {!isEmbedded && (isAwaitingQuizAnswer(now) || (isLast && after !== null)) && (
         <small className={styles.under}>
           {isAwaitingQuizAnswer(now)

@@ -13,8 +13,14 @@ import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
 
-/** Shows the current story step: a caption, or a quiz question with its answers. */
-export function StoryCaption({ now }: { readonly now: StoryMachineState }) {
+/** Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. */
+export function StoryCaption({
+  now,
+  asks = true,
+}: {
+  readonly now: StoryMachineState
+  readonly asks?: boolean
+}) {
   const t = useT('guide')
   const { context } = now
   if (now.matches('failed')) return <CaptionLine note={context.problem ?? ''}>{t('failed')}</CaptionLine>
@@ -22,17 +28,18 @@ export function StoryCaption({ now }: { readonly now: StoryMachineState }) {
   if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
   if (now.matches('playing')) return <TransitionCaption context={context} last={caption} />
   const { text, note, format } = caption
+  const isQuiz = isAwaitingQuizAnswer(now)
   return (
     <>
-      {now.matches('here') && <ChosenAnswer context={context} />}
+      {asks && now.matches('here') && <ChosenAnswer context={context} />}
       <CaptionLine
-        note={note === null ? null : <GlossaryText parts={note} />}
+        note={note === null || (isQuiz && !asks) ? null : <GlossaryText parts={note} />}
         plainText={partsToPlainText(text)}
-        short={isAwaitingQuizAnswer(now)}
+        short={isQuiz && asks}
       >
         <GlossaryText parts={text} />
       </CaptionLine>
-      {isAwaitingQuizAnswer(now) && (
+      {isQuiz && asks && (
         <QuizAnswers
           choices={getCurrentStoryStep(context)?.answers.map(({ prose }) => format(prose)) ?? []}
         />

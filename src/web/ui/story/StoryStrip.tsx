@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
 import { canShowCaptionFigure } from './can-show-figure.ts'
@@ -17,6 +18,9 @@ import styles from './StoryStrip.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { StoryStepNav } from './StepNav.tsx'
 
+/** Matches `StoryStrip.module.css`. */
+const NARROW_MEDIA_QUERY = '(max-width: 559px)'
+
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
  * the user explores freely.
@@ -26,6 +30,8 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
   const guide = useGuideForNavigation()
   const now = useStorySelector((state) => state)
   const embed = useApp(({ view }) => view.embed)
+  const [choosingAt, setChoosingAt] = useState<unknown>(null)
+  const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
   const { context } = now
   const { source } = context
   if (source === null) return <section className={styles.story} aria-label={t('story')} />
@@ -35,10 +41,19 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
         {children}
       </ExerciseStrip>
     )
-  const isQuiz = isAwaitingQuizAnswer(now)
+  const isQuiz = isAwaitingQuizAnswer(now) && embed?.clip === undefined
   const hasAsides = isQuiz && embed === null && (getCurrentStoryStep(context)?.asides.length ?? 0) > 0
+  // A narrow embed has room for the picture and either the caption or the answers, so they take turns.
+  const takesTurns = isQuiz && isNarrow && embed !== null && allowsNavigation(embed)
+  const isChoosing = takesTurns && choosingAt === context.captionAt
   const nav = (
-    <StoryStepNav now={now} source={source} guide={guide}>
+    <StoryStepNav
+      now={now}
+      source={source}
+      guide={guide}
+      onChoose={takesTurns && !isChoosing ? () => setChoosingAt(context.captionAt) : null}
+      onReread={isChoosing ? () => setChoosingAt(null) : null}
+    >
       {hasAsides && <FollowUpQuestionsButton context={context} />}
     </StoryStepNav>
   )
@@ -48,6 +63,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       aria-label={t('story')}
       data-story={now.value}
       data-quiz={isQuiz || undefined}
+      data-turn={takesTurns ? (isChoosing ? 'answers' : 'caption') : undefined}
       data-framed={embed !== null || undefined}
     >
       {/* In an embed, Next is not focused automatically, so put it first in tab order. */}
@@ -55,7 +71,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       <div className={styles.content}>
         {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
         {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
-        {now.matches('diverged') ? children : <StoryCaption now={now} />}
+        {now.matches('diverged') ? children : <StoryCaption now={now} asks={embed?.clip === undefined} />}
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
       {embed === null && nav}
