@@ -24,6 +24,9 @@ export interface StoryUrlRef {
 /** The name of the bug catalog page, which lists the bugs in each etcd release and is not played. */
 export const BUG_CATALOG_PAGE = 'bugs'
 
+/** The name of the article "How etcd works", which exists only as a static page. */
+export const ARTICLE_PAGE = 'how-etcd-works'
+
 export function isBugCatalog({ kind, id }: StoryUrlRef): boolean {
   return kind === 'scene' && id === BUG_CATALOG_PAGE
 }

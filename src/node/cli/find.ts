@@ -7,15 +7,15 @@ import { searchGuide } from '../../model/search/search-guide.ts'
 import { searchTexts } from '../../web/i18n/en/search.ts'
 import { formatRuleCitation } from '../../web/i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../web/i18n/search-view-title.ts'
-import { BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
+import { ARTICLE_PAGE, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
 import { getLanguagePack, getTranslator } from '../../web/i18n/translator.ts'
 
 /**
- * One search result. `kind` is `saying` (a known error), `term`, `why` (a why-card's rule), `view`, `playlist`, or
- * the URL key that opens the story `id`.
+ * One search result. `kind` is `saying` (a known error), `term`, `why` (a why-card's rule), `view`, `playlist`,
+ * `article`, or the URL key that opens the story `id`.
  */
 interface SearchRow {
   readonly id: string
@@ -65,6 +65,7 @@ function toRow(hit: SearchHit, lang: Lang): SearchRow {
     case 'story': {
       const { links, title } = defined(readGuide(lang).cards.get(hit.id), 'every language has every page')
       const { id, kind } = pageNameToStoryRef(hit.id)
+      if (id === ARTICLE_PAGE) return { id, kind: 'article', title }
       return { id, kind: links === null || hit.id === BUG_CATALOG_PAGE ? kind : 'playlist', title }
     }
   }

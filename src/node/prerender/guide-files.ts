@@ -8,20 +8,16 @@ import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
 import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
+import { ARTICLE_PAGE } from '../../model/story/source.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import { renderPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
-import type { SafeHtml } from './html.ts'
+import { buildArticlePage } from './article-page.ts'
 import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { storyStepPosterContent } from './poster-scene.ts'
-import {
-  staticStoryBaseName,
-  hasStaticPage,
-  buildStaticStoryPage,
-  renderStoryChapter,
-} from './story-pages.ts'
+import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
 import { renderTwoRunsPoster } from './two-runs-poster.ts'
 import { getLanguagePack } from '../../web/i18n/translator.ts'
@@ -58,12 +54,9 @@ export function prerenderStoryFiles(
     const { lang } = guide
     const card = guide.cards.get(name)
     if (card === undefined) return []
+    if (name === ARTICLE_PAGE)
+      return [{ path: `guide/${lang}/${id}.html`, text: renderGuidePage(buildArticlePage(card, lang), site) }]
     const { page, story } = playGuideStory(card, lang)
-    const renderChapter = (other: string): SafeHtml => {
-      const chapter = defined(guide.cards.get(other), 'a lecture names our own stories')
-      const played = playGuideStory(chapter, lang)
-      return renderStoryChapter(chapter, played.page, played.story)
-    }
     const captions = story.steps.map(({ say, values }) =>
       partsToPlainText(proseToTextParts(say, values, lang)),
     )
@@ -82,7 +75,7 @@ export function prerenderStoryFiles(
     return [
       {
         path: `guide/${lang}/${id}.html`,
-        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide, renderChapter), site),
+        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide), site),
       },
       captionsFile(lang, id, captions),
       ...stills.map((still, step) => ({

@@ -90,9 +90,9 @@ export async function loadPrerenderedSite(site: string | null, fontUrl: string):
   }
 }
 
-/** Builds the stylesheet of the static pages: the app's colors and font, followed by `guide.css`. */
+/** Builds the stylesheet of the static pages: the app's colors and font, followed by their rules. */
 function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): PrerenderedFile {
-  const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i3'] as const
+  const tokens = ['bg0', 'bg1', 'l1', 'i1', 'i2', 'i3', 't1'] as const
   const colors = (theme: 'light' | 'dark'): string =>
     tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
   const text = [
@@ -100,6 +100,7 @@ function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): Preren
     `:root{color-scheme:light dark;${colors('light')}}`,
     `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
     readSource('./guide.css'),
+    readSource('./article.css'),
   ].join('\n')
   return { path: 'guide/guide.css', text }
 }

@@ -33,9 +33,6 @@ export function storyHref(name: string, lang: Lang): string {
   return hasStaticPage(name) ? `${staticStoryBaseName(name)}.html` : `../../#${kind}=${id}&lang=${lang}`
 }
 
-/** Renders another story by name, as a chapter of a playlist page. */
-export type ChapterRenderer = (name: string) => SafeHtml
-
 /**
  * Builds a story's static page: its text with values filled in from the run, a poster per step, and collapsed answers.
  */
@@ -44,7 +41,6 @@ export function buildStaticStoryPage(
   page: ParsedStoryPage,
   story: PlayedStory,
   guide: Guide,
-  renderChapter: ChapterRenderer,
 ): StaticGuidePage {
   const { lang } = guide
   const t = createGuidePageTranslator(lang)
@@ -63,14 +59,7 @@ export function buildStaticStoryPage(
     <p>${t('scriptHint')}</p>
     <pre>${card.text}</pre>
   </details>`
-  const body = html`${new StoryRenderer(
-      card,
-      story,
-      true,
-      (name) =>
-        html`<h2>${guide.cards.get(name)?.title ?? name}</h2>
-          ${renderChapter(name)}`,
-    ).blocks(page.blocks)}
+  const body = html`${new StoryRenderer(card, story).blocks(page.blocks)}
     ${searchTerms.length === 0 ? '' : searched}
     <h2>${t('next')}</h2>
     <ul>
@@ -88,14 +77,6 @@ export function buildStaticStoryPage(
   }
 }
 
-/**
- * Renders a story's body as a chapter of a longer page. Quiz questions stay, but follow-up branches and the live embed
- * are omitted.
- */
-export function renderStoryChapter(card: GuidePageInfo, page: ParsedStoryPage, story: PlayedStory): SafeHtml {
-  return new StoryRenderer(card, story, false, () => html``).blocks(page.blocks)
-}
-
 class StoryRenderer {
   /** Placeholder values of the most recently rendered caption. */
   private facts: CaptionValues = {}
@@ -103,9 +84,6 @@ class StoryRenderer {
   constructor(
     private readonly card: GuidePageInfo,
     private readonly story: PlayedStory,
-    /** Whether this is the page's main story, whose first poster becomes a live embed, and not a chapter. */
-    private readonly isMainStory: boolean,
-    private readonly chapter: ChapterRenderer,
   ) {}
 
   blocks(blocks: readonly StoryMarkdownBlock[]): SafeHtml {
@@ -150,9 +128,9 @@ class StoryRenderer {
       width="${DEFAULT_POSTER_SIZE.width}"
       height="${DEFAULT_POSTER_SIZE.height}"
       alt="${createGuidePageTranslator(lang)('picture', { said: partsToPlainText(this.parts(prose)) })}"
-      ${stepIndex === 0 && this.isMainStory ? '' : html`loading="lazy"`}
+      ${stepIndex === 0 ? '' : html`loading="lazy"`}
     />`
-    return stepIndex === 0 && this.isMainStory
+    return stepIndex === 0
       ? html`<etcd-scope ${kind}="${id}" lang="${lang}" title="${card.title}">
           ${picture}
           <p>${this.renderProse(prose)}</p>
@@ -165,11 +143,6 @@ class StoryRenderer {
   private list({ items, ordered }: StoryListBlock): SafeHtml {
     const { facts, story, card } = this
     const t = createGuidePageTranslator(story.lang)
-    // A playlist renders each of its stories in order, each followed by its transition text.
-    if (card.links !== null && ordered)
-      return html`${items.map(({ prose, blocks }) => html`<section>${this.chapter(guidePageNameFromHref(prose[0]?.href ?? '') ?? '')}${this.blocks(blocks)}</section>`)}`
-    if (!this.isMainStory && items.every(({ right, blocks }) => right === null && blocks.length > 0))
-      return html``
     const rows = items.map(({ prose, right, blocks }) => {
       const label = this.renderProse(prose)
       const below = this.blocks(blocks)

@@ -12,6 +12,7 @@ export const staticGuideTexts = {
   wrong: 'Incorrect.',
   searched: 'Also asked as',
   next: 'Related questions',
+  contents: 'Contents',
   all: 'All questions',
   index: 'How etcd works: questions with interactive answers',
   indexSays:

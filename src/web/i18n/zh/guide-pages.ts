@@ -13,6 +13,7 @@ export const staticGuideTexts: TranslatedCatalog<typeof en> = {
   wrong: '不对。',
   searched: '大家还这样问',
   next: '接着看',
+  contents: '目录',
   all: '全部问题',
   index: 'etcd 是怎么工作的：能跑起来的问答',
   indexSays:

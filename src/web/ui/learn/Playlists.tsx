@@ -2,7 +2,7 @@ import { ArrowUpRight } from 'lucide-react'
 import { useId, useState } from 'react'
 
 import type { Guide, GuidePageInfo } from '../../../model/story/guide.ts'
-import { pageNameToStoryRef } from '../../../model/story/source.ts'
+import { ARTICLE_PAGE, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -57,8 +57,7 @@ export function PlaylistTile({
   const [isEditing, setEditing] = useState(false)
   const links = card.links ?? []
   const minutes = links.reduce((sum, link) => sum + link.minutes, 0)
-  // A page without a duration is an article, so link to its HTML version.
-  if (minutes === 0 && /^1\. /m.test(card.text))
+  if (card.name === ARTICLE_PAGE)
     return (
       <a
         className={styles.tile}

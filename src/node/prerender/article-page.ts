@@ -1,0 +1,97 @@
+import { Marked } from 'marked'
+
+import type { Lang } from '../../base/lang.ts'
+import type { GuidePageInfo } from '../../model/story/guide.ts'
+import { parseFrontMatter } from '../../model/story/parse-page.ts'
+import { guidePageNameFromHref } from '../../model/story/source.ts'
+import { html, type SafeHtml } from './html.ts'
+import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
+import { storyHref } from './story-pages.ts'
+
+/** Matches a figure in the article's Markdown: an empty `<etcd-scope>` element on a line of its own. */
+const FIGURE = /^<etcd-scope .*><\/etcd-scope>$/gm
+
+/** The attributes of an `<etcd-scope>` element. One without a value, such as `playground`, is the empty string. */
+export type FigureAttributes = Readonly<Partial<Record<string, string>>>
+
+/** Returns the figures of the article's Markdown in order. */
+export function listArticleFigures(text: string): readonly FigureAttributes[] {
+  return (text.match(FIGURE) ?? []).map(parseAttributes)
+}
+
+function parseAttributes(element: string): FigureAttributes {
+  const pairs = [...element.matchAll(/ (\w+)(?:="([^"]*)")?/g)]
+  return Object.fromEntries(pairs.map(([, name = '', value = '']) => [name, value]))
+}
+
+/**
+ * Builds the page of the article. Its Markdown is trusted, and starts with a title and a one-paragraph subtitle. The
+ * headings make up the table of contents, and have the same IDs in every language.
+ */
+export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lang): StaticGuidePage {
+  const t = createGuidePageTranslator(lang)
+  const source = text.split('\n').slice(parseFrontMatter(text).lines).join('\n')
+  const [, subtitle = '', ...blocks] = source.split('\n\n')
+  const chapters: { heading: Heading; sections: Heading[] }[] = []
+  const markdown = new Marked({
+    walkTokens(token) {
+      if (token.type !== 'link') return
+      const story = guidePageNameFromHref(String(token.href))
+      if (story !== null) token.href = storyHref(story, lang)
+    },
+    renderer: {
+      heading({ depth, text: label }) {
+        const sections = depth === 2 ? undefined : chapters.at(-1)?.sections
+        const number =
+          sections === undefined ? `${chapters.length + 1}` : `${chapters.length}-${sections.length + 1}`
+        const heading = { id: `section-${number}`, label }
+        if (sections === undefined) chapters.push({ heading, sections: [] })
+        else sections.push(heading)
+        return html`<h${depth} id="${heading.id}">${label}</h${depth}>`.html
+      },
+    },
+  })
+  const withFigures = blocks.join('\n\n').replace(FIGURE, renderFigure)
+  const content = markdown.parse(withFigures, { async: false })
+  const start = content.indexOf('<h2')
+  const contents = html`<nav class="contents" aria-label="${t('contents')}">
+    <ol>
+      ${chapters.map(
+        ({ heading, sections }) =>
+          html`<li>
+            ${linkTo(heading)}
+            <ul>
+              ${sections.map((section) => html`<li>${linkTo(section)}</li>`)}
+            </ul>
+          </li>`,
+      )}
+    </ol>
+  </nav>`
+  return {
+    name,
+    lang,
+    title,
+    description: subtitle,
+    liveHash: `page=learn&lang=${lang}`,
+    hasPreviewImage: false,
+    body: html`<article class="essay">
+      <p class="subtitle">${subtitle}</p>
+      ${{ html: content.slice(0, start) }}${contents}${{ html: content.slice(start) }}
+    </article>`,
+  }
+}
+
+interface Heading {
+  readonly id: string
+  readonly label: string
+}
+
+function linkTo({ id, label }: Heading): SafeHtml {
+  return html`<a href="#${id}">${label}</a>`
+}
+
+/** Wraps an `<etcd-scope>` element in a figure, whose caption repeats its title and links to it. */
+function renderFigure(element: string): string {
+  const { id = '', title = '' } = parseAttributes(element)
+  return `<figure>${element}<figcaption>${linkTo({ id, label: title }).html}</figcaption></figure>`
+}
