@@ -1,11 +1,18 @@
 import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from './frame-url.ts'
+import { playgroundPosterName } from './playground.ts'
+
+/** The caption of each step of a story, and the alt text of its poster. */
+interface StoryTexts {
+  readonly captions: readonly string[]
+  readonly alts: readonly string[]
+}
 
 /**
  * Step captions by `lang/story`. Each story's are set by a small script, which needs no CORS or CSP permission beyond
  * what the element already has.
  */
 declare global {
-  var etcdscopeCaptions: Partial<Record<string, readonly string[]>> | undefined
+  var etcdscopeCaptions: Partial<Record<string, StoryTexts>> | undefined
 }
 
 export interface EmbedCoverElements {
@@ -54,33 +61,47 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
   }
   const fill = (): void => {
     const bug = element.getAttribute('bug')
-    const story =
-      bug === null ? (element.getAttribute('scene') ?? element.getAttribute('lesson')) : `bug-${bug}`
-    const step = Number(element.getAttribute('step') ?? 1)
-    const hasNoText = element.textContent.trim() === ''
-    if (bug !== null && hasNoText)
-      void loadCaptions(site, lang, `bug-${bug}-${BUG_COVER_FILE_SUFFIX}`).then((captions) =>
-        captionText.append(...createBugCard(captions)),
-      )
-    else if (story !== null && hasNoText)
-      void loadCaptions(site, lang, story).then((captions) => captionText.append(captions[step - 1] ?? ''))
-    const authorImage = findCustomCoverImage(element)
+    const story = findPosterName(element)
+    const step =
+      story?.startsWith('playground-') === true || bug !== null
+        ? 1
+        : Number(element.getAttribute('step') ?? 1)
     const builtPoster =
-      story === null
-        ? null
-        : site +
-          (bug === null
-            ? storyPosterPath(lang, story, step)
-            : storyPosterPath(lang, story, BUG_COVER_FILE_SUFFIX))
+      story === null ? null : site + storyPosterPath(lang, story, bug === null ? step : BUG_COVER_FILE_SUFFIX)
     const poster = element.getAttribute('poster') ?? builtPoster
+    const authorImage = findCustomCoverImage(element)
+    const image =
+      authorImage === undefined && poster !== null ? createPosterImage(poster, options.title) : null
     if (authorImage !== undefined) authorImage.slot = 'poster'
-    else if (poster !== null) picture.append(createPosterImage(poster, options.title, markNoPoster))
+    else if (image !== null) picture.append(image)
     else markNoPoster()
+    const shown = authorImage ?? image
+    if (shown instanceof HTMLImageElement) removeIfMissing(shown, markNoPoster)
+
+    const hasNoText = element.textContent.trim() === ''
+    const describedImage = poster === builtPoster ? image : null
+    if (story === null || (!hasNoText && describedImage === null)) return
+    void loadTexts(site, lang, bug === null ? story : `${story}-${BUG_COVER_FILE_SUFFIX}`).then(
+      ({ captions, alts }) => {
+        if (describedImage !== null) describedImage.alt = alts[step - 1] ?? options.title
+        if (hasNoText)
+          captionText.append(...(bug === null ? [captions[step - 1] ?? ''] : createBugCard(captions)))
+      },
+    )
   }
   // While the document is being parsed, the element's children may not exist yet.
   if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill)
   else fill()
   return { figure, button }
+}
+
+/** Returns the name under which the element's posters and captions are built, or null if it has none. */
+function findPosterName(element: Element): string | null {
+  const bug = element.getAttribute('bug')
+  if (bug !== null) return `bug-${bug}`
+  if (element.hasAttribute('playground'))
+    return playgroundPosterName(element.getAttribute('view') ?? 'cluster')
+  return element.getAttribute('scene') ?? element.getAttribute('lesson')
 }
 
 /** Returns the child that contains an image supplied by the page's author, if any. */
@@ -102,21 +123,29 @@ function createBugCard([title, summary = '', releases = '', issue = '']: readonl
   return [name, summary, small]
 }
 
-function createPosterImage(poster: string, title: string, onMissing: () => void): HTMLImageElement {
+function createPosterImage(poster: string, title: string): HTMLImageElement {
   const image = createElement('img')
+  image.loading = 'lazy'
   image.src = poster
   image.alt = title
-  image.onerror = () => {
-    image.remove()
-    onMissing()
-  }
   return image
 }
 
-async function loadCaptions(site: string, lang: string, story: string): Promise<readonly string[]> {
+/** Removes an image that has failed or fails to load. The npm package, for one, lacks the posters of most later steps. */
+function removeIfMissing(image: HTMLImageElement, onMissing: () => void): void {
+  const remove = (): void => {
+    image.remove()
+    onMissing()
+  }
+  if (image.complete && image.currentSrc !== '') image.decode().catch(remove)
+  else image.addEventListener('error', remove)
+}
+
+async function loadTexts(site: string, lang: string, story: string): Promise<StoryTexts> {
+  const none = { captions: [], alts: [] }
   const name = `${lang}/${story}`
   // The id becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
-  if (!/^[a-z\d-]+$/.test(story)) return []
+  if (!/^[a-z\d-]+$/.test(story)) return none
   if (globalThis.etcdscopeCaptions?.[name] === undefined) {
     const script = createElement('script')
     script.src = site + captionsScriptPath(lang, story)
@@ -126,7 +155,7 @@ async function loadCaptions(site: string, lang: string, story: string): Promise<
     })
     script.remove()
   }
-  return globalThis.etcdscopeCaptions?.[name] ?? []
+  return globalThis.etcdscopeCaptions?.[name] ?? none
 }
 
 function createElement<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {

@@ -77,17 +77,9 @@ export function minEmbedHeight(parts: string): number {
   return Math.round((stage + controlsHeight + captionHeight) / (hasPanel ? 0.58 : 1) / 20) * 20
 }
 
-/**
- * Returns the site-relative path of the prebuilt poster for a story step, counted from 1. With `layers` set to `all`
- * the poster has full detail, and otherwise only the layers that the step refers to.
- */
-export function storyPosterPath(
-  lang: string,
-  story: string,
-  step: number | string,
-  layers: string | null = null,
-): string {
-  return `guide/${lang}/${story}-${step}${layers === 'all' ? '-all' : ''}.svg`
+/** Returns the site-relative path of the prebuilt poster for a story step, counted from 1. */
+export function storyPosterPath(lang: string, story: string, step: number | string): string {
+  return `guide/${lang}/${story}-${step}.svg`
 }
 
 /** Returns the site-relative path of the script that gives the element a story's step captions. */

@@ -14,15 +14,6 @@ export interface EmbedPoster {
   readonly sentence: string
 }
 
-const WIDTH = 720
-/** Height in px of the caption and navigation below the stage, in a frame of width `WIDTH`. */
-const CAPTION_HEIGHT = 102
-
-/** Returns the poster size in px for a frame with the given width-to-height ratio. */
-export function posterSize(ratio: number): { readonly width: number; readonly height: number } {
-  return { width: WIDTH, height: Math.round(WIDTH / ratio) - CAPTION_HEIGHT }
-}
-
 export function svgToDataUrl(svg: string): string {
   const short = svg.replaceAll("'", '&apos;').replaceAll('"', "'").replaceAll('\n', '')
   return `data:image/svg+xml,${short.replace(/[%#<>&{}]|[^ -~]+/g, encodeURIComponent)}`

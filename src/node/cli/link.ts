@@ -55,10 +55,7 @@ export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise
  * prebuilt poster, else a data URL.
  */
 async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string[]): Promise<Result<string>> {
-  const [, width, height = '1'] = /^(\d+(?:\.\d+)?)(?:\/(\d+))?$/.exec(getFlag(args, 'ratio') ?? '3/2') ?? []
-  const ratio = Number(width) / Number(height)
-  if (!(ratio >= 0.5 && ratio <= 2.5)) return err('--ratio is width to height, like 4/3, from 1/2 to 5/2')
-  const picture = await renderLinkPoster(args.flags.has('embed') ? hash : `${hash}&embed=stage`, ratio)
+  const picture = await renderLinkPoster(hash)
   if (!picture.ok) return picture
   const [base, file] = [getFlag(args, 'base') ?? '', getFlag(args, 'picture')]
   try {
@@ -68,15 +65,9 @@ async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string
   }
   const name = getFlag(args, 'scene') ?? getFlag(args, 'lesson')
   const builtPoster =
-    name === null || ratio !== 3 / 2 || args.flags.has('select')
+    name === null || args.flags.has('select')
       ? null
-      : base +
-        storyPosterPath(
-          getFlag(args, 'lang') ?? 'en',
-          name,
-          getFlag(args, 'step') ?? 1,
-          picture.value.isFullDetail ? 'all' : null,
-        )
+      : base + storyPosterPath(getFlag(args, 'lang') ?? 'en', name, getFlag(args, 'step') ?? 1)
   const story = storyFile(args)
   const attributes = new Map<string, string>()
   if (story !== null) attributes.set('src', story)

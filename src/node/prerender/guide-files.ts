@@ -3,23 +3,20 @@ import type { Lang } from '../../base/lang.ts'
 import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
-import { partsToPlainText } from '../../web/i18n/text-part.ts'
-import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
 import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
 import { ARTICLE_PAGE } from '../../model/story/source.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
-import { renderPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
+import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { buildArticlePage } from './article-page.ts'
 import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
-import { storyStepPosterContent } from './poster-scene.ts'
+import { drawStepPoster } from './poster-scene.ts'
 import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
-import { renderTwoRunsPoster } from './two-runs-poster.ts'
 import { getLanguagePack } from '../../web/i18n/translator.ts'
 
 /** A generated static file, with its path relative to the site root. */
@@ -50,40 +47,31 @@ export function prerenderStoryFiles(
   { languages, palettes, site }: PrerenderOptions,
 ): readonly PrerenderedFile[] {
   const id = staticStoryBaseName(name)
-  return languages.flatMap(({ guide, glossary }) => {
+  return languages.flatMap(({ guide }) => {
     const { lang } = guide
     const card = guide.cards.get(name)
     if (card === undefined) return []
     if (name === ARTICLE_PAGE)
       return [{ path: `guide/${lang}/${id}.html`, text: renderGuidePage(buildArticlePage(card, lang), site) }]
     const { page, story } = playGuideStory(card, lang)
-    const captions = story.steps.map(({ say, values }) =>
-      partsToPlainText(proseToTextParts(say, values, lang)),
-    )
     const stills = buildStoryStillFrames(story)
-    const posters = stills.flatMap((still, index) =>
-      ([null, 'all'] as const).map((layers) => {
-        const stop = story.steps[index] as StoryStep
-        const scene = storyStepPosterContent(stop, still, layers === 'all', glossary)
-        const posterOptions = { lang, palettes, ratio: 3 / 2, selected: null }
-        return {
-          path: storyPosterPath(lang, id, index + 1, layers),
-          text: renderTwoRunsPoster(story, stop, scene, palettes) ?? renderPoster(scene, posterOptions).svg,
-        }
-      }),
+    const drawn = stills.map((still, i) =>
+      serializePoster(drawStepPoster(story, story.steps[i] as StoryStep, still), palettes),
     )
+    const [captions, alts] = [drawn.map(({ sentence }) => sentence), drawn.map(({ alt }) => alt)]
+    const posters = drawn.map(({ svg }, i) => ({ path: storyPosterPath(lang, id, i + 1), text: svg }))
     return [
       {
         path: `guide/${lang}/${id}.html`,
-        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide), site),
+        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide, alts), site),
       },
-      captionsFile(lang, id, captions),
+      captionsFile(lang, id, captions, alts),
       ...stills.map((still, step) => ({
         path: posterScriptPath(lang, id, step + 1),
         text: buildLoadingPosterScript(name, story, step, still),
       })),
       ...posters,
-      ...bugCardFiles(name, story, guide, posters),
+      ...bugCardFiles(name, story, guide, drawn),
     ]
   })
 }
@@ -100,9 +88,14 @@ function playGuideStory(
   return { page, story: played.value }
 }
 
-/** Builds the script that supplies a story's captions to `<etcd-scope>`. */
-function captionsFile(lang: Lang, id: string, texts: readonly string[]): PrerenderedFile {
-  const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify(texts)}\n`
+/** Builds the script that supplies a story's captions and alt texts to `<etcd-scope>`. */
+export function captionsFile(
+  lang: Lang,
+  id: string,
+  captions: readonly string[],
+  alts: readonly string[],
+): PrerenderedFile {
+  const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify({ captions, alts })}\n`
   return { path: captionsScriptPath(lang, id), text }
 }
 
@@ -114,14 +107,13 @@ function bugCardFiles(
   name: string,
   { steps }: PlayedStory,
   guide: Guide,
-  posters: readonly PrerenderedFile[],
+  posters: readonly SvgPoster[],
 ): readonly PrerenderedFile[] {
   const { lang } = guide
   const row = parseBugCatalogPage(guide).rows.find((one) => one.name === name)
   if (row === undefined) return []
-  const path = storyPosterPath(lang, name, steps.findIndex(({ beside }) => beside !== null) + 1)
-  const { text } = defined(
-    posters.find((one) => one.path === path),
+  const { svg, alt } = defined(
+    posters[steps.findIndex(({ beside }) => beside !== null)],
     'the story of a bug has two runs',
   )
   const { title, description, releases, entry } = row
@@ -134,8 +126,8 @@ function bugCardFiles(
     String(entry.bug.issue),
   ]
   return [
-    { path: storyPosterPath(lang, name, BUG_COVER_FILE_SUFFIX), text },
-    captionsFile(lang, `${name}-${BUG_COVER_FILE_SUFFIX}`, texts),
+    { path: storyPosterPath(lang, name, BUG_COVER_FILE_SUFFIX), text: svg },
+    captionsFile(lang, `${name}-${BUG_COVER_FILE_SUFFIX}`, texts, [alt]),
   ]
 }
 

@@ -1,43 +1,110 @@
-import { markGlossaryTerms } from '../../web/i18n/mark-glossary-terms.ts'
-import { partsToPlainText } from '../../web/i18n/text-part.ts'
-import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
-import type { Glossary } from '../../web/i18n/story-texts.ts'
+import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
-import type { StoryStep } from '../../model/story/story.ts'
-import type { PosterContent } from '../../web/ui/embed-dialog/poster.ts'
+import { getCaptionDetailLevel } from '../../model/story/story-layers.ts'
+import type { PlayedStory, StoryStep } from '../../model/story/story.ts'
+import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
+import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { shapeMark, transformMarks } from '../../web/scene/mark.ts'
+import { addCaptionSubjects } from '../../web/ui/embed-dialog/alt-text.ts'
+import {
+  drawStagePoster,
+  NARROW_POSTER_SIZE,
+  POSTER_SIZE,
+  type PosterContent,
+  type PosterDrawing,
+} from '../../web/ui/embed-dialog/poster.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
-import { stageLayersForCaption } from '../../web/ui/kit/layers-for-caption.ts'
-import { stageLayersForEmbeddedRun } from '../../web/ui/kit/layers-for-run.ts'
+import {
+  buildPosterFigure,
+  describePosterFigure,
+  drawMemberRow,
+  drawPosterFigure,
+  FIGURE_WIDTH,
+  MEMBER_ROW_HEIGHT,
+  type PosterFigure,
+} from './figure-poster.ts'
+import { drawTwoRunsPoster } from './two-runs-poster.ts'
 
-/**
- * Prepares a story step for a poster, highlighting what its caption refers to. Shows only the layers that the step
- * needs, unless `isFullDetail` is set.
- */
-export function storyStepPosterContent(
-  { say, values, highlights, layers }: StoryStep,
+/** Draws what an embed shows at a story's step, whose frame is `still`. */
+export function drawStepPoster(
+  story: PlayedStory,
+  step: StoryStep,
   still: StillFrame,
-  isFullDetail: boolean,
-  { terms, lang }: Glossary,
-): PosterContent {
-  const captionParts = proseToTextParts(say, values, lang)
-  const detail = isFullDetail
-    ? FULL_DETAIL_LEVEL
-    : stageLayersForCaption({ highlights, layers }, markGlossaryTerms(captionParts, terms, lang), still)
-  return {
+  selected: string | null = null,
+): PosterDrawing {
+  const { lang } = story
+  const captionParts = proseToTextParts(step.say, step.values, lang)
+  const caption = partsToPlainText(captionParts)
+  const content: PosterContent = {
     still,
-    highlights: buildHighlights(highlights, captionParts),
-    detail,
-    caption: partsToPlainText(captionParts),
+    highlights: buildHighlights(step.highlights, captionParts),
+    detail: getCaptionDetailLevel(step),
+    caption,
+  }
+  const figure = buildPosterFigure(story, step, still)
+  const isCovered = step.sideView.view === 'only clients' && step.answers.length > 0
+  const drawing =
+    drawTwoRunsPoster(story, step, content) ??
+    (figure === null
+      ? drawStagePoster(content, lang, selected)
+      : drawFigurePoster(figure, isCovered ? null : content, lang, selected))
+  return {
+    ...drawing,
+    sentence: caption,
+    alt: addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang),
   }
 }
 
-/** Prepares a poster for a moment of a run outside any story, with no caption or highlights. */
-export function uncaptionedPosterContent(still: StillFrame, isFullDetail: boolean): PosterContent {
+/** Draws a moment outside any story. */
+export function drawRunPoster(still: StillFrame, lang: Lang, selected: string | null = null): PosterDrawing {
+  return drawStagePoster(
+    { still, highlights: null, detail: FULL_DETAIL_LEVEL, caption: null },
+    lang,
+    selected,
+  )
+}
+
+/**
+ * Draws a figure beside the stage, or in the narrow layout under a row of members. `stage` is null while a question
+ * hides the cluster.
+ */
+function drawFigurePoster(
+  figure: PosterFigure,
+  stage: PosterContent | null,
+  lang: Lang,
+  selected: string | null,
+): PosterDrawing {
+  const { marks, height } = drawPosterFigure(figure)
+  const place = (x: number, y: number, bottom: number) =>
+    transformMarks(marks, { x, y, scale: Math.min(1, (bottom - y) / height) })
+  const stageWidth = POSTER_SIZE.width - FIGURE_WIDTH
+  if (stage === null)
+    return {
+      wide: place(
+        stageWidth / 2,
+        Math.max(0, Math.round((POSTER_SIZE.height - height) / 2)),
+        POSTER_SIZE.height,
+      ),
+      narrow: place(0, 0, NARROW_POSTER_SIZE.height),
+      alt: describePosterFigure(figure),
+      sentence: '',
+    }
+  const { wide, alt, sentence } = drawStagePoster(stage, lang, selected, {
+    ...POSTER_SIZE,
+    width: stageWidth,
+  })
   return {
-    still,
-    highlights: null,
-    detail: isFullDetail ? FULL_DETAIL_LEVEL : stageLayersForEmbeddedRun(FULL_DETAIL_LEVEL, [], still),
-    caption: null,
+    wide: [
+      ...wide,
+      shapeMark('divider', `M0 0V${POSTER_SIZE.height}`, { x: stageWidth, stroke: 'l1' }),
+      ...place(stageWidth, 0, POSTER_SIZE.height),
+    ],
+    narrow: [
+      ...drawMemberRow(stage.still.world.members),
+      ...place(0, MEMBER_ROW_HEIGHT, NARROW_POSTER_SIZE.height),
+    ],
+    alt: `${alt} ${describePosterFigure(figure)}`,
+    sentence,
   }
 }

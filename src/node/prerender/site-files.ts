@@ -13,6 +13,7 @@ import {
   type PrerenderOptions,
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
+import { prerenderPlaygroundFiles } from './playground-files.ts'
 import { staticStoryBaseName } from './story-pages.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
@@ -28,6 +29,7 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
   return [
     { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
     { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
+    { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
     ...[...stories].map((name) => ({
       paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|\\d).*|\\.\\w+)$`),
       render: () => prerenderStoryFiles(name, options),

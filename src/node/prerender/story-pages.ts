@@ -14,7 +14,7 @@ import { guidePageNameFromHref, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../
 import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
 import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
-import { DEFAULT_POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
+import { POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
 
 /** Returns whether a guide story gets a static page. Exercises do not, because their source contains the solutions. */
 export function hasStaticPage(name: string): boolean {
@@ -35,12 +35,14 @@ export function storyHref(name: string, lang: Lang): string {
 
 /**
  * Builds a story's static page: its text with values filled in from the run, a poster per step, and collapsed answers.
+ * `alts` has the alt text of each step's poster.
  */
 export function buildStaticStoryPage(
   card: GuidePageInfo,
   page: ParsedStoryPage,
   story: PlayedStory,
   guide: Guide,
+  alts: readonly string[],
 ): StaticGuidePage {
   const { lang } = guide
   const t = createGuidePageTranslator(lang)
@@ -59,7 +61,7 @@ export function buildStaticStoryPage(
     <p>${t('scriptHint')}</p>
     <pre>${card.text}</pre>
   </details>`
-  const body = html`${new StoryRenderer(card, story).blocks(page.blocks)}
+  const body = html`${new StoryRenderer(card, story, alts).blocks(page.blocks)}
     ${searchTerms.length === 0 ? '' : searched}
     <h2>${t('next')}</h2>
     <ul>
@@ -84,6 +86,7 @@ class StoryRenderer {
   constructor(
     private readonly card: GuidePageInfo,
     private readonly story: PlayedStory,
+    private readonly alts: readonly string[],
   ) {}
 
   blocks(blocks: readonly StoryMarkdownBlock[]): SafeHtml {
@@ -125,9 +128,9 @@ class StoryRenderer {
     const { kind, id } = pageNameToStoryRef(card.name)
     const picture = html`<img
       src="../../${storyPosterPath(lang, id, stepIndex + 1)}"
-      width="${DEFAULT_POSTER_SIZE.width}"
-      height="${DEFAULT_POSTER_SIZE.height}"
-      alt="${createGuidePageTranslator(lang)('picture', { said: partsToPlainText(this.parts(prose)) })}"
+      width="${POSTER_SIZE.width}"
+      height="${POSTER_SIZE.height}"
+      alt="${this.alts[stepIndex] ?? ''}"
       ${stepIndex === 0 ? '' : html`loading="lazy"`}
     />`
     return stepIndex === 0

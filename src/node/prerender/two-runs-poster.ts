@@ -1,121 +1,114 @@
 import { defined } from '../../base/assert.ts'
-import type { Lang } from '../../base/lang.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../../web/i18n/side-by-side-summary.ts'
-import type { StillFrame } from '../../model/protocol/view/guide.ts'
-import { hasLayer, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
 import { transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
 import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
-import { estimateTextWidth } from '../../web/scene/text-width.ts'
-import type { ComparedValuePair } from '../../model/story/side-by-side.ts'
+import { estimateTextWidth, truncateText } from '../../web/scene/text-width.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import {
-  marksToThemedSvg,
-  DEFAULT_POSTER_SIZE,
-  type ThemePalettes,
+  NARROW_POSTER_SIZE,
+  POSTER_SIZE,
   type PosterContent,
+  type PosterDrawing,
 } from '../../web/ui/embed-dialog/poster.ts'
+import { buildAltText } from '../../web/ui/embed-dialog/alt-text.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 
-/** Heights in px of the header with the run names and of the footer with their outcomes. */
-const [HEADER_HEIGHT, FOOTER_HEIGHT] = [44, 66]
-const PAD = 16
-/** The detail that fits in half a poster: member names, stored keys and values, and the leader icon. */
-const COMPACT_DETAIL: StageDetailLevel = { layers: ['list', 'value', 'name', 'crown'], named: null }
+/** Heights in px of the header with a run's name, and of one of the outcomes under its stage. */
+const [HEADER_HEIGHT, OUTCOME_HEIGHT] = [36, 44]
+const PAD = 14
 
 /**
- * Renders a step that compares two runs as one SVG, showing only their most significant difference. The scene argument
- * is for the story's own run. Returns null for a step with a single run.
+ * Draws a step that compares two runs: both stages with their outcomes, or in the narrow layout the second run's stage
+ * above the first outcome of each. `content` is for the story's own run. Returns null for a step with a single run.
  */
-export function renderTwoRunsPoster(
+export function drawTwoRunsPoster(
   { runs, lang }: PlayedStory,
-  stop: StoryStep,
-  { still, detail, caption }: PosterContent,
-  palettes: ThemePalettes,
-): string | null {
-  const { beside } = stop
-  const config = runs[stop.run]?.recording.config
+  step: StoryStep,
+  { still, detail, highlights }: PosterContent,
+): PosterDrawing | null {
+  const { beside } = step
+  const config = runs[step.run]?.recording.config
   if (beside === null || config === undefined) return null
-  const [second] = buildStoryStillFrames({
+  const [other] = buildStoryStillFrames({
     runs: [{ recording: beside.recording }],
-    steps: [{ ...stop, run: 0 }],
+    steps: [{ ...step, run: 0 }],
   })
-  const labels = summarizeSideBySideRuns(config, beside, lang)
-  const marks = twoRunsMarks(
-    [still, defined(second, 'every step has a still frame')],
-    labels,
-    hasLayer(detail, 'menu') ? detail : COMPACT_DETAIL,
-    lang,
-  )
-  const title = labels.map(({ name, rows }) => [name, rows[0]?.about, rows[0]?.is].join(' ')).join(' | ')
-  return marksToThemedSvg(marks, DEFAULT_POSTER_SIZE, palettes, { title, desc: caption ?? '' })
+  const stills = [still, defined(other, 'every step has a still frame')] as const
+  const summaries = summarizeSideBySideRuns(config, beside, lang)
+  const drawStage = (side: 0 | 1, width: number, height: number): readonly Mark[] =>
+    buildStillFrameScene(stills[side], lang, { size: { width, height }, detail, highlights })
+
+  const half = POSTER_SIZE.width / 2
+  const footerY = POSTER_SIZE.height - 6 - OUTCOME_HEIGHT * Math.max(1, summaries[0].rows.length)
+  const wide = ([0, 1] as const).flatMap((side) => [
+    ...transformMarks(drawStage(side, half, footerY - HEADER_HEIGHT), { x: side * half, y: HEADER_HEIGHT }),
+    ...transformMarks(headerMarks(summaries[side], half), { x: side * half, y: 0 }),
+    ...transformMarks(outcomeMarks(summaries[side], half), { x: side * half, y: footerY }),
+  ])
+  const dividers = `M0 ${HEADER_HEIGHT}H${2 * half}M0 ${footerY}H${2 * half}M${half} 0V${POSTER_SIZE.height}`
+
+  const { width, height } = NARROW_POSTER_SIZE
+  const labelHeight = HEADER_HEIGHT + OUTCOME_HEIGHT - 6
+  const drawLabel = (side: 0 | 1): readonly Mark[] => {
+    const summary = { ...summaries[side], rows: summaries[side].rows.slice(0, 1) }
+    const outcome = transformMarks(outcomeMarks(summary, width), { x: 0, y: HEADER_HEIGHT - 12 })
+    return transformMarks([...headerMarks(summary, width), ...outcome], { x: 0, y: side * labelHeight })
+  }
+  const narrow = [
+    ...transformMarks(drawStage(1, width, height - 2 * labelHeight), { x: 0, y: 2 * labelHeight }),
+    ...drawLabel(0),
+    shapeMark('divider', `M0 ${labelHeight}H${width}`, { stroke: 'l2' }),
+    ...drawLabel(1),
+  ]
+  const describe = (side: 0 | 1): string => {
+    const { name, rows } = summaries[side]
+    const outcomes = rows.map(({ about, is }) => `${about} → ${is}.`)
+    return [`${name}:`, buildAltText(stills[side], null, lang), ...outcomes].join(' ')
+  }
+  return {
+    wide: [...wide, shapeMark('dividers', dividers, { stroke: 'l2' })],
+    narrow,
+    alt: `${describe(0)} ${describe(1)}`,
+    sentence: '',
+  }
 }
 
-function twoRunsMarks(
-  stills: ComparedValuePair<StillFrame>,
-  labels: ComparedValuePair<RunPaneSummary>,
-  shown: StageDetailLevel,
-  lang: Lang,
-): readonly Mark[] {
-  const { width, height } = DEFAULT_POSTER_SIZE
-  const half = { width: width / 2, height: height - HEADER_HEIGHT - FOOTER_HEIGHT }
-  const sides = ([0, 1] as const).flatMap((side) => {
-    const { world } = stills[side]
-    // Omit the clients, because their output is shown in full below the image.
-    const still = hasLayer(shown, 'menu')
-      ? stills[side]
-      : { ...stills[side], world: { ...world, clients: [] }, flights: [] }
-    const scene = buildStillFrameScene(still, lang, { size: half, detail: shown })
-    return [
-      ...transformMarks(scene, { x: side * half.width, y: HEADER_HEIGHT }),
-      ...transformMarks(labelMarks(labels[side], half.width, height), { x: side * half.width, y: 0 }),
-    ]
-  })
+function headerMarks({ name, note }: RunPaneSummary, width: number): readonly Mark[] {
+  const noteX = PAD + estimateTextWidth(name, 17, 660) + 10
+  const line = { anchor: 'start', y: 24 } as const
   return [
-    shapeMark(
-      'rules',
-      `M0 ${HEADER_HEIGHT}H${width}M0 ${height - FOOTER_HEIGHT}H${width}M${half.width} 0V${height}`,
-      {
-        stroke: 'l2',
-      },
-    ),
-    ...sides,
+    textMark('name', name, { ...line, x: PAD, size: 17, weight: 660 }),
+    ...(noteX + estimateTextWidth(note, 14) < width - PAD
+      ? [textMark('note', note, { ...line, x: noteX, fill: 'i2' })]
+      : []),
   ]
 }
 
-function labelMarks(
-  { name, note, hasViolation, rows: [row] }: RunPaneSummary,
-  width: number,
-  height: number,
-): readonly Mark[] {
-  const start = { anchor: 'start' } as const
-  const noteAt = PAD + estimateTextWidth(name, 20, 660) + 10
-  const marks: Mark[] = [textMark('name', name, { ...start, x: PAD, y: 29, size: 20, weight: 660 })]
-  if (noteAt + estimateTextWidth(note, 17) < width - PAD)
-    marks.push(textMark('note', note, { ...start, x: noteAt, y: 29, size: 17, fill: 'i2' }))
-  const top = height - FOOTER_HEIGHT
-  if (hasViolation)
-    marks.push(
-      shapeMark('broken', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {
-        stroke: 'bad',
-        width: 3,
-        x: PAD,
-        y: top + 22,
-      }),
-    )
-  if (row === undefined) return marks
-  const x = hasViolation ? PAD + 36 : PAD
-  const fitted = (labels: string, size: number, weight: number, mono: boolean): number =>
-    Math.min(size, (size * (width - x - PAD)) / estimateTextWidth(labels, size, weight, mono))
+function outcomeMarks({ hasViolation, rows }: RunPaneSummary, width: number): readonly Mark[] {
+  const x = hasViolation ? PAD + 32 : PAD
+  const room = width - x - PAD
+  const cross = shapeMark('violation', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {
+    stroke: 'bad',
+    width: 3,
+    x: PAD,
+    y: 14,
+  })
   return [
-    ...marks,
-    textMark('about', row.about, {
-      ...start,
-      x,
-      y: top + 26,
-      size: fitted(row.about, 16, 420, true),
-      mono: true,
-      fill: 'i2',
+    ...(hasViolation ? [cross] : []),
+    ...rows.flatMap(({ about, is }, i) => {
+      const y = i * OUTCOME_HEIGHT
+      const size = Math.max(12, Math.min(16, room / estimateTextWidth(is, 1, 660)))
+      return [
+        textMark('about', truncateText(about, room, 13, true), {
+          anchor: 'start',
+          x,
+          y: y + 20,
+          size: 13,
+          mono: true,
+          fill: 'i2',
+        }),
+        textMark('is', truncateText(is, room, size), { anchor: 'start', x, y: y + 40, size, weight: 660 }),
+      ]
     }),
-    textMark('is', row.is, { ...start, x, y: top + 51, size: fitted(row.is, 20, 660, false), weight: 660 }),
   ]
 }

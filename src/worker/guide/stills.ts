@@ -2,8 +2,9 @@ import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { getStoryInsideView } from '../../model/story/side-view.ts'
+import { getStoryInsideView, hasStoryFigure } from '../../model/story/side-view.ts'
 import type { PlayedStoryCaption } from '../../model/story/story.ts'
+import { buildLeasesAndWatchers } from '../panels/keys.ts'
 import { RunHistory } from '../views/history.ts'
 import { buildStorageView } from '../views/storage-steps.ts'
 import { buildRecentFlightViews } from '../views/flight.ts'
@@ -45,6 +46,7 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
           member !== undefined && {
             inside: { focus: opened.focus, key: opened.key, storage: buildStorageView(sim, member, history) },
           }),
+        ...(sideView !== undefined && hasStoryFigure(sideView) && { keySpaces: buildLeasesAndWatchers(sim) }),
         electionMs: recording.config.electionMs,
       })
     }

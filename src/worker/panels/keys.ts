@@ -64,6 +64,19 @@ export function buildKeysPanelResponse(
   return { space }
 }
 
+/** Returns the leases and watchers that each running member reports, by name. */
+export function buildLeasesAndWatchers(
+  sim: Simulation,
+): Record<Name, Pick<KeySpaceView, 'leases' | 'watchers'>> {
+  const watchers = watchersOf(sim)
+  return Object.fromEntries(
+    sim.members.flatMap(({ name, server, clock }) => {
+      const leases = server?.api.lessor.all.slice(0, LEASES_SHOWN).map((lease) => leaseView(lease, clock))
+      return leases === undefined ? [] : [[name, { leases, watchers }]]
+    }),
+  )
+}
+
 function checkReadRevision(kv: KvStore, at: number): MvccError | null {
   if (at > kv.rev) return 'ErrFutureRev'
   return at < kv.compactRev ? 'ErrCompacted' : null

@@ -1,4 +1,5 @@
 import type { StoryInsideView } from '../../story/side-view.ts'
+import type { KeySpaceView } from './keys.ts'
 import type { StorageView } from './storage.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
 import type { DueScriptLine, ExerciseGrade, PlayedStory } from '../../story/story.ts'
@@ -90,6 +91,8 @@ export interface StillFrame {
   readonly electionMs: number
   /** Set if the frame shows one member from the inside. */
   readonly inside?: Omit<StoryInsideView, 'member'> & { readonly storage: StorageView }
+  /** The leases and watchers of each running member, by name. Set if the frame has a figure. */
+  readonly keySpaces?: Readonly<Partial<Record<string, Pick<KeySpaceView, 'leases' | 'watchers'>>>>
 }
 
 export type AnyGuideResponse =

@@ -13,14 +13,39 @@ export interface AltTextFacts {
   readonly selected: string | null
 }
 
-/** Facts about an opened member. `lastIndex` is null while it is down, and `snapshotIndex` is 0 without a snapshot. */
+/** Facts about an opened member. A half is null if the picture is about the other one. */
 interface InsideAltTextFacts {
   readonly member: string
-  readonly lastIndex: number | null
-  readonly revision: number
-  readonly segments: number
-  readonly snapshotIndex: number
-  readonly rows: number
+  readonly isDown: boolean
+  /** `lastIndex` is null while the member is down, and `snapshotIndex` is 0 without a snapshot. */
+  readonly log: {
+    readonly lastIndex: number | null
+    readonly segments: number
+    /** The names of the newest segments. */
+    readonly files: readonly string[]
+    readonly snapshotIndex: number
+  } | null
+  /** `revision` is null while the member is down, and `compacted` is 0 before the first compaction. */
+  readonly store: {
+    readonly revision: number | null
+    readonly rows: number
+    readonly compacted: number
+    /** The newest rows. A tombstone's value is null. */
+    readonly newest: readonly { readonly main: number; readonly key: string; readonly value: string | null }[]
+  } | null
+}
+
+/** The nouns for drawn items whose text does not say what they are, by kind. */
+const ITEM_NOUNS: Readonly<Record<string, string>> = {
+  member: 'member',
+  entry: 'entry',
+  key: 'key',
+  revision: 'revision',
+  snapshot: 'snapshot',
+  client: 'client',
+  'wal-segment': 'segment',
+  'wal-record': 'WAL record',
+  'db-row': 'db row',
 }
 
 export const embedDialogTexts = {
@@ -71,15 +96,26 @@ export const embedDialogTexts = {
 
   frame: 'A live etcd cluster',
   run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after startup.`,
-  insidePicture: (p: InsideAltTextFacts) =>
+  insidePicture: ({ member, isDown, log, store }: InsideAltTextFacts) =>
     [
-      `Inside the etcd member ${p.member}.`,
-      p.lastIndex === null
-        ? 'It is down, so its memory is empty.'
-        : `In memory, its Raft log ends at entry ${p.lastIndex} and its key index is at revision ${p.revision}.`,
-      `On disk, its WAL has ${p.segments} ${pluralize(p.segments, 'segment', 'segments')} and its db has ${p.rows} ${pluralize(p.rows, 'row', 'rows')}.`,
-      ...(p.snapshotIndex > 0 ? [`Its latest snapshot is at entry ${p.snapshotIndex}.`] : []),
-    ].join(' '),
+      `Inside the etcd member ${member}.`,
+      isDown && 'It is down, so its memory is empty.',
+      log?.lastIndex != null && `Its Raft log ends at entry ${log.lastIndex}.`,
+      log !== null &&
+        `Its WAL has ${log.segments} ${pluralize(log.segments, 'segment', 'segments')}${log.segments > log.files.length ? ', ending with' : ':'} ${formatList(log.files)}.`,
+      log !== null && log.snapshotIndex > 0 && `Its latest snapshot is at entry ${log.snapshotIndex}.`,
+      store?.revision != null && `Its key index is at revision ${store.revision}.`,
+      store !== null && store.compacted > 0 && `It is compacted to revision ${store.compacted}.`,
+      store !== null && `Its db has ${store.rows} ${pluralize(store.rows, 'row', 'rows')}.`,
+      ...(store?.newest ?? []).map(({ main, key, value }) =>
+        value === null ? `Revision ${main} deletes ${key}.` : `Revision ${main} sets ${key} to ${value}.`,
+      ),
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(' '),
+  drawnItem: (p: { kind: string; text: string }) => `${ITEM_NOUNS[p.kind] ?? 'the label'} “${p.text}”`,
+  alsoShows: (p: { alt: string; phrases: readonly string[] }) =>
+    `${p.alt} The picture shows ${formatList(p.phrases)}.`,
   picture: (p: AltTextFacts) =>
     [
       p.leader === null

@@ -5,7 +5,14 @@ export const staticGuideTexts = {
   /** Link to the guide on the page for browsers without JavaScript. */
   noscriptLink: 'Questions and answers',
   start: 'Play it here',
-  picture: (p: { said: string }) => `The cluster: ${p.said}`,
+  /** The caption under the poster of an embedded playground. */
+  playground: (p: { view: 'cluster' | 'wal' | 'revisions' | 'inside' }) =>
+    ({
+      cluster: 'A running etcd cluster. Write a key, crash a member or add one.',
+      wal: 'The write-ahead log of an etcd member. Write keys until it starts a new segment.',
+      revisions: 'The revision history of an etcd member. Every write adds a revision.',
+      inside: 'Inside an etcd member. Follow a write from the Raft log to the db.',
+    })[p.view],
   script: 'View the source',
   scriptHint: 'This Markdown page is the complete source. Edit it and paste it into etcdscope to play it.',
   right: 'Correct.',

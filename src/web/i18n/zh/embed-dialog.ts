@@ -2,6 +2,18 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { embedDialogTexts as en } from '../en/embed-dialog.ts'
 import { formatList } from './phrases.ts'
 
+const ITEM_NOUNS: Readonly<Record<string, string>> = {
+  member: '成员',
+  entry: '条目',
+  key: '键',
+  revision: '修订号',
+  snapshot: '快照',
+  client: '客户端',
+  'wal-segment': 'WAL 段',
+  'wal-record': 'WAL 记录',
+  'db-row': 'db 行',
+}
+
 export const embedDialogTexts: TranslatedCatalog<typeof en> = {
   title: '放进你的网页',
   close: '关闭',
@@ -50,15 +62,25 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
 
   frame: '正在运行的 etcd 集群',
   run: (p) => `模拟的 etcd 集群，启动后 ${p.seconds} 秒。`,
-  insidePicture: (p) =>
+  insidePicture: ({ member, isDown, log, store }) =>
     [
-      `etcd 成员 ${p.member} 的内部。`,
-      p.lastIndex === null
-        ? '它未运行，内存是空的。'
-        : `内存里，Raft 日志到条目 ${p.lastIndex}，键索引到修订号 ${p.revision}。`,
-      `磁盘上，WAL 有 ${p.segments} 个段，db 有 ${p.rows} 行。`,
-      p.snapshotIndex > 0 ? `最新的快照在条目 ${p.snapshotIndex} 处。` : '',
-    ].join(''),
+      `etcd 成员 ${member} 的内部。`,
+      isDown && '它未运行，内存是空的。',
+      log?.lastIndex != null && `Raft 日志到条目 ${log.lastIndex}。`,
+      log !== null &&
+        `WAL 有 ${log.segments} 个段${log.segments > log.files.length ? '，最新的是' : '：'} ${formatList(log.files)}。`,
+      log !== null && log.snapshotIndex > 0 && `最新的快照在条目 ${log.snapshotIndex} 处。`,
+      store?.revision != null && `键索引到修订号 ${store.revision}。`,
+      store !== null && store.compacted > 0 && `已压缩到修订号 ${store.compacted}。`,
+      store !== null && `db 有 ${store.rows} 行。`,
+      ...(store?.newest ?? []).map(({ main, key, value }) =>
+        value === null ? `修订号 ${main} 删除了 ${key}。` : `修订号 ${main} 把 ${key} 设为 ${value}。`,
+      ),
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(''),
+  drawnItem: (p) => `${ITEM_NOUNS[p.kind] ?? '文字'}“${p.text}”`,
+  alsoShows: (p) => `${p.alt}图中有${p.phrases.join('、')}。`,
   picture: (p) =>
     [
       p.leader === null

@@ -6,7 +6,13 @@ export const staticGuideTexts: TranslatedCatalog<typeof en> = {
   open: '在 etcdscope 中打开',
   noscriptLink: '问答',
   start: '就在这里播放',
-  picture: (p) => `集群：${p.said}`,
+  playground: (p) =>
+    ({
+      cluster: '一个正在运行的 etcd 集群。试试写入一个键、让成员崩溃，或者添加成员。',
+      wal: 'etcd 成员的预写式日志（WAL）。不断写入，直到它切分出新的段。',
+      revisions: 'etcd 成员的修订历史。每次写入都会产生一个新的修订号。',
+      inside: 'etcd 成员的内部。跟着一次写入，从 Raft 日志走到 db。',
+    })[p.view],
   script: '这一幕是怎么来的',
   scriptHint: '整个故事就是这一页 Markdown。改一改，粘贴到 etcdscope 里就能播放。',
   right: '答对了。',

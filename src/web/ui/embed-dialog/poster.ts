@@ -1,5 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
-import { posterSize, svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
+import { svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
@@ -7,12 +7,16 @@ import type { EntryLookup } from '../../../model/protocol/view/world.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { CaptionHighlights } from '../../scene/highlights.ts'
 import type { Mark, ColorToken } from '../../scene/mark.ts'
-import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
-import { marksToSvg } from '../../scene/to-svg-string.ts'
+import { marksToSvg, marksToSvgElements } from '../../scene/to-svg-string.ts'
+import { buildAltText } from './alt-text.ts'
 
-/** Poster size for the default 3:2 embed. */
-export const DEFAULT_POSTER_SIZE = posterSize(3 / 2)
+/** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
+export const POSTER_SIZE: StageSize = { width: 720, height: 480 }
+/** The size in px of a poster's narrow layout: that of the stage in the narrowest embed. */
+export const NARROW_POSTER_SIZE: StageSize = { width: 320, height: 420 }
+/** The aspect ratios up to which the narrow layout is shown, descending. At each one it is enlarged to fill the box. */
+const NARROW_ASPECT_RATIOS = [1.2, 1, 0.87, 0.76]
 
 /** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
 export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken) => string>>
@@ -20,8 +24,6 @@ export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken
 export interface PosterOptions {
   readonly lang: Lang
   readonly palettes: ThemePalettes
-  /** Aspect ratio of the embed, as width divided by height. */
-  readonly ratio: number
   /** Name of the selected member, or null. */
   readonly selected: string | null
 }
@@ -35,6 +37,12 @@ export interface PosterContent {
   readonly caption: string | null
 }
 
+/** The marks of a poster at `POSTER_SIZE` and at `NARROW_POSTER_SIZE`, with its alt text and caption. */
+export interface PosterDrawing extends Pick<EmbedPoster, 'alt' | 'sentence'> {
+  readonly wide: readonly Mark[]
+  readonly narrow: readonly Mark[]
+}
+
 /**
  * A rendered poster. `src` is a data URL, and `svg` is the same image as a file, with the alt text as its title and the
  * caption as its description.
@@ -43,75 +51,69 @@ export interface SvgPoster extends EmbedPoster {
   readonly svg: string
 }
 
-/**
- * Renders a moment as an SVG that follows the host page's `prefers-color-scheme`. Viewers that ignore it, such as
- * printers and mail clients, get the light theme.
- */
-export function renderPoster(
-  { still, entryAt, highlights, detail, caption: givenCaption }: PosterContent,
-  { lang, palettes, ratio, selected }: PosterOptions,
-): SvgPoster {
-  const size = posterSize(ratio)
+/** Renders the stage at a moment as a poster. */
+export function renderPoster(content: PosterContent, { lang, palettes, selected }: PosterOptions): SvgPoster {
+  return serializePoster(drawStagePoster(content, lang, selected), palettes)
+}
+
+/** Draws the stage in both layouts. `wideSize` leaves room for something beside it. */
+export function drawStagePoster(
+  { still, entryAt, highlights, detail, caption }: PosterContent,
+  lang: Lang,
+  selected: string | null,
+  wideSize = POSTER_SIZE,
+): PosterDrawing {
   const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
-  const marks = buildStillFrameScene(still, lang, {
-    size,
-    detail,
-    highlights,
-    selection,
-    ...(entryAt && { entryAt }),
-  })
-  const alt = buildAltText(still, selected, lang)
-  const sentence =
-    givenCaption ??
-    createCatalogTranslator('embedDialog', lang)('run', { seconds: (still.at / 1_000_000).toFixed(1) })
-  const svg = marksToThemedSvg(marks, size, palettes, { title: alt, desc: sentence })
-  return { ...size, svg, src: svgToDataUrl(svg), alt, sentence }
-}
-
-/** Serializes marks to an SVG that is light by default and dark under `prefers-color-scheme: dark`. */
-export function marksToThemedSvg(
-  marks: readonly Mark[],
-  size: StageSize,
-  palettes: ThemePalettes,
-  metadata: { readonly title: string; readonly desc: string },
-): string {
-  const colors = new Map<string, string>()
-  for (const token of new Set<ColorToken>(['bg0', ...marks.flatMap(tokensOf)]))
-    colors.set(palettes.light(token), palettes.dark(token))
-  const dark = [...colors].map(
-    ([light_, dark_]) => `[fill="${light_}"]{fill:${dark_}}[stroke="${light_}"]{stroke:${dark_}}`,
-  )
-  const css = `@media(prefers-color-scheme:dark){${dark.join('')}}`
-  return marksToSvg(marks, size, palettes.light, { css, minify: true, metadata })
-}
-
-/** Describes a still frame for people who cannot see it. */
-export function buildAltText({ world, inside }: StillFrame, selected: string | null, lang: Lang): string {
-  if (inside !== undefined) {
-    const { member, memory, wal, db, snapshot } = inside.storage
-    return createCatalogTranslator('embedDialog', lang)('insidePicture', {
-      member,
-      lastIndex: memory?.lastIndex ?? null,
-      segments: wal.olderSegments + wal.segments.length,
-      snapshotIndex: snapshot?.index ?? 0,
-      rows: db?.rowCount ?? 0,
-      revision: memory?.revision ?? 0,
-    })
+  const draw = (size: StageSize): readonly Mark[] =>
+    buildStillFrameScene(still, lang, { size, detail, highlights, selection, ...(entryAt && { entryAt }) })
+  const seconds = (still.at / 1_000_000).toFixed(1)
+  return {
+    wide: draw(wideSize),
+    narrow: draw(NARROW_POSTER_SIZE),
+    alt: buildAltText(still, selected, lang),
+    sentence: caption ?? createCatalogTranslator('embedDialog', lang)('run', { seconds }),
   }
-  const { members, cluster, links } = world
-  const leader = members.find(({ name }) => name === cluster.leader)
-  return createCatalogTranslator('embedDialog', lang)('picture', {
-    members: members.length,
-    leader: leader?.name ?? null,
-    term: leader?.term ?? cluster.term,
-    alone: leader !== undefined && isLeaderCutOff(leader, world),
-    down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
-    sides: links.groups ?? [],
-    selected,
-  })
 }
 
-function tokensOf(mark: Mark): readonly ColorToken[] {
-  const used = mark.kind === 'shape' ? [mark.fill, mark.stroke] : [mark.fill, mark.halo]
-  return used.filter((token) => token !== null)
+/**
+ * Serializes a poster as one SVG that adapts to where it is shown. It follows the host page's `prefers-color-scheme`,
+ * and switches to its narrow layout in a box that is not much wider than it is high. Viewers that ignore media queries,
+ * such as mail clients, get the wide layout in the light theme.
+ */
+export function serializePoster(
+  { wide, narrow, alt, sentence }: PosterDrawing,
+  palettes: ThemePalettes,
+): SvgPoster {
+  const body = [
+    `<g id="w">${marksToSvgElements(wide, palettes.light, true)}</g>`,
+    `<g id="n" display="none">${marksToSvgElements(narrow, palettes.light, true)}</g>`,
+  ].join('\n')
+  const css = darkThemeCss([...wide, ...narrow], palettes) + narrowLayoutCss()
+  const metadata = { title: alt, desc: sentence }
+  const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(
+    '</svg>',
+    () => `${body}\n</svg>`,
+  )
+  return { ...POSTER_SIZE, svg, src: svgToDataUrl(svg), alt, sentence }
+}
+
+function darkThemeCss(marks: readonly Mark[], { light, dark }: ThemePalettes): string {
+  const rule = (property: string, token: ColorToken | null): string =>
+    token === null ? '' : `[${property}="${light(token)}"]{${property}:${dark(token)}}`
+  const rules = marks.flatMap((mark) => [
+    rule('fill', mark.fill),
+    rule('stroke', mark.kind === 'shape' ? mark.stroke : mark.halo),
+  ])
+  return `@media(prefers-color-scheme:dark){${[...new Set([rule('fill', 'bg0'), ...rules])].sort().join('')}}`
+}
+
+/** In a tall box, the view box is centered and the area above and below it stays visible, so the narrow layout can use it. */
+function narrowLayoutCss(): string {
+  const { width, height } = NARROW_POSTER_SIZE
+  return NARROW_ASPECT_RATIOS.map((ratio, i) => {
+    const scale = Math.min(POSTER_SIZE.width / width, POSTER_SIZE.width / ratio / height)
+    const [x, y] = [(POSTER_SIZE.width - scale * width) / 2, (POSTER_SIZE.height - scale * height) / 2]
+    const swap = i === 0 ? '#w{display:none}#n{display:inline}' : ''
+    return `@media(max-aspect-ratio:${Math.round(ratio * 100)}/100){${swap}#n{transform:translate(${Math.round(x)}px,${Math.round(y)}px)scale(${scale.toFixed(2)})}}`
+  }).join('')
 }

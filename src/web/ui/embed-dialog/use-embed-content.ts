@@ -2,12 +2,11 @@ import { useState } from 'react'
 
 import { storyPosterPath } from '../../../embed/element/frame-url.ts'
 import type { EmbedPoster } from '../../../embed/element/snippet.ts'
-import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { useGlossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
+import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import { getCurrentStoryStep } from '../../session/machines/story-state.ts'
@@ -16,19 +15,10 @@ import { START_POS, type Pos } from '../../../model/position.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
-import { stageLayersForCaption } from '../kit/layers-for-caption.ts'
-import { stageLayersForEmbeddedRun } from '../kit/layers-for-run.ts'
 import { imageFileStem, createHexColorResolver } from '../stage/export-image.ts'
 import type { EmbedSpec } from './embed-code.ts'
-import {
-  resolveEmbedStart,
-  formatEmbedParts,
-  embedAspectRatio,
-  DEFAULT_EMBED_OPTIONS,
-  type EmbedOptions,
-  type EmbedStartUrlHashes,
-} from './embed-options.ts'
-import { DEFAULT_POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
+import { resolveEmbedStart, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
+import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
 export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> {
@@ -50,7 +40,6 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     selection?.kind === 'member' ? selection.member : null,
   )
   const now = useStorySelector((state) => state)
-  const glossary = useGlossary(lang)
   const [palettes] = useState(pagePalettes)
   const { source, story, step } = now.context
   const currentStep = getCurrentStoryStep(now.context)
@@ -66,23 +55,18 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     start: hash(START_POS),
   }
   const opens = resolveEmbedStart(options.startsAt, startHashes)
-  const needsFullDetail =
-    options.controls === 'full' || formatEmbedParts({ ...options, narration: false }) !== 'stage'
   // The build has prerendered exactly this image.
   const isPrebuilt =
     opens === 'story' &&
     (named?.kind === 'scene' || named?.kind === 'lesson') &&
     story?.task == null &&
-    options.ratio === DEFAULT_EMBED_OPTIONS.ratio &&
     selected === null
-  const poster = isPrebuilt
-    ? new URL(storyPosterPath(lang, named.id, step + 1, needsFullDetail ? 'all' : null), site).href
-    : null
+  const poster = isPrebuilt ? new URL(storyPosterPath(lang, named.id, step + 1), site).href : null
 
   function picture(): EmbedPoster {
     const { run } = session.store.getState()
     const seen = (opens === 'start' ? run.frames[0] : null) ?? moment
-    if (seen === null) return { ...DEFAULT_POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
+    if (seen === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
     const at = opens === 'start' ? seen.pos.at : session.playhead()
     const still = {
       world: seen.world,
@@ -94,19 +78,15 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     const storyStep = opens === 'story' ? currentStep : null
     const caption =
       storyStep === null ? [] : proseToTextParts(storyStep.say, storyStep.values, story?.lang ?? lang)
-    const minimalDetail =
-      storyStep === null || glossary === null
-        ? stageLayersForEmbeddedRun(FULL_DETAIL_LEVEL, [], still)
-        : stageLayersForCaption(storyStep, markGlossaryTerms(caption, glossary.terms, lang), still)
     const drawn = renderPoster(
       {
         still,
         entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
         highlights: storyStep === null ? null : buildHighlights(storyStep.highlights, caption),
-        detail: needsFullDetail ? FULL_DETAIL_LEVEL : minimalDetail,
+        detail: storyStep === null ? FULL_DETAIL_LEVEL : getCaptionDetailLevel(storyStep),
         caption: storyStep === null ? null : partsToPlainText(caption),
       },
-      { lang, palettes, ratio: embedAspectRatio(options), selected },
+      { lang, palettes, selected },
     )
     return { ...drawn, src: poster ?? drawn.src }
   }

@@ -13,7 +13,7 @@ import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { buildHighlights } from '../kit/build-highlights.ts'
 import styles from './Handout.module.css'
-import { buildAltText } from '../embed-dialog/poster.ts'
+import { buildAltText } from '../embed-dialog/alt-text.ts'
 import { StillFrameImage } from './StillFrameImage.tsx'
 import { useHandoutStories } from './use-handout-stories.ts'
 

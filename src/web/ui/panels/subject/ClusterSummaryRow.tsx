@@ -2,7 +2,7 @@ import { Fragment, type ReactNode } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
-import { isVoterOrLearner } from './figure-parts.tsx'
+import { isVoterOrLearner } from './figure-data.ts'
 import styles from './StoryFigure.module.css'
 
 /** Shows the cluster in one row: the leader, the members that are down, and any partition. */

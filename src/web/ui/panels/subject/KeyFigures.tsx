@@ -1,8 +1,8 @@
 import { useT } from '../../../i18n/use-t.ts'
-import type { MemberView } from '../../../../model/protocol/view/world.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import { formatKeyForDisplay } from '../key-text.ts'
-import { isVoterOrLearner, FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
+import { formatMemberValue, isVoterOrLearner } from './figure-data.ts'
+import { FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 /** Shows the most recently written keys, with each member's value for them. */
@@ -12,10 +12,6 @@ export function KeysFigure({ world }: FigureProps) {
   const lists = members.filter(({ status }) => status !== 'down').map(({ list }) => list)
   const keys = [...new Set(lists.flatMap(({ items }) => items.map(({ key }) => key)))].sort()
   const more = Math.max(0, ...lists.map(({ items, more }) => items.length + more - keys.length))
-  const valueOf = ({ status, list }: MemberView, key: string): string => {
-    const item = status === 'down' ? undefined : list.items.find((one) => one.key === key && !one.unconfirmed)
-    return item?.value ?? (status === 'down' ? '' : list.more > 0 ? '…' : '–')
-  }
   return (
     <>
       <FigureHeading aside={more > 0 ? t('moreKeys', { n: more }) : ''}>{t('keys')}</FigureHeading>
@@ -38,7 +34,7 @@ export function KeysFigure({ world }: FigureProps) {
               </th>
               {members.map((member) => (
                 <td key={member.name}>
-                  <code>{valueOf(member, key)}</code>
+                  <code>{formatMemberValue(member, key)}</code>
                 </td>
               ))}
             </tr>

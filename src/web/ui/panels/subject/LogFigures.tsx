@@ -12,7 +12,8 @@ import controls from '../../kit/controls.module.css'
 import { termColorStyle } from '../../kit/term-colors.ts'
 import { useCaptionHighlights } from '../../kit/use-highlights.ts'
 import { previousCaptionTime, findTruncatedEntries } from '../../kit/truncated-entries.ts'
-import { isVoterOrLearner, FigureHeading, type FigureProps } from './figure-parts.tsx'
+import { isVoterOrLearner } from './figure-data.ts'
+import { FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 const MAX_ROWS = 6

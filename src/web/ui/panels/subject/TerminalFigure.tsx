@@ -1,27 +1,12 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { comparePos, START_POS, type Pos } from '../../../../model/position.ts'
+import { START_POS } from '../../../../model/position.ts'
 import { getStoryCaptionAt, getStoryMoment } from '../../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
-import type { PlayedScriptLine } from '../../../../model/story/story.ts'
+import { storyCommandsUpTo } from './figure-data.ts'
 import { FigureHeading } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 
 const MAX_COMMANDS = 3
-
-/**
- * Returns the etcd commands that a story has run before source line `before` and by position `now`. Unfinished commands
- * have no output.
- */
-export function storyCommandsUpTo(
-  lines: readonly PlayedScriptLine[],
-  before: number,
-  now: Pos,
-): readonly PlayedScriptLine[] {
-  return lines
-    .filter(({ text }) => /^(as \S+ )?etcd(ctl|utl)? /.test(text))
-    .filter(({ line, from }) => line < before && comparePos(from, now) <= 0)
-    .map((line) => (comparePos(line.to, now) <= 0 ? line : { ...line, printed: '' }))
-}
 
 /** Shows the commands that the story has run. The Console panel shows only those typed by the user. */
 export function TerminalFigure() {

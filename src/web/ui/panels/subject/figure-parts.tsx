@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
-import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
+import type { World } from '../../../../model/protocol/view/world.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './StoryFigure.module.css'
 
@@ -30,8 +30,4 @@ export function useKeySpace(member: string): KeySpaceView | null | undefined {
   const window = { first: 0, rows: 400, columns: 1, per: 1, from: null }
   const response = usePanelQuery({ about: 'keys', member, prefix: '', ...window, read: 0, key: null })
   return response === null || typeof response === 'string' ? undefined : response.view.keys.space
-}
-
-export function isVoterOrLearner({ isVoter, isLearner }: MemberView): boolean {
-  return isVoter || isLearner
 }

@@ -1,0 +1,86 @@
+import { readFileSync } from 'node:fs'
+import { gzipSync } from 'node:zlib'
+import { beforeAll, expect, test } from 'vitest'
+
+import { playStoryOrThrow } from '../../../tests/play-story.ts'
+import { findMissingSubjects, listWrittenKeys } from '../../../tests/support/caption-subjects.ts'
+import { LANGS } from '../../base/lang.ts'
+import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
+import { loadTranslations } from '../../web/i18n/translator.ts'
+import { listDrawnItems, textBox, type Mark } from '../../web/scene/mark.ts'
+import { NARROW_POSTER_SIZE, POSTER_SIZE, serializePoster } from '../../web/ui/embed-dialog/poster.ts'
+import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
+import { readGuide } from '../cli/read-guide.ts'
+import { listPrerenderedStories } from './guide-files.ts'
+import { buildHexPalettes } from './palette.ts'
+import { drawPlaygroundPoster } from './playground-files.ts'
+import { drawStepPoster } from './poster-scene.ts'
+
+const palettes = buildHexPalettes(readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8'))
+/** The marks that the posters draw themselves, which stand for the page's HTML figures. */
+const FIGURE_IDS = ['figure', 'member', 'about', 'is']
+const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly alt: RegExp }>> = {
+  wal: { kind: 'wal-segment', alt: /[\da-f]{16}-[\da-f]{16}\.wal/ },
+  revisions: { kind: 'label', alt: /\bdb\b/ },
+}
+
+beforeAll(() => loadTranslations('zh'))
+
+function listSubjects(marks: readonly Mark[]) {
+  const texts = marks.flatMap((mark) =>
+    mark.kind === 'text' && FIGURE_IDS.includes(mark.id) ? mark.text : [],
+  )
+  // A table says once that its numbers are revisions or entries, so it counts as a whole.
+  return [...listDrawnItems(marks), { kind: 'figure', text: texts.join(' ') }]
+}
+
+test.each(LANGS)('every poster and alt text in %s has the subject of its step', (lang) => {
+  const guide = readGuide(lang)
+  const problems: string[] = []
+  let steps = 0
+  for (const name of listPrerenderedStories(guide)) {
+    const card = guide.cards.get(name)!
+    if (!card.text.includes('```lab')) continue
+    const story = playStoryOrThrow(card.text)
+    const keys = listWrittenKeys(card.text)
+    for (const [i, still] of buildStoryStillFrames(story).entries()) {
+      const step = story.steps[i]!
+      const drawing = drawStepPoster(story, step, still)
+      const report = (part: string, found: readonly string[]): void =>
+        void problems.push(...found.map((problem) => `${name} ${i + 1}, ${part}: ${problem}`))
+      const subject = step.beside === null ? SUBJECT_BY_VIEW[step.sideView.view] : undefined
+      for (const [layout, size] of [
+        ['wide', POSTER_SIZE],
+        ['narrow', NARROW_POSTER_SIZE],
+      ] as const) {
+        const marks = drawing[layout]
+        const subjects = listSubjects(marks)
+        report(layout, findMissingSubjects(drawing.sentence, keys, subjects))
+        if (subject !== undefined && !subjects.some(({ kind }) => kind === subject.kind))
+          report(layout, [subject.kind])
+        for (const mark of marks) {
+          if (mark.kind !== 'text' || mark.opacity === 0 || mark.rotate !== 0) continue
+          const { x, y, width, height } = textBox(mark)
+          if (x < -4 || y < 0 || x + width > size.width + 4 || y + height > size.height)
+            report(layout, [`"${mark.text}" is cut off`])
+        }
+      }
+      report('alt', findMissingSubjects(drawing.sentence, keys, [{ kind: 'figure', text: drawing.alt }]))
+      if (subject?.alt.test(drawing.alt) === false) report('alt', [drawing.alt])
+      steps++
+    }
+  }
+  expect(problems).toEqual([])
+  expect(steps).toBeGreaterThan(400)
+})
+
+test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {
+  const kind = { cluster: 'member', wal: 'wal-segment', revisions: 'revision', inside: 'wal-record' }[view]
+  const drawing = drawPlaygroundPoster(view, 'en')
+  for (const marks of [drawing.wide, drawing.narrow])
+    expect(listDrawnItems(marks).map((item) => item.kind)).toContain(kind)
+  expect(drawing.alt).toMatch(
+    { cluster: /n3 leads/, wal: /\.wal/, revisions: /Revision 5 sets/, inside: /\.wal.*Revision/ }[view],
+  )
+  expect(gzipSync(serializePoster(drawing, palettes).svg).length).toBeLessThan(3000)
+})

@@ -1,0 +1,73 @@
+import type { Lang } from '../../../base/lang.ts'
+import type { StillFrame } from '../../../model/protocol/view/guide.ts'
+import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../scene/mark.ts'
+
+const MAX_REVISIONS = 4
+/** The kinds of drawn item that best explain a word of the caption, best first. Other kinds come last. */
+const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal-record', 'key', 'client']
+
+/** Describes a still frame for people who cannot see it. */
+export function buildAltText({ world, inside }: StillFrame, selected: string | null, lang: Lang): string {
+  const t = createCatalogTranslator('embedDialog', lang)
+  if (inside !== undefined) {
+    const { member, memory, wal, db, snapshot } = inside.storage
+    const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
+    const log = {
+      lastIndex: memory?.lastIndex ?? null,
+      segments: wal.olderSegments + wal.segments.length,
+      files: wal.segments.slice(-2).map(({ name }) => name),
+      snapshotIndex: snapshot?.index ?? 0,
+    }
+    const store = {
+      revision: memory?.revision ?? null,
+      rows: db?.rowCount ?? 0,
+      compacted: db?.compacted ?? 0,
+      newest: rows.slice(-MAX_REVISIONS),
+    }
+    return t('insidePicture', {
+      member,
+      isDown: memory === null,
+      log: inside.focus === 'store' ? null : log,
+      store: inside.focus === 'log' ? null : store,
+    })
+  }
+  const { members, cluster, links } = world
+  const leader = members.find(({ name }) => name === cluster.leader)
+  return t('picture', {
+    members: members.length,
+    leader: leader?.name ?? null,
+    term: leader?.term ?? cluster.term,
+    alone: leader !== undefined && isLeaderCutOff(leader, world),
+    down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
+    sides: links.groups ?? [],
+    selected,
+  })
+}
+
+/**
+ * Extends an alt text with the drawn things that the caption names and the text lacks: members, clients, keys, and
+ * anything with a number, such as an entry, a revision or a file.
+ */
+export function addCaptionSubjects(
+  alt: string,
+  caption: string,
+  { entries }: StillFrame,
+  marks: readonly Mark[],
+  lang: Lang,
+): string {
+  const t = createCatalogTranslator('embedDialog', lang)
+  const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
+  const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
+  const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))
+  const phrases: string[] = []
+  for (const word of wordsOf(caption)) {
+    const isSubject = /\d/.test(word) || entries.some(({ key }) => key === word && key !== 'a')
+    if (!isSubject || wordsOf([alt, ...phrases].join(' ')).includes(word)) continue
+    const item = items.find(({ text = '' }) => wordsOf(text.replace('=', ' ')).includes(word))
+    if (item !== undefined)
+      phrases.push(t('drawnItem', { kind: item.kind, text: (item.text ?? '').replaceAll(/\s+/g, ' ') }))
+  }
+  return phrases.length === 0 ? alt : t('alsoShows', { alt, phrases })
+}
