@@ -17,7 +17,7 @@ const CLAIMS: readonly (readonly [claim: string, figure: string, caption: string
   ['a failed leader is replaced, and returns as a follower', 'failover', 'stays a follower'],
   ['a stale log gets no vote', 'stale-log', 'log is stale'],
   ['a dead member counts toward the quorum', 'add-first', 'still counts as a member'],
-  ['remove a dead member before adding one', 'remove-first', 'This is safe'],
+  ['remove a dead member before adding one', 'remove-first', 'You remove n3'],
   ['etcd refuses the opposite order', 'add-first', 'etcd refuses'],
   ['every member returns the same value', 'linearizable-read', 'and returns 8'],
   ['a majority commits a write', 'commit', 'The entry is committed'],

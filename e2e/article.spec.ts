@@ -1,0 +1,83 @@
+import { readFileSync } from 'node:fs'
+import type { Locator } from '@playwright/test'
+
+import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
+import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
+import { axeViolations } from './axe.ts'
+import { DIST_DIR, expect, serveEmbedHostPage, test as base } from './site.ts'
+
+/** `guide` is the URL of the site's `guide/` folder, whose files are rendered on request as `npm start` does. */
+const test = base.extend<object, { guide: string }>({
+  guide: [
+    async ({}, use) => {
+      const site = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
+      const render = (path: string) => Promise.resolve(site.renderFile(path))
+      const { url, close } = await serveStaticFiles({ root: DIST_DIR, render })
+      await use(`${url}guide/`)
+      await close()
+    },
+    { scope: 'worker' },
+  ],
+})
+
+const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())
+
+test('a figure of the article plays its clip to the end, and no other figure loads', async ({
+  page,
+  guide,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto(`${guide}en/how-etcd-works.html`)
+  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
+  await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
+  const figure = page.locator('#rotation')
+  await figure.getByRole('button').click()
+  const frame = figure.locator('iframe').contentFrame()
+  for (const caption of ['room for only two more entries', 'This is rotation']) {
+    await expect(frame.locator('[data-story=here]')).toContainText(caption)
+    await frame.getByRole('button', { name: 'Next' }).click()
+  }
+  await expect(frame.getByRole('button', { name: 'Replay' })).toBeVisible()
+  const segments = (await drawnIn(figure)).marks.filter(({ kind }) => kind === 'wal-segment')
+  expect(segments.length).toBeGreaterThan(1)
+  for (const { text = '' } of segments) await expect(page.getByRole('article')).toContainText(text)
+  expect(page.frames()).toHaveLength(2)
+})
+
+test('etcd refuses the member that the article tells you to add', async ({ page, guide }) => {
+  await page.goto(`${guide}en/how-etcd-works.html#try-membership`)
+  const figure = page.locator('#try-membership')
+  await figure.getByRole('button').click()
+  for (const line of ['crash n1', 'crash n2'])
+    await figure.evaluate((element: EtcdScopeElement, text) => element.act(text), line)
+  await figure.locator('iframe').contentFrame().getByRole('button', { name: 'Add member' }).last().click()
+  await expect
+    .poll(async () => (await drawnIn(figure)).marks.find(({ kind }) => kind === 'callout')?.text)
+    .toContain('unhealthy cluster')
+})
+
+test('the article fits a phone, switches language and passes axe', async ({ page, guide }) => {
+  await page.setViewportSize({ width: 320, height: 640 })
+  await page.goto(`${guide}en/how-etcd-works.html`)
+  const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
+  expect(await pageWidth()).toBe(320)
+  expect(await axeViolations(page)).toEqual([])
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.getByRole('link', { name: '中文' }).click()
+  await expect(page.locator('#election')).toContainText('跟随者')
+  expect(await pageWidth()).toBe(320)
+  expect(await axeViolations(page)).toEqual([])
+})
+
+test("the README's snippet shows a WAL, revisions and a cluster", async ({ page }) => {
+  const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8')
+  const host = await serveEmbedHostPage(`<!doctype html>${/```html\n([^]*?)```/.exec(readme)?.[1] ?? ''}`)
+  await page.goto(host.url)
+  for (const [i, subject] of ['wal-segment', 'revision', 'member'].entries()) {
+    const figure = page.locator('etcd-scope').nth(i)
+    await figure.scrollIntoViewIfNeeded()
+    await expect.poll(async () => (await drawnIn(figure)).marks.map(({ kind }) => kind)).toContain(subject)
+  }
+  await host.close()
+})
