@@ -12,8 +12,8 @@ import { serveStaticFiles } from './serve.mjs'
  * Takes screenshots of the built page for every fixed moment, size, theme and language, and writes them with a contact
  * sheet to `screens/`. They include the first-visit tour and a reduced-detail embed.
  *
- * `--only election,opening,embed` selects some, `--quick` takes one theme and language per size, `--no-build` uses the
- * existing `dist/`, and `--readme` takes the README's screenshot instead.
+ * `--only election,opening,embed` selects some, `--quick` takes one theme and language per size, and `--no-build` uses the
+ * existing `dist/`.
  */
 register()
 const { VISUAL_SCENARIOS } = await import('../e2e/visual-scenarios.ts')
@@ -24,7 +24,6 @@ const { values } = parseArgs({
   options: {
     only: { type: 'string' },
     quick: { type: 'boolean' },
-    readme: { type: 'boolean' },
     'no-build': { type: 'boolean' },
   },
 })
@@ -72,8 +71,7 @@ const browser = await chromium.launch({
   args: [...BROWSER_ARGS, '--force-color-profile=srgb'],
 })
 const shots = []
-if (values.readme) await captureReadmeImage()
-else await captureAll()
+await captureAll()
 await browser.close()
 await site.close()
 
@@ -118,19 +116,6 @@ async function shoot(page, name, sizes) {
       shots.push({ file, ...size })
     }
   console.log(name)
-}
-
-/** Takes the README's screenshot: the playground at the commit of a write. */
-async function captureReadmeImage() {
-  const moment = VISUAL_SCENARIOS.find(({ name }) => name === (values.only ?? 'write'))
-  const page = await openVisualTestPage(browser)
-  if (moment === undefined) throw new Error(`there is no moment ${values.only}`)
-  const { select: _, ...scenario } = { ...moment, hidesDetails: true }
-  /** @type {import('../e2e/visual-page.ts').DisplaySettings} */
-  const look = { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' }
-  await showVisualScenario(page, site.url, scenario, await resolveVisualScenario(scenario), look)
-  await page.screenshot({ path: `${root}docs/picture.png` })
-  console.log('docs/picture.png is drawn')
 }
 
 /** Writes a contact sheet with every screenshot at a third of its size, captioned with its file name. */
