@@ -30,9 +30,18 @@ export function buildNpmPackage(folder) {
     description,
     license,
     engines,
+    keywords: ['etcd', 'raft', 'wal', 'mvcc', 'simulator', 'visualization', 'web-component', 'hugo'],
+    type: 'module',
     main: `${PACKAGE_SITE_DIR}/etcd-scope.js`,
     types: TYPES[0],
+    exports: {
+      '.': { types: `./${TYPES[0]}`, default: `./${PACKAGE_SITE_DIR}/etcd-scope.js` },
+      './react': { types: `./${TYPES[1]}` },
+      './static/*': './static/*',
+      './package.json': './package.json',
+    },
     bin: { etcdscope: CLI_PATH },
+    files: [...TYPES, 'static', 'command', 'layouts', 'hugo.yaml', 'docs', 'NOTICE', 'CHANGELOG.md'],
   }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
   for (const file of TYPES) cpSync(join(root, 'src/embed/element', file), join(folder, file))
@@ -68,6 +77,9 @@ export function addCliToPackage(folder) {
     outfile: join(folder, CLI_PATH),
     banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
     bundle: true,
+    minify: true,
+    keepNames: true,
+    charset: 'utf8',
     platform: 'node',
     format: 'esm',
     logLevel: 'warning',

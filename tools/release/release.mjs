@@ -7,6 +7,7 @@ import { zipSync } from 'fflate'
 
 import { addCliToPackage, buildNpmPackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
 import { listFilesRecursively, addOfflineSupport } from './offline.mjs'
+import { copySiteForPackage } from './package-site.mjs'
 
 /**
  * Builds `release/`: the site in a versioned folder, the same as a zip, a package for npm and Hugo, and their
@@ -45,11 +46,7 @@ const entries = listFilesRecursively(site)
 writeFileSync(join(out, `${name}.zip`), zipSync(Object.fromEntries(entries)))
 
 const packed = join(out, 'package')
-// The package is served from another site's origin, so it includes no service worker and no sitemap.
-cpSync(join(root, 'dist'), join(packed, PACKAGE_SITE_DIR), {
-  recursive: true,
-  filter: (path) => !path.endsWith('sitemap.xml'),
-})
+copySiteForPackage(join(root, 'dist'), join(packed, PACKAGE_SITE_DIR))
 buildNpmPackage(packed)
 addCliToPackage(packed)
 run('npm', ['pack', '--silent', '--pack-destination', out], packed)

@@ -27,6 +27,8 @@ export interface PosterFigure {
   readonly title: string
   /** Rows of cells. The first cell names the row. */
   readonly table: readonly (readonly string[])[]
+  /** For a table of log entries, the term of each cell, which colors it, or 0. */
+  readonly terms?: readonly (readonly number[])[]
   readonly results: readonly { readonly about: string; readonly is: string }[]
 }
 
@@ -78,8 +80,21 @@ export function buildPosterFigure(
       })
       return { title: t('leases'), table, results }
     }
-    case 'log':
-      return { title: t('logs'), table: [names, ...logRows(members, still, story.lang)], results }
+    case 'log': {
+      const indexes = listLogRows(members, still)
+      const termsAt = (index: number) =>
+        members.map((one) => (index > one.last.index ? 0 : termAtIndex(one, index)))
+      const rows = indexes.map((index) => [
+        String(index),
+        ...termsAt(index).map((term) => (term === 0 ? '' : formatLogCell(index, term, still, story.lang))),
+      ])
+      return {
+        title: t('logs'),
+        table: [names, ...rows],
+        terms: [[], ...indexes.map((index) => [0, ...termsAt(index)])],
+        results,
+      }
+    }
     case 'members': {
       const stateOf = (one: MemberView): string => {
         if (one.unstarted) return t('unstarted')
@@ -120,19 +135,21 @@ export function buildPosterFigure(
   }
 }
 
-/** Returns the newest rows of the members' logs. Beside more than three others, a put shows only its value. */
-function logRows(members: readonly MemberView[], { entries }: StillFrame, lang: Lang): PosterFigure['table'] {
+/** Returns the indexes of the newest log entries, from the first write on. */
+function listLogRows(members: readonly MemberView[], { entries }: StillFrame): readonly number[] {
   const last = Math.max(0, ...members.map((one) => one.last.index))
-  return range(Math.max(1, last - MAX_LOG_ROWS + 1), last + 1).map((index) => [
-    String(index),
-    ...members.map((member) => {
-      if (index > member.last.index) return ''
-      const term = termAtIndex(member, index)
-      const entry = entries.find((one) => one.index === index && one.term === term)
-      if (entry === undefined) return '…'
-      return entry.kind === 'put' && members.length > 3 ? entry.value : formatEntryLabel(entry, lang)
-    }),
-  ])
+  const firstWrite = Math.min(
+    last,
+    ...entries.flatMap(({ asked, index }) => (asked === undefined ? [] : index)),
+  )
+  return range(Math.max(1, firstWrite, last - MAX_LOG_ROWS + 1), last + 1)
+}
+
+/** Returns a label that fits a narrow column: for a put, only its value. */
+function formatLogCell(index: number, term: number, { entries }: StillFrame, lang: Lang): string {
+  const entry = entries.find((one) => one.index === index && one.term === term)
+  if (entry === undefined) return '…'
+  return entry.kind === 'put' && !/^\d+$/.test(entry.value) ? entry.value : formatEntryLabel(entry, lang)
 }
 
 /** Returns a figure's text on one line, for an alt text. */
@@ -143,7 +160,7 @@ export function describePosterFigure({ title, table, results }: PosterFigure): s
 }
 
 /** Draws a figure `FIGURE_WIDTH` px wide, from the origin down. Returns its marks and its height in px. */
-export function drawPosterFigure({ title, table, results }: PosterFigure): {
+export function drawPosterFigure({ title, table, terms, results }: PosterFigure): {
   readonly marks: readonly Mark[]
   readonly height: number
 } {
@@ -163,13 +180,16 @@ export function drawPosterFigure({ title, table, results }: PosterFigure): {
   // Spare room is shared by the columns after the first. If there is none, they shrink alike.
   const spare = (room - size * sum(columns)) / Math.max(1, columns.length - 1)
   const widths = columns.map((ems, i) => ems * size + (i === 0 ? 0 : spare))
-  for (const row of table) {
+  for (const [rowIndex, row] of table.entries()) {
     const continues = row[0] === '' && row !== table[0]
     if (!continues && row !== table[0]) marks.push(rule(y))
     y += continues ? LINE_HEIGHT - 9 : ROW_HEIGHT - 9
     for (const [i, cell] of row.entries()) {
       const isHeading = i === 0 || (row[0] === '' && !continues)
       const x = Math.round(PAD + sum(widths.slice(0, i)) + GAP * i)
+      const term = terms?.[rowIndex]?.[i] ?? 0
+      const chip = { x: -3, y: -16, width: Math.round(widths[i] ?? 0) + 5, height: 22 }
+      if (term > 0) marks.push(shapeMark('figure', boxPath(chip, 3), { x, y, fill: termFillColor(term) }))
       write(truncateText(cell, (widths[i] ?? 0) + 1, size), { x, size, weight: isHeading ? 660 : 420 })
     }
     y += 9

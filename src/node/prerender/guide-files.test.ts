@@ -40,7 +40,7 @@ test('a scene gets a page and a poster per step in both languages, with no unfil
         '.html',
         '.js',
         ...playBuiltInStory('two-replicas').steps.map((_, i) => `-at-${i + 1}.js`),
-        ...playBuiltInStory('two-replicas').steps.flatMap((_, i) => [`-${i + 1}.svg`, `-${i + 1}-all.svg`]),
+        ...playBuiltInStory('two-replicas').steps.map((_, i) => `-${i + 1}.svg`),
       ].map((end) => `guide/${lang}/two-replicas${end}`),
     ),
   )
@@ -54,13 +54,11 @@ test('a scene gets a page and a poster per step in both languages, with no unfil
 })
 
 test('every color in a poster has a dark theme override', () => {
-  const svg = fileAt('guide/en/two-replicas-1-all.svg')
+  const svg = fileAt('guide/en/two-replicas-1.svg')
   const [, rules = ''] = /<style>(.*)<\/style>/.exec(svg) ?? []
-  const used = new Set(
-    [...svg.replace(rules, '').matchAll(/(?:fill|stroke)="(#\w+)"/g)].map(([, hex = '']) => hex),
-  )
+  const used = new Set(svg.replace(rules, '').match(/(?:fill|stroke)="#\w+"/g))
   expect(used.size).toBeGreaterThan(5)
-  expect([...used].filter((hex) => !rules.includes(`[fill="${hex}"]`))).toEqual([])
+  expect([...used].filter((color) => !rules.includes(`[${color}]`))).toEqual([])
 })
 
 test('page names are unique, and every link between pages resolves', () => {

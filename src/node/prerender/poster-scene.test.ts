@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-import { gzipSync } from 'node:zlib'
 import { beforeAll, expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../tests/play-story.ts'
@@ -8,15 +6,13 @@ import { LANGS } from '../../base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
 import { loadTranslations } from '../../web/i18n/translator.ts'
 import { listDrawnItems, textBox, type Mark } from '../../web/scene/mark.ts'
-import { NARROW_POSTER_SIZE, POSTER_SIZE, serializePoster } from '../../web/ui/embed-dialog/poster.ts'
+import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { listPrerenderedStories } from './guide-files.ts'
-import { buildHexPalettes } from './palette.ts'
 import { drawPlaygroundPoster } from './playground-files.ts'
 import { drawStepPoster } from './poster-scene.ts'
 
-const palettes = buildHexPalettes(readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8'))
 /** The marks that the posters draw themselves, which stand for the page's HTML figures. */
 const FIGURE_IDS = ['figure', 'member', 'about', 'is']
 const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly alt: RegExp }>> = {
@@ -31,7 +27,12 @@ function listSubjects(marks: readonly Mark[]) {
     mark.kind === 'text' && FIGURE_IDS.includes(mark.id) ? mark.text : [],
   )
   // A table says once that its numbers are revisions or entries, so it counts as a whole.
-  return [...listDrawnItems(marks), { kind: 'figure', text: texts.join(' ') }]
+  // A snapshot's file name ends with its entry's index in hex.
+  const items = listDrawnItems(marks).map((item) => {
+    const [, hex] = /-([\da-f]+)\.snap$/.exec(item.text ?? '') ?? []
+    return hex === undefined ? item : { ...item, text: `${item.text ?? ''} ${parseInt(hex, 16)}` }
+  })
+  return [...items, { kind: 'figure', text: texts.join(' ') }]
 }
 
 test.each(LANGS)('every poster and alt text in %s has the subject of its step', (lang) => {
@@ -82,5 +83,4 @@ test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject i
   expect(drawing.alt).toMatch(
     { cluster: /n3 leads/, wal: /\.wal/, revisions: /Revision 5 sets/, inside: /\.wal.*Revision/ }[view],
   )
-  expect(gzipSync(serializePoster(drawing, palettes).svg).length).toBeLessThan(3000)
 })

@@ -3,7 +3,7 @@ import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import type { EntryLookup } from '../../model/protocol/view/world.ts'
 import { createCatalogTranslator } from '../i18n/translator.ts'
-import type { StageOptions } from './input.ts'
+import type { StageMoment, StageOptions } from './input.ts'
 import { minInsideHeight } from './inside/cutaway.ts'
 import { transformMarks, type Mark } from './mark.ts'
 import { buildStageScene } from './stage-scene.ts'
@@ -27,14 +27,16 @@ export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
   showsIdleClients: false,
 }
 
-/** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries. */
+/** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,
+ * and `events` add the callout of a decision at this instant. */
 export function buildStillFrameScene(
   { world, flights, entries, at, electionMs, inside }: StillFrame,
   lang: Lang,
   {
     entryAt,
+    events = [],
     ...options
-  }: Pick<StageOptions, 'size'> & Partial<StageOptions> & { readonly entryAt?: EntryLookup },
+  }: Pick<StageOptions, 'size'> & Partial<StageOptions> & Partial<Pick<StageMoment, 'entryAt' | 'events'>>,
 ): readonly Mark[] {
   const lookUp: EntryLookup = (index, term, member) => {
     const same = entries.filter((entry) => entry.index === index && entry.term === term)
@@ -61,7 +63,7 @@ export function buildStillFrameScene(
       storage: inside === undefined ? [] : [{ pos: { at, seq: 0 }, causes: [], view: inside.storage }],
       world,
       flights,
-      events: [],
+      events,
       entryAt: entryAt ?? lookUp,
       at,
       restedAt: at,

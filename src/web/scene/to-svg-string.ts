@@ -60,16 +60,18 @@ function minifyMark(mark: Mark): Mark {
 function element(mark: Mark, paint: ColorResolver): string {
   const turned = mark.rotate === 0 ? '' : ` rotate(${round(mark.rotate)})`
   const scaled = mark.scale === 1 ? '' : ` scale(${round(mark.scale, 4)})`
+  const transform = `translate(${round(mark.x)} ${round(mark.y)})${turned}${scaled}`
   const id = mark.id === '' ? [] : [`id="${mark.id}"`]
   const placed = [
     ...(mark.opacity === 1 ? [] : [`opacity="${round(mark.opacity, 3)}"`]),
-    `transform="translate(${round(mark.x)} ${round(mark.y)})${turned}${scaled}"`,
+    ...(transform === 'translate(0 0)' ? [] : [`transform="${transform}"`]),
   ]
   if (mark.kind === 'shape') {
     const drawn = [
       ...id,
       `fill="${mark.fill === null ? 'none' : paint(mark.fill)}"`,
-      ...(mark.stroke === null ? [] : [`stroke="${paint(mark.stroke)}" stroke-width="${round(mark.width)}"`]),
+      ...(mark.stroke === null ? [] : [`stroke="${paint(mark.stroke)}"`]),
+      ...(mark.stroke === null || mark.width === 1 ? [] : [`stroke-width="${round(mark.width)}"`]),
       ...(mark.dash.length === 0
         ? []
         : [`stroke-dasharray="${mark.dash.map((one) => round(one)).join(' ')}"`]),

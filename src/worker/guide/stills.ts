@@ -1,4 +1,5 @@
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -28,9 +29,14 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
     const history = new RunHistory()
     const { outcomes, entries } = history
     let traced = 0
+    let events: TraceEvent[] = []
     for (const { step, pos, sideView, beside } of own) {
+      events = events.filter(({ at }) => at === pos.at)
       player.runTo(pos, (sim) => {
-        for (const event of sim.trace.since(traced)) history.observe(event, sim)
+        for (const event of sim.trace.since(traced)) {
+          history.observe(event, sim)
+          if (event.at === pos.at) events.push(event)
+        }
         traced = sim.trace.length
       })
       const { sim } = player
@@ -42,6 +48,7 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
         flights: buildRecentFlightViews(sim),
         entries: [...entries.all],
         at: pos.at,
+        events,
         ...(opened !== null &&
           member !== undefined && {
             inside: { focus: opened.focus, key: opened.key, storage: buildStorageView(sim, member, history) },

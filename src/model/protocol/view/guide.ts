@@ -1,4 +1,5 @@
 import type { StoryInsideView } from '../../story/side-view.ts'
+import type { TraceEvent } from '../../events/trace.ts'
 import type { KeySpaceView } from './keys.ts'
 import type { StorageView } from './storage.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
@@ -91,6 +92,8 @@ export interface StillFrame {
   readonly electionMs: number
   /** Set if the frame shows one member from the inside. */
   readonly inside?: Omit<StoryInsideView, 'member'> & { readonly storage: StorageView }
+  /** The trace events of this instant, up to the frame's position. */
+  readonly events?: readonly TraceEvent[]
   /** The leases and watchers of each running member, by name. Set if the frame has a figure. */
   readonly keySpaces?: Readonly<Partial<Record<string, Pick<KeySpaceView, 'leases' | 'watchers'>>>>
 }

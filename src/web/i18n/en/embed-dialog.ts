@@ -42,7 +42,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
   key: 'key',
   revision: 'revision',
   snapshot: 'snapshot',
-  client: 'client',
+  client: 'the card',
   'wal-segment': 'segment',
   'wal-record': 'WAL record',
   'db-row': 'db row',

@@ -8,7 +8,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
   key: '键',
   revision: '修订号',
   snapshot: '快照',
-  client: '客户端',
+  client: '卡片',
   'wal-segment': 'WAL 段',
   'wal-record': 'WAL 记录',
   'db-row': 'db 行',

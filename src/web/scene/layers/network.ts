@@ -16,6 +16,7 @@ import {
 } from '../geometry.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { estimateTextWidth } from '../text-width.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 
 /** Draws the partition, which fades in and out as the members glide, with its side without a quorum shaded. */
@@ -107,7 +108,14 @@ export function lineAxis({ positions }: StageLayout): 'x' | 'y' | null {
 }
 
 /** Draws a brace below or beside each side of a partition, labeled with its size and whether it has a quorum. */
-function braceMarks({ world: { links, cluster }, layout, detail, has, t }: Frame): readonly Mark[] {
+function braceMarks({
+  world: { links, cluster },
+  size: stage,
+  layout,
+  detail,
+  has,
+  t,
+}: Frame): readonly Mark[] {
   const axis = lineAxis(layout)
   if (!has('brace') || detail.arrangement === undefined || axis === null) return []
   const { k } = layout
@@ -124,11 +132,13 @@ function braceMarks({ world: { links, cluster }, layout, detail, has, t }: Frame
         ? { x: (from + to) / 2, y: off + 14 + size }
         : ({ x: off + 18, y: (from + to) / 2 - 3, anchor: 'start' } as const)
     const outcome = t(centers.length >= cluster.quorum ? 'majority' : 'noMajority')
+    const count = t('count', { n: centers.length, of: cluster.voters })
+    const room = axis === 'x' ? Infinity : stage.width - at.x - 2
     return [
       shapeMark(`brace:${i}`, d, { stroke: 'i1', width: 2 }),
-      textMark(`brace:${i}:count`, t('count', { n: centers.length, of: cluster.voters }), {
+      textMark(`brace:${i}:count`, count, {
         ...at,
-        size,
+        size: clamp(room / estimateTextWidth(count, 1, 700), 11, size),
         weight: 700,
       }),
       textMark(`brace:${i}:outcome`, outcome, { ...at, y: at.y + size * 1.2, size: size * 0.9, fill: 'i2' }),

@@ -1,6 +1,7 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
+import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../scene/mark.ts'
 
@@ -53,7 +54,7 @@ export function buildAltText({ world, inside }: StillFrame, selected: string | n
 export function addCaptionSubjects(
   alt: string,
   caption: string,
-  { entries }: StillFrame,
+  { entries, world }: StillFrame,
   marks: readonly Mark[],
   lang: Lang,
 ): string {
@@ -61,11 +62,16 @@ export function addCaptionSubjects(
   const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
   const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
   const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))
+  // A key may so far be only in a request, or inside a transaction.
+  const commands = world.clients.flatMap(({ requests }) =>
+    requests.map(({ what }) => formatClientCommand(what)),
+  )
+  const keys = [...entries.map(({ key }) => key), ...(commands.join(' ').match(/(?<=\bput )[\w/-]+/g) ?? [])]
   const phrases: string[] = []
   for (const word of wordsOf(caption)) {
-    const isSubject = /\d/.test(word) || entries.some(({ key }) => key === word && key !== 'a')
+    const isSubject = /\d/.test(word) || (keys.includes(word) && word !== 'a')
     if (!isSubject || wordsOf([alt, ...phrases].join(' ')).includes(word)) continue
-    const item = items.find(({ text = '' }) => wordsOf(text.replace('=', ' ')).includes(word))
+    const item = items.find(({ text = '' }) => wordsOf(text).includes(word))
     if (item !== undefined)
       phrases.push(t('drawnItem', { kind: item.kind, text: (item.text ?? '').replaceAll(/\s+/g, ' ') }))
   }

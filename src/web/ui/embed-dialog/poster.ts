@@ -65,7 +65,14 @@ export function drawStagePoster(
 ): PosterDrawing {
   const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
   const draw = (size: StageSize): readonly Mark[] =>
-    buildStillFrameScene(still, lang, { size, detail, highlights, selection, ...(entryAt && { entryAt }) })
+    buildStillFrameScene(still, lang, {
+      size,
+      detail,
+      highlights,
+      selection,
+      events: still.events ?? [],
+      ...(entryAt && { entryAt }),
+    })
   const seconds = (still.at / 1_000_000).toFixed(1)
   return {
     wide: draw(wideSize),
@@ -84,10 +91,16 @@ export function serializePoster(
   { wide, narrow, alt, sentence }: PosterDrawing,
   palettes: ThemePalettes,
 ): SvgPoster {
-  const body = [
-    `<g id="w">${marksToSvgElements(wide, palettes.light, true)}</g>`,
-    `<g id="n" display="none">${marksToSvgElements(narrow, palettes.light, true)}</g>`,
-  ].join('\n')
+  // Whole pixels compress better.
+  const serialize = (marks: readonly Mark[]): string =>
+    marksToSvgElements(
+      marks.map((mark) => ({ ...mark, x: Math.round(mark.x), y: Math.round(mark.y) })),
+      palettes.light,
+      true,
+    )
+  const body = [`<g id="w">${serialize(wide)}</g>`, `<g id="n" display="none">${serialize(narrow)}</g>`].join(
+    '\n',
+  )
   const css = darkThemeCss([...wide, ...narrow], palettes) + narrowLayoutCss()
   const metadata = { title: alt, desc: sentence }
   const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(

@@ -1,0 +1,41 @@
+import { gzipSync } from 'node:zlib'
+import { beforeAll, expect, test } from 'vitest'
+
+import { bundleScript } from '../../../tools/build/bundle-script.ts'
+import { loadPrerenderedSite, type PrerenderedSite } from './site-files.ts'
+
+let site: PrerenderedSite
+beforeAll(async () => {
+  site = await loadPrerenderedSite(null, 'font.woff2')
+})
+
+test.each([
+  ['guide/guide.css', 'font.woff2'],
+  ['guide/zh/index.html', '<html lang="zh-CN">'],
+  ['guide/en/how-etcd-works.html', '<etcd-scope'],
+  ['guide/en/wal-rotation.html', '.wal'],
+  ['guide/en/wal-rotation-2.svg', '.wal'],
+  ['guide/en/wal-rotation-at-2.js', 'etcdscopePoster'],
+  ['guide/zh/playground-wal.js', '.wal'],
+])('a server can render %s on request', (path, text) => {
+  expect(site.renderFile(path)).toContain(text)
+})
+
+test.each(['guide/en/wal-rotation-99.svg', 'guide/fr/index.html', 'guide/en/nothing.html'])(
+  '%s does not exist',
+  (path) => {
+    expect(site.renderFile(path)).toBeNull()
+  },
+)
+
+test('a page with a WAL figure, a revisions figure and a playground loads at most 15 kB before the first press', async () => {
+  const files = ['wal-rotation', 'revisions', 'playground-cluster'].flatMap((name) => [
+    `${name}-1.svg`,
+    `${name}.js`,
+  ])
+  const texts = [
+    await bundleScript('embed/element/etcd-scope.ts'),
+    ...files.map((file) => site.renderFile(`guide/en/${file}`)!),
+  ]
+  expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThanOrEqual(15_000)
+})
