@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { LANGS } from '../src/base/lang.ts'
+import { EMBED_HEIGHT } from '../src/embed/element/frame-url.ts'
 import { pageNameToStoryRef } from '../src/model/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { listWrittenKeys } from '../tests/support/caption-subjects.ts'
@@ -12,15 +13,30 @@ import { setScreen } from './visual-page.ts'
 /** Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits. */
 
 const SCREENS = {
-  projector: { width: 1366, height: 768, touch: false },
-  phone: { width: 390, height: 844, touch: true },
+  projector: { width: 1366, height: 768, touch: false, isEmbed: false },
+  phone: { width: 390, height: 844, touch: true, isEmbed: false },
+  // The frame is inside the element's border.
+  'wide embed': { width: 718, height: EMBED_HEIGHT - 2, touch: false, isEmbed: true },
+  'narrow embed': { width: 318, height: EMBED_HEIGHT - 2, touch: true, isEmbed: true },
 }
 const CURRENT_STEP = '[data-story=here]'
 const LATER_STEPS = `${CURRENT_STEP} > ol > li:has(> [aria-current]) ~ li`
 
-async function findProblems(page: Page, keys: readonly string[], touch: boolean): Promise<readonly string[]> {
+/** Returns whether the last step is shown, going by the step bar or, in an embed, by the counter. */
+async function isLastStep(page: Page, isEmbed: boolean): Promise<boolean> {
+  if (!isEmbed) return (await page.locator(LATER_STEPS).count()) === 0
+  const [counter = '1/1'] = await page.locator(`${CURRENT_STEP} [data-counter]`).allTextContents()
+  return /^(\d+)\/\1$/.test(counter)
+}
+
+/** `keys` are the keys that the story writes, or null while its caption is out of view. */
+async function findProblems(
+  page: Page,
+  keys: readonly string[] | null,
+  touch: boolean,
+): Promise<readonly string[]> {
   const find = async (): Promise<readonly string[]> => [
-    ...(await findUndrawnSubjects(page, keys)),
+    ...(keys === null ? [] : await findUndrawnSubjects(page, keys)),
     ...(await findStoryLayoutProblems(page)),
     ...(await findGeometryProblems(page, touch)),
   ]
@@ -40,13 +56,16 @@ async function findProblems(page: Page, keys: readonly string[], touch: boolean)
 for (const [screenName, screen] of Object.entries(SCREENS))
   for (const lang of LANGS)
     for (const { name, links, title, text } of readGuide(lang).cards.values()) {
-      if (links !== null) continue
+      const { kind, id } = pageNameToStoryRef(name)
+      // The element has no attribute for drills.
+      if (links !== null || (screen.isEmbed && kind === 'drill')) continue
       test(`${name} shows its subject and fits (${lang}, ${screenName})`, async ({ shared }) => {
-        const { kind, id } = pageNameToStoryRef(name)
         const page = await shared.page(`stories on a ${screenName}`)
         await setScreen(page, screen)
-        await page.goto(`${shared.site}#${kind}=${id}&lang=${lang}&motion=reduced`)
-        await expect(page.locator('header').first()).toContainText(title)
+        const embed = screen.isEmbed ? '&embed=stage+narration&controls=play' : ''
+        await page.goto(`${shared.site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
+        if (screen.isEmbed) await expect(page.locator('h1')).toHaveText(title)
+        else await expect(page.locator('header').first()).toContainText(title)
         if (kind === 'exercise' || kind === 'drill') {
           const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
           await page.locator(start).first().waitFor()
@@ -55,10 +74,16 @@ for (const [screenName, screen] of Object.entries(SCREENS))
         }
         const found: string[] = []
         for (let step = 1; ; step++) {
-          const caption = await page.locator(CURRENT_STEP).textContent()
           const problems = await findProblems(page, listWrittenKeys(text), screen.touch)
           found.push(...problems.map((problem) => `step ${step}: ${problem}`))
-          if ((await page.locator(LATER_STEPS).count()) === 0) break
+          if ((await page.locator('[data-turn=caption]').count()) > 0) {
+            await page.keyboard.press('ArrowRight')
+            await page.locator('[data-turn=answers]').waitFor()
+            const hidden = await findProblems(page, null, screen.touch)
+            found.push(...hidden.map((problem) => `answers of step ${step}: ${problem}`))
+          }
+          if (await isLastStep(page, screen.isEmbed)) break
+          const caption = await page.locator(CURRENT_STEP).textContent()
           await page.keyboard.press('ArrowRight')
           await page.waitForFunction(
             ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
@@ -66,6 +91,7 @@ for (const [screenName, screen] of Object.entries(SCREENS))
           )
         }
         expect(found).toEqual([])
-        await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
+        if (!screen.isEmbed)
+          await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
       })
     }

@@ -37,6 +37,6 @@ function createPlayground(writes: number, view: string): EmbeddedPlayground {
 export const EMBEDDED_PLAYGROUNDS = {
   cluster: createPlayground(3, 'nothing'),
   wal: createPlayground(6, 'wal'),
-  revisions: createPlayground(4, 'revisions'),
+  revisions: createPlayground(5, 'revisions'),
   inside: createPlayground(4, 'inside'),
 } as const

@@ -46,6 +46,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const hasTimeline = parts.includes('timeline')
   const hasNarration = parts.includes('narration')
   const hasPanel = parts.some((part) => part !== 'timeline' && part !== 'narration')
+  const title = useStorySelector(({ context }) => context.story?.title)
   const why = useWhyCard()
   const hasActions = useHasActionBar()
   const isLocked = useActionsLocked()
@@ -99,7 +100,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
           </div>
         )}
         <main className={styles.stage} aria-label={t('shell.stage')}>
-          <h1 className={kit.srOnly}>etcdscope</h1>
+          <h1 className={kit.srOnly}>{title ?? 'etcdscope'}</h1>
           {figure === null || isFigureBeside ? (
             <StageBody />
           ) : (

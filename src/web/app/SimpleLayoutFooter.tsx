@@ -68,7 +68,7 @@ function LeaderChangeTimeline() {
       <text x={x(after.from)} y="14">
         {t('leadsNow', { name: after.member })}
       </text>
-      <text x={x(before.to)} y="50" fontWeight="680">
+      <text x={x(before.to + gap / 2)} y="50" textAnchor="middle" fontWeight="680">
         {label}
       </text>
     </svg>

@@ -22,7 +22,12 @@ export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 
 export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'about'>): readonly string[] {
   const full = formatCommand(request)
   const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
-  if (request.what.verb !== 'txn') return [full, withoutIds, withoutIds.replace(/ --\S+/g, '')]
+  if (request.what.verb !== 'txn') {
+    const words = withoutIds.split(' ')
+    // A command on a key is never shown without it. Others may end at their subcommand.
+    const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))
+    return [full, withoutIds, withoutIds.replace(/ --\S+/g, ''), ...heads]
+  }
   const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*$/g, '')
   return [full, withoutIds, `txn: ${success}`, 'txn']
 }

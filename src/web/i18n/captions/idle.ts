@@ -6,18 +6,21 @@ import { getLanguagePack } from '../translator.ts'
 
 /**
  * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
- * if that is down or the cluster has nothing to report.
+ * if that is down or the cluster has nothing to report. `focus` is the half of it that an embedded playground shows.
  */
 export function formatIdleCaption(
   world: World,
   lang: Lang,
   inside: string | null = null,
+  focus: 'log' | 'store' | null = null,
 ): readonly RichTextPart[] {
   const { facts, storage } = getLanguagePack(lang)
   const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
   if (member?.status === 'down') return storage.down(asCaptionData(member.name))
   const status = getIdleClusterStatus(world)
   if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
-    return storage.idle(asCaptionData(member.name))
+    return storage[focus === null ? 'idle' : focus === 'log' ? 'idleWal' : 'idleRevisions'](
+      asCaptionData(member.name),
+    )
   return facts.calm(asCaptionData(status))
 }

@@ -2,7 +2,7 @@ import type { ClientView } from '../../../model/protocol/view/world.ts'
 import type { FrameContext, PlacedCard } from '../frame.ts'
 import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
-import { formatCommand, formatRequestState } from '../request-text.ts'
+import { formatRequestState, listCommandForms } from '../request-text.ts'
 import { estimateTextWidth } from '../text-width.ts'
 import { FONT } from './parts.ts'
 
@@ -11,7 +11,7 @@ const [HEIGHT, GAP] = [22, 8]
 
 /**
  * Lays out one-line cards for the two clients that were active last, above a narrow cutaway and beside its peers. A command
- * that does not fit is reduced to its verb.
+ * that does not fit is shortened, down to its verb.
  */
 export function placeClientStrips(
   clients: readonly ClientView[],
@@ -27,15 +27,11 @@ export function placeClientStrips(
     .slice(rulesOff.length > 0 ? -1 : -2)
     .sort((a, b) => a.name.localeCompare(b.name))
   return latest.flatMap(({ name, request }, row) => {
-    const full = formatCommand(request)
-    const [state, brief] = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
-    const [verb = ''] = full.split(' ')
-    const variants = [
-      [full, state],
-      [full, brief],
-      [verb, state],
-      [verb, brief],
-    ] as const
+    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
+    const forms = listCommandForms(request)
+    const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
+      states.map((state) => [form, state] as const),
+    )
     for (const [command, result] of variants) {
       let width = GAP
       const lines = (

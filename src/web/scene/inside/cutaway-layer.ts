@@ -172,11 +172,16 @@ function headingMarks(part: StoragePart, { frame, quadrants, machine: { view } }
       : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
     textMark(`${part}:title`, title, { ...style, x, weight: 680 }),
     ...(part === 'index' && frame.inside?.focus != null && view.memory !== null
-      ? factLabel('index:revision', [frame.t('atRevision', view.memory)], room + 10, {
-          ...style,
-          x: after,
-          fill: 'i2',
-        })
+      ? factLabel(
+          'index:revision',
+          [frame.t('atRevision', view.memory), `rev ${view.memory.revision}`],
+          room + 10,
+          {
+            ...style,
+            x: after,
+            fill: 'i2',
+          },
+        )
       : fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after })),
   ]
 }

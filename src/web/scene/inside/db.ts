@@ -64,13 +64,15 @@ function spaceMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
     ...(db.depth > 1 || isTight ? [frame.t('freePages', { n: db.freePages, of: db.pageCount })] : []),
     ...(isTight ? [frame.t('quota', { size: formatSize(memory.quotaBytes) })] : []),
   ]
+  const alarm = memory.hasNoSpaceAlarm ? [frame.t('noSpaceAlarm')] : []
+  const room = width - estimateTextWidth(alarm.join(''), FONT.label, 700)
   return [
-    ...factLabel('db:space', facts.length > 0 ? [facts.join(' · ')] : [], width, {
+    ...factLabel('db:space', facts.length > 0 ? [facts.join(' · '), ...facts.slice(1)] : [], room, {
       x: storeX,
       y,
       fill: 'i1',
     }),
-    ...factLabel('db:alarm', memory.hasNoSpaceAlarm ? [frame.t('noSpaceAlarm')] : [], width, {
+    ...factLabel('db:alarm', alarm, width, {
       x: storeX + width,
       y,
       anchor: 'end',
@@ -120,7 +122,9 @@ function branchMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
     height: 22,
   }
   const from = { x: box.x + 28, y: box.y + box.height }
-  if (depth < 2 || leaves.y - from.y < 6) return []
+  // The note on a row's key takes the root's place.
+  const isCovered = frame.detail.explains === 'row' && leaves.y - from.y < 36
+  if (depth < 2 || leaves.y - from.y < 6 || isCovered) return []
   const marks = [
     ...children.map((child) => {
       const to = { x: child.pose.x + 18, y: leaves.y }
@@ -354,7 +358,7 @@ function snapshotMarks(file: LivePiece<'snapshot'>, interior: Interior): readonl
     ...transformMarks(fileNameMarks(`${id}:name`, name, size), { x: 18, y: 0 }),
     ...factLabel(
       `${id}:label`,
-      [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index })],
+      [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index }), `#${index}`],
       pose.width - 26 - 0.6 * size * name.length,
       { x: pose.width, anchor: 'end', size },
     ),

@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { SimWorkerClient } from '../engine-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
+import { focusSegments } from '../store/playground-focus.ts'
 import {
   comparePos,
   END_OF_INSTANT_SEQ,
@@ -231,7 +232,11 @@ export class FramePlayer {
     if (window.epoch < this.store.getState().run.epoch && window.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(window.pos)
-    this.head.updatePacing(window.segments, window.recording, this.hasHolds())
+    this.head.updatePacing(
+      focusSegments(window.segments, this.store.getState().view),
+      window.recording,
+      this.hasHolds(),
+    )
     this.ahead.restart(window.pos, false)
     this.store.setState((state) => applyRunReset(state, window))
     this.keepAhead()

@@ -5,6 +5,7 @@ import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/mes
 import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import { updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
+import { focusSegments } from './playground-focus.ts'
 import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { patchWorld } from './patch-world.ts'
@@ -54,7 +55,7 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
       .at(window.eventCount),
     marks: window.marks,
     eventLog: window.eventLog,
-    segments: window.segments,
+    segments: focusSegments(window.segments, state.view),
     // The cutaway keeps its contents while it closes.
     storage: window.storage.length === 0 && state.view.inside === null ? before.storage : window.storage,
     simulatedTo: window.pos.at,
@@ -99,7 +100,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
     entries: state.run.entries.with(report.entries).at(state.moment?.eventCount ?? Infinity),
     marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
-    segments: withSegments(state.run.segments, report.segments),
+    segments: withSegments(state.run.segments, focusSegments(report.segments, state.view)),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
   }

@@ -72,6 +72,7 @@ const MAX_BATCH = 4
 
 /** Returns the number of the request to offer for following, or null. Only the playground lets the user seek freely. */
 function selectWriteRequest({ view, run, moment, route }: AppState, event: TraceEvent | null): number | null {
+  if (view.embed?.playground !== undefined) return null
   if (route.page !== 'playground' || view.embed?.lock === 'seek' || view.embed?.lock === 'all') return null
   const requestAt = (index: number, term: number) => {
     const entry = run.entries.get(entryIndexTermKey(index, term))

@@ -7,7 +7,7 @@ import { comparePos } from '../../../model/position.ts'
 import { distance, nearestPointInBox, type Point } from '../../scene/geometry.ts'
 import type { InsideOptions, RevisionLine } from '../../scene/input.ts'
 import type { DrawnItem } from '../../scene/mark.ts'
-import { EMBEDDED_PLAYGROUNDS } from '../../../model/recording/embedded-playgrounds.ts'
+import { getPlaygroundFocus } from '../../session/store/playground-focus.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
@@ -26,9 +26,8 @@ export function useInsideOptions(): InsideOptions | undefined {
   const step = useStorySelector((now) =>
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
-  const playground = useApp(({ view }) => view.embed?.playground)
-  const shown = step ?? (playground && EMBEDDED_PLAYGROUNDS[playground].sideView)
-  const { focus = null, key: storyKey = null } = (shown && getStoryInsideView(shown)) ?? {}
+  const playgroundFocus = useApp(({ view }) => getPlaygroundFocus(view))
+  const { focus = playgroundFocus, key: storyKey = null } = (step && getStoryInsideView(step)) ?? {}
   const key = line?.kind === 'read' ? line.key : (selectedKeyText(selection) ?? storyKey)
   return useMemo(
     () => (member === null ? undefined : { member, half, focus, line, entry, key }),

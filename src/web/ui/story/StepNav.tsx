@@ -109,6 +109,7 @@ export function StoryStepNav({
       {isEmbedded && count > 1 && (
         <span
           className={styles.counter}
+          data-counter=""
           role="img"
           aria-label={t('stepOf', { n: step - first + 1, of: count })}
         >

@@ -19,6 +19,10 @@ const count = (n: BrandedCaptionNumber, singular: string, plural: string): reado
 export const storageTexts: StorageTexts = {
   idle: (member) =>
     p`${b`${memberTextPart(member)} logs each write first, and then applies it to its keys.`} Write a key to follow it from the Raft log and the WAL to the index and the db.`,
+  idleWal: (member) =>
+    p`${b`${memberTextPart(member)} appends every entry to its write-ahead log.`} When the open segment is full, it starts a new one.`,
+  idleRevisions: (member) =>
+    p`${b`${memberTextPart(member)} stores every change as a new revision.`} Old values stay readable until you compact them.`,
   down: (member) =>
     p`${b`${memberTextPart(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   written: {

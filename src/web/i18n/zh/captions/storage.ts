@@ -16,6 +16,10 @@ const range = (first: BrandedCaptionNumber, last: BrandedCaptionNumber): readonl
 export const storageTexts: StorageTexts = {
   idle: (member) =>
     p`${b`${memberTextPart(member)} 先把每次写入记进日志，再应用到键上。`}写一个键，看它怎样从 Raft 日志和 WAL 走到索引和 db。`,
+  idleWal: (member) =>
+    p`${b`${memberTextPart(member)} 把每个条目追加到预写式日志（WAL）。`}当前的段写满后，它会切分出一个新的。`,
+  idleRevisions: (member) =>
+    p`${b`${memberTextPart(member)} 把每次改动存成一个新的修订号。`}压缩之前，旧值一直可读。`,
   down: (member) =>
     p`${b`${memberTextPart(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   written: {

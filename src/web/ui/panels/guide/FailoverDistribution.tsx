@@ -1,4 +1,4 @@
-import { median as medianOf, scaleLinear } from 'd3'
+import { median as medianOf, scaleLinear, type ScaleLinear } from 'd3'
 import { useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
@@ -24,6 +24,9 @@ const SUMMARY_HEIGHT = 40
 const ROW_HEIGHT = SUMMARY_HEIGHT + 2 * SPREAD + 8
 const RADIUS = 3.6
 const EDGE = 14
+const NARROW_WIDTH = 340
+/** Pixels to keep free for the line under the median. */
+const ROUNDS_TEXT_WIDTH = 170
 
 /**
  * Plots the time to elect a new leader after the same crash on 100 seeds, since one run is only an example. Changing a
@@ -41,7 +44,9 @@ export function FailoverTimePlot() {
   )
   const maxSeconds = Math.max(2.8, ...[...baseline, ...changed].map(({ micros }) => micros / 1_000_000 + 0.2))
   const x = scaleLinear([0, maxSeconds], [EDGE, size.width - EDGE])
-  const height = 2 * ROW_HEIGHT + 24
+  // A narrow figure is also low, so it keeps no room free for the second row.
+  const rows = isChanged || size.width >= NARROW_WIDTH ? 2 : 1
+  const height = rows * ROW_HEIGHT + 24
   return (
     <section className={styles.runs} aria-label={t('title')}>
       <h2>{t('title')}</h2>
@@ -75,12 +80,12 @@ export function FailoverTimePlot() {
       <div ref={ref} className={styles.chart} style={{ height }}>
         {size.width > 0 && (
           <svg width={size.width} height={height}>
-            {x.ticks(5).map((seconds) => (
+            {x.ticks(size.width < NARROW_WIDTH ? 3 : 5).map((seconds) => (
               <g key={seconds} transform={`translate(${x(seconds)})`}>
-                <path className={styles.tick} d={`M0 0V${2 * ROW_HEIGHT}`} />
+                <path className={styles.tick} d={`M0 0V${rows * ROW_HEIGHT}`} />
                 <text
                   className={styles.tickText}
-                  y={2 * ROW_HEIGHT + 18}
+                  y={rows * ROW_HEIGHT + 18}
                   textAnchor={seconds === 0 ? 'start' : 'middle'}
                 >
                   {seconds === 0 ? t('crash') : t('seconds', { n: seconds })}
@@ -111,7 +116,7 @@ export function FailoverTimePlot() {
         <p className={styles.hoverText} aria-hidden="true">
           {hoverText}
         </p>
-        {!isChanged && <p className={styles.hint}>{t('turn')}</p>}
+        {!isChanged && rows === 2 && <p className={styles.hint}>{t('turn')}</p>}
       </div>
     </section>
   )
@@ -160,7 +165,7 @@ function Row({
   readonly name: 'A' | 'B' | null
   readonly settings: FailoverSettings
   readonly outages: readonly FailoverSample[]
-  readonly x: (seconds: number) => number
+  readonly x: ScaleLinear<number, number>
   readonly y: number
   /** Called with the description of the hovered or focused dot, or '' when there is none. */
   readonly onHover: (text: string) => void
@@ -251,7 +256,11 @@ function Row({
           <text className={styles.medianText} x={x(medianSeconds) + 8} y={-SPREAD - SUMMARY_HEIGHT + 20}>
             {t('median', { seconds: medianSeconds.toFixed(2) })} <tspan>{t('medianWord')}</tspan>
           </text>
-          <text className={styles.again} x={x(medianSeconds) + 8} y={-SPREAD - SUMMARY_HEIGHT + 37}>
+          <text
+            className={styles.again}
+            x={Math.min(x(medianSeconds) + 8, (x.range()[1] ?? 0) - ROUNDS_TEXT_WIDTH)}
+            y={-SPREAD - SUMMARY_HEIGHT + 37}
+          >
             {t('again', { n: outages.filter(({ rounds }) => rounds > 1).length, of: outages.length })}
           </text>
         </>
