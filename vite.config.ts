@@ -36,7 +36,7 @@ export default defineConfig({
   plugins: [
     react(),
     guideChunksPlugin(),
-    classicChunksPlugin(),
+    classicChunksPlugin(['MainLayout']),
     workerFallbackPlugin(),
     customElementPlugin(),
     codeBlocksPlugin(),

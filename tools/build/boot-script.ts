@@ -24,6 +24,7 @@ export function bootScriptPlugin(): Plugin {
           SCRIPT_URLS: {
             page: urlOf('page'),
             worker: urlOf('worker'),
+            layout: urlOf('part-MainLayout'),
             tour: urlOf('part-TourStrip'),
             ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`part-lang-${lang}`)])),
           },

@@ -8,8 +8,10 @@ import { parseSync, type ESTree, type Plugin, type Rolldown } from 'vite'
  * so the initial load is one script.
  *
  * The source must never reassign a binding that one chunk exports to another after that chunk has run.
+ * @param selfContained Names of lazy chunks whose files also get a copy of the chunks that they import, so that they
+ *   load in one request.
  */
-export function classicChunksPlugin(): Plugin {
+export function classicChunksPlugin(selfContained: readonly string[] = []): Plugin {
   return {
     name: 'classic-parts',
     apply: 'build',
@@ -22,6 +24,11 @@ export function classicChunksPlugin(): Plugin {
     generateBundle(_options, bundle) {
       const chunks = Object.values(bundle).filter((output) => output.type === 'chunk')
       for (const chunk of chunks) chunk.code = toClassicScript(chunk)
+      for (const chunk of chunks.filter(({ name }) => selfContained.includes(name))) {
+        const initial = chunks.filter(({ isEntry }) => isEntry).flatMap((entry) => [entry, ...staticImportsOf(entry, bundle)])
+        for (const imported of staticImportsOf(chunk, bundle))
+          if (imported !== chunk && !initial.includes(imported)) chunk.code += imported.code
+      }
       for (const entry of chunks.filter(({ isEntry }) => isEntry)) {
         const first = staticImportsOf(entry, bundle)
         entry.code = `${loaderCode()}${first.map(({ code }) => code).join('')}${entry.code}${startCode(entry.fileName)}\n`
@@ -140,7 +147,8 @@ function base(path: string): string {
 }
 
 /**
- * Source text of the chunk loader, which runs in the page or worker before any chunk. A chunk's script calls `define`.
+ * Source text of the chunk loader, which runs in the page or worker before any chunk. A chunk's script calls `define`,
+ * and the first definition wins.
  * `load` injects the missing scripts, and can be retried after a failure. A blob contains all its chunks after the
  * entry, so they are defined once its script has run.
  */
@@ -156,4 +164,4 @@ script.onerror=()=>{script.remove();fail(Error(file+" could not be loaded."))};
 document.head.append(script)});
 const arrive=async file=>{if(!known.has(file)){if(!coming.has(file))coming.set(file,inject(file).catch(error=>{coming.delete(file);throw error}));
 await coming.get(file)}await Promise.all(known.get(file).needs.map(arrive))};
-return{define:(file,needs,body)=>known.set(file,{needs,body}),load:file=>arrive(file).then(()=>run(file))}}`
+return{define:(file,needs,body)=>known.has(file)||known.set(file,{needs,body}),load:file=>arrive(file).then(()=>run(file))}}`

@@ -11,6 +11,7 @@ import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
+import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
 import { buildArticlePage } from './article-page.ts'
 import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
@@ -66,6 +67,7 @@ export function prerenderStoryFiles(
         text: renderGuidePage(buildStaticStoryPage(card, page, story, guide, alts), site),
       },
       captionsFile(lang, id, captions, alts),
+      { path: prebuiltStoryPath(lang, id), text: formatPrebuiltStoryScript(card.text, story) },
       ...stills.map((still, step) => ({
         path: posterScriptPath(lang, id, step + 1),
         text: buildLoadingPosterScript(name, story, step, still),
@@ -139,7 +141,7 @@ export function prerenderGuideIndexFiles({ languages, site }: PrerenderOptions):
   }))
   if (site === null) return lists
   const pages = languages.flatMap(({ guide }) =>
-    ['index', ...listPrerenderedStories(guide).map(staticStoryBaseName)].map(
+    ['index', 'gallery', ...listPrerenderedStories(guide).map(staticStoryBaseName)].map(
       (name) => `${guide.lang}/${name}`,
     ),
   )

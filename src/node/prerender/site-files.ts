@@ -31,7 +31,7 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
     { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
     { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
     ...[...stories].map((name) => ({
-      paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|\\d).*|\\.\\w+)$`),
+      paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`),
       render: () => prerenderStoryFiles(name, options),
     })),
   ]

@@ -4,9 +4,12 @@ import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { usePlaybackHold } from '../ui/kit/use-playback-hold.ts'
 import { PresentationScreen, useIsPresenting } from './PresentationScreen.tsx'
-import { MainLayout } from './MainLayout.tsx'
 import { useAuthoringMode } from './use-authoring-mode.ts'
 
+/** Loads the normal layout, which an embed does without. On other pages, the boot script has already requested it. */
+export const loadMainLayout = async () => (await import('./MainLayout.tsx')).MainLayout
+
+const MainLayout = lazyComponent(loadMainLayout)
 const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx')).EmbedScreen)
 const DrillShell = lazyComponent(async () => (await import('./DrillScreen.tsx')).DrillScreen)
 const BriefShell = lazyComponent(

@@ -5,6 +5,7 @@ import { withEmbedLocks } from '../session/embed-locks.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
+import { loadMainLayout } from './RunScreen.tsx'
 import './tokens.css'
 import './page.css'
 
@@ -13,6 +14,7 @@ if (root === null) throw new Error('index.html has a #root')
 const reactRoot = createRoot(root)
 const session = withEmbedLocks(createSessionFromUrl())
 const render = (): void => reactRoot.render(<App session={session} />)
-// Render even if the catalog fails to load: the page then reports the error and falls back to English.
-loadTranslations(session.store.getState().view.lang).then(render, render)
+const { lang, embed } = session.store.getState().view
+// Render even if a chunk fails to load: the page then reports the error, in English if necessary.
+void Promise.allSettled([loadTranslations(lang), embed === null ? loadMainLayout() : null]).then(render)
 removePosterWhenReady(root, session)

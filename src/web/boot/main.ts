@@ -11,7 +11,7 @@ import { LANGUAGES, LANGS, type Lang } from '../../base/lang.ts'
 
 /** Defined by `tools/build/boot-script.ts`. The default language has no script of its own. */
 declare const SCRIPT_URLS: Readonly<
-  Record<'page' | 'worker' | 'tour', string> & Partial<Record<Lang, string>>
+  Record<'page' | 'worker' | 'layout' | 'tour', string> & Partial<Record<Lang, string>>
 >
 
 globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
@@ -23,6 +23,8 @@ const view = loadViewPreferences()
 const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
 const story = storyIdFromUrl(params)
 
+// Download it alongside the page script, which would request it only once it runs.
+if (!params.has('embed')) preload(SCRIPT_URLS.layout)
 showNoticeOnSlowLoad(lang, SCRIPT_URLS.page)
 if (story !== null) {
   applyThemeAndLanguage()

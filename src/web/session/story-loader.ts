@@ -1,11 +1,13 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { assert } from '../../base/assert.ts'
+import type { Lang } from '../../base/lang.ts'
 import type { GuideResponseOf, GuideWorkerQuery, PlayStoryQuery } from '../../model/protocol/view/guide.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
+import type { StoryMarkdownSource } from '../../model/story/guide.ts'
 import { loadStoryMarkdown } from '../../model/story/load-guide.ts'
 import { generateQuizPage } from '../../model/story/questions/generate-question.ts'
 import {
@@ -21,6 +23,7 @@ import type { ExerciseGoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
 import { getLanguagePack, tryLoadTranslations } from '../i18n/translator.ts'
 import { loadStoryLanguage } from './load-story-language.ts'
+import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -62,7 +65,9 @@ export async function loadAndSimulateStory(
     settings,
     untrusted: source.kind === 'story',
   }
-  const story = storyPartContainingStep(await play(how), resumes || isAssignment ? Infinity : step)
+  const isPrebuilt = view.embed !== null && how.seed === SEED && Object.keys(settings).length === 0
+  const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang) : null
+  const story = storyPartContainingStep(prebuilt ?? (await play(how)), resumes || isAssignment ? Infinity : step)
   const config = story.runs[0]?.recording.config
   if (attempt === null || config === undefined) return { ...found.value, story }
   // If the attempt changed an adjustable setting, simulate the story again with that value.
@@ -71,6 +76,22 @@ export async function loadAndSimulateStory(
     .filter(([key, value]) => value !== formatClusterSetting(config, key))
   const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
   return { ...found.value, story: storyPartContainingStep(again, Infinity) }
+}
+
+/** Loads a scene or lesson as the build played it. Resolves to null if the site has no current copy. */
+async function loadPrebuiltStory({ source, text }: StoryMarkdownSource, lang: Lang): Promise<PlayedStory | null> {
+  if (source.kind !== 'scene' && source.kind !== 'lesson') return null
+  // A script, because `fetch` cannot read files from an opaque origin.
+  const script = Object.assign(document.createElement('script'), { src: prebuiltStoryPath(lang, source.id) })
+  const encoded = await new Promise<string | undefined>((resolve) => {
+    script.addEventListener('load', () => resolve(globalThis.etcdscopeStory))
+    script.addEventListener('error', () => resolve(undefined))
+    document.head.append(script)
+  })
+  script.remove()
+  const story = decodePrebuiltStory(encoded ?? '', text)
+  if (story !== null) await tryLoadTranslations(story.lang)
+  return story
 }
 
 /**

@@ -1,7 +1,8 @@
 import { useState, type ReactNode } from 'react'
 
 import type { GlossaryTermId } from '../../../model/story/terms.ts'
-import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 
 /** A glossary term in a panel, rendered as a button that opens its definition. */
@@ -27,7 +28,7 @@ export function GlossaryTerm({
       >
         {children}
       </button>
-      {openTerm !== null && <GlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
+      {openTerm !== null && <LazyGlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
     </>
   )
 }

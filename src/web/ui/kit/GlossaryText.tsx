@@ -5,7 +5,8 @@ import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useGlossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { RichText } from './RichText.tsx'
-import { GlossaryCard, type ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 
 /**
@@ -58,7 +59,7 @@ export function GlossaryText({ parts }: { readonly parts: readonly RichTextPart[
         )
       })}
       {openTerm !== null && (
-        <GlossaryCard key={openTerm.term} openTerm={openTerm} onClose={() => setOpenTerm(null)} />
+        <LazyGlossaryCard key={openTerm.term} openTerm={openTerm} onClose={() => setOpenTerm(null)} />
       )}
     </>
   )

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncEx
 import { useT } from '../../i18n/use-t.ts'
 import type { StageOptions } from '../../scene/input.ts'
 import { buildStageScene, type LayoutTween } from '../../scene/stage-scene.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import { getCssZoom } from '../kit/local-point.ts'
 import { startFrameLoop } from './frame-loop.ts'
 import { currentStageMoment } from './stage-moment.ts'
@@ -35,7 +35,9 @@ export function AnimationCanvas({
   const session = useSession()
   const t = useT('picture')
   const ref = useRef<HTMLCanvasElement>(null)
-  const [workerCanvasRef, thread] = usePaintThread(isPlaying)
+  // An embed's stage is small, so the paint worker is not worth its 70 kB download.
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const [workerCanvasRef, thread] = usePaintThread(isPlaying && !isEmbedded)
   const palette = useRef<{ readonly use: CanvasPalette; readonly plain: SerializedPalette } | null>(null)
   const nextPaintMs = useRef(-Infinity)
   const theme = useThemeVersion()

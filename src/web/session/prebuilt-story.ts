@@ -1,0 +1,40 @@
+/**
+ * Stories that the build has already played. An embed loads one (about 3 kB) instead of the Markdown parser, the story
+ * runner and etcdctl (over 100 kB), which the worker needs only to turn a page into recordings.
+ */
+import type { Lang } from '../../base/lang.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
+import { compressTextForUrl, decompressTextFromUrl } from '../../model/recording/text-link.ts'
+import type { PlayedStory } from '../../model/story/story.ts'
+
+/** A played story, with the version and the page that produced it. Its file name has no hash, so a cached copy can be stale. */
+interface PrebuiltStory {
+  readonly version: string
+  readonly text: string
+  readonly story: PlayedStory
+}
+
+declare global {
+  /** Set by the script of a prebuilt story: a `PrebuiltStory` as JSON, compressed to keep the package small. */
+  var etcdscopeStory: string | undefined
+}
+
+const MAX_JSON_BYTES = 4_000_000
+
+/** Returns the site-relative path of the script for a scene or lesson. */
+export function prebuiltStoryPath(lang: Lang, id: string): string {
+  return `guide/${lang}/${id}-played.js`
+}
+
+/** Builds the script for a story that was played from the Markdown `text` with the default seed and settings. */
+export function formatPrebuiltStoryScript(text: string, story: PlayedStory): string {
+  const prebuilt: PrebuiltStory = { version: ETCDSCOPE_VERSION, text, story }
+  return `self.etcdscopeStory="${compressTextForUrl(JSON.stringify(prebuilt))}"\n`
+}
+
+/** Decodes `etcdscopeStory`. Returns null unless this version played it from the Markdown `text`. */
+export function decodePrebuiltStory(encoded: string, text: string): PlayedStory | null {
+  const json = decompressTextFromUrl(encoded, MAX_JSON_BYTES)
+  const prebuilt = json === null ? null : (JSON.parse(json) as PrebuiltStory)
+  return prebuilt?.version === ETCDSCOPE_VERSION && prebuilt.text === text ? prebuilt.story : null
+}
