@@ -65,7 +65,6 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
   await expect(dialog.frameLocator('iframe').locator('[data-caption]')).toHaveText(caption)
   await dialog.getByRole('checkbox', { name: 'Timeline', exact: true }).check()
-  await dialog.getByRole('button', { name: 'Custom element' }).click()
   const code = (await dialog.locator('pre').textContent()) ?? ''
   expect(code).toContain('scene="two-leaders" parts="stage+narration+timeline"')
   const docs = await serveEmbedHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)

@@ -5,12 +5,15 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, test } from 'vitest'
 
+import { formatSnippet, playgroundAttributes } from '../../src/embed/element/snippet.ts'
 import { installBinaryOrSkip } from './install.ts'
 import { hugoBinary } from './programs.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const SVG =
   '<svg width="720" height="378"><title>Five &quot;members&quot;.</title><desc>It is cut.</desc></svg>'
+/** The style with which an HTML snippet reserves its space. */
+const BOX = /style="[^"]+"/.exec(formatSnippet('html', { site: '', attributes: [] }))?.[0] ?? 'none'
 
 let hugoPath = ''
 beforeEach(async (context) => {
@@ -30,6 +33,8 @@ function buildSite(page: string): { html: string; errors: string; files: readonl
     'static/etcdscope-0.1.0/guide/en/two-leaders-2.svg': SVG,
     'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-1.svg': SVG,
+    'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.js': '//',
+    'themes/etcdscope/static/etcdscope/guide/en/playground-wal-1.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.js': '//',
   })) {
@@ -50,12 +55,30 @@ test('the shortcode loads the requested version’s script once, and includes ea
   )
   expect(html.match(/(?<=<script src=")[^"]+/g)).toEqual(['/etcdscope-0.1.0/etcd-scope.js'])
   expect(html).toContain(
-    '<etcd-scope scene="two-leaders" step="2"><img src="/etcdscope-0.1.0/guide/en/two-leaders-2.svg" width="720" height="378"',
+    `<etcd-scope scene="two-leaders" step="2" ${BOX}><img src="/etcdscope-0.1.0/guide/en/two-leaders-2.svg" width="720" height="378"`,
   )
   expect(html).toMatch(
-    /<etcd-scope release="3.6" src="\/outage.md"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
+    /<etcd-scope release="3.6" src="\/outage.md" style="[^"]+"><img src="\/outage.svg".* alt="Five &#34;members&#34;."><p>It is cut.<\/p>/,
   )
   expect(files).toContain('outage.md')
+})
+
+test('the Hugo snippets of a playground, a clip and a moment become the same elements as in HTML', () => {
+  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Five members.', sentence: 'Who {{< leads?' }
+  const snippets = [
+    { attributes: playgroundAttributes('wal') },
+    { attributes: Object.entries({ scene: 'lease-keepalive', until: '2' }) },
+    { attributes: Object.entries({ href: '#seed=7&t=2s' }), poster },
+  ]
+  const { html, files } = buildSite(
+    snippets.map((one) => formatSnippet('hugo', { site: '', ...one })).join('\n\n'),
+  )
+  expect(html).toContain(
+    `<etcd-scope playground view="wal" ${BOX}><img src="/etcdscope/guide/en/playground-wal-1.svg"`,
+  )
+  expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
+  expect(html).toMatch(/<etcd-scope href="#seed=7&amp;t=2s" [^>]+>\s+<p>Who .*\s+<img alt="Five members."/)
+  expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.js')
 })
 
 test('an unknown scene fails the build', () => {

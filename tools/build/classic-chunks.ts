@@ -25,7 +25,9 @@ export function classicChunksPlugin(selfContained: readonly string[] = []): Plug
       const chunks = Object.values(bundle).filter((output) => output.type === 'chunk')
       for (const chunk of chunks) chunk.code = toClassicScript(chunk)
       for (const chunk of chunks.filter(({ name }) => selfContained.includes(name))) {
-        const initial = chunks.filter(({ isEntry }) => isEntry).flatMap((entry) => [entry, ...staticImportsOf(entry, bundle)])
+        const initial = chunks
+          .filter(({ isEntry }) => isEntry)
+          .flatMap((entry) => [entry, ...staticImportsOf(entry, bundle)])
         for (const imported of staticImportsOf(chunk, bundle))
           if (imported !== chunk && !initial.includes(imported)) chunk.code += imported.code
       }

@@ -343,8 +343,13 @@ class EtcdScope extends HTMLElement {
 
 for (const name in API_METHODS)
   Object.defineProperty(EtcdScope.prototype, name, {
-    value(this: EtcdScope, ...args: readonly unknown[]) {
-      return this.call(name, args)
+    get(this: EtcdScope) {
+      return (...args: readonly unknown[]) => this.call(name, args)
+    },
+    // `step` and `load` are also attributes, which React and Vue assign as properties if the element has them.
+    set(this: EtcdScope, value?: string | number | null) {
+      if (value == null) this.removeAttribute(name)
+      else this.setAttribute(name, String(value))
     },
   })
 
@@ -352,7 +357,8 @@ for (const name in API_METHODS)
 document.addEventListener('click', (event) => {
   const button =
     event.target instanceof Element ? event.target.closest<HTMLElement>('[data-etcdscope]') : null
-  if (button === null) return
+  // Every HTML snippet has a script tag, and only the first copy of this script defines the element.
+  if (button === null || customElements.get('etcd-scope') !== EtcdScope) return
   const embed = document.querySelector(button.dataset.etcdscope ?? '')
   if (!(embed instanceof EtcdScope)) {
     console.warn(`There is no <etcd-scope> at "${button.dataset.etcdscope ?? ''}"`, button)

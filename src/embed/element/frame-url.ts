@@ -66,17 +66,6 @@ export function buildEmbedIframeUrl(
   return `${site}#${[...params].map(([key, value]) => `${key}=${value}`).join('&')}`
 }
 
-/** Returns the minimum height in px at which the given embed parts fit, assuming a phone column 360 px wide. */
-export function minEmbedHeight(parts: string): number {
-  const has = new Set(parts.split(/[+ ]/))
-  const controlsHeight = has.has('timeline') ? 68 : 52
-  const captionHeight = has.has('narration') ? 96 : 0
-  const hasPanel = [...has].some((part) => !['stage', 'timeline', 'narration'].includes(part))
-  // With a timeline, member glyphs are drawn in full detail and need more height to stay legible.
-  const stage = has.has('timeline') && !hasPanel ? 340 : 200
-  return Math.round((stage + controlsHeight + captionHeight) / (hasPanel ? 0.58 : 1) / 20) * 20
-}
-
 /** Returns the site-relative path of the prebuilt poster for a story step, counted from 1. */
 export function storyPosterPath(lang: string, story: string, step: number | string): string {
   return `guide/${lang}/${story}-${step}.svg`
@@ -85,4 +74,9 @@ export function storyPosterPath(lang: string, story: string, step: number | stri
 /** Returns the site-relative path of the script that gives the element a story's step captions. */
 export function captionsScriptPath(lang: string, story: string): string {
   return `guide/${lang}/${story}.js`
+}
+
+/** Returns the site-relative path of the gallery of embeddable figures. */
+export function galleryPath(lang: string): string {
+  return `guide/${lang}/gallery.html`
 }

@@ -1,8 +1,23 @@
-/**
- * The static image and caption inside an embed snippet. They appear in feeds, search results, print and browsers
- * without scripts, and prevent a layout shift.
- */
+/** The code that embeds a figure. The gallery, the Embed dialog and `etcdscope link` all get it from here. */
+import { EMBED_HEIGHT } from './frame-url.ts'
 
+/** The forms of a snippet, with their display names. */
+export const SNIPPET_FORMATS = { html: 'HTML', hugo: 'Hugo', mdx: 'MDX' } as const
+export type SnippetFormat = keyof typeof SNIPPET_FORMATS
+export const SNIPPET_FORMAT_IDS = Object.keys(SNIPPET_FORMATS) as readonly SnippetFormat[]
+
+/** An attribute of `<etcd-scope>`. A boolean attribute, such as `playground`, has the empty string as its value. */
+export type EmbedAttribute = readonly [name: string, value: string]
+
+export interface EmbedSnippet {
+  /** URL of the folder that contains `etcd-scope.js`, with a trailing slash. Only HTML needs it. */
+  readonly site: string
+  readonly attributes: Iterable<EmbedAttribute>
+  /** The poster of a figure that the site has none for, such as a moment of the author's own run. */
+  readonly poster?: EmbedPoster | null
+}
+
+/** The image and caption that an element shows until it is started. */
 export interface EmbedPoster {
   /** URL of the image, possibly a data URL. */
   readonly src: string
@@ -19,34 +34,47 @@ export function svgToDataUrl(svg: string): string {
   return `data:image/svg+xml,${short.replace(/[%#<>&{}]|[^ -~]+/g, encodeURIComponent)}`
 }
 
-/** Returns the `<img>` and `<p>` lines of a snippet. With `jsx`, the style attribute is written as an object. */
-export function formatPosterHtmlLines(
-  { src, width, height, alt, sentence }: EmbedPoster,
-  jsx = false,
-): readonly string[] {
-  const style = jsx ? "{{ maxWidth: '100%', height: 'auto' }}" : '"max-width:100%;height:auto"'
-  return [
-    `<img width="${width}" height="${height}" style=${style} alt="${escapeAttribute(alt)}" src="${escapeAttribute(src)}" />`,
-    `<p>${escapeText(sentence).replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)}</p>`,
-  ]
+/** Returns the attributes of a playground, leaving out the default view. */
+export function playgroundAttributes(view: string): readonly EmbedAttribute[] {
+  return [['playground', ''], ...(view === 'cluster' ? [] : [['view', view] as const])]
 }
 
-/** Returns the HTML that an author pastes to embed a cluster. `script` is the URL of `etcd-scope.js`. */
-export function formatEmbedElementHtml(
-  script: string,
-  attributes: Iterable<readonly [string, string]>,
-  picture: EmbedPoster,
+/** The element's own box. As an inline style, it reserves the space before the script has loaded. */
+const BOX_STYLE = {
+  html: `"display:block;height:${EMBED_HEIGHT}px;margin:1.5em 0"`,
+  mdx: `{{ display: 'block', height: ${EMBED_HEIGHT}, margin: '1.5em 0' }}`,
+}
+
+/** Returns the code that an author pastes. In Hugo the shortcode loads the script, and in MDX the site's config does. */
+export function formatSnippet(
+  format: SnippetFormat,
+  { site, attributes, poster = null }: EmbedSnippet,
 ): string {
-  const formatted = [...attributes].map(([key, value]) => `${key}="${escapeAttribute(value)}"`)
-  return [
-    `<script src="${escapeAttribute(script)}" defer></script>`,
-    `<etcd-scope ${formatted.join(' ')}>`,
-    ...formatPosterHtmlLines(picture).map((line) => `  ${line}`),
-    '</etcd-scope>',
-  ].join('\n')
+  const children = poster === null ? '' : formatPoster(poster, format === 'mdx')
+  if (format === 'hugo') {
+    // Hugo cannot mix named and bare parameters, and the shortcode escapes the values itself.
+    const params = [...attributes].map(
+      ([name, value]) => `${name}=${value === '' ? 'true' : JSON.stringify(value)}`,
+    )
+    return `{{< etcdscope ${params.join(' ')} ${children === '' ? '/>}}' : `>}}${children}{{< /etcdscope >}}`}`
+  }
+  const written = [...attributes].map(([name, value]) =>
+    value === '' ? name : `${name}="${escapeAttribute(value)}"`,
+  )
+  const element = `<etcd-scope ${written.join(' ')} style=${BOX_STYLE[format]}>${children}</etcd-scope>`
+  return format === 'mdx'
+    ? element
+    : `<script src="${escapeAttribute(site)}etcd-scope.js" defer></script>\n${element}`
 }
 
-export function escapeAttribute(value: string): string {
+function formatPoster({ src, alt, sentence }: EmbedPoster, isJsx: boolean): string {
+  const style = isJsx ? "{{ maxWidth: '100%' }}" : '"max-width:100%"'
+  // Braces would start an expression in MDX and a shortcode in Hugo.
+  const caption = escapeText(sentence).replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)
+  return `\n  <p>${caption}</p>\n  <img alt="${escapeAttribute(alt)}" style=${style} src="${escapeAttribute(src)}" />\n`
+}
+
+function escapeAttribute(value: string): string {
   return escapeText(value).replaceAll('"', '&quot;')
 }
 

@@ -1,8 +1,13 @@
 import { writeFileSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { storyPosterPath } from '../../embed/element/frame-url.ts'
-import { formatEmbedElementHtml } from '../../embed/element/snippet.ts'
+import { DEFAULT_EMBED_PARTS } from '../../embed/element/frame-url.ts'
+import {
+  formatSnippet,
+  playgroundAttributes,
+  SNIPPET_FORMAT_IDS,
+  type SnippetFormat,
+} from '../../embed/element/snippet.ts'
 import { parseUrlHash } from '../../web/api/url-state.ts'
 import { formatLinkFingerprint, ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
@@ -22,13 +27,13 @@ import { executeCliRunPlan, parseCliRunPlan } from './run.ts'
 import { linkFingerprintAt } from './fingerprint-at.ts'
 
 /** Flags that map to URL parameters of the same name. */
-const VIEW_FLAGS = ['embed', 'controls', 'lock', 'layers', 'select', 'panel', 'lang', 'theme'] as const
+const VIEW_FLAGS = ['embed', 'controls', 'lock', 'select', 'panel', 'lang', 'theme'] as const
 const STORY_FLAGS = ['scene', 'lesson', 'exercise'] as const
+const STEP_FLAGS = ['step', 'until'] as const
 
-/** Runs `etcdscope link`: prints the URL of a moment in a run, or an HTML snippet that embeds it. */
+/** Runs `etcdscope link`: prints the URL of a moment in a run, or a snippet that embeds it. */
 export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
-  const named = storyParams(args)
-  const run = named ?? runParams(args)
+  const run = playgroundParams(args) ?? storyParams(args) ?? runParams(args)
   if (!run.ok) return usageError(io, run.error)
   const viewParams = VIEW_FLAGS.flatMap((key) => {
     const value = getFlag(args, key)
@@ -41,47 +46,62 @@ export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise
   const base = getFlag(args, 'base') ?? ''
   const link = `${base}#${hash}`
   const { flags } = args
+  const format = SNIPPET_FORMAT_IDS.find((one) => flags.has(one))
   const snippet =
-    flags.has('html') || flags.has('picture') ? await buildSnippet(args, hash, run.value) : ok('')
+    format !== undefined || flags.has('picture')
+      ? await buildSnippet(args, format ?? 'html', hash, run.value)
+      : ok('')
   if (!snippet.ok) return usageError(io, snippet.error)
   if (flags.has('json')) io.out(`${JSON.stringify({ link })}\n`)
-  else if (flags.has('html')) io.out(`${snippet.value}\n`)
+  else if (format !== undefined) io.out(`${snippet.value}\n`)
   else io.out(`${getFlag(args, 'picture') ?? link}\n`)
   return 0
 }
 
 /**
- * Builds the `<etcd-scope>` snippet with its poster. The image is the `--picture` file (written here), else the
- * prebuilt poster, else a data URL.
+ * Builds the snippet, and writes the `--picture` file. The snippet includes a poster unless the site has one: that
+ * file, or else a data URL.
  */
-async function buildSnippet(args: ParsedArgs, hash: string, run: readonly string[]): Promise<Result<string>> {
+async function buildSnippet(
+  args: ParsedArgs,
+  format: SnippetFormat,
+  hash: string,
+  run: readonly string[],
+): Promise<Result<string>> {
   const picture = await renderLinkPoster(hash)
   if (!picture.ok) return picture
-  const [base, file] = [getFlag(args, 'base') ?? '', getFlag(args, 'picture')]
+  const file = getFlag(args, 'picture')
   try {
     if (file !== null) writeFileSync(file, picture.value.svg)
   } catch {
     return err(`${file ?? ''} cannot be written`)
   }
-  const name = getFlag(args, 'scene') ?? getFlag(args, 'lesson')
-  const builtPoster =
-    name === null || args.flags.has('select')
-      ? null
-      : base + storyPosterPath(getFlag(args, 'lang') ?? 'en', name, getFlag(args, 'step') ?? 1)
-  const story = storyFile(args)
-  const attributes = new Map<string, string>()
+  const [view, story] = [getFlag(args, 'playground'), storyFile(args)]
+  const isStory = story !== null || STORY_FLAGS.some((kind) => args.flags.has(kind))
+  const attributes = new Map(view === null ? [] : playgroundAttributes(view))
   if (story !== null) attributes.set('src', story)
-  else if (!STORY_FLAGS.some((kind) => args.flags.has(kind))) attributes.set('href', `#${run.join('&')}`)
-  for (const key of [...STORY_FLAGS, 'step', 'ratio', ...VIEW_FLAGS]) {
+  else if (!isStory && view === null) attributes.set('href', `#${run.join('&')}`)
+  for (const key of [...STORY_FLAGS, ...(isStory ? STEP_FLAGS : []), ...VIEW_FLAGS]) {
     const value = getFlag(args, key)
     if (value !== null && key !== 'panel') attributes.set(key === 'embed' ? 'parts' : key, value)
   }
-  return ok(
-    formatEmbedElementHtml(`${base}etcd-scope.js`, attributes, {
-      ...picture.value,
-      src: file ?? builtPoster ?? picture.value.src,
-    }),
-  )
+  const isPrebuilt =
+    ['scene', 'lesson', 'playground'].some((key) => attributes.has(key)) && !attributes.has('select')
+  const poster = file === null && isPrebuilt ? null : { ...picture.value, src: file ?? picture.value.src }
+  return ok(formatSnippet(format, { site: getFlag(args, 'base') ?? '', attributes, poster }))
+}
+
+/** Returns the URL parameters for `--playground`, which exists only as an embed, or null without that flag. */
+function playgroundParams(args: ParsedArgs): Result<readonly string[]> | null {
+  const view = getFlag(args, 'playground')
+  if (view === null) return null
+  if (storyFile(args) !== null || STORY_FLAGS.some((kind) => args.flags.has(kind)))
+    return err('--playground cannot be combined with a story')
+  return ok([
+    `playground=${view}`,
+    ...(args.flags.has('embed') ? [] : [`embed=${DEFAULT_EMBED_PARTS}`]),
+    ...(args.flags.has('controls') ? [] : ['controls=play']),
+  ])
 }
 
 function storyFile({ positional: [given] }: ParsedArgs): string | null {
@@ -90,7 +110,9 @@ function storyFile({ positional: [given] }: ParsedArgs): string | null {
 
 /** Returns the URL parameters for a story given by id or as a Markdown file, or null if the arguments name none. */
 function storyParams(args: ParsedArgs): Result<readonly string[]> | null {
-  const step = args.flags.has('step') ? [`step=${getFlag(args, 'step') ?? ''}`] : []
+  const step = STEP_FLAGS.filter((key) => args.flags.has(key)).map(
+    (key) => `${key}=${getFlag(args, key) ?? ''}`,
+  )
   const file = storyFile(args)
   if (file !== null) {
     const text = readTextFile(file)

@@ -341,26 +341,23 @@ test('check-links handles minified pages, shortcodes and story files, and fails 
   })
 })
 
-test('link --html includes a poster of the linked moment in the frame’s aspect ratio', async () => {
-  const own = await etcdscope(
-    'link',
-    '--seed',
-    '7',
-    '--at',
-    '3s',
-    '--select',
-    'member:n2',
-    '--ratio',
-    '1/1',
-    '--html',
-  )
+test('link --html includes a poster of the linked moment', async () => {
+  const own = await etcdscope('link', '--seed', '7', '--at', '3s', '--select', 'member:n2', '--html')
   expect(own.out).toMatch(
-    /select="member:n2">\n {2}<img width="720" height="618" .*leads in term 2. n2 is selected." src="data:image\/svg\+xml,.*\n {2}<p>.*3.0 seconds/,
+    /select="member:n2" style="[^"]+">\n {2}<p>.*3.0 seconds.*\n {2}<img alt=".*leads in term 2.* n2 is selected." .*src="data:image\/svg\+xml,/,
   )
-  const named = await etcdscope('link', '--scene', 'two-leaders', '--step', '2', '--base', '/e/', '--html')
-  expect(named.out).toMatch(
-    /<etcd-scope scene="two-leaders" step="2">\n.*A partition separates.* src="\/e\/guide\/en\/two-leaders-2.svg"/,
-  )
+})
+
+test.each(
+  [
+    ['--playground cluster --html', '--playground cluster --hugo', '--playground cluster --mdx'],
+    ['--scene wal-rotation --html'],
+    ['--scene wal-rotation --step 2 --until 4 --html'],
+  ].flat(),
+)('link %s prints a snippet that docs/embed.md shows', async (flags) => {
+  const { out } = await etcdscope('link', ...flags.split(' '), '--base', '/etcdscope/')
+  expect(out).toContain('etcd')
+  expect(readFileSync(new URL('../../../docs/embed.md', import.meta.url), 'utf8')).toContain(`\n${out}`)
 })
 
 test('link prints a one-line error for invalid arguments', async () => {

@@ -1,4 +1,5 @@
 import type { Guide } from '../../model/story/guide.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { html } from './html.ts'
 import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { storyHref } from './story-pages.ts'
@@ -14,6 +15,7 @@ export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuide
     liveHash: `lang=${lang}`,
     hasPreviewImage: false,
     body: html` <p class="answer">${t('indexSays')}</p>
+      <p><a href="gallery.html">${createCatalogTranslator('gallery', lang)('link')}</a></p>
       ${groups.map(
         ({ title, links }) =>
           html`<h2>${title}</h2>

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 import { DEFAULT_LANG, LANGS, LANGUAGES } from '../../base/lang.ts'
-import { storyPosterPath } from '../../embed/element/frame-url.ts'
+import { galleryPath, storyPosterPath } from '../../embed/element/frame-url.ts'
 import { loadGlossary } from '../../web/i18n/story-texts.ts'
 import { getTranslator } from '../../web/i18n/translator.ts'
 import { readGuide } from '../cli/read-guide.ts'
@@ -12,6 +12,8 @@ import {
   type PrerenderedFile,
   type PrerenderOptions,
 } from './guide-files.ts'
+import { buildGalleryPage } from './gallery-page.ts'
+import { renderGuidePage } from './page-template.ts'
 import { buildHexPalettes } from './palette.ts'
 import { prerenderPlaygroundFiles } from './playground-files.ts'
 import { staticStoryBaseName } from './story-pages.ts'
@@ -30,6 +32,7 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
     { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
     { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
     { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
+    { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
     ...[...stories].map((name) => ({
       paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`),
       render: () => prerenderStoryFiles(name, options),
@@ -102,9 +105,20 @@ function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): Preren
     `:root{color-scheme:light dark;${colors('light')}}`,
     `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
     readSource('./guide.css'),
+    readSource('./gallery.css'),
     readSource('./article.css'),
   ].join('\n')
   return { path: 'guide/guide.css', text }
+}
+
+function galleryFiles({ languages, site }: PrerenderOptions): readonly PrerenderedFile[] {
+  return [
+    { path: 'guide/gallery.js', text: readSource('./gallery.js') },
+    ...languages.map(({ guide }) => ({
+      path: galleryPath(guide.lang),
+      text: renderGuidePage(buildGalleryPage(guide), site),
+    })),
+  ]
 }
 
 function readSource(path: string): string {

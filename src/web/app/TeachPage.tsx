@@ -1,6 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 
+import { galleryPath } from '../../embed/element/frame-url.ts'
 import { useT } from '../i18n/use-t.ts'
 import { AUTHORING_EDITOR_IDS, PLAYGROUND_ROUTE } from '../session/route.ts'
 import { useSession } from '../session/session-context.tsx'
@@ -12,6 +13,7 @@ import styles from './TeachPage.module.css'
 /** The content of the Teach page: presentation mode and the authoring tools, which start from the user's run, and the playlists. */
 export function TeachPage() {
   const t = useT('teach')
+  const gallery = useT('gallery')
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const present = (): void => {
@@ -32,6 +34,13 @@ export function TeachPage() {
             onOpen={() => session.navigate({ page: 'editor', editor })}
           />
         ))}
+        <li>
+          <a href={galleryPath(t.lang)}>
+            <b>{gallery('link')}</b>
+            <ChevronRight size={18} aria-hidden />
+            <span>{gallery('linkAbout')}</span>
+          </a>
+        </li>
       </ul>
       <Playlists />
     </section>

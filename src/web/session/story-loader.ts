@@ -67,7 +67,10 @@ export async function loadAndSimulateStory(
   }
   const isPrebuilt = view.embed !== null && how.seed === SEED && Object.keys(settings).length === 0
   const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang) : null
-  const story = storyPartContainingStep(prebuilt ?? (await play(how)), resumes || isAssignment ? Infinity : step)
+  const story = storyPartContainingStep(
+    prebuilt ?? (await play(how)),
+    resumes || isAssignment ? Infinity : step,
+  )
   const config = story.runs[0]?.recording.config
   if (attempt === null || config === undefined) return { ...found.value, story }
   // If the attempt changed an adjustable setting, simulate the story again with that value.
@@ -79,7 +82,10 @@ export async function loadAndSimulateStory(
 }
 
 /** Loads a scene or lesson as the build played it. Resolves to null if the site has no current copy. */
-async function loadPrebuiltStory({ source, text }: StoryMarkdownSource, lang: Lang): Promise<PlayedStory | null> {
+async function loadPrebuiltStory(
+  { source, text }: StoryMarkdownSource,
+  lang: Lang,
+): Promise<PlayedStory | null> {
   if (source.kind !== 'scene' && source.kind !== 'lesson') return null
   // A script, because `fetch` cannot read files from an opaque origin.
   const script = Object.assign(document.createElement('script'), { src: prebuiltStoryPath(lang, source.id) })

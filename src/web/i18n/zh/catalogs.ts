@@ -17,6 +17,7 @@ import { disk } from './disk.ts'
 import { drillTexts } from './drill.ts'
 import { embedDialogTexts } from './embed-dialog.ts'
 import { failoverChartTexts } from './failover-chart.ts'
+import { galleryTexts } from './gallery.ts'
 import { guideTexts } from './guide.ts'
 import { staticGuideTexts } from './guide-pages.ts'
 import { handoutTexts } from './handout.ts'
@@ -57,6 +58,7 @@ export const catalogs = {
   drill: drillTexts,
   embedDialog: embedDialogTexts,
   failoverChart: failoverChartTexts,
+  gallery: galleryTexts,
   guide: guideTexts,
   guidePages: staticGuideTexts,
   handout: handoutTexts,

@@ -25,19 +25,17 @@ export function DialogField({
   )
 }
 
-/** A labeled segmented control for picking one option. `children` are rendered next to it. */
-export function SegmentedField<V extends string | boolean | null>({
+/** A labeled segmented control for picking one option. */
+export function SegmentedField<V extends string>({
   label,
   options,
   value,
   onChange,
-  children,
 }: {
   readonly label: string
   readonly options: readonly (readonly [value: V, text: string])[]
   readonly value: V
   readonly onChange: (value: V) => void
-  readonly children?: ReactNode
 }) {
   return (
     <DialogField label={label}>
@@ -54,7 +52,6 @@ export function SegmentedField<V extends string | boolean | null>({
           </button>
         ))}
       </span>
-      {children}
     </DialogField>
   )
 }

@@ -1,32 +1,32 @@
 import { Copy } from 'lucide-react'
 import { useState } from 'react'
 
+import {
+  formatSnippet,
+  SNIPPET_FORMATS,
+  SNIPPET_FORMAT_IDS,
+  type EmbedSnippet,
+  type SnippetFormat,
+} from '../../../embed/element/snippet.ts'
 import { useT } from '../../i18n/use-t.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import styles from './EmbedDialog.module.css'
-import {
-  EMBED_CODE_GENERATORS,
-  EMBED_CODE_FORMATS,
-  type EmbedCodeFormat,
-  type EmbedSpec,
-} from './embed-code.ts'
 
 /** Shows the embed code in a choice of formats, with a copy button. */
-export function EmbedCodeBox({ spec }: { readonly spec: EmbedSpec }) {
+export function EmbedCodeBox({ snippet }: { readonly snippet: EmbedSnippet }) {
   const t = useT('embedDialog')
-  const [kind, setKind] = useState<EmbedCodeFormat>('html')
+  const [kind, setKind] = useState<SnippetFormat>('html')
   /** The code copied last, and whether copying succeeded. */
   const [copied, setCopied] = useState<readonly [code: string, done: boolean] | null>(null)
-  const code = EMBED_CODE_GENERATORS[kind](spec)
-  const names = { html: 'HTML', element: t('element'), mdx: 'MDX', markdown: 'Markdown' }
+  const code = formatSnippet(kind, snippet)
   const done = copied?.[0] === code ? copied[1] : null
   return (
     <section className={styles.code} aria-label={t('code')}>
       <div>
-        {EMBED_CODE_FORMATS.map((one) => (
+        {SNIPPET_FORMAT_IDS.map((one) => (
           <button key={one} type="button" aria-pressed={one === kind} onClick={() => setKind(one)}>
-            {names[one]}
+            {SNIPPET_FORMATS[one]}
           </button>
         ))}
         <button

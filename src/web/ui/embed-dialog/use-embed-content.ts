@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import { storyPosterPath } from '../../../embed/element/frame-url.ts'
 import type { EmbedPoster } from '../../../embed/element/snippet.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
@@ -11,17 +10,23 @@ import { useApp, useSession, useStorySelector } from '../../session/session-cont
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import { getCurrentStoryStep } from '../../session/machines/story-state.ts'
 import { computeLinkFingerprint, ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
-import { START_POS, type Pos } from '../../../model/position.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
-import { imageFileStem, createHexColorResolver } from '../stage/export-image.ts'
-import type { EmbedSpec } from './embed-code.ts'
-import { resolveEmbedStart, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
+import { createHexColorResolver } from '../stage/export-image.ts'
+import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
 import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
-export interface EmbedContent extends Omit<EmbedSpec, 'options' | 'attributes'> {
+export interface EmbedContent {
+  /** URL of this page without its hash. */
+  readonly site: string
+  /** The poster of the story step or the moment. */
+  readonly picture: EmbedPoster
+  /** Whether the site has the embed's poster, so that the snippet needs none. */
+  readonly isPrebuilt: boolean
+  /** The 1-based steps at which a clip from the current step can end. */
+  readonly laterSteps: readonly number[]
   readonly startHashes: EmbedStartUrlHashes
   /** Label for the story's current position, such as "Step 2 of 5", or null if no story is open. */
   readonly storyLabel: string | null
@@ -46,30 +51,21 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
   const named = source !== null && currentStep !== null && hasStoryUrl(now) ? source : null
   const recording = session.recording()
   const expect = moment === null ? null : computeLinkFingerprint(moment.world)
-  const hash = (at: Pos | null, more: object = {}): string =>
-    formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording, at, ...more })
   const site = session.link().split('#', 1)[0] ?? ''
   const startHashes = {
     story: named === null ? null : formatStoryUrlHash(named, step),
-    moment: hash(moment?.pos ?? null, { engine: ETCDSCOPE_VERSION, expect }),
-    start: hash(START_POS),
+    moment: formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording, at: moment?.pos ?? null, engine: ETCDSCOPE_VERSION, expect }),
   }
-  const opens = resolveEmbedStart(options.startsAt, startHashes)
-  // The build has prerendered exactly this image.
-  const isPrebuilt =
-    opens === 'story' &&
-    (named?.kind === 'scene' || named?.kind === 'lesson') &&
-    story?.task == null &&
-    selected === null
-  const poster = isPrebuilt ? new URL(storyPosterPath(lang, named.id, step + 1), site).href : null
+  const opens = resolveEmbedSubject(options, startHashes)
+  const isBuiltIn = (named?.kind === 'scene' || named?.kind === 'lesson') && story?.task == null
+  const isPrebuilt = opens === 'playground' || (opens === 'story' && isBuiltIn && selected === null)
 
   function picture(): EmbedPoster {
     const { run } = session.store.getState()
-    const seen = (opens === 'start' ? run.frames[0] : null) ?? moment
-    if (seen === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
-    const at = opens === 'start' ? seen.pos.at : session.playhead()
+    if (moment === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
+    const at = session.playhead()
     const still = {
-      world: seen.world,
+      world: moment.world,
       flights: [...run.flights.values()],
       entries: [],
       at,
@@ -78,7 +74,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     const storyStep = opens === 'story' ? currentStep : null
     const caption =
       storyStep === null ? [] : proseToTextParts(storyStep.say, storyStep.values, story?.lang ?? lang)
-    const drawn = renderPoster(
+    return renderPoster(
       {
         still,
         entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
@@ -88,23 +84,21 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       },
       { lang, palettes, selected },
     )
-    return { ...drawn, src: poster ?? drawn.src }
   }
 
   return {
     site,
     startHashes,
     selected,
-    link: `${site}#${startHashes.story ?? startHashes.moment}`,
     storyLabel:
       named === null
         ? null
         : story?.task != null
           ? t('exercise')
           : t('step', { step: step + 1, steps: story?.steps.length ?? 1 }),
-    title: named === null || story === null ? t('frame') : story.title,
     picture: picture(),
-    file: poster ?? `${imageFileStem(session.playhead())}.svg`,
+    isPrebuilt,
+    laterSteps: story?.steps.map((_, i) => i + 1).slice(step + 1) ?? [],
   }
 }
 

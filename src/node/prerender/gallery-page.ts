@@ -1,0 +1,104 @@
+import type { Lang } from '../../base/lang.ts'
+import { BUG_COVER_FILE_SUFFIX, storyPosterPath } from '../../embed/element/frame-url.ts'
+import { PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/element/playground.ts'
+import {
+  formatSnippet,
+  playgroundAttributes,
+  SNIPPET_FORMATS,
+  SNIPPET_FORMAT_IDS,
+  type EmbedAttribute,
+} from '../../embed/element/snippet.ts'
+import type { Guide } from '../../model/story/guide.ts'
+import { pageNameToStoryRef } from '../../model/story/source.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
+import { html, type SafeHtml } from './html.ts'
+import type { StaticGuidePage } from './page-template.ts'
+
+/** The path at which `docs/embed.md` has authors serve the site. */
+const INSTALL_PATH = '/etcdscope/'
+
+interface GalleryFigure {
+  readonly title: string
+  readonly attributes: readonly EmbedAttribute[]
+  /** Site-relative path of the poster. Null for an exercise, which has none. */
+  readonly poster: string | null
+}
+
+/** Builds the gallery: every embeddable figure with a preview and its snippets. `gallery.js` makes its buttons work. */
+export function buildGalleryPage(guide: Guide): StaticGuidePage {
+  const { lang } = guide
+  const t = createCatalogTranslator('gallery', lang)
+  const playgrounds = PLAYGROUND_VIEWS.map((view) => ({
+    title: t(view),
+    attributes: playgroundAttributes(view),
+    poster: storyPosterPath(lang, playgroundPosterName(view), 1),
+  }))
+  const sections = [{ title: t('playgrounds'), figures: playgrounds }, ...listStorySections(guide)]
+  const body = html`<div class="gallery" data-copied="${t('copied')}" data-not-copied="${t('notCopied')}">
+    <p class="answer">${t('intro')}</p>
+    <nav aria-label="${t('contents')}">
+      ${sections.map(({ title }, i) => html`<a href="#section-${i}">${title}</a> `)}
+    </nav>
+    <div class="formats" role="radiogroup" aria-label="${t('format')}">
+      <span aria-hidden="true">${t('format')}</span>
+      ${SNIPPET_FORMAT_IDS.map((format, i) => html`<label><input type="radio" name="format" value="${format}" ${i === 0 ? 'checked' : ''} />${SNIPPET_FORMATS[format]}</label>`)}
+    </div>
+    ${SNIPPET_FORMAT_IDS.map((format) => html`<p class="setup" data-format="${format}">${t(`${format}Setup`)}</p>`)}
+    ${sections.map(
+      ({ title, figures }, i) =>
+        html`<h2 id="section-${i}">${title}</h2>
+          ${figures.map((figure) => renderFigure(figure, lang))}`,
+    )}
+    <dialog aria-labelledby="preview-title">
+      <form method="dialog"><b id="preview-title"></b><button>${t('close')}</button></form>
+    </dialog>
+    <script src="../gallery.js" defer></script>
+  </div>`
+  return {
+    name: 'gallery',
+    lang,
+    title: t('title'),
+    description: t('intro'),
+    liveHash: `lang=${lang}`,
+    hasPreviewImage: false,
+    body,
+  }
+}
+
+/** Returns the guide's sections with their stories. The element has no attribute for a playlist or a drill. */
+function listStorySections(guide: Guide) {
+  const bugs = new Set(parseBugCatalogPage(guide).rows.map(({ name }) => name))
+  const toFigures = (name: string): readonly GalleryFigure[] => {
+    const card = guide.cards.get(name)
+    const { kind, id } = pageNameToStoryRef(name)
+    if (card?.links !== null || kind === 'drill') return []
+    const isBug = bugs.has(name)
+    return [
+      {
+        title: card.title,
+        attributes: [isBug ? ['bug', id.slice('bug-'.length)] : [kind, id]],
+        poster:
+          kind === 'exercise' ? null : storyPosterPath(guide.lang, id, isBug ? BUG_COVER_FILE_SUFFIX : 1),
+      },
+    ]
+  }
+  return guide.groups
+    .map(({ title, links }) => ({ title, figures: links.flatMap(({ name }) => toFigures(name)) }))
+    .filter(({ figures }) => figures.length > 0)
+}
+
+function renderFigure({ title, attributes, poster }: GalleryFigure, lang: Lang): SafeHtml {
+  const t = createCatalogTranslator('gallery', lang)
+  const query = new URLSearchParams(Object.fromEntries(attributes)).toString()
+  return html`<article>
+    <h3>${title}</h3>
+    <button type="button" data-figure="${query}" aria-label="${t('play')}: ${title}" aria-haspopup="dialog">
+      ${poster === null ? '' : html`<img src="../../${poster}" alt="" loading="lazy" />`}<span
+        >${t('play')}</span
+      >
+    </button>
+    ${SNIPPET_FORMAT_IDS.map((format) => html`<pre data-format="${format}">${formatSnippet(format, { site: INSTALL_PATH, attributes })}</pre>`)}
+    <button type="button" data-copy aria-live="polite">${t('copy')}</button>
+  </article>`
+}
