@@ -16,14 +16,10 @@ import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
-import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
-import { ActionBar } from '../ui/actions/ActionBar.tsx'
-import { PlaygroundBar } from '../ui/actions/PlaygroundBar.tsx'
+import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
-import { PlaybackControls } from '../ui/timeline/PlaybackControls.tsx'
 import { LazyTimeline } from './lazy-timeline.ts'
-import { PlaybackButtons } from '../ui/timeline/PlaybackButtons.tsx'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './Notices.tsx'
@@ -33,6 +29,19 @@ import { StageBody } from './StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { toFullPageUrl } from './share-url.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
+
+// A story needs none of these, nor the menu library that they bring along.
+const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
+const ActionBar = lazyComponent(async () => (await import('../ui/actions/ActionBar.tsx')).ActionBar)
+const PlaygroundBar = lazyComponent(
+  async () => (await import('../ui/actions/PlaygroundBar.tsx')).PlaygroundBar,
+)
+const PlaybackControls = lazyComponent(
+  async () => (await import('../ui/timeline/PlaybackControls.tsx')).PlaybackControls,
+)
+const PlaybackButtons = lazyComponent(
+  async () => (await import('../ui/timeline/PlaybackButtons.tsx')).PlaybackButtons,
+)
 
 /** From this width, a story's figure fits beside the stage. Below it, the figure replaces the stage, as on a phone. */
 const WIDE_MEDIA_QUERY = '(min-width: 700px)'

@@ -2,6 +2,7 @@ import { createRoot } from 'react-dom/client'
 
 import { loadTranslations } from '../i18n/translator.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
+import { sleepWhileOffScreen } from '../session/sleep.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
@@ -18,3 +19,4 @@ const { lang, embed } = session.store.getState().view
 // Render even if a chunk fails to load: the page then reports the error, in English if necessary.
 void Promise.allSettled([loadTranslations(lang), embed === null ? loadMainLayout() : null]).then(render)
 removePosterWhenReady(root, session)
+if (embed !== null) sleepWhileOffScreen()

@@ -1,4 +1,6 @@
-/** Callbacks for user activity, at most once per second, and for the tab being hidden or shown. */
+import { isAsleep, subscribeToSleep } from './sleep.ts'
+
+/** Callbacks for user activity, at most once per second, and for the tab or the embed being hidden or shown. */
 export interface UserActivityListener {
   onActivity(): void
   onHidden(): void
@@ -20,11 +22,13 @@ export function watchUserActivity(listener: UserActivityListener): () => void {
     listener.onActivity()
   }
   const handleVisibilityChange = (): void =>
-    document.visibilityState === 'hidden' ? listener.onHidden() : listener.onVisible()
+    document.visibilityState === 'hidden' || isAsleep() ? listener.onHidden() : listener.onVisible()
   for (const kind of ACTIVITY_EVENTS)
     document.addEventListener(kind, handleActivity, { passive: true, capture: true })
   document.addEventListener('visibilitychange', handleVisibilityChange)
+  const unsubscribe = subscribeToSleep(handleVisibilityChange)
   return () => {
+    unsubscribe()
     for (const kind of ACTIVITY_EVENTS) document.removeEventListener(kind, handleActivity, { capture: true })
     document.removeEventListener('visibilitychange', handleVisibilityChange)
   }

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { comparePos, type Pos } from '../../../model/position.ts'
 import type { AppState } from '../store/app-state.ts'
 import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
+import { keepAwake } from '../sleep.ts'
 
 /**
  * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
@@ -15,6 +16,7 @@ export function playUntil(
   end: Pos,
   signal?: AbortSignal,
 ): Promise<boolean> {
+  const allowSleep = keepAwake()
   const { epoch } = store.getState().run
   const wasPaused = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
   let last = getPos()
@@ -28,6 +30,7 @@ export function playUntil(
       if (!isInterrupted && comparePos(now, end) < 0) return
       stop()
       if (!isInterrupted && wasPaused) modes.send({ type: 'PAUSE' })
+      allowSleep()
       resolve(!isInterrupted)
     }
     const unsubscribe = store.subscribe(check)

@@ -1,7 +1,9 @@
+import { isAsleep, subscribeToSleep } from '../../session/sleep.ts'
+
 /**
  * Subscribes to the page's single animation loop, which runs `move` callbacks before `follow` callbacks. It ticks once
- * per animation frame, or after the delay set by `setFrameLoopDelay`, while it has subscribers. Returns an unsubscribe
- * function.
+ * per animation frame, or after the delay set by `setFrameLoopDelay`, while it has subscribers and the page is not
+ * asleep. Returns an unsubscribe function.
  */
 export function subscribeToAnimationFrame(
   callback: (nowMs: number) => void,
@@ -30,8 +32,11 @@ let delayMs: number | null = null
 let frame = 0
 let timer: ReturnType<typeof setTimeout> | undefined
 
+subscribeToSleep(schedule)
+
 function schedule(): void {
   stop()
+  if (movers.size + followers.size === 0 || isAsleep()) return
   if (delayMs === null) frame = requestAnimationFrame(tick)
   else timer = setTimeout(() => tick(performance.now()), delayMs)
 }
@@ -46,6 +51,6 @@ function tick(nowMs: number): void {
     for (const callback of movers) callback(nowMs)
     for (const callback of followers) callback(nowMs)
   } finally {
-    if (movers.size + followers.size > 0) schedule()
+    schedule()
   }
 }
