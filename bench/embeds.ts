@@ -1,5 +1,4 @@
-import { chromium, type Page } from '@playwright/test'
-import { execFileSync } from 'node:child_process'
+import { chromium, type Locator, type Page } from '@playwright/test'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,76 +9,107 @@ import { gzipSync } from 'node:zlib'
 import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
-import { main } from '../src/node/cli/main.ts'
+import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
+import { formatSnippet, playgroundAttributes, type EmbedAttribute } from '../src/embed/element/snippet.ts'
 import type { BenchResult } from './engine.ts'
 import { measureMainThread } from './page.ts'
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url))
 const SCENES = ['leader-election', 'two-leaders', 'write-path']
+const FIGURES: Readonly<Record<string, readonly EmbedAttribute[]>> = {
+  'election story': [['scene', 'leader-election']],
+  'WAL story': [['scene', 'wal-rotation']],
+  playground: playgroundAttributes('cluster'),
+  'WAL playground': playgroundAttributes('wal'),
+}
+const TEXT = `<p>${'Some words. '.repeat(30)}</p>`
 const BLOCKS = '<p>A key is written.</p><pre>$ etcdctl put foo bar\nOK</pre>'.repeat(40)
 const HEAD = '<!doctype html><html lang="en"><title>Docs</title>'
 
 /**
- * Measures the cost of three embedded clusters in a host page, with none and with all of them started, then the cost of
- * forty runnable code blocks.
+ * Measures what embedded figures cost a host page before and after a press, and while they are off screen, then the
+ * cost of forty runnable code blocks.
  */
 export async function run(): Promise<BenchResult[]> {
-  // Build the posters that are shown before an embed is started.
-  if (!existsSync(join(DIST, 'guide')))
-    execFileSync(process.execPath, [
-      fileURLToPath(new URL('../tools/build/guide-pages.mjs', import.meta.url)),
-    ])
+  const { renderFile } = await loadSite(`../${findBuiltFont(DIST)}`)
   const requested = new Set<string>()
   const site = await serveStaticFiles({
     root: DIST,
     headers: { 'cache-control': 'max-age=600' },
     onRequest: (path) => requested.add(path),
+    render: (path) => Promise.resolve(renderFile(path)),
   })
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
   const docs = await serveStaticFiles({
     root: folder,
     onRequest: (path) => path.startsWith('/etcdscope/') && requested.add(path.slice('/etcdscope'.length)),
   })
-  let embedsHtml = ''
-  const io = {
-    out: (text: string) => void (embedsHtml += `<p>${'Some words. '.repeat(30)}</p>${text}`),
-    err: console.error,
+  /** Waits for loading to settle, then returns the size in kB of the files requested since the last `requested.clear()`. */
+  const downloadedKb = async (page: Page): Promise<number> => {
+    await page.waitForTimeout(3000)
+    return [...requested].reduce((sum, path) => sum + transferSize(path, renderFile), 0) / 1000
   }
-  for (const scene of SCENES) await main(['link', '--scene', scene, '--base', site.url, '--html'], io)
-  await writeFile(join(folder, 'index.html'), HEAD + embedsHtml.replace(/(?<=<script[^]*)<script.*/g, ''))
-  await writeFile(
-    join(folder, 'blocks.html'),
-    `${HEAD}<script src="etcdscope/etcd-run.js" defer></script>${BLOCKS}`,
-  )
-  await symlink(DIST, join(folder, 'etcdscope'), 'junction')
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  /** Writes a page with these figures, and returns a blank tab with an empty cache that is tall enough to show them all. */
+  const prepare = async (figures: readonly (readonly EmbedAttribute[])[]): Promise<Page> => {
+    const snippets = figures.map((attributes) => formatSnippet('html', { site: site.url, attributes }))
+    await writeFile(
+      join(folder, 'index.html'),
+      HEAD + TEXT + snippets.join(TEXT).replace(/(?<=<script[^]*)<script.*/g, '') + TEXT,
+    )
+    requested.clear()
+    return browser.newPage({ viewport: { width: 720, height: 200 + 700 * figures.length } })
+  }
   try {
-    const page = await browser.newPage({ viewport: { width: 720, height: 1600 } })
+    const results: BenchResult[] = []
+    for (const [name, attributes] of Object.entries(FIGURES)) {
+      const page = await prepare([attributes])
+      await page.goto(docs.url)
+      results.push({
+        name: `${name}: before the first press`,
+        value: await downloadedKb(page),
+        unit: 'kB gz',
+        max: 15,
+      })
+      await playFigure(page.locator('etcd-scope'))
+      results.push({ name: `${name}: played`, value: await downloadedKb(page), unit: 'kB gz', max: 640 })
+      await page.close()
+    }
+
+    const page = await prepare(SCENES.map((scene) => [['scene', scene]]))
     await page.goto(docs.url)
-    const first = await measureDownloadKb(page, requested)
-    await startAllEmbeds(page)
-    const played = await measureDownloadKb(page, requested)
-    const cdp = await page.context().newCDPSession(page)
-    await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
-    const { task } = await measureMainThread(page, cdp)
+    const first = await downloadedKb(page)
+    await playAllFigures(page)
+    const played = await downloadedKb(page)
     requested.clear()
     await page.reload()
     await startAllEmbeds(page)
-    const again = await measureDownloadKb(page, requested)
+    const again = await downloadedKb(page)
+    const idle = await measureTaskMs(page)
+    await page.close()
     const late = await browser.newPage({ viewport: { width: 720, height: 900 } })
     const shift = await measureLayoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
+    await late.close()
+
+    await writeFile(
+      join(folder, 'blocks.html'),
+      `${HEAD}<script src="etcdscope/etcd-run.js" defer></script>${BLOCKS}`,
+    )
+    await symlink(DIST, join(folder, 'etcdscope'), 'junction')
     return [
-      {
-        name: 'three embeds: layout shift with a late script',
-        value: shift * 1000,
-        unit: '/ 1000',
-        max: 20,
-      },
-      { name: 'three embeds: first view', value: first, unit: 'kB gz' },
-      { name: 'three embeds: all of them played', value: played, unit: 'kB gz' },
+      ...results,
+      { name: 'three embeds: layout shift with a late script', value: shift * 1000, unit: '/ 1000', max: 20 },
+      { name: 'three embeds: first view', value: first, unit: 'kB gz', max: 15 },
+      { name: 'three embeds: all of them played', value: played, unit: 'kB gz', max: 640 },
       { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },
-      { name: 'three embeds: main thread while idle', value: task, unit: 'ms / s', max: 20 },
-      ...(await measureCodeBlocks(await browser.newPage(), `${docs.url}blocks.html`, requested)),
+      { name: 'three embeds: main thread while idle', value: idle, unit: 'ms / s', max: 20 },
+      ...(await measureCodeBlocks(
+        await browser.newPage(),
+        `${docs.url}blocks.html`,
+        requested,
+        downloadedKb,
+      )),
+      ...(await measureArticle(await browser.newPage(), `${site.url}guide/en/how-etcd-works.html`)),
     ]
   } finally {
     await browser.close()
@@ -87,7 +117,69 @@ export async function run(): Promise<BenchResult[]> {
   }
 }
 
-async function measureCodeBlocks(page: Page, url: string, requested: Set<string>): Promise<BenchResult[]> {
+/** Plays every figure of the article, scrolls away from all of them, and then returns to a running playground. */
+async function measureArticle(page: Page, url: string): Promise<BenchResult[]> {
+  const shift = await measureLayoutShift(page, url, () => page.locator('etcd-scope button').first().waitFor())
+  await playAllFigures(page)
+  const name = `article with ${await page.locator('etcd-scope').count()} figures`
+  await page.evaluate(
+    `document.body.style.paddingBottom = '200vh'; scrollTo({ top: 1e7, behavior: 'instant' })`,
+  )
+  // A clip first plays on to its next caption.
+  await page.waitForTimeout(10_000)
+  const playground = page.locator('etcd-scope[playground]').first()
+  const readMs = () =>
+    playground.evaluate(
+      async (element: HTMLElementTagNameMap['etcd-scope']) => parseFloat((await element.state()).at) * 1000,
+    )
+  const left = await readMs()
+  const task = await measureTaskMs(page)
+  const away = await readMs()
+  await playground.scrollIntoViewIfNeeded()
+  await page.waitForTimeout(2000)
+  return [
+    { name: `${name}: layout shift with a late script`, value: shift * 1000, unit: '/ 1000', max: 20 },
+    { name: `${name}: main thread, all off screen`, value: task, unit: 'ms / s', max: 1 },
+    {
+      name: 'running playground: advances while off screen',
+      value: away - left,
+      unit: 'simulated ms',
+      max: 0,
+    },
+    {
+      name: 'running playground: advances once it is back',
+      value: (await readMs()) - away,
+      unit: 'simulated ms',
+      min: 1,
+    },
+  ]
+}
+
+/** Returns the CPU time that the main thread spends on tasks, in ms per second. */
+async function measureTaskMs(page: Page): Promise<number> {
+  const cdp = await page.context().newCDPSession(page)
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
+  return (await measureMainThread(page, cdp)).task
+}
+
+/** Presses a figure's cover, and then a story's Next button. A clip and a playground start to move by themselves. */
+async function playFigure(figure: Locator): Promise<void> {
+  await figure.getByRole('button', { name: 'Try it live' }).click()
+  await figure.locator('iframe[data-ready]:not([data-new])').waitFor()
+  const isStory = await figure.evaluate((element) => !element.matches('[until], [playground]'))
+  if (isStory) await figure.frameLocator('iframe').getByRole('button', { name: /^Next/ }).click()
+}
+
+async function playAllFigures(page: Page): Promise<void> {
+  for (const figure of await page.locator('etcd-scope').all()) await playFigure(figure)
+}
+
+async function measureCodeBlocks(
+  page: Page,
+  url: string,
+  requested: Set<string>,
+  downloadedKb: (page: Page) => Promise<number>,
+): Promise<BenchResult[]> {
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
   const scripts = async (): Promise<number> =>
@@ -97,7 +189,7 @@ async function measureCodeBlocks(page: Page, url: string, requested: Set<string>
   const run = page.getByRole('button').first()
   requested.clear()
   const shift = await measureLayoutShift(page, url, () => run.waitFor())
-  const [before, thread] = [await measureDownloadKb(page, requested), await scripts()]
+  const [before, thread] = [await downloadedKb(page), await scripts()]
   requested.clear()
   const began = performance.now()
   await run.click()
@@ -107,7 +199,7 @@ async function measureCodeBlocks(page: Page, url: string, requested: Set<string>
     { name: 'forty blocks: before a click', value: before, unit: 'kB gz' },
     { name: 'forty blocks: layout shift with a late script', value: shift * 1000, unit: '/ 1000', max: 20 },
     { name: 'forty blocks: scripts on the main thread before a click', value: thread, unit: 'ms', max: 50 },
-    { name: 'forty blocks: first click', value: await measureDownloadKb(page, requested), unit: 'kB gz' },
+    { name: 'forty blocks: first click', value: await downloadedKb(page), unit: 'kB gz' },
     { name: 'forty blocks: until the first answer', value: took, unit: 'ms', max: 1000 },
   ]
 }
@@ -117,17 +209,10 @@ async function startAllEmbeds(page: Page): Promise<void> {
   await page.evaluate(`Promise.all(${ready}).then(() => undefined)`)
 }
 
-/**
- * Waits for loading to settle, then returns the gzipped size of all requested files in kB. Fonts are already compressed
- * and count as they are.
- */
-async function measureDownloadKb(page: Page, requested: ReadonlySet<string>): Promise<number> {
-  await page.waitForTimeout(3000)
-  const bytes = [...requested].map((path) => {
-    const file = join(DIST, path.endsWith('/') ? `${path}index.html` : path)
-    if (!existsSync(file)) return 0
-    const body = readFileSync(file)
-    return file.endsWith('.woff2') ? body.length : gzipSync(body, { level: 9 }).length
-  })
-  return bytes.reduce((sum, one) => sum + one, 0) / 1000
+/** Returns the gzipped size of a file of the site in bytes. Fonts are already compressed and count as they are. */
+function transferSize(path: string, renderFile: (path: string) => string | null): number {
+  const file = join(DIST, path.endsWith('/') ? `${path}index.html` : path)
+  const body = existsSync(file) ? readFileSync(file) : renderFile(path.slice(1))
+  if (body === null) return 0
+  return file.endsWith('.woff2') ? body.length : gzipSync(body, { level: 9 }).length
 }

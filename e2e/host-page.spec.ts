@@ -18,7 +18,13 @@ const POSTER_HTML = `<img width="720" height="378" style="max-width:100%;height:
 const SNIPPET = formatSnippet('html', {
   site: '',
   attributes: [['scene', 'two-leaders']],
-  poster: { width: 720, height: 480, alt: 'A cluster.', sentence: 'Five members have no leader yet.', src: svgToDataUrl('<svg xmlns="http://www.w3.org/2000/svg" width="720" height="480"/>') },
+  poster: {
+    width: 720,
+    height: 480,
+    alt: 'A cluster.',
+    sentence: 'Five members have no leader yet.',
+    src: svgToDataUrl('<svg xmlns="http://www.w3.org/2000/svg" width="720" height="480"/>'),
+  },
 }).replace(/^<script.*/, '')
 const buildHostPage = (body: string, css = 'body{max-width:720px}'): string =>
   `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Docs</title><style>body{margin:auto;font:16px/1.5 sans-serif}${css}</style><script src="etcdscope/etcd-scope.js" async></script><p>Before.</p>${body}`
@@ -57,9 +63,7 @@ test('hovering only preloads the embed, and the second click of a double click d
 
 for (const width of [1200, 390])
   test(`at ${width} px, the layout does not shift when the script loads late`, async ({ page }) => {
-    const docs = await serveEmbedHostPage(
-      buildHostPage(`${SNIPPET}<p>${'After. '.repeat(300)}</p>`),
-    )
+    const docs = await serveEmbedHostPage(buildHostPage(`${SNIPPET}<p>${'After. '.repeat(300)}</p>`))
     await page.setViewportSize({ width, height: 844 })
     expect(
       await measureLayoutShift(page, docs.url, () => page.getByRole('button').waitFor()),
@@ -178,5 +182,41 @@ test('user-supplied markup cannot make the embed load a foreign script', async (
   await page.getByRole('button', { name: /^Run/ }).click()
   await expect.poll(() => scripts.join()).toMatch(/run\/panels/)
   expect(scripts.filter((url) => url.includes('uploads'))).toEqual([])
+  await docs.close()
+})
+
+test('a running playground stops while it is scrolled out of view, but still answers calls', async ({
+  page,
+}) => {
+  const docs = await serveEmbedHostPage(
+    '<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope><div style="height:3000px"></div>',
+  )
+  await page.goto(docs.url)
+  await page.getByRole('button', { name: 'Try it live' }).click()
+  const figure = page.locator('etcd-scope')
+  const isPlaying = () =>
+    figure.evaluate(async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).playing)
+  await expect.poll(isPlaying).toBe(true)
+  await page.evaluate(() => scrollTo(0, 2000))
+  await expect.poll(isPlaying).toBe(false)
+  const { stdout } = await figure.evaluate((element: HTMLElementTagNameMap['etcd-scope']) =>
+    element.act('put a 1', { watch: true }),
+  )
+  expect(stdout).toContain('OK')
+  await page.evaluate(() => scrollTo(0, 0))
+  await expect.poll(isPlaying).toBe(true)
+  await docs.close()
+})
+
+test('a framework can assign `step` as a property, although it is also a method', async ({ page }) => {
+  const docs = await serveEmbedHostPage(
+    '<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script>',
+  )
+  await page.goto(docs.url)
+  const seen = await page.evaluate(() => {
+    const element = Object.assign(document.createElement('etcd-scope'), { step: '3' })
+    return [element.getAttribute('step'), typeof element.step]
+  })
+  expect(seen).toEqual(['3', 'function'])
   await docs.close()
 })

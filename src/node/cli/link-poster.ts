@@ -12,6 +12,7 @@ import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { serializePoster, type PosterDrawing, type SvgPoster } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
+import { drawPlaygroundPoster } from '../prerender/playground-files.ts'
 import { readGuide } from './read-guide.ts'
 
 /** Renders the poster for the moment that a URL hash opens. */
@@ -25,6 +26,8 @@ export async function renderLinkPoster(hash: string): Promise<Result<SvgPoster>>
 
 function drawLinkPoster(state: UrlHashState): Result<PosterDrawing> {
   const lang = state.lang ?? 'en'
+  const view = state.embed?.playground
+  if (view !== undefined) return ok(drawPlaygroundPoster(view, lang))
   const selected = state.selection?.kind === 'member' ? state.selection.member : null
   const source = storyRefFromUrlHash(state)
   if (source === null) {

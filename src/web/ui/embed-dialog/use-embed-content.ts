@@ -54,7 +54,13 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
   const site = session.link().split('#', 1)[0] ?? ''
   const startHashes = {
     story: named === null ? null : formatStoryUrlHash(named, step),
-    moment: formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, recording, at: moment?.pos ?? null, engine: ETCDSCOPE_VERSION, expect }),
+    moment: formatUrlHash({
+      ...EMPTY_URL_HASH_PARAMS,
+      recording,
+      at: moment?.pos ?? null,
+      engine: ETCDSCOPE_VERSION,
+      expect,
+    }),
   }
   const opens = resolveEmbedSubject(options, startHashes)
   const isBuiltIn = (named?.kind === 'scene' || named?.kind === 'lesson') && story?.task == null

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+
+import { LANGS } from '../../base/lang.ts'
+import { playStory } from '../../sim/story/play-story.ts'
+import { loadTranslations } from '../../web/i18n/translator.ts'
+import { decodePrebuiltStory, formatPrebuiltStoryScript } from '../../web/session/prebuilt-story.ts'
+import { readGuide } from '../cli/read-guide.ts'
+import { buildGalleryPage } from './gallery-page.ts'
+
+test.each(LANGS)(
+  'the gallery lists the playgrounds, then every story but the drills, once each (%s)',
+  async (lang) => {
+    await loadTranslations(lang)
+    const guide = readGuide(lang)
+    const listed = [...buildGalleryPage(guide).body.html.matchAll(/data-figure="(\w+)=([^"]*)"/g)].map(
+      ([, kind, id]) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),
+    )
+    const stories = [...guide.cards.values()].filter(
+      ({ name, links }) => links === null && !name.startsWith('drill-'),
+    )
+    expect(listed.slice(0, 4)).toEqual(Array(4).fill('playground'))
+    expect(listed.slice(4).sort()).toEqual(stories.map(({ name }) => name).sort())
+  },
+)
+
+test('a prebuilt story decodes to the played story, unless its page has changed', () => {
+  const text = readGuide('en').cards.get('wal-rotation')?.text ?? ''
+  const played = playStory(text, { seed: 1 })
+  if (!played.ok) throw new Error('the story plays')
+  const [, encoded = ''] = formatPrebuiltStoryScript(text, played.value).split('"')
+  expect(decodePrebuiltStory(encoded, text)).toStrictEqual(played.value)
+  expect(decodePrebuiltStory(encoded, `${text}\nMore.`)).toBeNull()
+  expect(decodePrebuiltStory('', text)).toBeNull()
+})
