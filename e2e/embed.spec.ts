@@ -70,7 +70,9 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   const covered = await locateMemberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())
     return boxes.filter(
-      (box) => box.right > (corner?.x ?? 0) && box.top < (corner?.y ?? 0) + (corner?.height ?? 0),
+      (box) =>
+        corner === null ||
+        (box.right > corner.x && box.top < corner.y + corner.height && box.bottom > corner.y),
     )
   }, link)
   expect(covered).toEqual([])

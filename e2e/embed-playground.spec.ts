@@ -1,0 +1,128 @@
+import type { FrameLocator, Page } from '@playwright/test'
+
+import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
+import { expect, serveEmbedHostPage, test } from './site.ts'
+
+/** Opens a page with one element that has the given attributes, and presses its poster. */
+async function start(page: Page, width: number, attributes: string) {
+  await page.setViewportSize({ width, height: 844 })
+  const docs = await serveEmbedHostPage(
+    `<!doctype html><html lang="en"><title>Docs</title><body style="margin:0">
+    <script src="etcdscope/etcd-scope.js"></script><etcd-scope ${attributes}><svg></svg></etcd-scope>`,
+  )
+  await page.goto(docs.url)
+  const element = page.locator('etcd-scope')
+  const box = await element.boundingBox()
+  await element.getByRole('button').click()
+  await element.locator('iframe[data-ready]:not([data-new])').waitFor()
+  expect(await element.boundingBox()).toEqual(box)
+  const frame = page.frameLocator('etcd-scope >> iframe')
+  /** Returns the texts of the drawn marks of one kind. */
+  const drawn = async (kind: string): Promise<readonly string[]> => {
+    const { marks } = await element.evaluate((one: EtcdScopeElement) => one.drawn())
+    return marks.flatMap((mark) => (mark.kind === kind ? (mark.text ?? '') : []))
+  }
+  const state = () => element.evaluate((one: EtcdScopeElement) => one.state())
+  return { frame, drawn, state, close: docs.close }
+}
+
+/** Presses a control, which must be in view, with nothing in the frame scrolled. */
+async function press(frame: FrameLocator, name: string | RegExp, role: 'button' | 'menuitem' = 'button') {
+  const control = frame.getByRole(role, { name, exact: true })
+  await expect(control).toBeInViewport({ ratio: 1 })
+  await control.click()
+  const scrolled = await frame
+    .locator('html, html *')
+    .evaluateAll((all) => all.filter(({ scrollTop, scrollLeft }) => scrollTop + scrollLeft > 0).length)
+  expect(scrolled).toBe(0)
+}
+
+const SLOW = { timeout: 60_000 }
+
+for (const width of [720, 320])
+  test(`a ${width} px playground survives a crash, gains a member and resets, without scrolling`, async ({
+    page,
+  }) => {
+    test.slow()
+    const { frame, state, close } = await start(page, width, 'playground')
+    await expect.poll(state).toMatchObject({ leader: 'n3', playing: true })
+    await press(frame, 'Crash…')
+    await press(frame, 'Crash the leader (n3)', 'menuitem')
+    await expect.poll(async () => (await state()).leader, SLOW).toMatch(/^n[1245]$/)
+    await press(frame, 'Add member')
+    await expect(frame.getByRole('button', { name: /^n6, follower/ })).toBeInViewport({ ratio: 1, ...SLOW })
+    await press(frame, 'Reset')
+    await expect.poll(state).toMatchObject({ leader: 'n3', playing: true, members: { length: 5 } })
+    await press(frame, 'Pause')
+    await expect.poll(state).toMatchObject({ playing: false })
+    await close()
+  })
+
+test('the WAL playground rotates its segment, and keeps its files through a crash', async ({ page }) => {
+  test.slow()
+  const { frame, drawn, close } = await start(page, 320, 'playground view="wal"')
+  await expect.poll(() => drawn('wal-segment')).toHaveLength(2)
+  const closed = await drawn('wal-segment')
+  await press(frame, 'Write 10')
+  const third = expect.stringMatching(/^0{15}2-/)
+  await expect.poll(() => drawn('wal-segment'), SLOW).toContainEqual(third)
+  await press(frame, 'Crash n3')
+  await expect(frame.getByRole('button', { name: 'Restart n3' })).toBeVisible()
+  expect(await drawn('wal-segment')).toEqual(expect.arrayContaining([...closed]))
+  await close()
+})
+
+test('the revisions playground narrates a write as a revision, and compacts', async ({ page }) => {
+  test.slow()
+  const { frame, drawn, close } = await start(page, 720, 'playground view="revisions"')
+  await expect(frame.locator('[data-narration]')).toContainText('stores every change as a new revision')
+  const before = (await drawn('db-row')).length
+  await press(frame, 'Write')
+  const captions = new Set<string>()
+  await expect
+    .poll(
+      async () => {
+        captions.add((await frame.locator('[data-narration]').textContent()) ?? '')
+        return drawn('db-row')
+      },
+      { ...SLOW, intervals: [100] },
+    )
+    .toHaveLength(before + 1)
+  expect([...captions].join('\n')).not.toContain('fsync')
+  await press(frame, 'Compact')
+  await press(frame, /^Compact at \d+$/)
+  await expect.poll(async () => (await drawn('db-row')).length, SLOW).toBeLessThan(before + 1)
+  await close()
+})
+
+test('a clip plays at the first press, asks no question, stays within its steps and replays', async ({
+  page,
+}) => {
+  const { frame, close } = await start(page, 720, 'scene="figure-8" step="2" until="3"')
+  const here = frame.locator('[data-story=here]')
+  for (const _ of [1, 2]) {
+    await expect(here.getByRole('img', { name: 'Step 2 of 2' })).toBeVisible(SLOW)
+    await expect(here).not.toContainText('?')
+    await expect(frame.getByRole('group', { name: 'Answers' })).toHaveCount(0)
+    await press(frame, 'Replay')
+    await expect(frame.locator('[data-story=playing]')).toBeVisible()
+  }
+  await press(frame, 'Back')
+  await expect(here.getByRole('img', { name: 'Step 1 of 2' })).toBeVisible()
+  await expect(frame.getByRole('button', { name: 'Back' })).toBeDisabled()
+  await close()
+})
+
+test('in a narrow embed, the caption and the answers take turns', async ({ page }) => {
+  const { frame, close } = await start(page, 320, 'scene="figure-8" step="3"')
+  const answers = frame.getByRole('group', { name: 'Answers' })
+  await expect(answers).toBeHidden()
+  await press(frame, 'Choose an answer')
+  await expect(answers).toBeInViewport({ ratio: 1 })
+  await press(frame, 'Back')
+  await expect(frame.locator('[data-caption]')).toBeVisible()
+  await press(frame, 'Choose an answer')
+  await press(frame, '1 No')
+  await expect(answers).toHaveCount(0)
+  await close()
+})
