@@ -358,7 +358,7 @@ function snapshotMarks(file: LivePiece<'snapshot'>, interior: Interior): readonl
     ...transformMarks(fileNameMarks(`${id}:name`, name, size), { x: 18, y: 0 }),
     ...factLabel(
       `${id}:label`,
-      [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index }), `#${index}`],
+      [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index })],
       pose.width - 26 - 0.6 * size * name.length,
       { x: pose.width, anchor: 'end', size },
     ),

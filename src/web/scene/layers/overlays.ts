@@ -23,6 +23,7 @@ import {
 import { findHighlightedEntries } from '../highlights.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../mark.ts'
 import { outerRimPoint } from '../place-box.ts'
+import type { StageLayout } from '../layout.ts'
 import { placeBoxCached } from '../placement.ts'
 import { findTargetBox, type SelectableStageItem } from '../selection.ts'
 import { estimateTextWidth } from '../text-width.ts'
@@ -33,6 +34,13 @@ export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[]
   const kinds = ['client', 'quorum', 'annotation', 'partition']
   const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
   return [...crownBoxes(frame, frame.glide.to), ...boxes]
+}
+
+/** Places the note on disabled rules near the top left corner. On a crowded stage, it is lower and may touch the discs. */
+function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): Box {
+  const near = { x: 0, y: 0 }
+  const { box, isFree } = placeBoxCached(layout, { width, height: 28, near, taken })
+  return isFree ? box : placeBoxCached(layout, { width, height: 23, near, taken, clearance: -7 }).box
 }
 
 /** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
@@ -47,7 +55,7 @@ export const notesLayer: Layer = (frame, below) => {
     // The note goes above a cutaway's right end, clear of any controls. On a narrow one, it replaces a client's card.
     const box =
       cutaway === undefined
-        ? placeBoxCached(glide.to, { width, height: 28, near: { x: 0, y: 0 }, taken }).box
+        ? placeNote(glide.to, width, taken)
         : cutaway.isNarrow
           ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
           : {
