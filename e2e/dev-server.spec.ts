@@ -3,7 +3,7 @@ import { createServer } from 'vite'
 
 import { expect, readLeaderName, test } from './site.ts'
 
-test('the dev server runs a cluster that elects a leader', async ({ page }) => {
+test('the dev server runs a cluster that elects a leader, and renders the guide', async ({ page }) => {
   const server = await createServer({
     root: fileURLToPath(new URL('..', import.meta.url)),
     // Use a separate cache, so that the test is repeatable and does not disturb a running `npm run dev`.
@@ -16,6 +16,9 @@ test('the dev server runs a cluster that elects a leader', async ({ page }) => {
     await page.goto(`${server.resolvedUrls?.local[0]}#seed=1&members=3&t=5s&play=0`)
     await page.waitForSelector('html[data-etcdscope=ready]', { timeout: 0 })
     expect(await readLeaderName(page)).toMatch(/^n[1-3]$/)
+    await page.goto(`${server.resolvedUrls?.local[0]}guide/en/wal-rotation.html`)
+    await expect(page.locator('etcd-scope').getByRole('button')).toBeVisible()
+    await expect(page.locator('etcd-scope img')).toHaveJSProperty('naturalWidth', 720)
   } finally {
     await server.close()
   }

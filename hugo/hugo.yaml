@@ -1,4 +1,4 @@
-# The package is a Hugo module: the site goes to /etcdscope/. Of the guide's 2,300 pictures and pages only those that a shortcode names go with it.
+# The package is a Hugo module: the site goes to /etcdscope/. Of the guide's pictures only those that a shortcode names go with it.
 module:
   mounts:
     - source: layouts

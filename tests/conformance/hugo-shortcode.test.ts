@@ -34,6 +34,8 @@ function buildSite(page: string): { html: string; errors: string; files: readonl
     'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-1.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.js': '//',
+    'themes/etcdscope/static/etcdscope/guide/en/learner.js':
+      '(self.etcdscopeCaptions??={})["en/learner"]={"captions":["One.","Two."],"alts":["A.","B."]}\n',
     'themes/etcdscope/static/etcdscope/guide/en/playground-wal-1.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.js': '//',
@@ -79,6 +81,14 @@ test('the Hugo snippets of a playground, a clip and a moment become the same ele
   expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
   expect(html).toMatch(/<etcd-scope href="#seed=7&amp;t=2s" [^>]+>\s+<p>Who .*\s+<img alt="Five members."/)
   expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.js')
+})
+
+test('a step whose poster is not in the package gets a warning, and one that does not exist fails the build', () => {
+  const { html, errors, files } = buildSite('{{< etcdscope scene="learner" step="2" />}}')
+  expect(html).toContain(`<etcd-scope scene="learner" step="2" ${BOX}></etcd-scope>`)
+  expect(errors).toContain('no still picture')
+  expect(files).toContain('etcdscope/guide/en/learner.js')
+  expect(buildSite('{{< etcdscope scene="learner" step="3" />}}').errors).toContain('or not this step of it')
 })
 
 test('an unknown scene fails the build', () => {

@@ -9,6 +9,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
@@ -25,6 +26,7 @@ import {
   type ExternalBinary,
   runAtLowPriority,
 } from './install.ts'
+import { findPackageProblems } from './package-checks.ts'
 import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
 
 /**
@@ -135,6 +137,24 @@ const browser: ExternalBinary<Browser> = {
 
 let released: Promise<unknown> | undefined
 
+/** Runs `npm run release` once, and returns the file name of its package. */
+async function release(): Promise<string> {
+  await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
+  return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
+}
+
+test('the package is at most 15 MB, has every file that it refers to, and can draw a poster', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
+  cleanups.push(() => rmSync(folder, { recursive: true }))
+  await runAtLowPriority('tar', ['xzf', `${root}release/${await release()}`, '--strip-components=1'], {
+    cwd: folder,
+  })
+  expect(findPackageProblems(folder)).toEqual([])
+  const args = ['link', '--scene', 'wal-rotation', '--step', '3', '--picture', 'wal.svg']
+  await runAtLowPriority(join(folder, 'command/src/node/cli/etcdscope.mjs'), args, { cwd: folder })
+  expect(readFileSync(join(folder, 'wal.svg'), 'utf8')).toContain('.wal')
+})
+
 describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
@@ -225,8 +245,7 @@ async function buildSite(
   packages: string | null,
   generator: string,
 ): Promise<{ url: string; folder: string }> {
-  await (released ??= runAtLowPriority('npm', ['run', '-s', 'release'], { cwd: root }))
-  const packed = readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
+  const packed = await release()
   // Build on the cache's file system, so that the packages can be hard-linked.
   mkdirSync(BINARY_CACHE_DIR, { recursive: true })
   const cwd = mkdtempSync(join(BINARY_CACHE_DIR, 'site-'))

@@ -78,7 +78,6 @@ export function addCliToPackage(folder) {
     banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
     bundle: true,
     minify: true,
-    keepNames: true,
     charset: 'utf8',
     platform: 'node',
     format: 'esm',

@@ -14,7 +14,7 @@ export interface SvgOptions {
 }
 
 const FONT = "'Inter V', Inter, 'Noto Sans CJK SC', system-ui, sans-serif"
-const MONO = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
+export const MONO_FONTS = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
 
 /** Serializes marks to a standalone SVG document, in paint order. */
 export function marksToSvg(
@@ -83,7 +83,7 @@ function element(mark: Mark, paint: ColorResolver): string {
   }
   const written = [
     ...id,
-    ...(mark.mono ? [`font-family="${MONO}"`] : []),
+    ...(mark.mono ? [`font-family="${MONO_FONTS}"`] : []),
     ...(mark.anchor === 'start' ? [] : [`text-anchor="${mark.anchor}"`]),
     `fill="${paint(mark.fill)}" font-size="${round(mark.size)}" font-weight="${mark.weight}"`,
     ...(mark.halo === null

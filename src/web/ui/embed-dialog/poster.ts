@@ -8,7 +8,7 @@ import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { CaptionHighlights } from '../../scene/highlights.ts'
 import type { Mark, ColorToken } from '../../scene/mark.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
-import { marksToSvg, marksToSvgElements } from '../../scene/to-svg-string.ts'
+import { marksToSvg, marksToSvgElements, MONO_FONTS } from '../../scene/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
@@ -91,17 +91,17 @@ export function serializePoster(
   { wide, narrow, alt, sentence }: PosterDrawing,
   palettes: ThemePalettes,
 ): SvgPoster {
-  // Whole pixels compress better.
+  // Whole pixels, a class for the font and the default weight keep the file small.
   const serialize = (marks: readonly Mark[]): string =>
     marksToSvgElements(
       marks.map((mark) => ({ ...mark, x: Math.round(mark.x), y: Math.round(mark.y) })),
       palettes.light,
       true,
     )
-  const body = [`<g id="w">${serialize(wide)}</g>`, `<g id="n" display="none">${serialize(narrow)}</g>`].join(
-    '\n',
-  )
-  const css = darkThemeCss([...wide, ...narrow], palettes) + narrowLayoutCss()
+  const body = `<g id="w">${serialize(wide)}</g>\n<g id="n" display="none">${serialize(narrow)}</g>`
+    .replaceAll(`font-family="${MONO_FONTS}"`, 'class="m"')
+    .replaceAll(' font-weight="420"', '')
+  const css = `.m{font-family:${MONO_FONTS}}${darkThemeCss([...wide, ...narrow], palettes)}${narrowLayoutCss()}`
   const metadata = { title: alt, desc: sentence }
   const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(
     '</svg>',
