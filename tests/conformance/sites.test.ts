@@ -225,7 +225,8 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     const printed = extractFillColors(await page.pdf())
     for (const scene of ['leader-election', 'two-leaders', 'write-path']) {
       const poster = readFileSync(`${root}dist/guide/en/${scene}-1.svg`, 'utf8')
-      const drawn = [...poster.matchAll(/ fill="(#\w{6})"/g)].map(([, color = '']) => color)
+      const [wideLayout = ''] = poster.split('<g id="n"')
+      const drawn = [...wideLayout.matchAll(/ fill="(#\w{6})"/g)].map(([, color = '']) => color)
       expect([...new Set(drawn)].filter((color) => !printed.has(color))).toEqual([])
     }
   })

@@ -35,8 +35,13 @@ export function drawTwoRunsPoster(
   })
   const stills = [still, defined(other, 'every step has a still frame')] as const
   const summaries = summarizeSideBySideRuns(config, beside, lang)
+  // Half a poster has no room for messages, and the outcomes are its subject.
   const drawStage = (side: 0 | 1, width: number, height: number): readonly Mark[] =>
-    buildStillFrameScene(stills[side], lang, { size: { width, height }, detail, highlights })
+    buildStillFrameScene({ ...stills[side], flights: [] }, lang, {
+      size: { width, height },
+      detail,
+      highlights,
+    })
 
   const half = POSTER_SIZE.width / 2
   const footerY = POSTER_SIZE.height - 6 - OUTCOME_HEIGHT * Math.max(1, summaries[0].rows.length)
