@@ -192,8 +192,8 @@ test('a running playground stops while it is scrolled out of view, but still ans
     '<!doctype html><html lang="en"><title>Docs</title><script src="etcdscope/etcd-scope.js"></script><etcd-scope playground></etcd-scope><div style="height:3000px"></div>',
   )
   await page.goto(docs.url)
-  await page.getByRole('button', { name: 'Try it live' }).click()
   const figure = page.locator('etcd-scope')
+  await figure.evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.play())
   const isPlaying = () =>
     figure.evaluate(async (element: HTMLElementTagNameMap['etcd-scope']) => (await element.state()).playing)
   await expect.poll(isPlaying).toBe(true)

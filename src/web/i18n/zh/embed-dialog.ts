@@ -9,7 +9,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
   revision: '修订号',
   snapshot: '快照',
   client: '卡片',
-  'wal-segment': 'WAL 段',
+  'wal-segment': '段',
   'wal-record': 'WAL 记录',
   'db-row': 'db 行',
 }
@@ -27,7 +27,7 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
   view: '视图',
   clusterView: '集群',
   walView: 'WAL',
-  revisionsView: '修订历史',
+  revisionsView: '修订号历史',
   insideView: '成员内部',
 
   options: '选项',
@@ -59,7 +59,7 @@ export const embedDialogTexts: TranslatedCatalog<typeof en> = {
         `WAL 有 ${log.segments} 个段${log.segments > log.files.length ? '，最新的是' : '：'} ${formatList(log.files)}。`,
       log !== null && log.snapshotIndex > 0 && `最新的快照在条目 ${log.snapshotIndex} 处。`,
       store?.revision != null && `键索引到修订号 ${store.revision}。`,
-      store !== null && store.compacted > 0 && `已压缩到修订号 ${store.compacted}。`,
+      store !== null && store.compacted > 0 && `历史压缩到了修订号 ${store.compacted}。`,
       store !== null && `db 有 ${store.rows} 行。`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
         value === null ? `修订号 ${main} 删除了 ${key}。` : `修订号 ${main} 把 ${key} 设为 ${value}。`,

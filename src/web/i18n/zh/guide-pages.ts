@@ -8,9 +8,9 @@ export const staticGuideTexts: TranslatedCatalog<typeof en> = {
   start: '就在这里播放',
   playground: (p) =>
     ({
-      cluster: '一个正在运行的 etcd 集群。试试写入一个键、让成员崩溃，或者添加成员。',
+      cluster: '一个正在运行的 etcd 集群。试试写入一个键、让成员宕机，或者添加成员。',
       wal: 'etcd 成员的预写式日志（WAL）。不断写入，直到它切分出新的段。',
-      revisions: 'etcd 成员的修订历史。每次写入都会产生一个新的修订号。',
+      revisions: 'etcd 成员的修订号历史。每次写入都会产生一个新的修订号。',
       inside: 'etcd 成员的内部。跟着一次写入，从 Raft 日志走到 db。',
     })[p.view],
   script: '这一幕是怎么来的',
