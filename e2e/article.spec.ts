@@ -27,7 +27,6 @@ test('a figure of the article plays its clip to the end, and no other figure loa
   page,
   guide,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(`${guide}en/how-etcd-works.html`)
   await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
   await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
