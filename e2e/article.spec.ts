@@ -33,9 +33,15 @@ test('a figure of the article plays its clip to the end, and no other figure loa
   const figure = page.locator('#rotation')
   await figure.getByRole('button').click()
   const frame = figure.locator('iframe').contentFrame()
+  const next = frame.getByRole('button', { name: 'Next' })
   for (const caption of ['room for only two more entries', 'This is rotation']) {
-    await expect(frame.locator('[data-story=here]')).toContainText(caption)
-    await frame.getByRole('button', { name: 'Next' }).click()
+    const step = frame.locator('[data-story=here]', { hasText: caption })
+    await expect(step).toBeVisible()
+    // A story ignores a press that comes just as its caption appears.
+    await expect(async () => {
+      if (await step.isVisible()) await next.click()
+      await expect(step).toBeHidden({ timeout: 1000 })
+    }).toPass()
   }
   await expect(frame.getByRole('button', { name: 'Replay' })).toBeVisible()
   const segments = (await drawnIn(figure)).marks.filter(({ kind }) => kind === 'wal-segment')
