@@ -74,7 +74,7 @@ export function buildPosterFigure(
             '',
             expiry === null
               ? t('notCounting')
-              : `${(Math.max(0, expiry - still.at) / 1e6).toFixed(1)} ${t('secondsLeft')}`,
+              : `${t('secondsLeft')}: ${(Math.max(0, expiry - still.at) / 1e6).toFixed(1)}`,
           ],
         ])
       })

@@ -39,6 +39,7 @@ test('a scene gets a page and a poster per step in both languages, with no unfil
       [
         '.html',
         '.js',
+        '-played.js',
         ...playBuiltInStory('two-replicas').steps.map((_, i) => `-at-${i + 1}.js`),
         ...playBuiltInStory('two-replicas').steps.map((_, i) => `-${i + 1}.svg`),
       ].map((end) => `guide/${lang}/two-replicas${end}`),
@@ -62,7 +63,7 @@ test('every color in a poster has a dark theme override', () => {
 })
 
 test('page names are unique, and every link between pages resolves', () => {
-  const names = [...listPrerenderedStories(readGuide('en')).map(staticStoryBaseName), 'index']
+  const names = [...listPrerenderedStories(readGuide('en')).map(staticStoryBaseName), 'index', 'gallery']
   expect(new Set(names).size).toBe(names.length)
   const pages = [...files, ...lists].filter(({ path }) => path.endsWith('.html'))
   const links = pages.flatMap(({ text }) =>
