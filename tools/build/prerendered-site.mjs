@@ -7,7 +7,7 @@ import { importBundled } from '../run-bundled.mjs'
  * Loads the renderers of the static pages and posters (`src/node/prerender/site-files.ts`) from the current sources.
  * `ETCDSCOPE_URL` is the site's public URL, which link previews and the sitemap need.
  * @param {string} fontUrl The URL of the Inter font, relative to `guide/`.
- * @returns {Promise<{ renderFile: (path: string) => string | null }>} A `PrerenderedSite`.
+ * @returns {Promise<import('../../src/node/prerender/site-files.ts').PrerenderedSite>}
  */
 export async function loadSite(fontUrl) {
   const { loadPrerenderedSite } = await importBundled(

@@ -27,7 +27,7 @@ export function copySiteForPackage(dist, target) {
     read(page).replaceAll(/href="([\w./-]+\.html)"/g, (link, href) => {
       const path = posix.join(posix.dirname(page), href)
       if (!isStoryPage(path)) return link
-      const [, hash] = /class="open"[^>]* href="\.\.\/\.\.\/(#[^"]*)"/.exec(read(path))
+      const [, hash = ''] = /class="open"[^>]* href="\.\.\/\.\.\/(#[^"]*)"/.exec(read(path)) ?? []
       return `data-proofer-ignore href="../../index.html${hash}"`
     })
   for (const path of [...all].filter((one) => !isOmitted(one))) {
