@@ -200,7 +200,7 @@ test('a running playground stops while it is scrolled out of view, but still ans
   await page.evaluate(() => scrollTo(0, 2000))
   await expect.poll(isPlaying).toBe(false)
   const { stdout } = await figure.evaluate((element: HTMLElementTagNameMap['etcd-scope']) =>
-    element.act('put a 1', { watch: true }),
+    element.act('etcdctl put a 1', { watch: true }),
   )
   expect(stdout).toContain('OK')
   await page.evaluate(() => scrollTo(0, 0))

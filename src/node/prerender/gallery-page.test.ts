@@ -13,7 +13,7 @@ test.each(LANGS)(
     await loadTranslations(lang)
     const guide = readGuide(lang)
     const listed = [...buildGalleryPage(guide).body.html.matchAll(/data-figure="(\w+)=([^"]*)"/g)].map(
-      ([, kind, id]) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),
+      ([, kind, id = '']) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),
     )
     const stories = [...guide.cards.values()].filter(
       ({ name, links }) => links === null && !name.startsWith('drill-'),
