@@ -101,7 +101,8 @@ function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): Preren
   const colors = (theme: 'light' | 'dark'): string =>
     tokens.map((token) => `--${token}:${palettes[theme](token)}`).join(';')
   const text = [
-    `@font-face{font-family:'Inter V';src:url('${fontUrl}') format('woff2');font-weight:400 900;font-display:swap}`,
+    // A font that arrives late is not swapped in, because that would shift the text.
+    `@font-face{font-family:'Inter V';src:url('${fontUrl}') format('woff2');font-weight:400 900;font-display:optional}`,
     `:root{color-scheme:light dark;${colors('light')}}`,
     `@media(prefers-color-scheme:dark){:root{${colors('dark')}}}`,
     readSource('./guide.css'),
