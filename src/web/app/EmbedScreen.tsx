@@ -23,7 +23,7 @@ import { LazyTimeline } from './lazy-timeline.ts'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './Notices.tsx'
-import { urlHashToDestination } from './page-url.ts'
+import { parseUrlHash, resolveRunFromUrlHash } from '../api/url-state.ts'
 import { playAction } from '../ui/stage/use-tool.ts'
 import { StageBody } from './StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
@@ -72,7 +72,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
     (controls === 'play' && !hasStoryNav && !(playground !== undefined && hasNarration))
   useKeyboardShortcuts(() => undefined)
   const reset = (): void => {
-    const { recording, at } = urlHashToDestination(location.hash)
+    const { recording, at } = resolveRunFromUrlHash(parseUrlHash(location.hash).state)
     session.setView({ selection: null, line: null })
     playAction(session, session.load(recording, at))
   }
