@@ -1,10 +1,12 @@
-# The package is a Hugo module: the site goes to /etcdscope/. Of the guide's pictures only those that a shortcode names go with it.
+# The package is a Hugo module: the site goes to /etcdscope/. The shortcode also reads guide/ as assets.
 module:
   mounts:
     - source: layouts
       target: layouts
     - source: static/etcdscope/guide
       target: assets/etcdscope/guide
+    - source: static/etcdscope/guide
+      target: static/etcdscope/guide
     - source: static/etcdscope/assets
       target: static/etcdscope/assets
     - source: static/etcdscope/run

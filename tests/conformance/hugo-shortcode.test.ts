@@ -32,6 +32,7 @@ function buildSite(page: string): { html: string; errors: string; files: readonl
     'assets/outage.svg': SVG,
     'static/etcdscope-0.1.0/guide/en/two-leaders-2.svg': SVG,
     'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
+    'themes/etcdscope/static/etcdscope/guide/en/gallery.html': '<!doctype html>',
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-1.svg': SVG,
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.js': '//',
     'themes/etcdscope/static/etcdscope/guide/en/learner.js':
@@ -66,7 +67,7 @@ test('the shortcode loads the requested version’s script once, and includes ea
 })
 
 test('the Hugo snippets of a playground, a clip and a moment become the same elements as in HTML', () => {
-  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Five members.', sentence: 'Who {{< leads?' }
+  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Key {{% a', sentence: 'Who {{< leads?' }
   const snippets = [
     { attributes: playgroundAttributes('wal') },
     { attributes: Object.entries({ scene: 'lease-keepalive', until: '2' }) },
@@ -79,7 +80,9 @@ test('the Hugo snippets of a playground, a clip and a moment become the same ele
     `<etcd-scope playground view="wal" ${BOX}><img src="/etcdscope/guide/en/playground-wal-1.svg"`,
   )
   expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
-  expect(html).toMatch(/<etcd-scope href="#seed=7&amp;t=2s" [^>]+>\s+<p>Who .*\s+<img alt="Five members."/)
+  expect(html).toMatch(
+    /<etcd-scope href="#seed=7&amp;t=2s" [^>]+>\s+<p>Who .*\s+<img alt="Key &#123;&#123;% a"/,
+  )
   expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.js')
 })
 
@@ -98,7 +101,7 @@ test('an unknown scene fails the build', () => {
   })
 })
 
-test('a bug embed has its poster, and only the guide files that a page uses are published', () => {
+test('a bug embed has its poster, and the whole guide is published, because the app links to its gallery', () => {
   const { html, files, errors } = buildSite('{{< etcdscope bug="stale-read" />}}')
   expect(html).toContain('<img src="/etcdscope/guide/en/bug-stale-read-card.svg" width="720"')
   expect(errors).not.toContain('no still picture')
@@ -106,5 +109,10 @@ test('a bug embed has its poster, and only the guide files that a page uses are 
     'etcdscope/etcd-scope.js',
     'etcdscope/guide/en/bug-stale-read-card.js',
     'etcdscope/guide/en/bug-stale-read-card.svg',
+    'etcdscope/guide/en/gallery.html',
+    'etcdscope/guide/en/learner.js',
+    'etcdscope/guide/en/lease-keepalive-1.svg',
+    'etcdscope/guide/en/lease-keepalive-played.js',
+    'etcdscope/guide/en/playground-wal-1.svg',
   ])
 })

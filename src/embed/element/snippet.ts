@@ -69,9 +69,13 @@ export function formatSnippet(
 
 function formatPoster({ src, alt, sentence }: EmbedPoster, isJsx: boolean): string {
   const style = isJsx ? "{{ maxWidth: '100%' }}" : '"max-width:100%"'
-  // Braces would start an expression in MDX and a shortcode in Hugo.
-  const caption = escapeText(sentence).replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)
-  return `\n  <p>${caption}</p>\n  <img alt="${escapeAttribute(alt)}" style=${style} src="${escapeAttribute(src)}" />\n`
+  const caption = escapeBraces(escapeText(sentence))
+  return `\n  <p>${caption}</p>\n  <img alt="${escapeBraces(escapeAttribute(alt))}" style=${style} src="${escapeAttribute(src)}" />\n`
+}
+
+/** Escapes braces, which would start an expression in MDX and a shortcode in Hugo. */
+function escapeBraces(html: string): string {
+  return html.replace(/[{}]/g, (brace) => `&#${brace.charCodeAt(0)};`)
 }
 
 function escapeAttribute(value: string): string {
