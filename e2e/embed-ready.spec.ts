@@ -93,3 +93,30 @@ test('ready() rejects for a story that does not exist, and so does a call to a r
   await expect(removed).rejects.toThrow('The element was removed from the page.')
   await docs.close()
 })
+
+test('a press plays a playground that has no poster and is already loading', async ({ page }) => {
+  const docs = await serveEmbedHostPage(hostPage('playground').replace('<svg></svg>', ''))
+  await page.route('**/playground-*.svg', (route) => route.fulfill({ status: 404 }))
+  const release = await holdHttpRequests(page, /assets\/page-/)
+  await page.goto(docs.url, { waitUntil: 'commit' })
+  await page.locator('etcd-scope button[aria-busy]').click()
+  release()
+  const figure = page.locator('etcd-scope')
+  await expect
+    .poll(() => figure.evaluate(async (element: EtcdScopeElement) => (await element.state()).playing))
+    .toBe(true)
+  await docs.close()
+})
+
+test('a `src` that fails after it was replaced does not fail the new figure', async ({ page }) => {
+  const docs = await serveEmbedHostPage(hostPage(''))
+  await page.goto(docs.url)
+  const result = await page.locator('etcd-scope').evaluate((element: EtcdScopeElement) => {
+    element.setAttribute('src', 'missing.md')
+    const done = element.act('crash n5')
+    element.removeAttribute('src')
+    return done
+  })
+  expect(result).toMatchObject({ exit: 0 })
+  await docs.close()
+})

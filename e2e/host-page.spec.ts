@@ -136,7 +136,7 @@ test('at 640 px with a timeline, members stay legible and messages are not tab s
 
 test('a cluster without a client is centered', async ({ page }) => {
   const docs = await serveEmbedHostPage(
-    buildHostPage('<etcd-scope scene="leader-election" layers="all" load="now"></etcd-scope>'),
+    buildHostPage('<etcd-scope scene="leader-election" load="now"></etcd-scope>'),
   )
   await page.goto(docs.url)
   const frame = page.frameLocator('iframe')

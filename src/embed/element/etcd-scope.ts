@@ -86,8 +86,8 @@ class EtcdScope extends HTMLElement {
   private isReady = false
   /** Whether the frame should replace the cover once it is ready. While false, the frame only preloads. */
   private isStarted = false
-  /** The story fetched from `src`, encoded as for `#story=`. Null if there is no `src`. */
-  private story: string | null = null
+  /** Whether the user has pressed the cover. An embed may have started loading before that. */
+  private isPressed = false
   /** Calls without a response, by request id, oldest first. They are sent to each frame that becomes ready. */
   private readonly pendingCalls = new Map<number, PendingCall>()
   /** Why `src` could not be fetched, or null. */
@@ -119,7 +119,7 @@ class EtcdScope extends HTMLElement {
   disconnectedCallback(): void {
     for (const cleanup of this.cleanups) cleanup()
     this.frame = this.cover = this.loadError = null
-    this.isReady = this.isStarted = false
+    this.isReady = this.isStarted = this.isPressed = false
     // Moving the element disconnects it too, and its calls then go to its new frame.
     queueMicrotask(
       () => this.isConnected || this.failCalls(new Error('The element was removed from the page.')),
@@ -175,13 +175,13 @@ class EtcdScope extends HTMLElement {
     return this.getAttribute('theme') ?? (isInDarkTheme(this) ? 'dark' : 'light')
   }
 
-  private get frameUrl(): string {
+  private buildFrameUrl(story: string | null): string {
     const options: EmbedUrlOptions = {
       attribute: (name) => this.getAttribute(name),
       theme: this.theme,
       lang: this.language,
       allow: location.origin,
-      story: this.story,
+      story,
     }
     return buildEmbedIframeUrl(APP_URL, options)
   }
@@ -204,13 +204,14 @@ class EtcdScope extends HTMLElement {
   }
 
   private handleCoverClick(): void {
-    if (this.isStarted) return
+    if (this.isPressed) return
+    this.isPressed = true
     this.open()
     this.frame?.toggleAttribute('data-new', true)
     // A story waits for Next, but a clip and a playground start to move at once.
     const plays = this.hasAttribute('until') || this.hasAttribute('playground')
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches)
-      void this.sendCall('play', []).catch(() => undefined)
+      void this.call('play', []).catch(() => undefined)
   }
 
   private open(): void {
@@ -231,18 +232,19 @@ class EtcdScope extends HTMLElement {
     cover?.figure.setAttribute('data-over', '')
   }
 
-  /** Sets the frame's URL, after fetching the story from `src` if there is one. */
+  /** Sets the frame's URL, after fetching the story from `src` if there is one. Ignores a frame replaced meanwhile. */
   private async navigateFrame(frame: HTMLIFrameElement): Promise<void> {
     const src = this.getAttribute('src')
     try {
-      this.story = src === null ? null : await fetchEncodedStory(src)
+      const story = src === null ? null : await fetchEncodedStory(src)
+      if (frame === this.frame) frame.src = this.buildFrameUrl(story)
     } catch (error) {
+      if (frame !== this.frame) return
       console.warn(error, this)
       this.cover?.button.replaceWith(pickByLang(MESSAGES, this.language).missing)
       this.loadError = error as Error
       return this.failCalls(this.loadError)
     }
-    frame.src = this.frameUrl
     frame.onload = () => this.post(0, 'ready', [])
   }
 
