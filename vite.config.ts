@@ -61,6 +61,12 @@ export default defineConfig({
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
+      onLog(level, log, report) {
+        // English belongs in the startup chunk, although the pattern that loads a language matches it too.
+        const isEnglish =
+          log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('i18n/en/language.ts')
+        if (!isEnglish) report(level, log)
+      },
       output: {
         format: 'es',
         entryFileNames: 'assets/page-[hash].js',

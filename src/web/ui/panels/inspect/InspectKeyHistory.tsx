@@ -39,7 +39,7 @@ export function InspectKeyHistory({
         <label className={styles.grow}>
           {t('historyOf')}{' '}
           <input
-            className={styles.field}
+            className={`${controls.field} ${styles.field}`}
             name="key"
             defaultValue={searchedKey}
             title={t('historyHint')}

@@ -117,7 +117,7 @@ function TextFilter({ text, onText }: { readonly text: string; readonly onText: 
       }}
     >
       <input
-        className={styles.field}
+        className={`${controls.field} ${styles.field}`}
         name="text"
         type="search"
         defaultValue={text}

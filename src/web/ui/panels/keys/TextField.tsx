@@ -1,3 +1,4 @@
+import controls from '../../kit/controls.module.css'
 import styles from './KeyRequestForm.module.css'
 
 /** A text input whose placeholder serves as its visible label. Screen readers get `label`. */
@@ -16,7 +17,7 @@ export function TextField({
 }) {
   return (
     <input
-      className={styles.text}
+      className={`${controls.field} ${styles.text}`}
       aria-label={label}
       placeholder={placeholder}
       value={value}

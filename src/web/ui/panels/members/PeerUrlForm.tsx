@@ -40,7 +40,7 @@ export function PeerUrlForm({
       <label htmlFor={id}>{m('peerURL', { name })}</label>
       <input
         id={id}
-        className={styles.field}
+        className={`${controls.field} ${styles.field}`}
         value={text}
         pattern={URLS}
         title={m('urlForm')}
