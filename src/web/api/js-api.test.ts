@@ -131,3 +131,10 @@ test('load({ exercise }) starts the exercise, and link() includes later actions'
   await page.act('crash n1')
   expect(page.link()).toMatch(/#v=1&exercise=n3-leads&t=.*&r=/)
 })
+
+test('calls take effect in the order in which they were made, even if nothing awaits them', async () => {
+  const page = await api()
+  await page.seek('2.5s')
+  await Promise.all([page.act('crash n1'), page.load({ seed: 3 })])
+  expect(page.recording()).toMatchObject({ seed: 3, inputs: [] })
+})

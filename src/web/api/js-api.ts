@@ -45,18 +45,22 @@ export function createPublicApi(
   drawn: Etcdscope['drawn'] = () => ({ caption: '', marks: [] }),
 ): Etcdscope {
   const lines: ClientLine[] = []
-  let queue: Promise<unknown> = Promise.resolve()
+  /** Settles when the lines that are running or waiting have ended. Null if there are none. */
+  let busy: Promise<unknown> | null = null
   const calls = createCallQueue(session)
   const runLine: Etcdscope['act'] = (line, how = {}) => {
+    const start = async () => {
+      const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
+      lines.push({ line, ...result })
+      return result
+    }
     // Another story may have been opened while the previous line was running.
-    const run = queue.then(() =>
-      calls.run(async () => {
-        const result = await session.runLine(expectString(line, 'a line'), how.watch === true)
-        lines.push({ line, ...result })
-        return result
-      }),
-    )
-    queue = run.catch(() => undefined)
+    const run = busy === null ? start() : busy.then(() => calls.run(start))
+    const release = (): void => {
+      if (busy === ended) busy = null
+    }
+    const ended: Promise<void> = run.then(release, release)
+    busy = ended
     return run
   }
   return {
