@@ -126,3 +126,18 @@ test('in a narrow embed, the caption and the answers take turns', async ({ page 
   await expect(answers).toHaveCount(0)
   await close()
 })
+
+test('with reduced motion, a playground waits for the first action and then plays it, by keyboard alone', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const { frame, state, close } = await start(page, 720, 'playground')
+  const { playing, members } = await state()
+  expect(playing).toBe(false)
+  await expect(frame.getByRole('button', { name: 'Write', exact: true })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect
+    .poll(async () => (await state()).members[0]?.revision, SLOW)
+    .toBe((members[0]?.revision ?? 0) + 1)
+  await close()
+})

@@ -1,4 +1,5 @@
 import { ExternalLink, Pause, Play } from 'lucide-react'
+import { useEffect } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
@@ -71,6 +72,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
     controls === 'full' ||
     (controls === 'play' && !hasStoryNav && !(playground !== undefined && hasNarration))
   useKeyboardShortcuts(() => undefined)
+  useEffect(forwardFocus, [])
   const reset = (): void => {
     const { recording, at } = resolveRunFromUrlHash(parseUrlHash(location.hash).state)
     session.setView({ selection: null, line: null })
@@ -155,6 +157,19 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
       </div>
     </div>
   )
+}
+
+/** The element focuses its frame when the user starts it. This passes the focus on to Next or Write. Returns a cleanup function. */
+function forwardFocus(): () => void {
+  const forward = (): void =>
+    void setTimeout(() => {
+      if (document.activeElement !== document.body || !document.hasFocus() || window.top === window) return
+      document
+        .querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight], [aria-keyshortcuts=n]')
+        ?.focus({ preventScroll: true })
+    })
+  addEventListener('focus', forward, { once: true })
+  return () => removeEventListener('focus', forward)
 }
 
 function PauseButton() {

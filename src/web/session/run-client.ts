@@ -56,7 +56,20 @@ export class WorkerRunManager {
     at: Pos | null,
     { undo, isPrivate = false }: LoadRecordingOptions = {},
   ): Promise<void> {
-    await this.opening
+    // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
+    const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
+      this.replaceRun(recording, at, undo, isPrivate),
+    )
+    this.lastChange = loaded.catch(() => undefined)
+    await loaded
+  }
+
+  private async replaceRun(
+    recording: unknown,
+    at: Pos | null,
+    undo: readonly UndoPoint[] | undefined,
+    isPrivate: boolean,
+  ): Promise<void> {
     const before = this.store.getState()
     // Mark it first, so that the router never sees the run unmarked.
     if (isPrivate) this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: true } }))

@@ -100,7 +100,8 @@ export function createStoryActor(
     })
     if (!arrived || signal.aborted) return 'left'
     await show(moment, pos, signal)
-    return 'played'
+    // An embed's steps are short, so a quick press of Next there is meant as Next.
+    return store.getState().view.embed === null ? 'played' : 'shown'
   }
 
   /** The Markdown parser and the guide's pages are loaded with the first story. */

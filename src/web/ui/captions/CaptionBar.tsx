@@ -160,6 +160,7 @@ function NoteLine() {
     invited:
       state.view.invited &&
       state.view.inside === null &&
+      state.view.embed?.playground === undefined &&
       state.view.embed?.lock !== 'act' &&
       state.view.embed?.lock !== 'all',
   }))

@@ -58,9 +58,11 @@ function finishTool(session: Session, action: Promise<void>): void {
 }
 
 /**
- * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead.
+ * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead,
+ * except in an embedded playground, which has no buttons for that.
  * Playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
  */
 export function playAction(session: Session, _action: Promise<unknown>): void {
-  if (session.store.getState().view.motion === 'full') session.play()
+  const { motion, embed } = session.store.getState().view
+  if (motion === 'full' || embed?.playground !== undefined) session.play()
 }

@@ -58,7 +58,7 @@ export const storageTexts: StorageTexts = {
         case 'recreated':
           return p`${b`${it} applies entry ${index}: ${key} is created again at revision ${revision}.`} The tombstone ended its last generation, so this one starts at version 1.`
         case 'put':
-          return p`${b`Entry ${index} is committed, so ${it} applies it: ${key} gets revision ${revision}.`} The index records the revision, and the value joins the db’s open transaction.`
+          return p`${b`Entry ${index} is committed, so ${it} applies it: ${key} gets revision ${revision}.`} The index records the revision, and the value waits for the db’s next flush.`
       }
     },
     question: (e) => p`Why does entry ${e.index} become revision ${e.revision}?`,
@@ -67,7 +67,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} The backend commits in batches, so the db always lags a little behind the WAL.`,
+      p`${b`${memberTextPart(e.member)}’s db file catches up to entry ${e.index}.`} It is flushed in batches, so it always lags a little behind the WAL.`,
     question: () => p`Why can the db lag behind the WAL?`,
     answer: (e) =>
       p`Rewriting B+tree pages for every write would be slow, and clients need not wait for it. After a crash, ${memberTextPart(e.member)} would find entry ${e.index} recorded in the db, and apply the later ones from the WAL.`,

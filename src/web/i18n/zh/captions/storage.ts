@@ -54,7 +54,7 @@ export const storageTexts: StorageTexts = {
         case 'recreated':
           return p`${b`${it} 应用条目 ${index}：${key} 在修订号 ${revision} 重新创建。`}墓碑结束了上一代，新的一代从版本 1 开始。`
         case 'put':
-          return p`${b`条目 ${index} 已提交，${it} 应用它：${key} 得到修订号 ${revision}。`}索引记下修订号，值进入 db 当前的事务。`
+          return p`${b`条目 ${index} 已提交，${it} 应用它：${key} 得到修订号 ${revision}。`}索引记下修订号，值等着 db 下一次落盘。`
       }
     },
     question: (e) => p`条目 ${e.index} 为什么对应修订号 ${e.revision}？`,
@@ -63,7 +63,7 @@ export const storageTexts: StorageTexts = {
   },
   'db-committed': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 的 db 文件追到了条目 ${e.index}。`}后端成批写入文件，所以 db 总比 WAL 落后一点。`,
+      p`${b`${memberTextPart(e.member)} 的 db 文件追到了条目 ${e.index}。`}db 是成批落盘的，所以总比 WAL 落后一点。`,
     question: () => p`db 为什么可以落后于 WAL？`,
     answer: (e) =>
       p`每次写入都重写 B+ 树的页太慢，客户端也不必等它。万一宕机，${memberTextPart(e.member)} 会从 db 里读到它已包含条目 ${e.index}，再从 WAL 应用之后的条目。`,
