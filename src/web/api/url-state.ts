@@ -199,7 +199,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   step: keyParser(integerIn(1, 99), (draft, value) => (draft.step = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(withUrlError(parsePos), (draft, value) => (draft.at = value)),
-  view: keyParser(oneOf(['cluster', 'inside']), (draft, value) => (draft.view = value)),
+  view: keyParser(oneOf(['cluster', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),

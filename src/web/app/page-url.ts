@@ -29,13 +29,14 @@ export function urlHashToDestination(hash: string) {
     : resolveRunFromUrlHash(url)
   const seenSteps = startsTour ? [] : url.tour
   const route = parseRoute(url)
-  const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster'
+  const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster' && url.view !== 'sequence'
   const view = {
     ...loadViewPreferences(),
     panel: 'log',
     isDetailsOpen: url.panel !== null && route.page === 'playground',
     selection: null,
     present: false,
+    isSequence: route.page === 'playground' && url.view === 'sequence',
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),

@@ -17,8 +17,8 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
  * user actions.
  */
 export function toShareUrl(link: string, recording: Recording): string {
-  // Inside, `select` names the opened member, and opens no menu.
-  const shared = link.includes('&view=inside')
+  // Inside, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
+  const shared = /&view=(inside|sequence)/.test(link)
     ? link
     : link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
   const run = runToUrlFields(recording)

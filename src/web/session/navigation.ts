@@ -130,9 +130,9 @@ export function createPageNavigator(
       const { visit } = store.getState()
       void restore(from).then(() => {
         if (to !== undefined || store.getState().visit !== visit) return
-        const { inside, half, panel, isDetailsOpen, selection, tour, detail } = from.state.view
+        const { inside, isSequence, half, panel, isDetailsOpen, selection, tour, detail } = from.state.view
         store.setState(({ view }) => ({
-          view: { ...view, inside, half, panel, isDetailsOpen, selection, tour, detail },
+          view: { ...view, inside, isSequence, half, panel, isDetailsOpen, selection, tour, detail },
         }))
       })
     },
@@ -169,7 +169,7 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
   if (page === 'playground') return { line: null }
-  const cluster = { inside: null, half: null, line: null }
+  const cluster = { inside: null, isSequence: false, stretch: null, half: null, line: null }
   if (page === 'editor' || page === 'inspect')
     return { ...cluster, panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
   return page === 'story' ? { ...cluster, tour: null } : cluster

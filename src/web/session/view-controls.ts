@@ -21,6 +21,8 @@ export interface ViewStateMethods {
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
+    isSequence?: boolean
+    stretch?: UiViewState['stretch']
     half?: UiViewState['half']
     line?: UiViewState['line']
     panel?: PanelId
@@ -59,7 +61,16 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     hover: (hover) => change({ hover }),
     lookInside: (inside) => {
       const { view } = store.getState()
-      if (inside !== view.inside) change({ inside, half: null, line: null, selection: null, hover: null })
+      if (inside === view.inside) return
+      change({
+        inside,
+        isSequence: false,
+        stretch: null,
+        half: null,
+        line: null,
+        selection: null,
+        hover: null,
+      })
     },
     setView: (view) => {
       if (view.panel === undefined) return change(view)

@@ -9,6 +9,7 @@ import { buildTabCompletions } from './completion.ts'
 import { buildConsoleView } from './console.ts'
 import { buildDataDirDownload } from './data-dir.ts'
 import { buildDiskView } from './disk.ts'
+import { buildSequenceData } from './sequence.ts'
 import { buildDrillSymptoms } from './drill.ts'
 import { buildKeysPanelResponse } from './keys.ts'
 import { buildRequestLifecycle } from './request-lifecycle.ts'
@@ -73,6 +74,8 @@ export function handlePanelQuery(
             about: 'scrape',
             text: renderMetricsEndpointText(run, sim, name),
           }))
+    case 'sequence':
+      return ok({ about: 'sequence', sequence: buildSequenceData(sim, query, run?.at.at) })
     case 'drill':
       return ok({ about: 'drill', drill: buildDrillSymptoms(sim) })
     case 'why':

@@ -1,3 +1,4 @@
+import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DrillSymptoms, DrillQuery } from './drill.ts'
@@ -31,6 +32,7 @@ export type PanelQuery =
   | MetricsQuery
   | MetricsScrapeQuery
   | DrillQuery
+  | SequenceQuery
   | WhyCardQuery
 
 export type PanelResponse =
@@ -46,6 +48,7 @@ export type PanelResponse =
   | { readonly about: 'metrics'; readonly metrics: MetricsView }
   /** The member's `/metrics` text, or null if it does not respond. */
   | { readonly about: 'scrape'; readonly text: string | null }
+  | { readonly about: 'sequence'; readonly sequence: SequenceData }
   | { readonly about: 'drill'; readonly drill: DrillSymptoms }
   /** The why-card and its source line. Each is null if there is nothing to explain. */
   | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: SourceLineDecision | null }

@@ -50,6 +50,7 @@ export const stageTexts = {
   close: 'Close',
   views: 'View',
   clusterView: 'Cluster',
+  sequenceView: 'Sequence',
   lookInside: 'Look inside',
   lookInsideOf: (p: { name: string }) => `Look inside ${p.name}`,
   showBytes: 'Show the bytes',

@@ -49,6 +49,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   close: '关闭',
   views: '视图',
   clusterView: '集群',
+  sequenceView: '时序图',
   lookInside: '查看内部',
   lookInsideOf: (p) => `查看 ${p.name} 的内部`,
   showBytes: '查看字节',

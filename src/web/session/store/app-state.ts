@@ -15,6 +15,7 @@ import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
 import type { InsideOptions } from '../../scene/input.ts'
 import type { PlanTopic } from '../../../model/protocol/view/plan.ts'
@@ -159,6 +160,10 @@ export type AppSelection =
 export interface UiViewState {
   /** The member that the stage shows from the inside, or null for the cluster view. */
   readonly inside: Name | null
+  /** Whether the stage shows the sequence view instead of the cluster view. An opened member takes precedence. */
+  readonly isSequence: boolean
+  /** The stretch of the run that the user chose in the sequence view, for export. Null if there is none. */
+  readonly stretch: TimeStretch | null
   /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */
   readonly half: InsideOptions['half']
   /** The read or compaction line that the user is moving, or null. */

@@ -45,6 +45,8 @@ export const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value
 
 export const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
+  isSequence: false,
+  stretch: null,
   half: null,
   line: null,
   panel: 'log',

@@ -69,7 +69,7 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
     moment,
     view: {
       ...withValidSelection(state, window),
-      ...(window.reason !== 'seek' && { half: null, line: null }),
+      ...(window.reason !== 'seek' && { half: null, line: null, stretch: null }),
     },
     status: { kind: 'ready' },
   }
