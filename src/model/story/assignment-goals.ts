@@ -19,6 +19,14 @@ export interface AssignmentGoal {
   readonly alwaysListed: boolean
 }
 
+/** Splits a goal that an author typed into conditions to reach in order. `then` separates them, except in quotes. */
+export function splitGoalSequence(goal: string): readonly string[] {
+  return goal
+    .replaceAll(/\s+/g, ' ')
+    .split(/,? then (?=(?:[^"]*"[^"]*")*[^"]*$)/)
+    .map((condition) => condition.trim())
+}
+
 /** Returns the goals offered to an assignment's author, in display order. */
 export function listAssignmentGoals(members: readonly Name[]): readonly AssignmentGoal[] {
   const common = { member: '', alwaysListed: true }

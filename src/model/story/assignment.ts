@@ -1,3 +1,4 @@
+import type { Result } from '../../base/result.ts'
 import { isKeyRequest } from '../input/client-request.ts'
 import type { Input } from '../input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../position.ts'
@@ -8,6 +9,7 @@ import type { StoryConditionAst } from './condition-syntax.ts'
 /** The scripted part of an assignment: its setup lines, goal and solution lines. */
 export interface AssignmentScript {
   readonly beginning: readonly string[]
+  /** One condition, or several that are separated by `then`. */
   readonly goal: string
   readonly solution: readonly string[]
   /** The alert that is firing when the setup ends, or null. */
@@ -26,6 +28,8 @@ export interface AssignmentOptions {
   /** The chosen alert, and likewise `goal`. If it is not among those offered, the first is used. */
   readonly alert: string | null
   readonly goal: string | null
+  /** A goal that the author typed. Unless it is blank, it replaces `goal`. */
+  readonly customGoal?: string
   readonly covered: boolean
 }
 
@@ -37,11 +41,19 @@ export interface AssignmentGoalCandidate extends AssignmentGoal {
   readonly after: SimMicros
 }
 
+/** A goal that the author typed, and its status in the author's run. */
+export interface CustomGoalCandidate extends Pick<AssignmentGoalCandidate, 'is' | 'after'> {
+  /** The conditions to reach, in order. */
+  readonly conditions: readonly { readonly text: string; readonly syntax: StoryConditionAst }[]
+}
+
 export interface AssignmentDraft {
   readonly begins: Pos
   /** The alerts that are firing when the assignment starts. */
   readonly alerts: readonly string[]
   readonly goals: readonly AssignmentGoalCandidate[]
+  /** The typed goal or its syntax error, or null if there is none. */
+  readonly customGoal: Result<CustomGoalCandidate> | null
   /** Whether the solution can be carried out with the stage hidden. */
   readonly canCover: boolean
   /** The resulting assignment, verified by playing its solution to the goal. Null if there is none yet. */

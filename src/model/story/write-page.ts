@@ -4,12 +4,14 @@ import { defaultClusterConfig } from '../recording/config.ts'
 import type { RecordedInput, Recording } from '../recording/recording.ts'
 import { configToSetLines } from '../recording/setting-lines.ts'
 import { applyKeyValueSetting } from '../recording/settings.ts'
+import { splitGoalSequence } from './assignment-goals.ts'
+import { formatAuthorName } from './author-name.ts'
 import type { AssignmentScript } from './assignment.ts'
 import { formatRecordedInputLine } from './recorded-line.ts'
 import { formatAuthorSolutionStats, type SolutionStats } from './solution-stats.ts'
 
 /** The maximum lengths of user-written text in a generated page. */
-export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, words: 200 } as const
+export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, words: 200, goal: 500 } as const
 
 export interface AssignmentPageOptions {
   /** Formats the sentence that says an alert is firing, including the space that follows it. */
@@ -19,6 +21,8 @@ export interface AssignmentPageOptions {
   readonly assignment: string
   /** The author's own description. May be empty. */
   readonly description: string
+  /** The author's name, which students see. */
+  readonly author?: string
   /** Whether the page includes the solution. */
   readonly includesSolution: boolean
   readonly stats: SolutionStats | null
@@ -60,17 +64,30 @@ export function inputsToScriptLines(inputs: readonly RecordedInput[]): readonly 
 /** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
 export function formatAssignmentMarkdown(
   script: AssignmentScript,
-  { formatAlert, title, assignment, description, includesSolution, stats }: AssignmentPageOptions,
+  {
+    formatAlert,
+    title,
+    assignment,
+    description,
+    author = '',
+    includesSolution,
+    stats,
+  }: AssignmentPageOptions,
 ): string {
   const { beginning, goal, solution, alert, covered } = script
   const alertText = alert === null || covered ? '' : formatAlert(`\`${alert}\``)
   const head = [
     ...(alert !== null && covered ? [`alert: ${alert}`] : []),
+    ...formatAuthorName(author),
     ...(stats === null ? [] : [formatAuthorSolutionStats(stats)]),
   ]
   return pageOf([
     `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`,
-    block('lab', [...beginning, ...(covered && alert === null ? ['show only clients'] : []), `goal ${goal}`]),
+    block('lab', [
+      ...beginning,
+      ...(covered && alert === null ? ['show only clients'] : []),
+      ...splitGoalSequence(goal).map((one) => `goal ${one}`),
+    ]),
     alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.words),
     escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.words),
     includesSolution ? block('lab solution', solution) : '',

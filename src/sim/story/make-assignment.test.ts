@@ -19,7 +19,8 @@ import { labLineCompletions } from '../../model/story/completions.ts'
 import { parseStoryCondition } from '../../model/story/condition.ts'
 import type { AssignmentOptions } from '../../model/story/assignment.ts'
 import { proseToText } from '../../model/story/page.ts'
-import { recordingToStoryMarkdown } from '../../model/story/write-page.ts'
+import { parseAuthorName } from '../../model/story/author-name.ts'
+import { formatAssignmentMarkdown, recordingToStoryMarkdown } from '../../model/story/write-page.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import { StoryWorkBudget, WorkBudgetExceededError } from './budget.ts'
 import { ExerciseGoalReplayer } from './goal-tracker.ts'
@@ -65,6 +66,26 @@ test('a run that fixes nothing yields no assignment, and a condition that become
   const { goals, result } = offerOf(late, 0)
   expect(goals.find(({ condition }) => condition === 'somebody leads')?.is).toBe('comes by itself')
   expect(result?.script.goal).not.toBe('somebody leads')
+})
+
+test('an assignment can have any sequence of story conditions as its goal', () => {
+  const run = runOf(crash('n1'), crash('n2'), restart('n2'), restart('n1'))
+  const offer = (customGoal: string) => offerOf(run, 2, { customGoal })
+  const { script } = defined(offer('only n1 is down, then 3 are up').result, 'a result')
+  const page = formatAssignmentMarkdown(script, {
+    formatAlert: () => '',
+    title: 'Task',
+    assignment: 'Solve it.',
+    description: '',
+    author: 'Ada,\n---\nLovelace',
+    includesSolution: false,
+    stats: null,
+  })
+  expect(playStoryOrThrow(page).task?.goals.map(({ text }) => text)).toEqual(['only n1 is down', '3 are up'])
+  expect(parseAuthorName(page)).toBe('Ada, --- Lovelace')
+  expect(offer('n3 is down')).toMatchObject({ result: null, customGoal: { value: { is: 'not reached' } } })
+  expect(offer('n3 asks for votes').customGoal).toMatchObject({ value: { is: 'comes by itself' } })
+  expect(offer('n3 dances')).toMatchObject({ result: null, customGoal: { ok: false } })
 })
 
 test('an assignment hides the cluster only if a terminal is enough to solve it', () => {

@@ -12,10 +12,13 @@ import {
   type AssignmentScript,
   type AssignmentOptions,
   type AssignmentSolutionSummary,
+  type CustomGoalCandidate,
 } from '../../model/story/assignment.ts'
 import { StorySyntaxError, formatStoryError } from '../../model/story/page.ts'
 import { formatRecordedInputLine } from '../../model/story/recorded-line.ts'
-import { listAssignmentGoals } from '../../model/story/assignment-goals.ts'
+import { ExerciseGoalTracker, goalConditions } from '../../model/story/goals.ts'
+import { parseStoryLine } from '../../model/story/script-line.ts'
+import { listAssignmentGoals, splitGoalSequence } from '../../model/story/assignment-goals.ts'
 import {
   clusterSetupScriptLines,
   inputsToScriptLines,
@@ -119,15 +122,25 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
     comparePos(first, begins) === 0 ? null : { recording, first },
   )
   const offered = goals.filter(({ is }) => is === 'reached')
-  const goal = offered.find(({ condition }) => condition === options.goal) ?? offered[0]
-  const ends = goal === undefined ? undefined : reached.get(goal.condition)
+  const typed = options.customGoal?.trim() ?? ''
+  const customGoal = typed === '' ? null : classifyCustomGoal(typed, start, run, begins)
+  const listed = offered.find(({ condition }) => condition === options.goal) ?? offered[0]
+  const goal = customGoal === null ? listed?.condition : typed
+  const ends =
+    customGoal === null ? reached.get(goal ?? '') : customGoal.ok ? customGoal.value.pos : undefined
   const needed = solution.filter(({ pos }) => ends === undefined || comparePos(pos, ends) < 0)
   const alerts = firing?.alerts ?? []
-  const offer = { begins, alerts, goals, canCover: needed.every(({ input }) => isOperatorInput(input)) }
+  const offer = {
+    begins,
+    alerts,
+    goals,
+    customGoal,
+    canCover: needed.every(({ input }) => isOperatorInput(input)),
+  }
   if (goal === undefined || ends === undefined) return ok({ ...offer, result: null })
   const script: AssignmentScript = {
     beginning: [...cluster.value, ...inputsToScriptLines(start.inputs), formatRecordedInputLine(begins)],
-    goal: goal.condition,
+    goal,
     solution: [...inputsToScriptLines(needed), formatRecordedInputLine(ends)],
     alert: alerts.find((name) => name === options.alert) ?? alerts[0] ?? null,
     covered: options.covered && offer.canCover,
@@ -256,6 +269,35 @@ function classifyGoals(
       ({ alwaysListed, is, condition }) => alwaysListed || (is === 'reached' && !isUnseenLeader(condition)),
     ),
     reached,
+  }
+}
+
+/**
+ * Classifies a goal that the author typed, by the rules of a story's `goal` lines. `pos` is where `run` reaches it,
+ * unless `start` does so too.
+ */
+function classifyCustomGoal(
+  text: string,
+  start: Recording,
+  run: Recording,
+  begins: Pos,
+): Result<CustomGoalCandidate & { readonly pos?: Pos }> {
+  try {
+    const goals = splitGoalSequence(text).flatMap(
+      (one) => parseStoryLine({ text: `goal ${one}`, line: 1 }) ?? [],
+    )
+    const conditions = goalConditions({ goals }).map((one) => ({ text: one.text, syntax: one.syntax }))
+    const findSolved = (recording: Recording): Pos | null =>
+      new ExerciseGoalReplayer(recording, begins, new ExerciseGoalTracker({ goals })).solvedAt(
+        posAtEndOfInstant(Math.max(begins.at, recording.inputs.at(-1)?.pos.at ?? 0) + SOLUTION_GRACE_MICROS),
+      )
+    const pos = findSolved(run)
+    if (pos === null) return ok({ conditions, is: 'not reached', after: 0 })
+    if (findSolved(start) !== null) return ok({ conditions, is: 'comes by itself', after: 0 })
+    return ok({ conditions, is: 'reached', after: pos.at - begins.at, pos })
+  } catch (error) {
+    if (error instanceof StorySyntaxError) return err(error.info.text)
+    throw error
   }
 }
 

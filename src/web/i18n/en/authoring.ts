@@ -27,6 +27,9 @@ export const authoringTexts = {
   alert: 'an alert',
   noAlert: 'No alert fires for this failure.',
   solvedWhen: 'It is solved when',
+  customGoal: 'Another goal',
+  customGoalHint: 'Or any goal: n2 leads then everybody has color=red',
+  reachGoals: (p: { goals: readonly string[] }) => `Reach this goal: ${p.goals.join(', then ')}.`,
   letWrite: 'Have an app write continuously',
   you: (p: { s: string }) => `you: ${p.s} s`,
   'nobody writes': 'no client writes here',
@@ -57,6 +60,8 @@ export const authoringTexts = {
   noTask: 'This run cannot be turned into an assignment.',
 
   sent: 'Someone sent you this assignment. The text was written by the sender.',
+  sentBy: (p: { name: string }) =>
+    `This assignment is signed “${p.name}”. The text was written by the sender.`,
   rings: 'Alert',
   goal: 'Goal',
   youHave: 'You have',

@@ -27,6 +27,9 @@ export const authoringTexts: TranslatedCatalog<typeof en> = {
   alert: '一条告警',
   noAlert: '这个故障不会触发告警。',
   solvedWhen: '怎样算解决',
+  customGoal: '其他目标',
+  customGoalHint: '或者自己写：n2 leads then everybody has color=red',
+  reachGoals: (p) => `达成目标：${p.goals.join('，然后')}。`,
   letWrite: '让一个应用不停地写入',
   you: (p) => `你：${p.s} 秒`,
   'nobody writes': '这里没有人写入',
@@ -54,6 +57,7 @@ export const authoringTexts: TranslatedCatalog<typeof en> = {
   noTask: '这次运行没法出成题目。',
 
   sent: '有人给你出了一道题。下面的话是出题人写的。',
+  sentBy: (p) => `这道题署名“${p.name}”。下面的话是出题人写的。`,
   rings: '告警',
   goal: '目标',
   youHave: '你可以用',

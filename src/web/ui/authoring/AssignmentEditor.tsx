@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useId } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { isKeyRequest } from '../../../model/input/client-request.ts'
@@ -8,6 +8,8 @@ import { TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { guessAssignmentSetupLength } from '../../../model/story/assignment.ts'
+import { MAX_AUTHOR_NAME_LENGTH } from '../../../model/story/author-name.ts'
+import { labLineCompletions } from '../../../model/story/completions.ts'
 import { recordingStartsWith } from '../../../model/story/story.ts'
 import { toSolutionStats } from '../../../model/story/solution-stats.ts'
 import { MAX_AUTHORED_TEXT_LENGTHS, formatAssignmentMarkdown } from '../../../model/story/write-page.ts'
@@ -63,7 +65,8 @@ function useSetupLength(): {
 export function AssignmentEditorPanel() {
   const t = useT('authoring')
   const { recording, setupLength, given } = useSetupLength()
-  const { waitsForAlert, alert, covered, title, description, includesSolution, offer } = useAssignmentDraft()
+  const { waitsForAlert, alert, covered, title, description, author, includesSolution, offer } =
+    useAssignmentDraft()
   const inputs = recording?.inputs ?? []
   const canCover = offer?.canCover ?? true
   return (
@@ -132,6 +135,15 @@ export function AssignmentEditorPanel() {
           value={description}
           onChange={({ target }) => change({ description: target.value })}
         />
+        <input
+          className={`${styles.field} ${styles.author}`}
+          aria-label={t('yourName')}
+          placeholder={t('yourName')}
+          autoComplete="name"
+          maxLength={MAX_AUTHOR_NAME_LENGTH}
+          value={author}
+          onChange={({ target }) => change({ author: target.value })}
+        />
       </div>
       <div>
         <label className={styles.choice}>
@@ -182,13 +194,13 @@ function ActionList({
 
 function GoalPicker() {
   const t = useT('authoring')
-  const { offer, goal } = useAssignmentDraft()
+  const { offer, goal, customGoal } = useAssignmentDraft()
   const session = useSession()
   const goals = offer?.goals ?? []
   // Replays the same actions in a cluster with a workload of one write per second.
   const enableWorkload = (): void => {
     const recording = session.recording()
-    change({ goal: WRITES })
+    change({ goal: WRITES, customGoal: '' })
     void session.load(
       { ...recording, config: { ...recording.config, workload: 1 } },
       posAtEndOfInstant(Math.floor(session.playhead())),
@@ -213,14 +225,57 @@ function GoalPicker() {
             type="radio"
             name="goal"
             disabled={is !== 'reached'}
-            checked={condition === chosen}
-            onChange={() => change({ goal: condition })}
+            checked={customGoal.trim() === '' && condition === chosen}
+            onChange={() => change({ goal: condition, customGoal: '' })}
           />
           {getLanguagePack(t.lang).story.formatGoal({ text: condition, syntax })}
           <small>{is === 'reached' ? t('you', { s: formatSeconds(after) }) : t(is)}</small>
         </label>
       ))}
       {goals.length === 0 && <small>{t('trying')}</small>}
+      <CustomGoalField />
+    </div>
+  )
+}
+
+/** A field for any goal that a story can have, with suggestions and the goal's status in the author's run. */
+function CustomGoalField() {
+  const t = useT('authoring')
+  const id = useId()
+  const { offer, customGoal } = useAssignmentDraft()
+  const status = customGoal.trim() === '' ? null : (offer?.customGoal ?? null)
+  const done = /^.* then /.exec(customGoal)?.[0] ?? ''
+  const line = `goal ${customGoal.slice(done.length)}`
+  const { from = 0, words = [] } = labLineCompletions(line) ?? {}
+  return (
+    <div className={styles.customGoal}>
+      <input
+        className={styles.field}
+        aria-label={t('customGoal')}
+        aria-describedby={`${id}-status`}
+        aria-invalid={status?.ok === false}
+        placeholder={t('customGoalHint')}
+        list={id}
+        autoCapitalize="off"
+        spellCheck={false}
+        maxLength={MAX_AUTHORED_TEXT_LENGTHS.goal}
+        value={customGoal}
+        onChange={({ target }) => change({ customGoal: target.value })}
+      />
+      <datalist id={id}>
+        {words.map((word) => (
+          <option key={word} value={done + line.slice('goal '.length, from) + word} />
+        ))}
+      </datalist>
+      <small id={`${id}-status`} aria-live="polite">
+        {status === null
+          ? ''
+          : !status.ok
+            ? status.error
+            : status.value.is === 'reached'
+              ? t('you', { s: formatSeconds(status.value.after) })
+              : t(status.value.is)}
+      </small>
     </div>
   )
 }
@@ -233,11 +288,15 @@ export function AssignmentEditorStrip() {
   const t = useT('authoring')
   const session = useSession()
   const { recording, setupLength, given } = useSetupLength()
-  const { waitsForAlert, alert, goal, covered, title, description, includesSolution } = useAssignmentDraft()
+  const { waitsForAlert, alert, goal, customGoal, covered, title, description, author, includesSolution } =
+    useAssignmentDraft()
   const { data, isFresh } = useWorkerQuery(
     recording === null
       ? null
-      : { about: 'make-task', options: { recording, setupLength, waitsForAlert, alert, goal, covered } },
+      : {
+          about: 'make-task',
+          options: { recording, setupLength, waitsForAlert, alert, goal, customGoal, covered },
+        },
     session.queryGuide,
     { debounceMs: 150 },
   )
@@ -284,13 +343,18 @@ export function AssignmentEditorStrip() {
     )
   const { script, summary } = offer.result
   const figures = { n: summary.actions.length, s: formatSeconds(summary.took) }
-  const { formatAlert, goalInstructions } = getLanguagePack(t.lang).story
+  const { formatAlert, formatGoal, goalInstructions } = getLanguagePack(t.lang).story
   const chosen = offer.goals.find(({ condition }) => condition === script.goal)
+  const typed = offer.customGoal?.ok === true ? offer.customGoal.value.conditions.map(formatGoal) : []
   const page = formatAssignmentMarkdown(script, {
     formatAlert,
     title: title.trim() === '' ? t('someTask') : title,
-    assignment: chosen === undefined ? script.goal : goalInstructions[chosen.instruction](chosen.member),
+    assignment:
+      chosen === undefined
+        ? t('reachGoals', { goals: typed })
+        : goalInstructions[chosen.instruction](chosen.member),
     description,
+    author,
     includesSolution,
     stats: toSolutionStats(summary),
   })

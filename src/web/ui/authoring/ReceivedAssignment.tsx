@@ -11,6 +11,7 @@ import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-
 import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
 import type { AssignmentSolutionSummary } from '../../../model/story/assignment.ts'
+import { parseAuthorName } from '../../../model/story/author-name.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
 import { parseAuthorSolutionStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
 import controls from '../kit/controls.module.css'
@@ -91,9 +92,10 @@ export function AssignmentBrief() {
   const t = useT('authoring')
   const context = useStorySelector((now) => now.context)
   const { story } = context
+  const name = parseAuthorName(context.text)
   return (
     <section className={styles.brief}>
-      <small>{t('sent')}</small>
+      <small>{name === null ? t('sent') : t('sentBy', { name })}</small>
       <h2>{story?.title}</h2>
       <p>
         <AuthorProse prose={story?.steps[0]?.note} context={context} />

@@ -5,7 +5,9 @@ import { createDraftStore } from './draft-store.ts'
 interface AssignmentEditorState extends Omit<AssignmentOptions, 'recording' | 'setupLength'> {
   /** Number of inputs that form the setup, or null to guess it as the author keeps acting. */
   readonly setupLength: number | null
+  readonly customGoal: string
   readonly title: string
+  readonly author: string
   readonly description: string
   readonly includesSolution: boolean
   /** The worker's latest analysis of the draft, or null. */
@@ -19,11 +21,24 @@ export const useAssignmentDraft = createDraftStore<AssignmentEditorState>(
     waitsForAlert: false,
     alert: null,
     goal: null,
+    customGoal: '',
+    author: '',
     covered: false,
     title: '',
     description: '',
     includesSolution: false,
     offer: null,
   },
-  ['setupLength', 'waitsForAlert', 'alert', 'goal', 'covered', 'title', 'description', 'includesSolution'],
+  [
+    'setupLength',
+    'waitsForAlert',
+    'alert',
+    'goal',
+    'customGoal',
+    'author',
+    'covered',
+    'title',
+    'description',
+    'includesSolution',
+  ],
 )
