@@ -1,3 +1,4 @@
+import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { createContext, use } from 'react'
 
@@ -13,4 +14,14 @@ export function useT<A extends CatalogName>(area: A): CatalogTranslator<A>
 export function useT(area?: CatalogName): Translator | CatalogTranslator<CatalogName> {
   const lang = use(LangContext)
   return area === undefined ? getTranslator(lang) : createCatalogTranslator(area, lang)
+}
+
+/**
+ * Returns the user's language of texts that load with their component instead of with the catalogs.
+ * @param byPath The result of an eager `import.meta.glob` over one file in every language folder.
+ */
+export function useChunkTexts<T>(byPath: Readonly<Record<string, T>>): T {
+  const lang = use(LangContext)
+  const found = Object.entries(byPath).find(([path]) => path.split('/').at(-2) === lang)
+  return defined(found, 'every language has the same files')[1]
 }

@@ -15,6 +15,7 @@ import { buildKeysPanelResponse } from './keys.ts'
 import { buildRequestLifecycle } from './request-lifecycle.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import { buildMemberStatusList } from './members.ts'
+import { buildMessageDetails } from './message.ts'
 import { buildMetricsView, renderMetricsEndpointText } from './metrics.ts'
 import { buildDbPagesView } from './pages.ts'
 import { buildWhyCardResponse } from './why.ts'
@@ -63,6 +64,10 @@ export function handlePanelQuery(
         : ok({ about: 'write', stages: buildWriteStages(run, query.request) })
     case 'members':
       return ok({ about: 'members', members: buildMemberStatusList(sim) })
+    case 'message':
+      return run === null
+        ? err({ why: 'no-run' })
+        : ok({ about: 'message', message: buildMessageDetails(run.run, sim, query.id) })
     case 'metrics':
       return run === null
         ? err({ why: 'no-run' })

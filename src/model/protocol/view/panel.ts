@@ -8,6 +8,7 @@ import type { DbPagesView, DbPagesQuery } from './pages.ts'
 import type { WhyCardData } from '../../claims/why-card.ts'
 import type { SourceLineDecision } from '../../claims/code-decision.ts'
 import type { MemberStatusList, MemberStatusQuery } from './members.ts'
+import type { MessageDetails, MessageDetailsQuery } from './message.ts'
 import type { MetricsView, MetricsQuery, MetricsScrapeQuery } from './metrics.ts'
 import type { WhyCardQuery } from './why.ts'
 import type { WriteStage } from './write-stages.ts'
@@ -29,6 +30,7 @@ export type PanelQuery =
   | { readonly about: 'write'; readonly request: number }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
   | MemberStatusQuery
+  | MessageDetailsQuery
   | MetricsQuery
   | MetricsScrapeQuery
   | DrillQuery
@@ -45,6 +47,7 @@ export type PanelResponse =
   | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'members'; readonly members: MemberStatusList }
+  | { readonly about: 'message'; readonly message: MessageDetails | null }
   | { readonly about: 'metrics'; readonly metrics: MetricsView }
   /** The member's `/metrics` text, or null if it does not respond. */
   | { readonly about: 'scrape'; readonly text: string | null }

@@ -47,24 +47,29 @@ export function getStageActions(
     case 'link':
       return linkActions(target.a, target.b, world, t)
     case 'message':
-      return [
-        { id: 'drop', label: t('stage.drop'), inputs: [{ kind: 'drop', message: target.id }] },
-        {
-          id: 'duplicate',
-          label: t('stage.duplicate'),
-          inputs: [{ kind: 'duplicate', message: target.id }],
-        },
-        {
-          id: 'delay',
-          label: t('stage.delay'),
-          inputs: [{ kind: 'delay', message: target.id, micros: DELAY_MICROS }],
-        },
-      ]
+      return getMessageActions(target.id, t)
     case 'partition':
       return [{ id: 'heal', label: t('stage.heal'), inputs: [{ kind: 'heal' }] }]
     case 'client':
       return []
   }
+}
+
+/** Returns the actions for a Raft message that is in flight. */
+export function getMessageActions(message: number, t: Translator): readonly StageAction[] {
+  return [
+    { id: 'drop', label: t('stage.drop'), inputs: [{ kind: 'drop', message }] },
+    {
+      id: 'duplicate',
+      label: t('stage.duplicate'),
+      inputs: [{ kind: 'duplicate', message }],
+    },
+    {
+      id: 'delay',
+      label: t('stage.delay'),
+      inputs: [{ kind: 'delay', message, micros: DELAY_MICROS }],
+    },
+  ]
 }
 
 /** Returns the Crash action, or Restart for a member that is down. */
