@@ -16,7 +16,7 @@ import { publishAttributes } from './publish.ts'
 import { completeWalSync, runReadyLoop } from './ready-loop.ts'
 import { RequestIdGenerator } from './request-ids.ts'
 import { startLeaderTransfer } from './rpc/move-leader.ts'
-import { queueRequestIfStarting } from './rpc/early-requests.ts'
+import { queueRequestIfStarting, startServingClients } from './rpc/early-requests.ts'
 import { serveRequest } from './rpc/serve.ts'
 import type { ServerHost, ServerRequest, ServerTimerKind } from './server-host.ts'
 import {
@@ -87,7 +87,9 @@ export function runServerStartupTasks(server: ServerState, restart: boolean, hos
   scheduleStorageVersionUpdate(server, host)
   resumeCompaction(server, host)
   runReadyLoop(server, host)
-  publishAttributes(server, host)
+  // In the paper, the initial members know each other from the start.
+  if (config.paper === true && !server.options.joinsExisting) startServingClients(server, host)
+  else publishAttributes(server, host)
   startAutoCompactor(server, host)
   schedulePeriodicCorruptionCheck(server, host)
   runReadyLoop(server, host)

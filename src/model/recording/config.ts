@@ -58,6 +58,13 @@ export interface ClusterConfig {
    * empty disks.
    */
   readonly dataDirs?: string
+  /**
+   * Raft as in the paper (docs/raft-paper.md): the configuration is given, and a new leader appends no no-op, so the log
+   * has only clients' entries. Absent otherwise.
+   */
+  readonly paper?: boolean
+  /** The logs that the members start with, as a table (`raft-logs/table.ts`). Requires `paper`. */
+  readonly logs?: string
 }
 
 export interface ConfiguredMember {
@@ -134,7 +141,7 @@ export function configWithRelease(config: ClusterConfig, name: ReleaseName): Clu
   return {
     ...config,
     release,
-    preVote: preVote === before.preVote ? after.preVote : preVote,
+    preVote: preVote === before.preVote && config.paper !== true ? after.preVote : preVote,
     snapshotCount: snapshotCount === before.snapshotCount ? after.snapshotCount : snapshotCount,
   }
 }

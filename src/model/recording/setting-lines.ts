@@ -21,6 +21,7 @@ export function changedSettings(
     changes.push([key, text])
   }
   const { initialCluster: members } = config
+  if (config.logs !== undefined) set('logs', config.logs)
   if (members.length !== current.initialCluster.length) set('members', String(members.length))
   if (formatInitialCluster(members) !== formatInitialCluster(current.initialCluster))
     set('initialCluster', formatInitialCluster(members))

@@ -12,6 +12,7 @@ import {
   type ConfiguredMember,
   type SafetyRule,
 } from './config.ts'
+import { configWithLogs, configWithPaper, validateGivenLogs } from '../raft-logs/config.ts'
 import * as s from '../input/schema.ts'
 import type { Schema } from '../input/schema.ts'
 import { CLIENT_NAME_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
@@ -47,6 +48,8 @@ const SETTINGS = {
     schema: s.listSchema(s.objectSchema({ name: s.stringSchema(64), peerURLs: URLS, clientURLs: URLS }), 16),
     parse: parseMembers,
   },
+  logs: { schema: optional(s.stringSchema(4000)), parse: ok },
+  paper: { ...booleanSetting(), schema: optional(s.booleanSchema) },
   token: {
     schema: s.stringSchema(200),
     parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
@@ -133,6 +136,8 @@ export function applyClusterSetting(config: ClusterConfig, key: string, text: st
     return err(`there is no setting "${key}": the settings are ${CLUSTER_SETTING_KEYS.join(', ')}`)
   const value = setting.parse(text, key)
   if (!value.ok) return value
+  if (key === 'logs') return configWithLogs(config, text)
+  if (key === 'paper') return ok(configWithPaper(config, value.value === true))
   return ok(
     key === 'release'
       ? configWithRelease(config, value.value as EtcdRelease)
@@ -163,7 +168,7 @@ export function settingRange(key: NumericSettingKey): readonly [least: number, m
 
 /** Formats a setting of `config` in the form that `applyClusterSetting` accepts. */
 export function formatClusterSetting(config: ClusterConfig, key: string): string {
-  const value: unknown = config[key as keyof ClusterConfig]
+  const value: unknown = config[key as keyof ClusterConfig] ?? (key === 'paper' ? false : '')
   return String(value)
 }
 
@@ -190,7 +195,10 @@ export function validateClusterConfig(config: ClusterConfig): string | null {
     return `a cluster must have 1 to 9 members, not ${members.length}`
   const names = new Set(members.map(({ name }) => name))
   if (names.size < members.length) return 'two members of initialCluster have the same name'
-  const wrong = members.find(({ name }) => !isValidMemberName(name))
+  const misfit = validateGivenLogs(config)
+  if (misfit !== null) return misfit
+  // Figure 7 has a row named "leader".
+  const wrong = members.find(({ name }) => !isValidMemberName(name) && config.logs === undefined)
   if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`
   const urls = members.flatMap(({ peerURLs }) => peerURLs)
   if (new Set(urls).size < urls.length) return 'two members of initialCluster have the same peer URL'

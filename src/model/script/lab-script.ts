@@ -48,6 +48,8 @@ export type LabScriptAction =
   | { readonly kind: 'interrupt'; readonly client: Name | null }
   | { readonly kind: 'wait'; readonly micros: SimMicros }
   | { readonly kind: 'wait-until'; readonly what: LabWaitCondition }
+  /** Waits until a member's log has an entry, which need not be on its disk yet. */
+  | { readonly kind: 'wait-for-entry'; readonly member: Name; readonly index: number; readonly term: number }
   /** Applies an input. Member references such as `leader` and `follower` are resolved when the line runs. */
   | { readonly kind: 'input'; readonly input: Input }
   | { readonly kind: 'set'; readonly assignment: string }
@@ -58,6 +60,8 @@ export type EtcdToolName = (typeof ETCD_TOOLS)[number]
 const SERVER = 'etcd'
 
 export type LabWaitCondition = 'leader' | 'committed' | 'healthy'
+
+export const WAIT_FOR_ENTRY = /^wait until (\S+) has entry (\d{1,9}) of term (\d{1,9})$/
 
 const MAX_MICROS = 3_600_000_000
 
@@ -263,9 +267,14 @@ function wait(args: readonly string[]): Parsed {
     const micros = args.length === 1 ? duration(args[0]) : err('usage: wait 2s, or wait until leader')
     return micros.ok ? ok({ kind: 'wait', micros: micros.value }) : micros
   }
+  const [, member, index, term] = WAIT_FOR_ENTRY.exec(`wait ${args.join(' ')}`) ?? []
+  if (member !== undefined)
+    return ok({ kind: 'wait-for-entry', member, index: Number(index), term: Number(term) })
   const what = args.length === 2 ? args[1] : undefined
   if (what === 'leader' || what === 'committed' || what === 'healthy') return ok({ kind: 'wait-until', what })
-  return err('wait until takes leader, committed or healthy')
+  return err(
+    'wait until takes leader, committed or healthy, or a line like: wait until n2 has entry 5 of term 3',
+  )
 }
 
 function restore(args: readonly string[]): Parsed {

@@ -4,12 +4,15 @@
  */
 export type PatternSlotValues = readonly string[]
 
-const MEMBER = /^(n\d{1,2}|the leader)$/
+/** A member's name: one of the usual ones, one that a table of logs is likely to use, or any other in quotes. */
+export const MEMBER_NAME = /^(n\d{1,2}|[a-i]|[sS]\d|"\w+")$/
+
+const MEMBER = new RegExp(`${MEMBER_NAME.source}|^the leader$`)
 
 /** The regular expression that each slot accepts. */
 const SLOTS: Readonly<Record<string, RegExp>> = {
   MEMBER,
-  NODE: /^[nc]\d{1,2}$/,
+  NODE: new RegExp(`${MEMBER_NAME.source}|^c\\d{1,2}$`),
   WRITE: /^[^\s="<>]+=\S+$/,
   KEY: /^[^\s="<>]+$/,
   WORD: /^(?!(nothing|and|or)$)\S+$/,

@@ -1,7 +1,7 @@
 import { parseStoryMetric, ConditionSyntaxError } from './condition.ts'
 import { memberCaptionValue, type CaptionValue } from './caption-value.ts'
 import type { StoryEvalContext } from './eval-context.ts'
-import { splitConditionWords } from './pattern.ts'
+import { MEMBER_NAME, unquote, splitConditionWords } from './pattern.ts'
 
 /** Evaluates a caption's `{placeholder}` at a given moment of the run. */
 export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => CaptionValue | null
@@ -18,7 +18,7 @@ export function parseCaptionPlaceholder(
 ): CaptionPlaceholderEvaluator {
   if (text.length > MAX_PLACEHOLDER_LENGTH)
     throw new ConditionSyntaxError('this is too long for a placeholder, such as {leader}')
-  if (/^n\d{1,2}$/.test(text)) return () => memberCaptionValue(text)
+  if (MEMBER_NAME.test(text)) return () => memberCaptionValue(unquote(text))
   if (/^c\d$/.test(text)) return () => ({ kind: 'client', client: text })
   const written = writes.filter((write) => write === text || valueOf(write) === text)
   const [write] = written

@@ -1,7 +1,7 @@
 import { parseDurationToMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
 import { CLUSTER_SETTING_KEYS } from '../recording/settings.ts'
-import { parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
+import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
 import { labWordToLiteral } from '../script/lab-words.ts'
 import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
 import { StorySyntaxError, type LabBlockLine } from './page.ts'
@@ -64,7 +64,7 @@ export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStory
 function actionOf(text: string, line: number): StoryLineAction {
   const [verb = '', ...words] = text.split(/\s+/)
   const rest = words.join(' ')
-  if (verb === 'wait' && words[0] === 'until' && !LAB_WAIT_FORMS.test(text))
+  if (verb === 'wait' && words[0] === 'until' && !LAB_WAIT_FORMS.test(text) && !WAIT_FOR_ENTRY.test(text))
     return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
   // A user's run has no script lines to measure from.
   if (verb === 'goal' && /(^| )seconds since /.test(rest))

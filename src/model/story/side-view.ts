@@ -1,4 +1,4 @@
-import { matchConditionPattern } from './pattern.ts'
+import { matchConditionPattern, MEMBER_NAME, unquote } from './pattern.ts'
 
 /** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`pattern.ts`). */
 const SIDE_VIEW_PATTERNS = [
@@ -93,5 +93,7 @@ const HIGHLIGHT_KINDS = ['timers', 'quorum', 'log'] as const
 
 export function parseHighlightDirective([first, ...members]: readonly string[]): HighlightDirective | null {
   const what = HIGHLIGHT_KINDS.find((one) => one === first)
-  return what === undefined || members.some((name) => !/^n\d{1,2}$/.test(name)) ? null : { what, members }
+  return what === undefined || members.some((name) => !MEMBER_NAME.test(name))
+    ? null
+    : { what, members: members.map(unquote) }
 }

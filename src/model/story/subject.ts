@@ -1,5 +1,6 @@
 import type { MemberAtMoment } from './moment.ts'
 import { isCurrentMember, type StoryEvalContext } from './eval-context.ts'
+import { MEMBER_NAME, unquote } from './pattern.ts'
 import type { ConditionSubjectAst } from './condition-syntax.ts'
 
 /** The subject of a story condition, such as `everybody` or `n1 n2`, with the words that follow it. */
@@ -14,7 +15,6 @@ export interface ConditionSubject {
   readonly refersTo: (context: StoryEvalContext, member: MemberAtMoment) => boolean
 }
 
-const MEMBER = /^n\d{1,2}$/
 const ANY = { isPlural: false, isSomebody: false, refersTo: () => true }
 
 /** Parses the subject at the start of a condition, or returns null if there is none. */
@@ -63,8 +63,8 @@ export function parseConditionSubject(words: readonly string[]): ConditionSubjec
 function parseNamedSubject(words: readonly string[]): ConditionSubject | null {
   const isOnly = words[0] === 'only'
   const from = isOnly ? 1 : 0
-  const end = words.findIndex((word, i) => i >= from && !MEMBER.test(word))
-  const names = words.slice(from, end < 0 ? words.length : end)
+  const end = words.findIndex((word, i) => i >= from && !MEMBER_NAME.test(word))
+  const names = words.slice(from, end < 0 ? words.length : end).map(unquote)
   if (names.length === 0) return null
   return {
     rest: end < 0 ? [] : words.slice(end),

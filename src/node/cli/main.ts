@@ -9,6 +9,7 @@ import { gradeCommand } from './grade.ts'
 import { inspectCommand } from './inspect.ts'
 import type { CommandIo } from './io.ts'
 import { shareLinkCommand } from './link.ts'
+import { raftLogsCommand } from './raft-logs.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
 import { swarmFuzzCommand } from './swarm.ts'
@@ -109,6 +110,13 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
     examples: ['find "two clients hold the same lock"', 'find --snapshot-count'],
     acceptsAnyFlag: true,
     run: searchGuideCommand,
+  },
+  {
+    usage: 'raft-logs [file...]',
+    description: 'Say who can be elected with a table of Raft logs, and whether these logs can happen.',
+    options: { '--script': 'print a lab script that ends in these logs', ...JSON_FLAG },
+    examples: ['raft-logs tests/fixtures/raft-logs/figure-7.txt'],
+    run: raftLogsCommand,
   },
   {
     usage: 'grade [links...]',

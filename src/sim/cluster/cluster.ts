@@ -2,6 +2,9 @@ import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import { Rng } from '../../base/rng.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
+import { writeRowToDisk } from '../../etcd/server/start/paper.ts'
+import { getGivenLogs } from '../../model/raft-logs/config.ts'
+import { currentTermOf, type LogTable } from '../../model/raft-logs/table.ts'
 import { type ImportedDataDirs, getDataDirs } from '../../model/data-dirs/data-dirs.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -117,9 +120,11 @@ export class SimClusterState {
     })
     const dirs = getDataDirs(config)
     if (dirs !== null) cluster.loadDataDirs(dirs)
+    const table = getGivenLogs(config)
+    if (config.paper === true) cluster.loadGivenLogs(table)
     cluster.indexMembers()
-    for (const { name } of cluster.members) {
-      if (config.autoStart && shouldAutoStartMember(dirs, name))
+    for (const [i, { name }] of cluster.members.entries()) {
+      if (config.autoStart && shouldAutoStartMember(dirs, name) && table?.[i]?.isDown !== true)
         cluster.schedule(0, -1, { kind: 'start', member: name })
     }
     return cluster
@@ -142,6 +147,19 @@ export class SimClusterState {
     this.configuredTo = new Map([[clusterIdOf(this.config), confChangeIndex]])
     this.minVoters = members.filter(({ membership }) => membership === 'voter').length
     this.tampered = true
+  }
+
+  /** Writes each member's row to its disk. The checkers need to see entries being created, so they skip a run that starts with any. */
+  private loadGivenLogs(table: LogTable | null): void {
+    const clusterId = clusterIdOf(this.config)
+    this.configuredTo = new Map([[clusterId, 0]])
+    for (const [i, member] of this.members.entries()) {
+      const row = table?.[i]
+      if (table === null || row === undefined || (!row.isDown && currentTermOf(table, row) === 0)) continue
+      writeRowToDisk(member.disk, table, row, { nodeId: member.id, clusterId }, this.config.walSegmentBytes)
+      member.diskState = readPersistedRaftState(member.disk)
+      this.tampered ||= row.terms.length > 0
+    }
   }
 
   clone(): SimClusterState {

@@ -1,3 +1,7 @@
+import { defined } from '../../base/assert.ts'
+import { entriesOfRow } from '../../etcd/server/start/paper.ts'
+import { getGivenLogs } from '../../model/raft-logs/config.ts'
+import type { LogTable } from '../../model/raft-logs/table.ts'
 import { entrySize } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { EntrySummary } from '../../model/events/trace.ts'
@@ -16,14 +20,34 @@ const MAX_BYTES = 512 * 1024
  * member's log has covered.
  */
 export function emitInitialLogEntries(cluster: SimClusterState, member: SimMember): void {
-  if (member.server === null) return
+  const table = getGivenLogs(cluster.config)
+  if (table !== null) return emitGivenLogs(cluster, member, table)
+  if (member.server !== null)
+    emitEntries(cluster, member, logTail(member.server.node.storage, highestPeerIndex(cluster, member)))
+}
+
+/** When the first member starts, emits the entries of all rows, since those that are down have entries too. */
+function emitGivenLogs(cluster: SimClusterState, first: SimMember, table: LogTable): void {
+  if (cluster.members.some((other) => other !== first && other.incarnation > 0)) return
+  for (const [i, row] of table.entries()) {
+    const isNew = ({ index, term }: Entry): boolean =>
+      table.slice(0, i).every(({ terms }) => terms[index - 1] !== term)
+    emitEntries(
+      cluster,
+      defined(cluster.members[i], 'every row has a member'),
+      entriesOfRow(row).filter(isNew),
+    )
+  }
+}
+
+/** Emits one event for each run of consecutive entries with the same term. */
+function emitEntries(cluster: SimClusterState, member: SimMember, entries: readonly Entry[]): void {
   const nameOf = createMemberNameResolver((id) => cluster.resolveId(id))
-  const entries = logTail(member.server.node.storage, highestPeerIndex(cluster, member))
   let run: EntrySummary[] = []
   for (const [i, entry] of entries.entries()) {
     run.push(summarizeEntryPayload(entry, nameOf))
     const { term, index } = entry
-    if (entries[i + 1]?.term === term) continue
+    if (entries[i + 1]?.term === term && entries[i + 1]?.index === index + 1) continue
     const first = index - run.length + 1
     const where = { member: member.name, first, last: index }
     cluster.emit({ kind: 'appended', ...where, term, own: false, entries: run })

@@ -75,7 +75,8 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     quotaBytes: options.quotaBytes,
   })
   const { membership, applied, consistentIndex } = server
-  if (restart) {
+  // A given log is where the run begins, not something that the member recovers.
+  if (restart && (member.incarnation > 1 || cluster.config.logs === undefined || cluster.at > 0)) {
     const [next, isRepaired] = [Math.max(applied, consistentIndex) + 1, repairs.includes('log')]
     cluster.emit({ kind: 'replayed', member: name, snapshot: applied, last: lastIndex, next, isRepaired })
   }
@@ -85,7 +86,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     restart ? membership.members : initialMembers,
     applied || initialMembers.length,
   )
-  if (initialMembers.length > 0)
+  if (initialMembers.length > 0 && cluster.config.paper !== true)
     emitBootstrapEntries(cluster, member, initialMembers, begins || member.index === 0)
   if (restart && member.incarnation === 1) emitInitialLogEntries(cluster, member)
   for (const line of lines) emitLogLine(cluster, member, line)
@@ -119,6 +120,7 @@ function listenUrlsFor(cluster: SimClusterState, member: SimMember): readonly st
  * `isMemberBootstrapped`).
  */
 function isMemberBootstrapped(cluster: SimClusterState, member: SimMember): boolean {
+  if (cluster.config.paper === true) return member.incarnation > 1 && !member.identity.joins
   return cluster.members.some(({ name, status, server }) => {
     if (name === member.name || status !== 'running' || server === null) return false
     const { links } = cluster

@@ -53,6 +53,7 @@ function resolveNames(input: Input, sim: Simulation): Result<readonly Input[]> {
 
 /** Resolves a member name, or the alias `leader` or `follower`, to a member's name. */
 export function resolveMemberRef(ref: Name, sim: Simulation): Result<Name> {
+  if (sim.members.some(({ name }) => name === ref)) return ok(ref)
   const leader = sim.leader()
   if (ref === 'leader') return leader === null ? err('there is no leader now') : ok(leader.name)
   if (ref === 'follower') {
@@ -61,7 +62,6 @@ export function resolveMemberRef(ref: Name, sim: Simulation): Result<Name> {
     )
     return follower === undefined ? err('there is no follower now') : ok(follower.name)
   }
-  if (sim.members.some(({ name }) => name === ref)) return ok(ref)
   return err(`there is no member "${ref}": the members are ${sim.members.map(({ name }) => name).join(', ')}`)
 }
 

@@ -16,7 +16,7 @@ import { validateSnapshotFile } from './client-files.ts'
 import { labActionToInputs, isRejectedAsRedundant, resolveMemberRef } from './lab-inputs.ts'
 import { snapshotRestoreArgv, planServerStart, firstStartCommandLine } from './server-start.ts'
 import { startupErrorHint } from './start-hints.ts'
-import { isWaitConditionMet } from './wait-goals.ts'
+import { hasEntry, isWaitConditionMet } from './wait-goals.ts'
 
 export const MAX_LAB_WAIT_MICROS: SimMicros = 60_000_000
 export const LAB_LINE_EXIT_ERROR = 1
@@ -179,6 +179,13 @@ export class LabLineExecutor {
         return this.waitUntil(lineId, `wait until ${action.what}`, () =>
           action.what === 'committed' ? !this.isBusy() : isWaitConditionMet(action.what, this.sim),
         )
+      case 'wait-for-entry': {
+        const member = resolveMemberRef(action.member, this.sim)
+        if (!member.ok) return this.reject(lineId, member.error)
+        return this.waitUntil(lineId, this.line(lineId).line.text, () =>
+          hasEntry(this.sim, member.value, action),
+        )
+      }
       case 'etcdctl':
         return this.etcdctl(action, lineId, terminal)
       case 'etcd':

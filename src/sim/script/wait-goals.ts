@@ -5,6 +5,15 @@ export function isWaitConditionMet(what: 'leader' | 'healthy', sim: Simulation):
   return what === 'leader' ? hasStableLeader(sim) : isHealthy(sim)
 }
 
+/** Returns true if a member is up and has this entry in its log. */
+export function hasEntry(
+  sim: Simulation,
+  name: string,
+  { index, term }: { readonly index: number; readonly term: number },
+): boolean {
+  return sim.member(name).server?.node.term(index) === term
+}
+
 /** Returns true if a running member is leader in the highest term and a quorum of voters follows it. */
 export function hasStableLeader(sim: Simulation): boolean {
   const leader = sim.leader()

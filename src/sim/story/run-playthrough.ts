@@ -328,9 +328,9 @@ class RoutePlayer {
     const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
     if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
       throw new StorySyntaxError(parsed.lineNumber, stdout.trim())
-    if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind === 'wait-until'))
+    if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind.startsWith('wait-')))
       throw new StorySyntaxError(parsed.lineNumber, stderr.trim())
-    if (kind === 'wait' || kind === 'wait-until') this.watchFrom(i + 1)
+    if (kind.startsWith('wait')) this.watchFrom(i + 1)
     return stdout + stderr
   }
 

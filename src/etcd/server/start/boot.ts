@@ -10,6 +10,7 @@ import { Wal } from '../../wal/wal.ts'
 import { bootstrapEntries } from '../initial-members.ts'
 import { hasWal, recoverFromDisk, type RecoveredState } from './recover.ts'
 import type { ServerOptions } from '../server-state.ts'
+import { givenClusterInfo } from './paper.ts'
 import { restartAsStandalone } from './force-new-cluster.ts'
 
 /**
@@ -24,12 +25,14 @@ export function bootRaftNode(
     if (options.joinsExisting) createEmptyWal(options, disk)
     else if (options.bootstrapped) {
       return err(`discovery failed: member ${idToHex(options.id)} has already been bootstrapped`)
-    } else bootstrap(options, disk)
+    } else if (options.config.paper === true) createEmptyWal(options, disk)
+    else bootstrap(options, disk)
   }
   const read = recoverFromDisk(disk, options.etcd, options.config.walSegmentBytes)
   const recovered = read.ok && options.forceNewCluster ? restartAsStandalone(read.value, options) : read
   if (!recovered.ok) return recovered
-  const found = recovered.value
+  const isGiven = options.config.paper === true && recovered.value.known.membership.members.length === 0
+  const found = isGiven ? { ...recovered.value, known: givenClusterInfo(options) } : recovered.value
   const { hardState, snapshot, entries } = found
   const storage = new MemoryStorage()
   if (snapshot !== null) storage.applySnapshot(snapshot)
@@ -37,7 +40,7 @@ export function bootRaftNode(
   storage.append(entries)
   // DIFF(etcd): etcd derives the configuration from the members alone. Here the stored ConfState is kept if it is
   // joint, unless it came from another cluster's backup.
-  if (options.etcd.members === 'backend') {
+  if (options.etcd.members === 'backend' || isGiven) {
     const [{ confState }, { membership }] = [found.backend, found.known]
     const isOwnCluster = confState?.voters.every((id) => membership.member(id) !== undefined) === true
     // After a restore, some members may have their old IDs and others new ones.
@@ -89,7 +92,7 @@ function raftConfig({ id, config, etcd, rng }: ServerOptions, storage: MemorySto
     disableProposalForwarding: false,
     disableConfChangeValidation: false,
     stepDownOnRemoval: false,
-    rulesOff: config.rulesOff,
+    rulesOff: config.paper === true ? [...config.rulesOff, 'no-op'] : config.rulesOff,
     rng: rng.clone(),
     release: etcd.raftLines,
     debugLines: false,

@@ -47,6 +47,8 @@ function checker(start: Election | null, disturbed: SimMicros): InvariantChecker
   return {
     observe(events, sim) {
       const found: InvariantViolation[] = []
+      // The paper's leader commits earlier entries only along with a client's.
+      if (sim.config.paper === true) return found
       for (const event of events) {
         if (event.kind === 'input' && event.input.kind !== 'client') disturbedAt = event.at
         else if (event.kind === 'role') election = electionAfter(election, event, sim)
