@@ -11,6 +11,7 @@ import { ClientsOnlyStage } from '../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../ui/stage/export-image.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { useIsSequenceShown } from '../ui/stage/use-stage-controls.ts'
 import { StagePoster } from './StagePoster.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
@@ -18,6 +19,7 @@ import { useIsSimpleLayout } from './story-layers.ts'
 const SimpleLayoutFooter = lazyComponent(
   async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
 )
+const SequenceView = lazyComponent(async () => (await import('../ui/sequence/SequenceView.tsx')).SequenceView)
 const SideBySideStages = lazyComponent(async () => (await import('./SideBySideStages.tsx')).SideBySideStages)
 
 /** Renders the stage once there is a moment to show, along with any loading or error status. */
@@ -37,7 +39,8 @@ export function StageBody() {
       !now.context.resumes,
   )
   const covered = useStorySelector(isClusterHiddenByQuiz)
-  useBackgroundPlayback(covered)
+  const isSequence = useIsSequenceShown()
+  useBackgroundPlayback(covered || isSequence)
   const beside = useStorySelector(selectSideBySideRun)
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   const isSimple = useIsSimpleLayout()
@@ -45,7 +48,17 @@ export function StageBody() {
     <>
       {shown &&
         !isPreviousRun &&
-        (covered ? <ClientsOnlyStage /> : beside === null ? <Stage /> : <SideBySideStages beside={beside} />)}
+        (covered ? (
+          <ClientsOnlyStage />
+        ) : beside === null ? (
+          isSequence ? (
+            <SequenceView />
+          ) : (
+            <Stage />
+          )
+        ) : (
+          <SideBySideStages beside={beside} />
+        ))}
       {isPreviousRun && !isEmbedded && <StagePoster />}
       {shown && isSimple && <SimpleLayoutFooter />}
       <SimulationStatusMessage />

@@ -12,7 +12,10 @@ export interface TimeStretch {
 export interface SequenceQuery {
   readonly about: 'sequence'
   readonly since: SimMicros
-  /** If false, heartbeats are left out, except those that confirm a read or change their receiver's role or term. */
+  /**
+   * If false, heartbeats are left out, as are empty appends that only repeat the commit index, and the responses to
+   * both. One that confirms a read or has a visible effect on its receiver is always included.
+   */
   readonly hasHeartbeats: boolean
 }
 

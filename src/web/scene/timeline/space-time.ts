@@ -1,4 +1,5 @@
-import type { Flight } from '../../../model/protocol/view/world.ts'
+import { lerp, type Line } from '../geometry.ts'
+import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
 
 /** All messages of one style and term, merged into one SVG path because a 30 s strip has hundreds of heartbeats. */
@@ -46,22 +47,18 @@ export function buildSpaceTimeDiagram(
   const labeled = new Set<string>()
   const labels: { x: number; y: number; flight: Flight }[] = []
   for (const flight of flights) {
-    const [y1, y2] = [laneY(flight.from), laneY(flight.to)]
-    if (y1 === null || y2 === null) continue
-    const x1 = x(flight.sent.at)
-    const x2 = x(flight.arrivesAt)
-    if (x2 < -200 || x1 > width) continue
+    const line = flightLine(flight, x, laneY)
+    if (line === null || line.x2 < -200 || line.x1 > width) continue
+    const { x1, y1, x2: endX, y2: endY } = line
     const term = flight.type === 'MsgApp' && flight.entries > 0 ? flight.entriesTerm : flight.term
-    const style = styleOf(flight)
+    const style = flightStyle(flight)
     const key = `${style}:${term}`
     const bundle = bundles.get(key) ?? { term, style, lines: '', count: 0, arrivals: '', rejections: '' }
     bundles.set(key, bundle)
-    const died = flight.dropped === null ? null : fractionTraveled(flight, flight.dropped.at)
-    const [endX, endY] = died === null ? [x2, y2] : [x1 + (x2 - x1) * died, y1 + (y2 - y1) * died]
     bundle.count += 1
     bundle.lines += `M${px(x1)} ${px(y1)}L${px(endX)} ${px(endY)}`
-    if (died !== null) drops.push({ x: endX, y: endY, beat: style === 'beat' })
-    else if (flight.reject) bundle.rejections += `M${px(endX - 3)} ${px(endY - 3)}l6 6m0-6l-6 6`
+    if (flight.dropped !== null) drops.push({ x: endX, y: endY, beat: style === 'beat' })
+    else if (flight.reject) bundle.rejections += crossPath(endX, endY, 3)
     else if (style !== 'beat') bundle.arrivals += dot(endX, endY, style === 'reply' ? 2.6 : 3)
     const labelKey = `${flight.type}:${flight.from}:${flight.term}`
     if (hasLabel(flight) && !labeled.has(labelKey))
@@ -81,23 +78,31 @@ function dot(x: number, y: number, r: number): string {
   return `M${px(x - r)} ${px(y)}a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0Z`
 }
 
-function styleOf(flight: Flight): MergedFlightPath['style'] {
-  switch (flight.type) {
-    case 'MsgHeartbeat':
-      return flight.reads ? 'request' : 'beat'
-    case 'MsgHeartbeatResp':
-      return flight.reads ? 'reply' : 'beat'
-    case 'MsgAppResp':
-    case 'MsgVoteResp':
-    case 'MsgPreVoteResp':
-    case 'MsgReadIndexResp':
-    case 'ClientReply':
-      return 'reply'
-    case 'MsgApp':
-      return flight.entries === 0 ? 'beat' : 'request'
-    default:
-      return 'request'
-  }
+/** Returns a message's line from its sending to its arrival or loss, or null if one of its ends has no lane. */
+export function flightLine(
+  flight: Flight,
+  x: (at: number) => number,
+  laneY: (name: Name) => number | null,
+): Line | null {
+  const [y1, y2] = [laneY(flight.from), laneY(flight.to)]
+  if (y1 === null || y2 === null) return null
+  const end = flightEnd(flight)
+  return { x1: x(flight.sent.at), y1, x2: x(end), y2: lerp(y1, y2, fractionTraveled(flight, end)) }
+}
+
+export function crossPath(x: number, y: number, r: number): string {
+  return `M${px(x - r)} ${px(y - r)}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`
+}
+
+export function isReply({ type }: Flight): boolean {
+  return type.endsWith('Resp') || type === 'ClientReply'
+}
+
+/** Classifies a message. Heartbeats, their responses and empty appends are beats, unless they confirm a read. */
+export function flightStyle(flight: Flight): MergedFlightPath['style'] {
+  const { type, reads, entries } = flight
+  if (type.startsWith('MsgHeartbeat') ? !reads : type === 'MsgApp' && entries === 0) return 'beat'
+  return isReply(flight) ? 'reply' : 'request'
 }
 
 /** Returns whether a message gets a label. Only vote requests and rejected votes do. */

@@ -4,6 +4,7 @@ import type { SelectableStageItem } from '../../scene/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
+import { useIsSequenceShown } from './use-stage-controls.ts'
 import { LazyClientForm, LazyDockedSelectionToolbar } from './lazy-controls.ts'
 
 /**
@@ -22,6 +23,8 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const locked = embed?.lock === 'act' || embed?.lock === 'all'
   const target = selectionToStageItem(selection)
+  // The sequence view shows a message's card itself.
+  if (useIsSequenceShown() && target?.kind === 'message') return null
   if (world === null) return null
   if (target?.kind === 'client') {
     // The desktop playground shows the form in place of the caption.

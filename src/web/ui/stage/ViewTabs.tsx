@@ -7,23 +7,28 @@ import { Tab } from '../kit/Tab.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
 
-/** Switches the stage between the cluster and the inside of one member. */
+/** Switches the stage between the cluster, the inside of one member and the sequence diagram. */
 export function ViewTabs({ className }: { readonly className: string | undefined }) {
   const t = useT('stage')
   const session = useSession()
   const name = useApp(selectInsideMember)
-  const shown = useApp(({ view }) => (view.inside === null ? 'cluster' : 'inside'))
+  const shown = useApp(({ view }) =>
+    view.inside !== null ? 'inside' : view.isSequence ? 'sequence' : 'cluster',
+  )
   return (
     <Tabs.Root
       className={className}
       value={shown}
-      onValueChange={(view) => session.lookInside(view === 'inside' ? name : null)}
+      onValueChange={(view) => {
+        session.lookInside(view === 'inside' ? name : null)
+        session.setView({ isSequence: view === 'sequence', stretch: null })
+      }}
     >
       <Tabs.List className={styles.list} aria-label={t('views')}>
-        {(['cluster', 'inside'] as const).map((view) => (
+        {(['cluster', 'inside', 'sequence'] as const).map((view) => (
           // The stage is the page's main landmark, not a tab panel.
           <Tab key={view} value={view} isSelected={view === shown} aria-controls={undefined}>
-            {view === 'cluster' ? t('clusterView') : t('insideOf', { name: name ?? '' })}
+            {view === 'inside' ? t('insideOf', { name: name ?? '' }) : t(`${view}View`)}
           </Tab>
         ))}
       </Tabs.List>

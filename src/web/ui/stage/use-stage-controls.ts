@@ -3,8 +3,15 @@ import { useMemo } from 'react'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import type { Box } from '../../scene/geometry.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
-import { useActionsLocked, useApp, useStorySelector, useCoarseWorld } from '../../session/session-context.tsx'
+import {
+  useActionsLocked,
+  useApp,
+  useStorySelector,
+  useCoarseWorld,
+  useUiModeSelector,
+} from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 
@@ -25,6 +32,12 @@ export function useCanLookInside(): boolean {
   return useApp(
     ({ route, view }) => (route.page === 'playground' || isInStory) && hasLayer(view.detail, 'menu'),
   )
+}
+
+/** Returns whether the stage shows the sequence view. An armed tool needs the cluster view until it has its target. */
+export function useIsSequenceShown(): boolean {
+  const isArmed = useUiModeSelector(selectArmedTool) !== null
+  return useApp(({ view }) => view.isSequence && view.inside === null) && !isArmed
 }
 
 /** Returns whether the user is in control of a story or an exercise that opens a member. */
@@ -51,15 +64,16 @@ export function useStageControls() {
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   const hasStoryTabs = useHasStoryTabs() && hasActions
+  const isCluster = !useIsSequenceShown() && !isInside
   const hasDetails = isPlayground && !isEmbedded
   return {
-    hasQuorum: hasActions && !isEmbedded && page !== 'compare' && !isInside,
+    hasQuorum: hasActions && !isEmbedded && page !== 'compare' && isCluster,
     hasDetails,
-    hasSeat: hasDetails && !phone && !isInside,
+    hasSeat: hasDetails && !phone && isCluster,
     // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.
     hasTabs:
       hasStoryTabs ||
-      (isPlayground && (isEmbedded || (phone ? isInside || !isDetailsOpen : isTight && isDetailsOpen))),
+      (isPlayground && (isEmbedded || (phone ? !isCluster || !isDetailsOpen : isTight && isDetailsOpen))),
   }
 }
 
@@ -85,7 +99,7 @@ export function useReservedBoxes({
         ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
         : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
     return [
-      ...(hasTabs ? [{ x: 8, y: 8, width: 154, height: 44 }] : []),
+      ...(hasTabs ? [{ x: 8, y: 8, width: 224, height: 44 }] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),

@@ -16,7 +16,7 @@ import {
   partitionSeparates,
   buildPartitionSpans,
 } from '../../scene/timeline/lanes.ts'
-import { buildSpaceTimeDiagram, type MergedFlightPath } from '../../scene/timeline/space-time.ts'
+import { buildSpaceTimeDiagram, crossPath, type MergedFlightPath } from '../../scene/timeline/space-time.ts'
 import { laneCenterY, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
 import { termLineCssColor } from '../kit/term-colors.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
@@ -201,7 +201,7 @@ const Content = memo(function Content({
           {drawn.drops.map(({ x: cx, y: cy, beat }, i) => (
             <path
               key={i}
-              d={beat ? `M${cx - 2} ${cy - 2}l4 4m0-4l-4 4` : `M${cx - 3.5} ${cy - 3.5}l7 7m0-7l-7 7`}
+              d={crossPath(cx, cy, beat ? 2 : 3.5)}
               className={beat ? styles.faintDropped : styles.dropped}
             />
           ))}

@@ -1,0 +1,82 @@
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { SequenceData, SequenceEvent } from '../../../model/protocol/view/sequence.ts'
+import type { Flight } from '../../../model/protocol/view/world.ts'
+import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import { formatCommand } from '../request-text.ts'
+import { truncateText } from '../text-width.ts'
+
+export type SequenceTexts = CatalogTranslator<'sequence'>
+
+/** A label on a member's lane. */
+export interface LaneNote {
+  readonly id: number
+  readonly at: SimMicros
+  readonly member: Name
+  readonly kind: SequenceEvent['kind']
+  readonly text: string
+}
+
+export function listLaneNotes({ events }: SequenceData, t: SequenceTexts): readonly LaneNote[] {
+  const preCandidates = new Set<Name>()
+  const describe = (event: Exclude<SequenceEvent, { kind: 'client-sent' }>): string => {
+    switch (event.kind) {
+      case 'campaign':
+        if (event.type !== 'pre')
+          return t(
+            preCandidates.delete(event.member) || event.type === 'transfer' ? 'candidate' : 'timeout',
+            event,
+          )
+        preCandidates.add(event.member)
+        return t('preCandidate')
+      case 'election':
+        return t('leader', { votes: event.grants })
+      case 'role':
+        return t('stepsDown')
+      case 'committed':
+        return t('commit', { index: event.to })
+      default:
+        return t(event.kind)
+    }
+  }
+  return events.flatMap((event) =>
+    event.kind === 'client-sent'
+      ? []
+      : [{ id: event.id, at: event.at, member: event.member, kind: event.kind, text: describe(event) }],
+  )
+}
+
+/** Returns a function that names a message as the Raft paper does, or a client's request by its command. */
+export function createMessageNamer({ events }: SequenceData, t: SequenceTexts): (flight: Flight) => string {
+  const requests = new Map(events.flatMap((one) => (one.kind === 'client-sent' ? [[one.request, one]] : [])))
+  return ({ type, reject, index, entries, request }) => {
+    switch (type) {
+      case 'MsgVote':
+        return 'RequestVote'
+      case 'MsgVoteResp':
+        return t(reject ? 'rejected' : 'granted')
+      case 'MsgPreVoteResp':
+        return t(reject ? 'preRejected' : 'preGranted')
+      case 'MsgApp':
+        return `AppendEntries [${entries === 0 ? '' : index + 1}${entries > 1 ? `–${index + entries}` : ''}]`
+      case 'MsgAppResp':
+        return t(reject ? 'failure' : 'success')
+      case 'MsgHeartbeat':
+        return t('heartbeat')
+      case 'MsgHeartbeatResp':
+        return t('heartbeatReply')
+      case 'MsgSnap':
+        return 'InstallSnapshot'
+      case 'MsgProp':
+        return t('forward')
+      case 'ClientRequest': {
+        const sent = requests.get(request)
+        return sent === undefined ? t('request') : truncateText(formatCommand(sent), 180, 14)
+      }
+      case 'ClientReply':
+        return t(reject ? 'error' : 'ok')
+      default:
+        return type.replace(/^Msg/, '')
+    }
+  }
+}

@@ -1,0 +1,133 @@
+import {
+  useEffect,
+  useEffectEvent,
+  useId,
+  useImperativeHandle,
+  useState,
+  useSyncExternalStore,
+  type Ref,
+} from 'react'
+
+import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { clamp } from '../../scene/geometry.ts'
+import { formatSequenceAsMermaid } from '../../scene/timeline/mermaid.ts'
+import { defaultSequenceScale, layoutSequence } from '../../scene/timeline/sequence-frame.ts'
+import type { SequenceModel } from '../../scene/timeline/sequence-model.ts'
+import { buildSequenceScene } from '../../scene/timeline/sequence-scene.ts'
+import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
+import { useElementSize } from '../kit/use-size.ts'
+import { registerStageCapture } from '../stage/scene-capture.ts'
+import { SvgMarks } from '../stage/SvgMarks.tsx'
+import styles from './SequenceView.module.css'
+import { useSequenceGestures } from './use-sequence-gestures.ts'
+
+export interface SequenceDiagramHandle {
+  zoom(factor: number): void
+  /** Returns the chosen stretch, or else what is in view, as Mermaid text. */
+  toMermaid(): string
+}
+
+interface DiagramProps {
+  readonly ref: Ref<SequenceDiagramHandle>
+  readonly model: SequenceModel
+  /** The diagram's width in pixels without a card beside it, and the width that a card takes from it. */
+  readonly fullWidth: number
+  readonly cardWidth: number
+  readonly isSelecting: boolean
+}
+
+const [MIN_ZOOM, MAX_ZOOM] = [0.2, 8]
+
+/** Draws the diagram at the playhead. Panning pauses the run, and the view follows the playhead again once that moves. */
+export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSelecting }: DiagramProps) {
+  const t = useT('sequence')
+  const session = useSession()
+  const keysId = useId()
+  const { ref, size } = useElementSize<HTMLDivElement>()
+  const [selection, stretch] = useApp(({ view }) => [view.selection, view.stretch] as const)
+  const isLocked = useActionsLocked()
+  const at = useSyncExternalStore(subscribeToAnimationFrame, () => Math.floor(session.playhead()))
+  const [zoom, setZoom] = useState(1)
+  const [pan, setPan] = useState<{ readonly from: number; readonly at: number } | null>(null)
+  if (pan !== null && Math.abs(pan.at - at) > 1) setPan(null)
+  const [hovered, setHovered] = useState<number | null>(null)
+  const selected = selection?.kind === 'message' ? selection.id : null
+  const camera = { scale: defaultSequenceScale(fullWidth) * zoom, from: pan?.from ?? null }
+  const frame = layoutSequence(model, size, at, camera, t.lang)
+  const marks =
+    size.width === 0 ? [] : buildSequenceScene(model, frame, { messages: [selected, hovered], stretch }, t)
+
+  const panTo = (x: number): void => {
+    session.pause()
+    setPan({ from: frame.timeAt(x), at: Math.floor(session.playhead()) })
+  }
+  const move = (dx: number, factor = 1, x?: number): void => {
+    const next = clamp(zoom * factor, MIN_ZOOM, MAX_ZOOM)
+    setZoom(next)
+    if (dx === 0 && x === undefined && pan === null) return
+    const pivot = x ?? (frame.left + frame.right) / 2
+    panTo(pivot - ((pivot - frame.left) * zoom) / next - dx)
+  }
+  const open = (flight: Flight | null): void => {
+    session.select(flight === null ? null : { kind: 'message', id: flight.id })
+    if (flight === null) return
+    // The diagram moves only as far as it must for the arrow to stay in view beside its card.
+    const hidden = frame.x(Math.min(at, flightEnd(flight))) - (fullWidth - cardWidth - 40)
+    panTo(Math.min(frame.left + Math.max(0, hidden), frame.x(flight.sent.at) - 24))
+  }
+  const hover = (flight: Flight | null): void => setHovered(flight?.id ?? null)
+  const gestures = useSequenceGestures(ref, { model, frame, isSelecting, move, open, hover })
+  useImperativeHandle(handle, () => ({
+    zoom: (factor) => move(0, factor),
+    toMermaid: () => formatSequenceAsMermaid(model, stretch ?? frame, t),
+  }))
+  const capture = useEffectEvent(() => {
+    const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang)
+    const captured = buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
+    return ref.current && { marks: captured, size, element: ref.current }
+  })
+  useEffect(() => registerStageCapture(() => capture()), [])
+
+  const opened = model.data.flights.find(({ id }) => id === selected)
+  return (
+    <>
+      <div
+        ref={ref}
+        className={styles.diagram}
+        role="application"
+        tabIndex={0}
+        aria-label={t('diagram')}
+        aria-describedby={keysId}
+        data-hovering={hovered !== null || undefined}
+        {...gestures}
+      >
+        <svg aria-hidden="true" focusable="false">
+          <SvgMarks marks={marks} />
+        </svg>
+      </div>
+      <p id={keysId} className={styles.keys}>
+        {t('keys')}
+      </p>
+      <p className={controls.srOnly} aria-live="polite">
+        {opened && `${model.nameMessage(opened)}, ${opened.from} → ${opened.to}`}
+      </p>
+      {!isLocked &&
+        frame.lanes.map(({ name, isClient, y }) =>
+          isClient ? null : (
+            <button
+              key={name}
+              type="button"
+              className={styles.lane}
+              style={{ top: y, width: frame.left - 8, height: Math.min(44, frame.pitch) }}
+              aria-label={name}
+              aria-pressed={selection?.kind === 'member' && selection.member === name}
+              onClick={() => session.select({ kind: 'member', member: name })}
+            />
+          ),
+        )}
+    </>
+  )
+}

@@ -1,0 +1,126 @@
+import { Copy, HeartPulse, SquareDashed, ZoomIn, ZoomOut } from 'lucide-react'
+import { useRef, useState, type ReactNode } from 'react'
+
+import type { World } from '../../../model/protocol/view/world.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { copyText } from '../kit/copy-text.ts'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useElementSize } from '../kit/use-size.ts'
+import { StageControls } from '../stage/StageControls.tsx'
+import { StageFooter } from '../stage/StageFooter.tsx'
+import { useStageControls } from '../stage/use-stage-controls.ts'
+import { useStageShortcuts } from '../stage/use-stage-shortcuts.ts'
+import { SequenceDiagram, type SequenceDiagramHandle } from './SequenceDiagram.tsx'
+import styles from './SequenceView.module.css'
+import { ZOOM_STEP } from './use-sequence-gestures.ts'
+import { useSequenceModel } from './use-sequence-model.ts'
+
+/** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
+const MIN_WIDE_WIDTH = 680
+const CARD_WIDTH = 332
+
+/** The stage's third view: the run as a space-time diagram, with its tools and the selected message's card. */
+export function SequenceView() {
+  const t = useT('sequence')
+  const session = useSession()
+  const world = useCoarseWorld()
+  const { ref, size } = useElementSize<HTMLDivElement>()
+  const diagram = useRef<SequenceDiagramHandle>(null)
+  const [selection, isDemo, isEmbedded, hasStretch, hasTools] = useApp(({ view }) => [
+    view.selection,
+    view.demo === 'heartbeats',
+    view.embed !== null,
+    view.stretch !== null,
+    (view.embed?.controls ?? 'full') === 'full' && !view.present,
+  ])
+  const [isUnfolded, setUnfolded] = useState(false)
+  const [isSelecting, setSelecting] = useState(false)
+  const model = useSequenceModel(isUnfolded || isDemo)
+  const { hasTabs, hasDetails } = useStageControls()
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
+  const isWide = size.width >= MIN_WIDE_WIDTH
+  const hasLabels = size.width - (hasTabs ? 230 : 0) >= 640
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
+    session.showNotice(isCopied ? 'info' : 'error', t(isCopied ? 'copied' : 'copyFailed'))
+  }
+  const tool = (
+    label: string,
+    icon: ReactNode,
+    onClick: () => void,
+    isLabeled: boolean,
+    isPressed?: boolean,
+  ) => (
+    <button
+      type="button"
+      className={controls.button}
+      title={label}
+      aria-label={label}
+      aria-pressed={isPressed}
+      onClick={onClick}
+    >
+      {icon}
+      {isLabeled && label}
+    </button>
+  )
+  const select = (): void => {
+    if (isSelecting || hasStretch) session.setView({ stretch: null })
+    setSelecting(!isSelecting && !hasStretch)
+  }
+  return (
+    <div
+      ref={ref}
+      className={styles.view}
+      data-wide={isWide || undefined}
+      data-tabs={hasTabs || undefined}
+      data-details={hasDetails || undefined}
+      data-testid="sequence"
+    >
+      {world !== null && <StageShortcuts world={world} />}
+      <StageControls />
+      {hasTools && (
+        <div className={styles.tools}>
+          {tool(
+            t('heartbeats'),
+            <HeartPulse size={16} />,
+            () => setUnfolded(!isUnfolded),
+            hasLabels || !isWide,
+            isUnfolded || isDemo,
+          )}
+          {tool(t('zoomOut'), <ZoomOut size={16} />, () => diagram.current?.zoom(1 / ZOOM_STEP), false)}
+          {tool(t('zoomIn'), <ZoomIn size={16} />, () => diagram.current?.zoom(ZOOM_STEP), false)}
+          {tool(t('select'), <SquareDashed size={16} />, select, hasLabels, isSelecting || hasStretch)}
+          {tool(t('copy'), <Copy size={16} />, () => void copy(), hasLabels)}
+        </div>
+      )}
+      <div className={styles.body}>
+        <div className={styles.plot}>
+          {model !== null && size.width > 0 && (
+            <SequenceDiagram
+              ref={diagram}
+              model={model}
+              fullWidth={size.width}
+              cardWidth={isWide ? CARD_WIDTH : 0}
+              isSelecting={isSelecting}
+            />
+          )}
+          {isSelecting && !hasStretch && <p className={styles.hint}>{t('selectHint')}</p>}
+        </div>
+        {selection?.kind === 'message' && (
+          <div className={styles.card} style={isWide ? { width: CARD_WIDTH } : undefined}>
+            {/* CARD */}
+          </div>
+        )}
+      </div>
+      {!isHandheld && <StageFooter docked />}
+    </div>
+  )
+}
+
+function StageShortcuts({ world }: { readonly world: World }) {
+  const selection = useApp(({ view }) => view.selection)
+  useStageShortcuts(world, null, selection, useActionsLocked(), true)
+  return null
+}

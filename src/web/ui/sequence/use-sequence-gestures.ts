@@ -1,0 +1,128 @@
+import {
+  useEffect,
+  useEffectEvent,
+  useRef,
+  type KeyboardEvent,
+  type PointerEvent,
+  type RefObject,
+} from 'react'
+
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
+import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
+import { clamp, distance, type Point } from '../../scene/geometry.ts'
+import type { SequenceFrame } from '../../scene/timeline/sequence-frame.ts'
+import type { SequenceModel } from '../../scene/timeline/sequence-model.ts'
+import { hitTestSequence, listSequenceArrows } from '../../scene/timeline/sequence-scene.ts'
+import { useSession } from '../../session/session-context.tsx'
+import { toLocalPoint } from '../kit/local-point.ts'
+
+export const ZOOM_STEP = 1.4
+/** A press that moves fewer pixels than this is a click. */
+const DRAG_THRESHOLD = 6
+
+export interface SequenceGestureTarget {
+  readonly model: SequenceModel
+  readonly frame: SequenceFrame
+  /** Whether a finger chooses a stretch instead of panning. */
+  readonly isSelecting: boolean
+  /** Zooms by `factor` around the pixel column `x`, and moves the diagram `dx` pixels to the right. */
+  move(dx: number, factor?: number, x?: number): void
+  open(flight: Flight | null): void
+  hover(flight: Flight | null): void
+}
+
+/** Returns the diagram's pointer and key handlers, and listens to the wheel on `ref`. */
+export function useSequenceGestures(ref: RefObject<HTMLElement | null>, target: SequenceGestureTarget) {
+  const { model, frame } = target
+  const session = useSession()
+  const pointers = useRef(new Map<number, Point>())
+  const press = useRef<{ readonly start: Point; readonly at: number; isDrag: boolean } | null>(null)
+  const hit = (point: Point, reach: number) => hitTestSequence(listSequenceArrows(model, frame), point, reach)
+  const choose = (stretch: TimeStretch | null): void => session.setView({ stretch })
+
+  const handleWheel = useEffectEvent((event: WheelEvent, element: HTMLElement): void => {
+    const isZoom = event.ctrlKey || event.metaKey
+    // In an embed, the plain wheel scrolls the host page.
+    const deltaY = isZoom || event.shiftKey || session.store.getState().view.embed === null ? event.deltaY : 0
+    if (!isZoom && Math.abs(event.deltaX + deltaY) < Math.abs(event.deltaY) / 2) return
+    event.preventDefault()
+    if (isZoom) target.move(0, Math.exp(-clamp(deltaY, -30, 30) / 100), toLocalPoint(event, element).x)
+    else target.move(-event.deltaX - deltaY)
+  })
+  useEffect(() => {
+    const element = ref.current
+    if (element === null) return
+    const listener = (event: WheelEvent): void => handleWheel(event, element)
+    element.addEventListener('wheel', listener, { passive: false })
+    return () => element.removeEventListener('wheel', listener)
+  }, [ref])
+
+  const stepMessage = (by: 1 | -1, extend: boolean): void => {
+    const { selection, stretch } = session.store.getState().view
+    const flights = model.data.flights.filter(({ sent }) => sent.at <= frame.at)
+    const index = flights.findIndex(({ id }) => selection?.kind === 'message' && id === selection.id)
+    const inView = listSequenceArrows(model, frame).at(by === 1 ? 0 : -1)?.flight
+    const next = index < 0 ? (inView ?? flights.at(-1)) : flights[index + by]
+    if (next === undefined) return
+    target.open(next)
+    if (!extend) return
+    const ends = [flights[index] ?? next, next].flatMap((one) => [
+      one.sent.at,
+      Math.min(frame.at, flightEnd(one)),
+    ])
+    if (stretch !== null) ends.push(stretch.from, stretch.to)
+    choose({ from: Math.min(...ends), to: Math.floor(Math.max(...ends)) })
+  }
+
+  return {
+    onPointerDown(event: PointerEvent<HTMLElement>): void {
+      if (event.button !== 0) return
+      const start = toLocalPoint(event, event.currentTarget)
+      event.currentTarget.setPointerCapture(event.pointerId)
+      pointers.current.set(event.pointerId, start)
+      press.current = { start, at: frame.timeAt(start.x), isDrag: pointers.current.size > 1 }
+    },
+    onPointerMove(event: PointerEvent<HTMLElement>): void {
+      const point = toLocalPoint(event, event.currentTarget)
+      const before = pointers.current.get(event.pointerId)
+      if (before === undefined || press.current === null) return target.hover(hit(point, 10))
+      const { start, at } = press.current
+      if (!press.current.isDrag && distance(point, start) < DRAG_THRESHOLD) return
+      press.current.isDrag = true
+      pointers.current.set(event.pointerId, point)
+      const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1]
+      if (other !== undefined)
+        return target.move(0, distance(point, other) / Math.max(1, distance(before, other)), other.x)
+      if (start.y > frame.bottom || (event.pointerType === 'touch' && !target.isSelecting))
+        return target.move(point.x - before.x)
+      session.pause()
+      const now = frame.timeAt(clamp(point.x, frame.left, frame.right))
+      choose(now === at ? null : { from: Math.floor(Math.min(at, now)), to: Math.floor(Math.max(at, now)) })
+    },
+    onPointerUp(event: PointerEvent<HTMLElement>): void {
+      if (press.current?.isDrag === false) {
+        const flight = hit(press.current.start, event.pointerType === 'touch' ? 22 : 10)
+        target.open(flight)
+        if (flight === null) choose(null)
+      }
+      pointers.current.delete(event.pointerId)
+      press.current = null
+    },
+    onPointerCancel(event: PointerEvent<HTMLElement>): void {
+      pointers.current.delete(event.pointerId)
+      press.current = null
+    },
+    onPointerLeave: (): void => target.hover(null),
+    onKeyDown(event: KeyboardEvent<HTMLElement>): void {
+      const { key } = event
+      if (event.ctrlKey || event.metaKey || event.altKey) return
+      if (key === 'ArrowDown' || key === 'ArrowUp') stepMessage(key === 'ArrowDown' ? 1 : -1, event.shiftKey)
+      else if (key === 'ArrowLeft' || key === 'ArrowRight') target.move(key === 'ArrowLeft' ? 80 : -80)
+      else if (key === '+' || key === '=' || key === '-')
+        target.move(0, key === '-' ? 1 / ZOOM_STEP : ZOOM_STEP)
+      else if (key === 'Escape' && session.store.getState().view.stretch !== null) choose(null)
+      else return
+      event.preventDefault()
+    },
+  }
+}

@@ -1,0 +1,60 @@
+import { useEffect, useMemo, useState } from 'react'
+
+import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../model/position.ts'
+import { MAX_SEQUENCE_FLIGHTS, type SequenceData } from '../../../model/protocol/view/sequence.ts'
+import { useT } from '../../i18n/use-t.ts'
+import {
+  buildSequenceModel,
+  mergeSequenceData,
+  type SequenceModel,
+} from '../../scene/timeline/sequence-model.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+
+/** How far beyond the playhead messages are loaded, in simulated microseconds. More are loaded when half is left. */
+const LOOK_AHEAD = 1_000_000
+
+/** Loads the run's messages up to a little beyond the playhead, and keeps up with it. Null until the first response. */
+export function useSequenceModel(hasHeartbeats: boolean): SequenceModel | null {
+  const t = useT('sequence')
+  const session = useSession()
+  const [data, setData] = useState<SequenceData | null>(null)
+  useEffect(() => {
+    let loaded: { readonly data: SequenceData; readonly epoch: number } | null = null
+    let [isPending, isMounted] = [false, true]
+    const load = async (): Promise<void> => {
+      const { run } = session.store.getState()
+      const at = session.playhead()
+      const old = loaded?.epoch === run.epoch ? loaded.data : null
+      if (
+        isPending ||
+        !isMounted ||
+        (old !== null && old.to >= Math.min(MAX_RUN_MICROS, at + LOOK_AHEAD / 2))
+      )
+        return
+      isPending = true
+      const until = posAtEndOfInstant(Math.min(Math.floor(at) + LOOK_AHEAD, MAX_RUN_MICROS))
+      const since = old === null ? 0 : old.to + 1
+      const response = await session.queryPanel({ about: 'sequence', since, hasHeartbeats }, until)
+      isPending = false
+      if (!response.ok || !isMounted) return
+      const { sequence } = response.value.view
+      loaded = {
+        epoch: run.epoch,
+        data: old === null ? sequence : mergeSequenceData(old, sequence, MAX_SEQUENCE_FLIGHTS),
+      }
+      setData(loaded.data)
+      if (session.store.getState().run !== run) void load()
+    }
+    void load()
+    const unsubscribe = session.store.subscribe(() => void load())
+    return () => {
+      isMounted = false
+      unsubscribe()
+    }
+  }, [session, hasHeartbeats])
+  const [marks, config] = useApp(({ run }) => [run.marks, run.recording?.config] as const)
+  return useMemo(
+    () => (data === null || config === undefined ? null : buildSequenceModel(data, marks, config, t)),
+    [data, marks, config, t],
+  )
+}
