@@ -21,7 +21,9 @@ export function buildSequenceData(
 ): SequenceData {
   const { trace } = sim
   const isShown = (sent: SentEvent): boolean => hasHeartbeats || !isHeartbeat(sim, sent)
-  const flights = [...sim.flights.values()].filter(({ sent }) => isShown(sent)).map((one) => buildActiveFlightView(sim, one))
+  const flights = [...sim.flights.values()]
+    .filter(({ sent }) => isShown(sent))
+    .map((one) => buildActiveFlightView(sim, one))
   const events: SequenceEvent[] = []
   let from = since
   let effect: TraceEvent | null = null
@@ -33,7 +35,8 @@ export function buildSequenceData(
     if (isSequenceEvent(event)) events.push(event)
     if (event.kind !== 'received' && event.kind !== 'dropped') continue
     const hasEffect = effect?.at === event.at && effect.seq === event.seq
-    if (hasEffect || isShown(trace.at(event.sent) as SentEvent)) flights.push(buildEndedFlightView(sim, event, false))
+    if (hasEffect || isShown(trace.at(event.sent) as SentEvent))
+      flights.push(buildEndedFlightView(sim, event, false))
   }
   return { from, to, flights: flights.sort((a, b) => a.id - b.id), events: events.reverse() }
 }
@@ -47,11 +50,16 @@ function isHeartbeat(sim: Simulation, sent: SentEvent): boolean {
   if (earlier?.term !== term || earlier.reject || earlier.index + earlier.entries !== index) return false
   if (type === 'MsgApp') return true
   // The response to a duplicate or a retransmission repeats the index too.
-  const isAppend = (one: SentEvent) => one.type === 'MsgApp' && one.to === from && one.arrivesAt <= sent.at && one.index + one.entries === index
+  const isAppend = (one: SentEvent) =>
+    one.type === 'MsgApp' && one.to === from && one.arrivesAt <= sent.at && one.index + one.entries === index
   return findSentBefore(sim, sent, isAppend)?.entries === 0
 }
 
-function findSentBefore({ trace }: Simulation, { id }: SentEvent, matches: (sent: SentEvent) => boolean): SentEvent | null {
+function findSentBefore(
+  { trace }: Simulation,
+  { id }: SentEvent,
+  matches: (sent: SentEvent) => boolean,
+): SentEvent | null {
   for (let i = id - 1; i >= Math.max(trace.firstRetainedId, id - LOOK_BACK); i--) {
     const event = trace.at(i)
     if (event.kind === 'sent' && matches(event)) return event

@@ -31,7 +31,6 @@ import { metrics } from './metrics.ts'
 import { newClusterTexts } from './new-cluster.ts'
 import { presentationTexts } from './presentation.ts'
 import { searchTexts } from './search.ts'
-import { sequenceTexts } from './sequence.ts'
 import { showMeTexts } from './show-me.ts'
 import { sideBySideTexts } from './side-by-side.ts'
 import { storyFigure } from './story-figure.ts'
@@ -74,7 +73,6 @@ export const catalogs = {
   newCluster: newClusterTexts,
   presentation: presentationTexts,
   search: searchTexts,
-  sequence: sequenceTexts,
   showMe: showMeTexts,
   sideBySide: sideBySideTexts,
   storyFigure,

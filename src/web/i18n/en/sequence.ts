@@ -1,6 +1,7 @@
 import { pluralize } from './phrases.ts'
 
-export const sequenceTexts = {
+/** Texts of the sequence view, which load with it. */
+export const texts = {
   diagram: 'Sequence diagram',
   keys: 'Up and Down open a message, and with Shift select a stretch. Left and Right pan. Plus and minus zoom.',
   heartbeats: 'Heartbeats',
@@ -11,7 +12,6 @@ export const sequenceTexts = {
   copy: 'Copy as Mermaid',
   copied: 'Copied the sequence as Mermaid text.',
   copyFailed: 'The browser did not allow copying.',
-  close: 'Close',
   folded: (p: { duration: string }) => `${p.duration} folded`,
   term: (p: { term: number }) => `term ${p.term}`,
   preCandidate: 'timeout: pre-vote',
@@ -39,4 +39,4 @@ export const sequenceTexts = {
   request: 'request',
   ok: 'ok',
   error: 'error',
-} as const
+}

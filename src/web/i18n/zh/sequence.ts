@@ -1,7 +1,6 @@
-import type { sequenceTexts as en } from '../en/sequence.ts'
-import type { TranslatedCatalog } from '../catalog.ts'
+import type { texts as english } from '../en/sequence.ts'
 
-export const sequenceTexts: TranslatedCatalog<typeof en> = {
+export const texts: typeof english = {
   diagram: '时序图',
   keys: '按上下方向键查看消息，同时按住 Shift 可选取时间段。左右方向键平移，加号和减号缩放。',
   heartbeats: '心跳',
@@ -12,7 +11,6 @@ export const sequenceTexts: TranslatedCatalog<typeof en> = {
   copy: '复制为 Mermaid',
   copied: '已将时序图复制为 Mermaid 文本。',
   copyFailed: '浏览器不允许复制。',
-  close: '关闭',
   folded: (p) => `折叠 ${p.duration}`,
   term: (p) => `任期 ${p.term}`,
   preCandidate: '超时：发起预投票',

@@ -25,14 +25,14 @@ export function formatSequenceAsMermaid(
     ...model.axis.runs.flatMap((run, i) => {
       const idle = (model.axis.runs[i + 1]?.from ?? Infinity) - run.to
       if (!isInside(run.to) || !isInside(run.to + idle) || idle < model.axis.hopMicros) return []
-      return [noteOverAll(run.to, t('folded', { duration: formatLocalizedDuration(idle, t.lang) }))]
+      return [noteOverAll(run.to, t.folded({ duration: formatLocalizedDuration(idle, t.lang) }))]
     }),
     ...model.partitions.flatMap((partition) => [
       noteOverAll(
         partition.from,
-        `${t('partition')}: ${partition.groups.map((group) => group.join(', ')).join(' / ')}`,
+        `${t.partition}: ${partition.groups.map((group) => group.join(', ')).join(' / ')}`,
       ),
-      noteOverAll(partition.to, t('healed')),
+      noteOverAll(partition.to, t.healed),
     ]),
     ...model.notes.map(({ at, member, text }) => ({
       at,

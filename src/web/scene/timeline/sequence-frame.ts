@@ -64,7 +64,10 @@ export function layoutSequence(
   const lanes = present.map(({ name, isClient }, i) => {
     return { name, isClient, label: isClient ? clientDisplayName(name, lang) : name, y: top + i * pitch }
   })
-  const names = Math.max(pitch < MIN_TERM_PITCH ? 0 : 46, ...lanes.map(({ label }) => estimateTextWidth(label, 15, 620)))
+  const names = Math.max(
+    pitch < MIN_TERM_PITCH ? 0 : 46,
+    ...lanes.map(({ label }) => estimateTextWidth(label, 15, 620)),
+  )
   const [left, right] = [Math.min(names, size.width / 5) + 26, size.width - 10]
   // Labels at the playhead need room to its right.
   const span = right - left - clamp(size.width / 12, 28, 80)

@@ -47,7 +47,7 @@ export function buildSequenceLabels(
     if (y !== null && isNear(at)) onLane(`note:${id}`, text, at, y, rank, 'i1')
   }
   for (const { from } of model.partitions)
-    if (isNear(from)) onLane(`partition:${from}`, t('partition'), from, frame.lanes[0]?.y ?? 0, 2, 'i1')
+    if (isNear(from)) onLane(`partition:${from}`, t.partition, from, frame.lanes[0]?.y ?? 0, 2, 'i1')
 
   // Messages with the same name that share an end, and are sent at about the same time, get one label.
   const rounds = new Map<string, { readonly until: number; readonly spots: Point[] }>()

@@ -135,7 +135,7 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
     // Under a member's name is its latest term in view.
     if (span.to > frame.to && frame.pitch >= MIN_TERM_PITCH) {
       const paint = { x: 12, y: y + 21, anchor: 'start', fill: termLineColor(term) } as const
-      marks.push(textMark(`term:${member}`, t('term', { term }), paint))
+      marks.push(textMark(`term:${member}`, t.term({ term }), paint))
     }
     const isCandidate = role === 'candidate' || role === 'pre-candidate'
     const paint =
@@ -219,7 +219,7 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
     if (length < axis.hopMicros || middle < frame.left + 6 || middle > frame.right - 6) continue
     const ys = [...frame.lanes.map(({ y }) => y), bottom]
     const each = (d: string): string => ys.map((y) => `M0 ${Math.round(y)}${d}`).join('')
-    const text = t('folded', { duration: formatLocalizedDuration(length, t.lang) })
+    const text = t.folded({ duration: formatLocalizedDuration(length, t.lang) })
     marks.push(
       shapeMark(`gap:${run.to}`, each('m-5 6l4-12h6l-4 12z'), { x: middle, fill: 'bg0' }),
       shapeMark(`break:${run.to}`, each('m-5 6l4-12m6 0l-4 12'), { x: middle, stroke: 'i3', width: 1.2 }),

@@ -2,11 +2,12 @@ import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SequenceData, SequenceEvent } from '../../../model/protocol/view/sequence.ts'
 import type { Flight } from '../../../model/protocol/view/world.ts'
-import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import type { Lang } from '../../../base/lang.ts'
+import type { texts } from '../../i18n/en/sequence.ts'
 import { formatCommand } from '../request-text.ts'
 import { truncateText } from '../text-width.ts'
 
-export type SequenceTexts = CatalogTranslator<'sequence'>
+export type SequenceTexts = typeof texts & { readonly lang: Lang }
 
 /** A label on a member's lane. */
 export interface LaneNote {
@@ -23,20 +24,19 @@ export function listLaneNotes({ events }: SequenceData, t: SequenceTexts): reado
     switch (event.kind) {
       case 'campaign':
         if (event.type !== 'pre')
-          return t(
-            preCandidates.delete(event.member) || event.type === 'transfer' ? 'candidate' : 'timeout',
+          return (preCandidates.delete(event.member) || event.type === 'transfer' ? t.candidate : t.timeout)(
             event,
           )
         preCandidates.add(event.member)
-        return t('preCandidate')
+        return t.preCandidate
       case 'election':
-        return t('leader', { votes: event.grants })
+        return t.leader({ votes: event.grants })
       case 'role':
-        return t('stepsDown')
+        return t.stepsDown
       case 'committed':
-        return t('commit', { index: event.to })
+        return t.commit({ index: event.to })
       default:
-        return t(event.kind)
+        return t[event.kind]
     }
   }
   return events.flatMap((event) =>
@@ -54,27 +54,27 @@ export function createMessageNamer({ events }: SequenceData, t: SequenceTexts): 
       case 'MsgVote':
         return 'RequestVote'
       case 'MsgVoteResp':
-        return t(reject ? 'rejected' : 'granted')
+        return reject ? t.rejected : t.granted
       case 'MsgPreVoteResp':
-        return t(reject ? 'preRejected' : 'preGranted')
+        return reject ? t.preRejected : t.preGranted
       case 'MsgApp':
         return `AppendEntries [${entries === 0 ? '' : index + 1}${entries > 1 ? `–${index + entries}` : ''}]`
       case 'MsgAppResp':
-        return t(reject ? 'failure' : 'success')
+        return reject ? t.failure : t.success
       case 'MsgHeartbeat':
-        return t('heartbeat')
+        return t.heartbeat
       case 'MsgHeartbeatResp':
-        return t('heartbeatReply')
+        return t.heartbeatReply
       case 'MsgSnap':
         return 'InstallSnapshot'
       case 'MsgProp':
-        return t('forward')
+        return t.forward
       case 'ClientRequest': {
         const sent = requests.get(request)
-        return sent === undefined ? t('request') : truncateText(formatCommand(sent), 180, 14)
+        return sent === undefined ? t.request : truncateText(formatCommand(sent), 180, 14)
       }
       case 'ClientReply':
-        return t(reject ? 'error' : 'ok')
+        return reject ? t.error : t.ok
       default:
         return type.replace(/^Msg/, '')
     }

@@ -41,17 +41,19 @@ function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
   const { hasSeat } = useStageControls()
   const { write, addMember, network, traffic, undo, redo, reset, tools } = useBarActions()
   const restarts = useRestartActions()
+  // The block has no room for Add member, so in the sequence view it goes into the menu.
+  const adds = hasSeat ? [] : [addMember]
   return (
     <Rows
       write={write}
       secondRow={isBlock ? [...traffic, undo, ...reset] : null}
       menu={[
-        [...restarts, ...network.slice(isBlock ? 1 : 0), ...tools],
+        [...restarts, ...network.slice(isBlock ? 1 : 0), ...(isBlock ? adds : []), ...tools],
         isBlock ? [redo] : [...traffic, undo, redo, ...reset],
       ]}
     >
       {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
-      {!hasSeat && <ActionButtons actions={[addMember]} />}
+      {!isBlock && <ActionButtons actions={adds} />}
       <CrashMenu />
     </Rows>
   )

@@ -9,7 +9,7 @@ import {
 } from 'react'
 
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useSequenceTexts } from './sequence-texts.ts'
 import { clamp } from '../../scene/geometry.ts'
 import { formatSequenceAsMermaid } from '../../scene/timeline/mermaid.ts'
 import { defaultSequenceScale, layoutSequence } from '../../scene/timeline/sequence-frame.ts'
@@ -43,7 +43,7 @@ const [MIN_ZOOM, MAX_ZOOM] = [0.2, 8]
 
 /** Draws the diagram at the playhead. Panning pauses the run, and the view follows the playhead again once that moves. */
 export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSelecting }: DiagramProps) {
-  const t = useT('sequence')
+  const t = useSequenceTexts()
   const session = useSession()
   const keysId = useId()
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -99,7 +99,7 @@ export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSe
         className={styles.diagram}
         role="application"
         tabIndex={0}
-        aria-label={t('diagram')}
+        aria-label={t.diagram}
         aria-describedby={keysId}
         data-hovering={hovered !== null || undefined}
         {...gestures}
@@ -109,7 +109,7 @@ export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSe
         </svg>
       </div>
       <p id={keysId} className={styles.keys}>
-        {t('keys')}
+        {t.keys}
       </p>
       <p className={controls.srOnly} aria-live="polite">
         {opened && `${model.nameMessage(opened)}, ${opened.from} → ${opened.to}`}

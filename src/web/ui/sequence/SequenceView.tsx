@@ -2,8 +2,9 @@ import { Copy, HeartPulse, SquareDashed, ZoomIn, ZoomOut } from 'lucide-react'
 import { useRef, useState, type ReactNode } from 'react'
 
 import type { World } from '../../../model/protocol/view/world.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
+import { MessageCard } from '../inspector/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
@@ -23,7 +24,7 @@ const CARD_WIDTH = 332
 
 /** The stage's third view: the run as a space-time diagram, with its tools and the selected message's card. */
 export function SequenceView() {
-  const t = useT('sequence')
+  const t = useSequenceTexts()
   const session = useSession()
   const world = useCoarseWorld()
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -44,7 +45,7 @@ export function SequenceView() {
   const hasLabels = size.width - (hasTabs ? 230 : 0) >= 640
   const copy = async (): Promise<void> => {
     const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
-    session.showNotice(isCopied ? 'info' : 'error', t(isCopied ? 'copied' : 'copyFailed'))
+    session.showNotice(isCopied ? 'info' : 'error', isCopied ? t.copied : t.copyFailed)
   }
   const tool = (
     label: string,
@@ -83,16 +84,16 @@ export function SequenceView() {
       {hasTools && (
         <div className={styles.tools}>
           {tool(
-            t('heartbeats'),
+            t.heartbeats,
             <HeartPulse size={16} />,
             () => setUnfolded(!isUnfolded),
             hasLabels || !isWide,
             isUnfolded || isDemo,
           )}
-          {tool(t('zoomOut'), <ZoomOut size={16} />, () => diagram.current?.zoom(1 / ZOOM_STEP), false)}
-          {tool(t('zoomIn'), <ZoomIn size={16} />, () => diagram.current?.zoom(ZOOM_STEP), false)}
-          {tool(t('select'), <SquareDashed size={16} />, select, hasLabels, isSelecting || hasStretch)}
-          {tool(t('copy'), <Copy size={16} />, () => void copy(), hasLabels)}
+          {tool(t.zoomOut, <ZoomOut size={16} />, () => diagram.current?.zoom(1 / ZOOM_STEP), false)}
+          {tool(t.zoomIn, <ZoomIn size={16} />, () => diagram.current?.zoom(ZOOM_STEP), false)}
+          {tool(t.select, <SquareDashed size={16} />, select, hasLabels, isSelecting || hasStretch)}
+          {tool(t.copy, <Copy size={16} />, () => void copy(), hasLabels)}
         </div>
       )}
       <div className={styles.body}>
@@ -106,11 +107,11 @@ export function SequenceView() {
               isSelecting={isSelecting}
             />
           )}
-          {isSelecting && !hasStretch && <p className={styles.hint}>{t('selectHint')}</p>}
+          {isSelecting && !hasStretch && <p className={styles.hint}>{t.selectHint}</p>}
         </div>
         {selection?.kind === 'message' && (
           <div className={styles.card} style={isWide ? { width: CARD_WIDTH } : undefined}>
-            {/* CARD */}
+            <MessageCard id={selection.id} />
           </div>
         )}
       </div>

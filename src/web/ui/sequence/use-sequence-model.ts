@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 
 import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../model/position.ts'
 import { MAX_SEQUENCE_FLIGHTS, type SequenceData } from '../../../model/protocol/view/sequence.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useSequenceTexts } from './sequence-texts.ts'
 import {
   buildSequenceModel,
   mergeSequenceData,
@@ -15,7 +15,7 @@ const LOOK_AHEAD = 1_000_000
 
 /** Loads the run's messages up to a little beyond the playhead, and keeps up with it. Null until the first response. */
 export function useSequenceModel(hasHeartbeats: boolean): SequenceModel | null {
-  const t = useT('sequence')
+  const t = useSequenceTexts()
   const session = useSession()
   const [data, setData] = useState<SequenceData | null>(null)
   useEffect(() => {

@@ -1,0 +1,82 @@
+import type { Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+
+/** The default run just after a background write. */
+const AFTER_WRITE = '#v=1&t=3.4s&play=0'
+
+function readMarks(page: Page, kind: string) {
+  return page.evaluate(
+    (wanted) =>
+      (window as unknown as { etcdscope: Etcdscope }).etcdscope
+        .drawn()
+        .marks.filter((mark) => mark.kind === wanted),
+    kind,
+  )
+}
+
+/** Waits for the diagram, and returns the middle of the last client request's arrow. */
+async function findRequest(page: Page): Promise<{ x: number; y: number }> {
+  const find = async () => (await readMarks(page, 'message')).findLast(({ text }) => text?.startsWith('put'))
+  await expect.poll(find).toBeDefined()
+  const [x, y, width, height] = (await find())?.box ?? [0, 0, 0, 0]
+  return { x: x + width / 2, y: y + height / 2 }
+}
+
+test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playing', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + AFTER_WRITE)
+  await page.getByRole('tab', { name: 'Sequence' }).click()
+  const { x, y } = await findRequest(page)
+  await expect(page).toHaveURL(/view=sequence/)
+  await page.mouse.click(x, y)
+  await expect(page.getByTestId('sequence')).toContainText('app → n1')
+  expect(await axeViolations(page)).toEqual([])
+  await page.keyboard.press('Escape')
+  const readNames = async () => (await readMarks(page, 'message')).map(({ text }) => text)
+  expect(await readNames()).not.toContain('heartbeat')
+  await page.getByTestId('sequence').getByRole('button', { name: 'Heartbeats' }).click()
+  await expect.poll(readNames).toContain('heartbeat')
+  const readLastId = async () => (await readMarks(page, 'message')).at(-1)?.id
+  const before = await readLastId()
+  await page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.play())
+  await expect.poll(readLastId).not.toBe(before)
+})
+
+test('a stretch chosen by mouse or keyboard is copied as Mermaid', async ({ page, site }) => {
+  await page.addInitScript(() => {
+    navigator.clipboard.writeText = (text) => Promise.resolve(void (document.body.dataset.copied = text))
+  })
+  await page.goto(`${site}${AFTER_WRITE}&view=sequence`)
+  const { x, y } = await findRequest(page)
+  const copy = page.getByRole('button', { name: 'Copy as Mermaid' })
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(x + 80, y, { steps: 3 })
+  await page.mouse.up()
+  await copy.click()
+  await expect(page.locator('body')).toHaveAttribute(
+    'data-copied',
+    /^sequenceDiagram\n(.*participant.*\n){5}.*forward to leader\n$/,
+  )
+  await page.getByRole('application', { name: 'Sequence diagram' }).press('Escape')
+  await expect(page.locator('[data-mark=stretch]')).toHaveCount(0)
+  for (const key of ['ArrowDown', 'Shift+ArrowDown', '+', 'ArrowLeft']) await page.keyboard.press(key)
+  await expect(page).toHaveURL(/select=msg/)
+  await expect(page.locator('[data-mark=stretch]')).toHaveCount(1)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('a tap opens an arrow', async ({ page, site }) => {
+    await page.goto(`${site}#v=1&t=3.22s&play=0&view=sequence`)
+    const { x, y } = await findRequest(page)
+    await page.touchscreen.tap(x + 8, y)
+    await expect(page.getByTestId('sequence').getByRole('button', { name: 'Close' })).toBeVisible()
+  })
+})
