@@ -45,7 +45,7 @@ export const MIN_TERM_PITCH = 38
 
 /** Returns the pixels per hop at which a crash, the election and the new leader's first commit fit the width. */
 export function defaultSequenceScale(width: number): number {
-  return clamp((width - 120) / 13.5, 36, 110)
+  return clamp((width - 120) / 16, 36, 110)
 }
 
 /** Lays out a frame. With `fit`, the camera is replaced by one that shows exactly that stretch. */

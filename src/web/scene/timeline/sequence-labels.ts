@@ -10,6 +10,9 @@ import { flightLine, flightStyle } from './space-time.ts'
 /** Labels this many pixels out of view are still placed, so that those in view stay put as the diagram scrolls. */
 const MARGIN = 260
 
+/** By rank, how many pixels of arrows a label may cover. */
+const MAX_COST = [Infinity, Infinity, Infinity, 160, 70, 24, 6]
+
 interface LabelRequest {
   readonly id: string
   readonly text: string
@@ -85,11 +88,10 @@ export function buildSequenceLabels(
     for (const [i, spot] of spots.entries()) {
       const box = { x: spot.x - width / 2 - 4, y: spot.y - 8, width: width + 8, height: 16 }
       if (box.y < 0 || box.y + 16 > frame.bottom || box.x < x(model.data.from) - 8 || !isFree(box)) continue
-      // An arrow's label must stay nearer to it than to others, so it tolerates fewer crossings.
       let cost = rank < 4 ? i * 4 : i * 0.1
       for (const { line } of flights)
         if (line.x2 >= box.x && line.x1 <= box.x + box.width) cost += lineLengthInBox(line, box)
-      if (cost < (best?.cost ?? (rank === 6 ? 6 : rank === 5 ? 24 : Infinity)) - 0.01) best = { box, cost }
+      if (cost < (best?.cost ?? MAX_COST[rank] ?? 0) - 0.01) best = { box, cost }
     }
     if (best === null) continue
     const item = { kind: 'label', text, box: { x: -width / 2, y: -11, width, height: 14 } } as const

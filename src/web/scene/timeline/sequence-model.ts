@@ -61,7 +61,7 @@ export function buildSequenceModel(
 /** Joins data with a later response that starts within it, and forgets all but about the last `limit` messages. */
 export function mergeSequenceData(old: SequenceData, more: SequenceData, limit: number): SequenceData {
   if (more.from > old.to + 1) return more
-  const flights = [...old.flights.filter((one) => flightEnd(one) < more.from), ...more.flights]
+  const flights = [...new Map([...old.flights, ...more.flights].map((one) => [one.id, one])).values()]
   flights.sort((a, b) => a.id - b.id)
   const from = Math.max(old.from, flights.at(-limit)?.sent.at ?? 0)
   return {
