@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
+import { LANGS } from '../src/base/lang.ts'
 import { Rng } from '../src/base/rng.ts'
 import { decideLogTable, findLogViolation, formatVerdict } from '../src/model/raft-logs/decide.ts'
 import { listSafeEntries, predictElections, predictRepair } from '../src/model/raft-logs/elections.ts'
@@ -8,6 +9,8 @@ import { memberNamesOf } from '../src/model/raft-logs/members.ts'
 import { FIGURE_7, FIGURE_8 } from '../src/model/raft-logs/presets.ts'
 import { electionScript, historyScript, tableScript } from '../src/model/raft-logs/scripts.ts'
 import {
+  compareLogs,
+  logAfterAppend,
   formatLogTable,
   formatLogTableError,
   parseLogTable,
@@ -124,6 +127,24 @@ test('tables from simulated histories are never called impossible, and 95% of th
     tables.filter((table) => new Set(table.map(({ terms }) => terms.join())).size > 2).length,
   ).toBeGreaterThan(tables.length / 2)
   expect(new Set(mutated)).toContain(false)
+})
+
+test('no history of twelve terms is called impossible, although most of its entries are overwritten', () => {
+  for (const seed of fuzzSeeds(150)) {
+    const rng = Rng.fromSeed(seed)
+    let logs: readonly (readonly number[])[] = Array.from({ length: rng.between(3, 5) }, () => [])
+    for (let term = 1; term <= 12; term++) {
+      const able = [...logs.keys()].filter(
+        (i) => 2 * logs.filter((other) => compareLogs(logs[i]!, other) >= 0).length > logs.length,
+      )
+      const leader = able[rng.below(able.length)]!
+      const own = [...logs[leader]!, ...Array.from({ length: rng.below(3) }, () => term)]
+      const receive = (log: readonly number[]) =>
+        rng.chance(1, 3) ? logAfterAppend(log, own.slice(0, rng.below(own.length + 1))) : log
+      logs = logs.map((log, i) => (i === leader ? own : receive(log)))
+    }
+    expect(decideAndReplay(toLogTable(logs)), formatLogTable(toLogTable(logs))).not.toBe(false)
+  }
 })
 
 test.each([
@@ -288,4 +309,14 @@ test.each([
 ])('the malformed table %j gets one sentence that names the row', (text, sentence) => {
   const table = parseLogTable(text)
   expect(table.ok ? '' : formatLogTableError(table.error)).toContain(sentence)
+})
+
+test.each(LANGS)('the RaftScope worksheet in %s overwrites the old leader’s entry', (lang) => {
+  const page = readFileSync(new URL(`../guide/${lang}/raftscope.md`, import.meta.url), 'utf8')
+  for (const seed of fuzzSeeds(5)) {
+    const { sim, violations } = playLabScript(/```text\n([^`]*)```/.exec(page)?.[1] ?? '', seed)
+    expect(eventsOfKind(sim, 'truncated')).toMatchObject([{ member: 'n1' }])
+    expect(sim.members.map(({ server }) => server?.kv.rev)).toEqual([2, 2, 2, 2, 2])
+    expect(violations).toEqual([])
+  }
 })

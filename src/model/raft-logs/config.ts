@@ -4,7 +4,7 @@ import { initialMemberUrls } from '../recording/default-members.ts'
 import { memberNamesOf } from './members.ts'
 import { formatLogTable, formatLogTableError, parseLogTable, type LogTable } from './table.ts'
 
-/** Turns the preset "as in the paper" on or off (docs/raft-paper.md). Turning it off also drops any given logs. */
+/** Turns the preset "as in the paper" on or off (guide/en/raft-paper.md). Turning it off also drops any given logs. */
 export function configWithPaper(config: ClusterConfig, isOn: boolean): ClusterConfig {
   if (isOn === (config.paper === true)) return config
   if (isOn) return { ...config, preVote: false, checkQuorum: false, paper: true }

@@ -59,7 +59,7 @@ export interface ClusterConfig {
    */
   readonly dataDirs?: string
   /**
-   * Raft as in the paper (docs/raft-paper.md): the configuration is given, and a new leader appends no no-op, so the log
+   * Raft as in the paper (guide/en/raft-paper.md): the configuration is given, and a new leader appends no no-op, so the log
    * has only clients' entries. Absent otherwise.
    */
   readonly paper?: boolean

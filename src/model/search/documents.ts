@@ -1,6 +1,6 @@
 import type { WhyCardRuleId } from '../claims/why-card.ts'
 import type { Guide, GuidePageInfo } from '../story/guide.ts'
-import { ARTICLE_PAGE, pageNameToStoryRef } from '../story/source.ts'
+import { isArticle, pageNameToStoryRef } from '../story/source.ts'
 import type { GlossaryTermId } from '../story/terms.ts'
 import { RULE_KEYWORDS, VIEW_KEYWORDS, type SearchViewId } from './keywords.ts'
 import { TERM_NAMES } from './term-names.ts'
@@ -52,8 +52,8 @@ export function listSearchDocuments(
 
 function pageDocument({ name, title, search, text }: GuidePageInfo): SearchDocument {
   const hit = { kind: 'story', id: name } as const
-  // The article touches every topic, so its full text would match queries that a story answers better.
-  if (name === ARTICLE_PAGE)
+  // An article touches many topics, so its full text would match queries that a story answers better.
+  if (isArticle(name))
     return { hit, title, keywords: search, highlights: [], prose: text.match(/^##.*/gm) ?? [] }
   // Drop the front matter, lab blocks, placeholders, link targets, the title, and member and client names.
   const body = text

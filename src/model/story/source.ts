@@ -24,8 +24,13 @@ export interface StoryUrlRef {
 /** The name of the bug catalog page, which lists the bugs in each etcd release and is not played. */
 export const BUG_CATALOG_PAGE = 'bugs'
 
-/** The name of the article "How etcd works", which exists only as a static page. */
+/** The name of the article "How etcd works", whose figures cover the whole course. */
 export const ARTICLE_PAGE = 'how-etcd-works'
+
+/** Returns whether a guide page is prose that exists only as a static page. */
+export function isArticle(name: string): boolean {
+  return [ARTICLE_PAGE, 'raft-paper', 'raftscope'].includes(name)
+}
 
 export function isBugCatalog({ kind, id }: StoryUrlRef): boolean {
   return kind === 'scene' && id === BUG_CATALOG_PAGE

@@ -7,7 +7,7 @@ import { searchGuide } from '../../model/search/search-guide.ts'
 import { searchTexts } from '../../web/i18n/en/search.ts'
 import { formatRuleCitation } from '../../web/i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../web/i18n/search-view-title.ts'
-import { ARTICLE_PAGE, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
+import { isArticle, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
@@ -65,7 +65,7 @@ function toRow(hit: SearchHit, lang: Lang): SearchRow {
     case 'story': {
       const { links, title } = defined(readGuide(lang).cards.get(hit.id), 'every language has every page')
       const { id, kind } = pageNameToStoryRef(hit.id)
-      if (id === ARTICLE_PAGE) return { id, kind: 'article', title }
+      if (isArticle(id)) return { id, kind: 'article', title }
       return { id, kind: links === null || hit.id === BUG_CATALOG_PAGE ? kind : 'playlist', title }
     }
   }

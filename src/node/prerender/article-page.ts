@@ -3,7 +3,7 @@ import { Marked } from 'marked'
 import type { Lang } from '../../base/lang.ts'
 import type { GuidePageInfo } from '../../model/story/guide.ts'
 import { parseFrontMatter } from '../../model/story/parse-page.ts'
-import { guidePageNameFromHref } from '../../model/story/source.ts'
+import { guidePageNameFromHref, isArticle } from '../../model/story/source.ts'
 import { html, type SafeHtml } from './html.ts'
 import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { storyHref } from './story-pages.ts'
@@ -25,7 +25,7 @@ function parseAttributes(element: string): FigureAttributes {
 }
 
 /**
- * Builds the page of the article. Its Markdown is trusted, and starts with a title and a one-paragraph subtitle. The
+ * Builds the page of an article. Its Markdown is trusted, and starts with a title and a one-paragraph subtitle. The
  * headings make up the table of contents, and have the same IDs in every language.
  */
 export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lang): StaticGuidePage {
@@ -37,7 +37,7 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
     walkTokens(token) {
       if (token.type !== 'link') return
       const story = guidePageNameFromHref(String(token.href))
-      if (story !== null) token.href = storyHref(story, lang)
+      if (story !== null) token.href = isArticle(story) ? `${story}.html` : storyHref(story, lang)
     },
     renderer: {
       heading({ depth, text: label }) {
@@ -76,7 +76,7 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
     hasPreviewImage: false,
     body: html`<article class="essay">
       <p class="subtitle">${subtitle}</p>
-      ${{ html: content.slice(0, start) }}${contents}${{ html: content.slice(start) }}
+      ${{ html: content.slice(0, start) }}${chapters.length > 2 ? contents : ''}${{ html: content.slice(start) }}
     </article>`,
   }
 }

@@ -6,7 +6,7 @@ import { posterScriptPath } from '../../web/boot/story-poster.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
 import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
-import { ARTICLE_PAGE } from '../../model/story/source.ts'
+import { isArticle } from '../../model/story/source.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
@@ -52,7 +52,7 @@ export function prerenderStoryFiles(
     const { lang } = guide
     const card = guide.cards.get(name)
     if (card === undefined) return []
-    if (name === ARTICLE_PAGE)
+    if (isArticle(name))
       return [{ path: `guide/${lang}/${id}.html`, text: renderGuidePage(buildArticlePage(card, lang), site) }]
     const { page, story } = playGuideStory(card, lang)
     const stills = buildStoryStillFrames(story)

@@ -49,7 +49,15 @@ export function ClusterSummary() {
           <ViolationIcon /> <b>{t('shell.broken', { n: violations })}</b>
         </li>
       ) : cluster.checkers === null ? (
-        <li title={t(config?.dataDirs === undefined ? 'shell.unjudgedTampered' : 'shell.unjudgedWhy')}>
+        <li
+          title={t(
+            config?.logs !== undefined
+              ? 'shell.unjudgedLogs'
+              : config?.dataDirs === undefined
+                ? 'shell.unjudgedTampered'
+                : 'shell.unjudgedWhy',
+          )}
+        >
           {t('shell.unjudged')}
         </li>
       ) : cluster.checkers === 0 ? null : (

@@ -4,6 +4,10 @@ export const newClusterTexts = {
   membersOf: (p: { n: number; spare: number }) =>
     p.spare === 0 ? `${p.n}: none can fail` : `${p.n}: any ${p.spare === 1 ? 'one' : p.spare} can fail`,
   release: 'etcd release',
+  paper: 'As in the paper',
+  paperHint: 'No pre-vote, CheckQuorum or no-op. The first write is entry 1.',
+  paperLink: 'How etcd differs',
+  oneEntry: 'One entry per append',
   workload: 'Writes per second',
   workloadHint: 'Sent by a client named app. At 0, you are the only writer.',
   heartbeatMs: 'Heartbeat interval',

@@ -20,6 +20,7 @@ export const appShellTexts = {
   invariants: (p: { n: number }) => pluralize(p.n, '1 invariant', `${p.n} invariants`),
   invariantsWatched: (p: { n: number }) => `${p.n} invariants checked`,
   unjudged: 'not checked',
+  unjudgedLogs: 'The given logs have no history, so Raft’s invariants are not checked',
   unjudgedWhy:
     'The history of these data dirs before they were copied is unknown, so the only check is that the members agree',
   unjudgedTampered:

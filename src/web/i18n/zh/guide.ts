@@ -12,7 +12,7 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   atStep: (p) => `第 ${p.n} 步`,
   done: '已学完',
   playlistLength: (p) => `${p.stories} 个故事${p.minutes === 0 ? '' : ` · ${p.minutes} 分钟`}`,
-  article: '长文',
+  article: '文章',
 
   lessonOf: (p) => `第 ${p.n} 课，共 ${p.of} 课`,
   stepOf: (p) => `步骤 ${p.n} / ${p.of}`,

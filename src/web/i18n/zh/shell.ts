@@ -19,6 +19,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   invariants: (p) => `${p.n} 条不变式`,
   invariantsWatched: (p) => `盯着 ${p.n} 条不变式`,
   unjudged: '不检查',
+  unjudgedLogs: '给定的日志没有历史，所以不检查 Raft 的不变式',
   unjudgedWhy: '这些数据目录复制出来以前答应过什么，无从知道，所以只检查各成员是否一致',
   unjudgedTampered: '成员答应过的东西被人从磁盘上拿走了，所以现在只检查一件事：各成员的键是否一致',
   invariantsHold: (p) => `每一步都检查 ${p.n} 条不变式，全都成立`,

@@ -2,7 +2,7 @@ import { ArrowUpRight } from 'lucide-react'
 import { useId, useState } from 'react'
 
 import type { Guide, GuidePageInfo } from '../../../model/story/guide.ts'
-import { ARTICLE_PAGE, pageNameToStoryRef } from '../../../model/story/source.ts'
+import { isArticle, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -57,7 +57,7 @@ export function PlaylistTile({
   const [isEditing, setEditing] = useState(false)
   const links = card.links ?? []
   const minutes = links.reduce((sum, link) => sum + link.minutes, 0)
-  if (card.name === ARTICLE_PAGE)
+  if (isArticle(card.name))
     return (
       <a
         className={styles.tile}

@@ -3,6 +3,7 @@ import { useId, useState, type ReactNode } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { PLAYGROUND_START_POS } from '../../../../model/recording/default-recordings.ts'
+import { START_POS } from '../../../../model/position.ts'
 import { settingRange } from '../../../../model/recording/settings.ts'
 import controls from '../../kit/controls.module.css'
 import { Dialog } from '../../kit/Dialog.tsx'
@@ -43,7 +44,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           event.preventDefault()
           if (!parsed.ok) return
           onClose()
-          void session.startRun(parsed.value, PLAYGROUND_START_POS)
+          void session.startRun(parsed.value, form.isPaper ? START_POS : PLAYGROUND_START_POS)
         }}
       >
         <h2>{t('title')}</h2>
@@ -66,6 +67,36 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         <Row label={t('release')}>
           {(id) => <ReleaseSelect id={id} value={form.release} onChoose={(release) => update({ release })} />}
         </Row>
+        <Row label={t('paper')} hint={t('paperHint')}>
+          {(id) => (
+            <>
+              <input
+                id={id}
+                aria-describedby={`${id}-hint`}
+                type="checkbox"
+                checked={form.isPaper}
+                onChange={({ target }) =>
+                  update({ isPaper: target.checked, ...(target.checked && { workload: '0' }) })
+                }
+              />
+              <a href={`guide/${t.lang}/raft-paper.html`} target="_blank" rel="noreferrer">
+                {t('paperLink')}
+              </a>
+            </>
+          )}
+        </Row>
+        {form.isPaper && (
+          <Row label={t('oneEntry')}>
+            {(id) => (
+              <input
+                id={id}
+                type="checkbox"
+                checked={form.isOneEntry}
+                onChange={({ target }) => update({ isOneEntry: target.checked })}
+              />
+            )}
+          </Row>
+        )}
         {CLUSTER_FORM_SETTINGS.map((field) => (
           <NumberRow
             key={field}

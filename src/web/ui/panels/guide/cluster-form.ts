@@ -1,4 +1,5 @@
 import { ok, err, type Result } from '../../../../base/result.ts'
+import { configWithPaper } from '../../../../model/raft-logs/config.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../../../model/releases/releases.ts'
@@ -21,6 +22,9 @@ export type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
 /** Raw field values of the new-cluster form. */
 export type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {
   readonly release: EtcdRelease
+  readonly isPaper: boolean
+  /** Whether an append carries one entry. It applies only with `isPaper`. */
+  readonly isOneEntry: boolean
 }
 
 /** A validation error of the new-cluster form. */
@@ -45,6 +49,8 @@ export function recordingToClusterForm({ config, seed }: Recording): NewClusterF
     members: String(config.initialCluster.length),
     seed: String(seed),
     release: config.release,
+    isPaper: config.paper === true,
+    isOneEntry: config.maxSizePerMsg === 1,
   }
 }
 
@@ -52,7 +58,8 @@ export function recordingToClusterForm({ config, seed }: Recording): NewClusterF
 export function parseClusterForm(form: NewClusterFormValues): Result<Recording, ClusterFormError> {
   const members = Number(form.members)
   const { release } = form
-  let config: ClusterConfig = defaultAppClusterConfig(members, release)
+  let config: ClusterConfig = configWithPaper(defaultAppClusterConfig(members, release), form.isPaper)
+  if (form.isPaper && form.isOneEntry) config = { ...config, maxSizePerMsg: 1 }
   for (const field of CLUSTER_FORM_SETTINGS) {
     const next = applyClusterSetting(config, field, form[field])
     const [min, max] = settingRange(field)
