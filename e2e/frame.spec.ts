@@ -101,7 +101,7 @@ for (const [width, height, least] of [
       await page.goto(site + RUN)
       await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
       const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
-      await expect(page.getByRole('tab')).toHaveText(['Cluster', /^Inside/])
+      await expect(page.getByRole('tab')).toHaveText(['Cluster', /^Inside/, 'Sequence'])
       await openPanel(page, 'Log')
       await expect(page).toHaveURL(/panel=log/)
       await expect(panels.getByRole('tab')).toHaveText([

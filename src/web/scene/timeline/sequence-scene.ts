@@ -176,7 +176,7 @@ function drawPartitions({ partitions }: SequenceModel, frame: SequenceFrame): re
         return []
       const box = { x: xs[0], y: y - frame.pitch / 2 - 4, width: xs[1] - xs[0], height: 8 }
       return [
-        shapeMark(`wall:${n}:${name}`, hatchPath(box, 6), { stroke: 'i4', item: { kind: 'partition', box } }),
+        shapeMark(`wall:${n}:${name}`, hatchPath(box, 6), { stroke: 'i3', item: { kind: 'partition', box } }),
       ]
     })
   })

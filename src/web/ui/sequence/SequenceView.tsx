@@ -39,7 +39,7 @@ export function SequenceView() {
   const [isUnfolded, setUnfolded] = useState(false)
   const [isSelecting, setSelecting] = useState(false)
   const model = useSequenceModel(isUnfolded || isDemo)
-  const { hasTabs, hasDetails } = useStageControls()
+  const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
   const hasLabels = size.width - (hasTabs ? 230 : 0) >= 640
@@ -76,7 +76,6 @@ export function SequenceView() {
       className={styles.view}
       data-wide={isWide || undefined}
       data-tabs={hasTabs || undefined}
-      data-details={hasDetails || undefined}
       data-testid="sequence"
     >
       {world !== null && <StageShortcuts world={world} />}

@@ -89,6 +89,7 @@ export function useSequenceGestures(ref: RefObject<HTMLElement | null>, target: 
       const { start, at } = press.current
       if (!press.current.isDrag && distance(point, start) < DRAG_THRESHOLD) return
       press.current.isDrag = true
+      target.hover(null)
       pointers.current.set(event.pointerId, point)
       const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1]
       if (other !== undefined)
