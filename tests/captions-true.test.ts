@@ -32,6 +32,7 @@ const hasNoLeader = (reading: Reading): boolean => running(reading).every(({ rol
 /** The claim that each caption makes. The first matching pattern applies. */
 const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
   [/starts a pre-vote for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'pre-candidate', term - 1)],
+  [/keeps its log up to (\d+)/, ({ named: [a], numbers: [last] }) => isUp(a) && a.last.index === last],
   [/starts an election for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'candidate', term)],
   [
     /(?:rejects|ignores) \S+ pre-vote request/,

@@ -10,6 +10,7 @@ import type { Raft } from './raft.ts'
  * (Raft paper §5.3).
  */
 export function handleAppendEntries(r: Raft, m: Message): void {
+  reportShorterAppend(r, m)
   if (m.index < r.log.committed) {
     r.send(createRaftMessage('MsgAppResp', { to: m.from, index: r.log.committed }))
     return
@@ -39,6 +40,14 @@ export function handleAppendEntries(r: Raft, m: Message): void {
       logTerm: hint.term,
     }),
   )
+}
+
+/** Reports a MsgApp whose entries the log already has, followed by others. A log is never shortened to fit a message. */
+function reportShorterAppend(r: Raft, { index, logTerm, entries }: Message): void {
+  const [last, lastIndex] = [entries.at(-1), r.log.lastIndex()]
+  if (last === undefined || last.index >= lastIndex) return
+  if (![{ index, term: logTerm }, ...entries].every((entry) => r.log.matchTerm(entry))) return
+  r.journal.emit({ kind: 'append-ignored', first: index + 1, last: last.index, lastIndex })
 }
 
 export function handleHeartbeat(r: Raft, m: Message): void {

@@ -133,6 +133,13 @@ export type RaftEvent =
       readonly ownTerm: number
       readonly hint: TermAndIndex
     }
+  /** A MsgApp with entries `first`..`last` changed nothing, because the follower's log has them and goes on to `lastIndex`. */
+  | {
+      readonly kind: 'append-ignored'
+      readonly first: number
+      readonly last: number
+      readonly lastIndex: number
+    }
   | {
       readonly kind: 'progress'
       readonly peer: Id64

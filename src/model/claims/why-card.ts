@@ -63,6 +63,7 @@ export const WHY_CARD_RULES = {
     raft: '§5.3',
     code: 'raft/raft.go handleAppendEntries',
   },
+  'only-conflicts': { raft: '§5.3, Figure 2', code: 'raft/log.go maybeAppend, findConflict' },
   'leaders-log': {
     needs: DURABILITY_RULES,
     raft: '§5.3, §5.4.3',

@@ -35,6 +35,14 @@ export type ReplicationEvent =
       readonly ownTerm: number
       readonly hint: TermAndIndex
     }
+  /** A MsgApp with entries `first`..`last` changed nothing, because the follower's log has them and goes on to `lastIndex`. */
+  | {
+      readonly kind: 'append-ignored'
+      readonly member: Name
+      readonly first: number
+      readonly last: number
+      readonly lastIndex: number
+    }
   | {
       readonly kind: 'progress'
       readonly member: Name
@@ -111,6 +119,12 @@ export const REPLICATION_EVENT_SPECS = {
     // A rejected append is only part of the search for the conflict point, so the resulting truncation ranks higher.
     priority: 'candidacy',
     why: { scene: 'learner' },
+  },
+  'append-ignored': {
+    hashed: null,
+    display: 'captioned',
+    priority: 'change',
+    why: { scene: 'log-truncation' },
   },
   progress: {
     hashed: null,

@@ -43,6 +43,8 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
       )
     case 'append-refused':
       return createWhyCard(event, 'log-matching')
+    case 'append-ignored':
+      return createWhyCard(event, 'only-conflicts')
     case 'truncated':
       return createWhyCard(event, 'leaders-log', truncatedWriteOutcomes(event, context))
     case 'committed':

@@ -240,6 +240,18 @@ export const SIM_INPUT_SPECS = {
     lines: [],
     fuzzWeight: 3,
   },
+  /** Delays the next message of the given type on the given link. Later messages overtake it. */
+  'delay-next': {
+    fields: {
+      type: messageTypeFieldSpec,
+      from: memberFieldSpec('n1'),
+      to: memberFieldSpec('n3'),
+      micros: durationFieldSpec('200ms'),
+    },
+    lines: ['delay next {type} from {from} to {to} by {micros}'],
+    // `delay` fuzzes the same reordering.
+    fuzzWeight: 0,
+  },
   /** Sets the fraction of messages between members that the network drops. */
   loss: {
     fields: { permille: permilleFieldSpec('5%') },

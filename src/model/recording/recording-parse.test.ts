@@ -23,6 +23,7 @@ const EVERY_INPUT: readonly Input[] = [
   { kind: 'cut', from: 'n1', to: 'n2' },
   { kind: 'restore-link', from: 'n1', to: 'n2' },
   { kind: 'drop', message: 12 },
+  { kind: 'delay-next', type: 'MsgApp', from: 'n1', to: 'n2', micros: 200_000 },
   { kind: 'drop-next', type: 'MsgVote', from: 'n1', to: 'n3' },
   { kind: 'delay', message: 13, micros: 5000 },
   { kind: 'loss', permille: 50 },

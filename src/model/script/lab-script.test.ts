@@ -37,6 +37,10 @@ test.each<[string, LabScriptAction | Input]>([
   ['start n2 --force-new-cluster', { kind: 'restart', member: 'n2', forceNewCluster: true }],
   ['cut n1 -> n2', { kind: 'cut', from: 'n1', to: 'n2' }],
   ['restore-link n1->n2', { kind: 'restore-link', from: 'n1', to: 'n2' }],
+  [
+    'delay next MsgApp from n1 to n2 by 200ms',
+    { kind: 'delay-next', type: 'MsgApp', from: 'n1', to: 'n2', micros: 200_000 },
+  ],
   ['drop next MsgVote from n1 to n3', { kind: 'drop-next', type: 'MsgVote', from: 'n1', to: 'n3' }],
   ['slow-disk n2 200ms', { kind: 'slow-disk', member: 'n2', micros: 200_000 }],
   ['stop n2', { kind: 'stop', member: 'n2' }],

@@ -2,11 +2,13 @@ import type { MessageType } from '../../model/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 
-/** Selects the next message of a given type on one link, to be dropped or duplicated. */
+/** Selects the next message of a given type on one link, to be dropped, duplicated or delayed. */
 export interface MessageFaultFilter {
   readonly type: MessageType
   readonly from: Name
   readonly to: Name
+  /** The extra latency of a delayed message. */
+  readonly micros?: SimMicros
 }
 
 /** rafthttp's read timeout: how long an idle connection survives, and thus how long a silent cut goes unnoticed. */
@@ -21,6 +23,7 @@ export class SimNetworkLinks {
   cuts: readonly { readonly from: Name; readonly to: Name }[] = []
   dropNext: readonly MessageFaultFilter[] = []
   duplicateNext: readonly MessageFaultFilter[] = []
+  delayNext: readonly MessageFaultFilter[] = []
   lossPermille: number
   jitterMicros: SimMicros
   private readonly baseMicros: SimMicros
@@ -116,16 +119,21 @@ export class SimNetworkLinks {
     return at
   }
 
-  /** Removes the first filter in the list that matches a message. Returns true if there was one. */
-  consumeFilter(list: 'dropNext' | 'duplicateNext', type: string, from: Name, to: Name): boolean {
+  /** Removes and returns the first filter in the list that matches a message, or returns null. */
+  consumeFilter(
+    list: 'dropNext' | 'duplicateNext' | 'delayNext',
+    type: string,
+    from: Name,
+    to: Name,
+  ): MessageFaultFilter | null {
     const filters = this[list]
-    if (filters.length === 0) return false
+    if (filters.length === 0) return null
     const index = filters.findIndex(
       (filter) => filter.type === type && filter.from === from && filter.to === to,
     )
-    if (index < 0) return false
+    if (index < 0) return null
     this[list] = filters.filter((_, i) => i !== index)
-    return true
+    return filters[index] ?? null
   }
 
   clone(): SimNetworkLinks {
@@ -134,6 +142,7 @@ export class SimNetworkLinks {
     copy.cuts = this.cuts
     copy.dropNext = this.dropNext
     copy.duplicateNext = this.duplicateNext
+    copy.delayNext = this.delayNext
     for (const [key, value] of this.slow) copy.slow.set(key, value)
     for (const [key, value] of this.cutSince) copy.cutSince.set(key, value)
     for (const [key, value] of this.restored) copy.restored.set(key, value)

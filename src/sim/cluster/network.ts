@@ -28,15 +28,16 @@ export function sendRaftMessage(
   const arrivesAt = links.reserveArrival(from.name, to.name, at, jitter)
   const lost = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
   const cutAt = links.cutAt(from.name, to.name)
-  const why: MessageDropReason | null = links.consumeFilter('dropNext', m.type, from.name, to.name)
-    ? 'reader'
-    : cutAt !== null
-      ? 'cut'
-      : lost
-        ? 'loss'
-        : to.status === 'down' || (db !== null && !listensOnAdvertisedUrl(from, to))
-          ? 'down'
-          : null
+  const why: MessageDropReason | null =
+    links.consumeFilter('dropNext', m.type, from.name, to.name) !== null
+      ? 'reader'
+      : cutAt !== null
+        ? 'cut'
+        : lost
+          ? 'loss'
+          : to.status === 'down' || (db !== null && !listensOnAdvertisedUrl(from, to))
+            ? 'down'
+            : null
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS
   const isUnreachable = why === 'down' || (isSilent && hasPeerReadTimeout(cluster, from))
   if (isUnreachable) cluster.unreachable.push({ from, peer: m.to })
@@ -66,8 +67,20 @@ export function sendRaftMessage(
     request: clientRequestNumber(from, m),
   }
   startFlight(cluster, sent, to.incarnation, { message: m, db, reply: null })
-  if (why === null && links.consumeFilter('duplicateNext', m.type, from.name, to.name))
+  if (why !== null) return
+  if (links.consumeFilter('duplicateNext', m.type, from.name, to.name) !== null)
     duplicateFlight(cluster, sent.msg)
+  const delay = links.consumeFilter('delayNext', m.type, from.name, to.name)?.micros
+  if (delay !== undefined) delayFlight(cluster, sent.msg, delay)
+}
+
+/** Postpones an in-flight message's arrival. Later messages on its link are not held up. */
+export function delayFlight(cluster: SimClusterState, id: number, micros: SimMicros): void {
+  const flight = defined(cluster.flights.get(id), 'a delayed message is in flight')
+  const arrivesAt = flight.arrivesAt + micros
+  unscheduleFlight(cluster, id)
+  cluster.flights.set(id, { ...flight, arrivesAt, delayed: true })
+  cluster.schedule(arrivesAt, flight.sentId, { kind: 'arrive', flight: id, to: flight.to })
 }
 
 /** Delay between a message and its duplicate. */

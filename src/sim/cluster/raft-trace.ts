@@ -47,6 +47,7 @@ export function raftEventToTrace(
         : { kind: 'log-line', member, level: event.level, text: event.text }
     case 'panic':
       return null
+    case 'append-ignored':
     case 'timer-fired':
     case 'campaign':
     case 'election':

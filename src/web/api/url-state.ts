@@ -296,6 +296,8 @@ export function parseSelectionParam(text: string): UrlParseResult<AppSelection> 
   const digits = /^\d{1,15}$/
   if (kind === 'partition' && parts.length === 1) return ok({ kind: 'partition' })
   if (kind === 'member' && parts.length === 2 && name.test(a)) return ok({ kind: 'member', member: a })
+  if (kind === 'member' && parts.length === 3 && name.test(a) && b === 'state')
+    return ok({ kind: 'member', member: a, showsState: true })
   if (kind === 'client' && parts.length === 2 && name.test(a)) return ok({ kind: 'client', client: a })
   if (kind === 'link' && parts.length === 3 && name.test(a) && name.test(b)) return ok({ kind: 'link', a, b })
   if (kind === 'msg' && parts.length === 2 && digits.test(a)) return ok({ kind: 'message', id: Number(a) })

@@ -62,6 +62,17 @@ export const replicationClaimCheckers = {
       memberNameOf(sim, raft?.lead ?? ID_NONE) === leader
     )
   },
+  'append-ignored': ({ member, first, last, lastIndex, ...event }, { sim, before }) => {
+    const asked = findCausingMessage(event, sim)
+    return (
+      asked?.to === member &&
+      asked.index + 1 === first &&
+      asked.index + asked.entries === last &&
+      last < lastIndex &&
+      before(member).raft?.lastIndex === lastIndex &&
+      raftStatusOf(sim, member)?.lastIndex === lastIndex
+    )
+  },
   progress: (claim, { sim, before }) => {
     const { member, peer, state, match, next } = claim
     const known = raftStatusOf(sim, member)?.progress.find(({ id }) => memberNameOf(sim, id) === peer)

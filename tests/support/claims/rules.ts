@@ -74,6 +74,9 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
       result === 'won' || raftStatusOf(sim, member)?.role === 'follower',
   },
   'log-matching': {},
+  'only-conflicts': {
+    truncated: ({ oldTerm, newTerm }) => oldTerm !== newTerm,
+  },
   'leaders-log': {
     truncated: ({ member, from, newTerm, entries }, { sim, committed }) =>
       memberTermAtIndex(sim, member, from) === newTerm &&

@@ -225,6 +225,18 @@ etcdctl --endpoints=http://127.0.0.1:32379 get a
 `,
     {},
   ],
+  // A late, shorter append.
+  [
+    `wait 50ms
+campaign n1
+wait 300ms
+delay next MsgApp from n1 to n2 by 200ms
+etcdctl put a 1
+etcdctl put b 2
+wait 300ms
+`,
+    {},
+  ],
   // Fatal errors.
   [
     `wait 50ms

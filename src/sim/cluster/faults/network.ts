@@ -1,7 +1,6 @@
-import { defined } from '../../../base/assert.ts'
 import { dialAllPeers } from '../peer-dial.ts'
 import type { SimMember } from '../member.ts'
-import { dropFlight, duplicateFlight, dropFlightsOnLink, unscheduleFlight } from '../network.ts'
+import { delayFlight, dropFlight, duplicateFlight, dropFlightsOnLink, unscheduleFlight } from '../network.ts'
 import {
   MAX_INJECTED_DELAY_MICROS,
   validateNetworkLink,
@@ -147,12 +146,18 @@ export const networkFaultHandlers = {
       if (flight.arrivesAt <= at) return { why: 'message-there', message }
       return validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
-    apply(cluster, input) {
-      const flight = defined(cluster.flights.get(input.message), 'a delayed message is in flight')
-      const arrivesAt = flight.arrivesAt + input.micros
-      unscheduleFlight(cluster, flight.id)
-      cluster.flights.set(flight.id, { ...flight, arrivesAt, delayed: true })
-      cluster.schedule(arrivesAt, flight.sentId, { kind: 'arrive', flight: flight.id, to: flight.to })
+    apply(cluster, { message, micros }) {
+      delayFlight(cluster, message, micros)
+    },
+  },
+
+  /** Delays the next message of the given type on a link that is not lost. */
+  'delay-next': {
+    validate(cluster, { from, to, micros }) {
+      return validateNetworkLink(cluster, from, to) ?? validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
+    },
+    apply(cluster, { type, from, to, micros }) {
+      cluster.links.delayNext = [...cluster.links.delayNext, { type, from, to, micros }]
     },
   },
 

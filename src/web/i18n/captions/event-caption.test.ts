@@ -242,6 +242,7 @@ const EVENTS: readonly TraceEventData[] = [
     ownTerm: 2,
     hint: { term: 2, index: 14 },
   },
+  { kind: 'append-ignored', member: 'n1', first: 14, last: 14, lastIndex: 15 },
   { ...progress, before: 'StateProbe', state: 'StateReplicate' },
   { ...progress, before: 'StateReplicate', state: 'StateProbe' },
   { ...progress, before: 'StateProbe', state: 'StateSnapshot' },

@@ -2,6 +2,7 @@ import type { SimInputKind } from '../../../model/input/input.ts'
 
 const START_ICON = 'M0 5V-4M-3.5-1L0-5L3.5-1'
 const LINK_ICON = 'M-5 0H5'
+const DELAY_ICON = 'M0-4.5A4.5 4.5 0 1 1-.1-4.5M0-2.5V0H2'
 const DROP_ICON = 'M0-5V4M-3.5 1L0 5L3.5 1'
 const WAVE_ICON = 'M-5 3L-2-3L1 3L4-3'
 const DISK_ICON = 'M-4-3H4V3H-4Z'
@@ -31,7 +32,8 @@ export const TIMELINE_ACTION_ICONS: Readonly<Record<SimInputKind, string>> = {
   'drop-next': DROP_ICON,
   duplicate: 'M-5-3H2M-2 3H5',
   'duplicate-next': 'M-5-3H2M-2 3H5',
-  delay: 'M0-4.5A4.5 4.5 0 1 1-.1-4.5M0-2.5V0H2',
+  delay: DELAY_ICON,
+  'delay-next': DELAY_ICON,
   loss: WAVE_ICON,
   latency: WAVE_ICON,
   jitter: WAVE_ICON,

@@ -105,6 +105,7 @@ export const stageTexts = {
   isolateOf: (p: { member: string }) => `Isolate ${p.member}`,
   campaign: 'Campaign',
   slowDisk: 'Slow disk',
+  state: 'State',
   serverLog: 'Server log',
   normalDisk: 'Normal disk',
   cutThere: (p: { from: string; to: string }) => `Cut ${p.from} → ${p.to}`,

@@ -96,6 +96,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   isolateOf: (p) => `隔离 ${p.member}`,
   campaign: '参选',
   slowDisk: '磁盘变慢',
+  state: '查看状态',
   serverLog: '服务器日志',
   normalDisk: '磁盘复原',
   cutThere: (p) => `断开 ${p.from} → ${p.to}`,

@@ -138,7 +138,8 @@ export type PlaybackPaceReason =
 
 export type ThemeSetting = 'light' | 'dark' | 'auto'
 export type AppSelection =
-  | { readonly kind: 'member'; readonly member: Name }
+  /** With `showsState`, the member's card is open in place of its menu. */
+  | { readonly kind: 'member'; readonly member: Name; readonly showsState?: true }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }

@@ -174,7 +174,7 @@ function escapeValue(text: string): string {
 export function formatSelectionParam(selection: AppSelection): string {
   switch (selection.kind) {
     case 'member':
-      return `member:${selection.member}`
+      return `member:${selection.member}${selection.showsState === true ? ':state' : ''}`
     case 'link':
       return `link:${selection.a}:${selection.b}`
     case 'message':

@@ -46,6 +46,8 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
       if (!isUp || member.lead !== event.leader || member.commit >= index) return false
       return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
     }
+    case 'append-ignored':
+      return isUp && member.last.index === event.lastIndex
     case 'snapshot-sent':
       return leads && (event.ahead === true || (find(event.to)?.commit ?? 0) < event.index)
     case 'configured': {

@@ -1,13 +1,13 @@
 import { Ellipsis, X } from 'lucide-react'
-import { useLayoutEffect, useState } from 'react'
+import { useLayoutEffect, useState, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { isInFlight, type World } from '../../../model/protocol/view/world.ts'
+import type { World } from '../../../model/protocol/view/world.ts'
 import { estimateTextWidth } from '../../scene/text-width.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
-import { formatFlightLabel } from '../kit/flight-label.ts'
+import { lazyComponent } from '../kit/lazy-component.tsx'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
@@ -25,14 +25,20 @@ import { useCanLookInside } from './use-stage-controls.ts'
 const TOOLBAR_HEIGHT = 46
 
 /** The number of actions that get a button. The rest are in a menu. */
-const MAX_BUTTONS = 4
+const MAX_BUTTONS = { floating: 5, docked: 4 }
+
+/** The room in pixels to keep for a floating card, which scrolls if it needs more. */
+const CARD_SIZE = { width: 330, height: 360 }
+
+const MessageCard = lazyComponent(async () => (await import('../inspector/MessageCard.tsx')).MessageCard)
+const MemberCard = lazyComponent(async () => (await import('../inspector/MemberCard.tsx')).MemberCard)
 
 interface ToolbarProps {
   readonly world: World
   readonly target: SelectableStageItem
 }
 
-/** A floating toolbar next to the selection on the stage, with the actions available for it, primary action first. */
+/** A floating toolbar next to the selection on the stage, with the actions available for it, primary action first. A message or a member's state gets a card instead. */
 export function SelectionToolbar({
   world,
   layout,
@@ -46,28 +52,45 @@ export function SelectionToolbar({
   readonly onCrowded: () => void
 }) {
   const actionSet = useTargetActions({ world, target })
+  const card = useTargetCard(target)
   const own = findTargetBox(target, items, layout)
   const labels = (actionSet?.actions ?? [])
-    .map(({ label }, i) => (i < MAX_BUTTONS ? label : '…'))
-    .slice(0, MAX_BUTTONS + 1)
+    .map(({ label }, i) => (i < MAX_BUTTONS.floating ? label : '…'))
+    .slice(0, MAX_BUTTONS.floating + 1)
+  const cards = items.flatMap(({ kind, box }) =>
+    ['client', 'quorum', 'partition'].includes(kind) ? box : [],
+  )
   const placement =
-    own &&
-    placeBoxCached(layout, {
-      width: Math.ceil(labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)),
-      height: TOOLBAR_HEIGHT,
-      near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
-      taken: [
-        ...(target.kind === 'member' ? [] : [inflateBox(own, 4)]),
-        ...items.flatMap(({ kind, box }) => (['client', 'quorum', 'partition'].includes(kind) ? box : [])),
-      ],
-    })
-  const crowded = actionSet !== null && placement?.isFree === false
+    card !== null
+      ? // A card keeps its place while its message moves.
+        placeBoxCached(layout, { ...CARD_SIZE, near: { x: layout.size.width, y: 0 }, taken: [] })
+      : own &&
+        placeBoxCached(layout, {
+          width: Math.ceil(labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)),
+          height: TOOLBAR_HEIGHT,
+          near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
+          taken: [...(target.kind === 'member' ? [] : [inflateBox(own, 4)]), ...cards],
+        })
+  // A cutaway fills the stage.
+  const crowded =
+    card === null
+      ? actionSet !== null && placement?.isFree === false
+      : placement?.isFree === false || layout.cutaways !== undefined || layout.size.height < CARD_SIZE.height
   useLayoutEffect(() => {
     if (crowded) onCrowded()
   }, [crowded, onCrowded])
-  if (actionSet === null || crowded) return null
+  if (crowded) return null
   const style = placement === null ? undefined : { left: `${placement.box.x}px`, top: `${placement.box.y}px` }
-  return <ActionToolbar actionSet={actionSet} style={style} />
+  if (card !== null)
+    return (
+      <div
+        className={styles.card}
+        style={{ ...style, width: CARD_SIZE.width, maxHeight: `calc(100% - ${style?.top} - 4px)` }}
+      >
+        {card}
+      </div>
+    )
+  return actionSet === null ? null : <ActionToolbar actionSet={actionSet} style={style} />
 }
 
 /**
@@ -76,11 +99,22 @@ export function SelectionToolbar({
  */
 export function DockedSelectionToolbar(props: ToolbarProps) {
   const actionSet = useTargetActions(props)
+  const card = useTargetCard(props.target)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   const acts = useApp(({ run }) => run.userActions.length)
   const [before] = useState(acts)
-  usePlaybackHold(isHandheld && actionSet !== null && acts === before)
+  usePlaybackHold(isHandheld && (card ?? actionSet) !== null && acts === before)
+  if (card !== null) return <div className={styles.dockedCard}>{card}</div>
   return actionSet === null ? null : <ActionToolbar actionSet={actionSet} docked />
+}
+
+/** Returns the card that a target opens in place of a toolbar, or null. */
+function useTargetCard(target: SelectableStageItem): ReactNode {
+  const showsState = useApp(
+    ({ view: { selection } }) => selection?.kind === 'member' && selection.showsState === true,
+  )
+  if (target.kind === 'message') return <MessageCard key={target.id} id={target.id} />
+  return target.kind === 'member' && showsState ? <MemberCard name={target.member} /> : null
 }
 
 interface ActionSet {
@@ -91,14 +125,10 @@ interface ActionSet {
 /** Actions that the Members panel already shows for the selected member. The toolbar omits them to save space. */
 const MEMBERS_PANEL_ACTIONS: readonly string[] = ['campaign', 'log']
 
-/**
- * Returns the actions available for a stage target, or null if there are none, as for a message that has already
- * arrived.
- */
+/** Returns the actions for a stage target's toolbar, or null if there are none. A message's actions are in its card. */
 function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
   const t = useT()
-  const session = useSession()
-  const [flights, fsyncMs] = useApp(({ run }) => [run.flights, run.recording?.config.fsyncMs ?? 4])
+  const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
   // An embed has only the panels that it was configured with.
   const hasMembersPanel = useApp(({ view }) => view.embed?.parts.includes('members') ?? true)
   const isMembersPanelOpen =
@@ -106,8 +136,7 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
     hasMembersPanel
   const isInside = useApp(({ view }) => view.inside !== null)
   const canOpen = useCanLookInside() && !isInside
-  const flight = target.kind === 'message' ? (flights.get(target.id) ?? null) : null
-  if (target.kind === 'message' && (flight === null || !isInFlight(flight, session.playhead()))) return null
+  if (target.kind === 'message') return null
   const actions = getStageActions(target, world, t, fsyncMs * 1000).filter(
     ({ id, log, inside }) =>
       (inside === undefined || canOpen) &&
@@ -115,8 +144,7 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
       !(isMembersPanelOpen && MEMBERS_PANEL_ACTIONS.includes(id)),
   )
   if (actions.length === 0) return null
-  const message = flight === null ? '' : formatFlightLabel(t, flight)
-  const name = t('stage.actionsOf', { what: targetName(target, message, t('stage.wallButton')) })
+  const name = t('stage.actionsOf', { what: targetName(target, t('stage.wallButton')) })
   return { name, actions }
 }
 
@@ -131,7 +159,8 @@ function ActionToolbar({
 }) {
   const t = useT()
   const session = useSession()
-  const run = ({ inputs, log, write, remove, replace = false, inside }: StageAction): void => {
+  const buttons = MAX_BUTTONS[docked ? 'docked' : 'floating']
+  const run = ({ inputs, log, write, remove, replace = false, inside, state }: StageAction): void => {
     if (write !== undefined) {
       session.select({ kind: 'client', client: write.client })
       return session.updateForm({ verb: 'put', to: write.to })
@@ -141,6 +170,7 @@ function ActionToolbar({
     if (document.activeElement?.matches(':focus-visible') === true)
       document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
     if (inside !== undefined) return session.lookInside(inside)
+    if (state !== undefined) return session.select({ kind: 'member', member: state, showsState: true })
     // A member's menu closes, so that it never covers what it causes.
     if (session.store.getState().view.selection?.kind === 'member') session.select(null)
     void (remove === undefined ? sendSimInputs(session, inputs) : session.removeMember(remove, { replace }))
@@ -152,12 +182,12 @@ function ActionToolbar({
       aria-label={actionSet.name}
       data-actions=""
     >
-      {actionSet.actions.slice(0, MAX_BUTTONS).map((action) => (
+      {actionSet.actions.slice(0, buttons).map((action) => (
         <ToolbarButton key={action.id} className={styles.act} onClick={() => run(action)}>
           {action.label}
         </ToolbarButton>
       ))}
-      {actionSet.actions.length > MAX_BUTTONS && (
+      {actionSet.actions.length > buttons && (
         <Menu
           trigger={
             <ToolbarButton className={styles.act} aria-label={t('stage.otherActions')}>
@@ -165,7 +195,7 @@ function ActionToolbar({
             </ToolbarButton>
           }
         >
-          {actionSet.actions.slice(MAX_BUTTONS).map((action) => (
+          {actionSet.actions.slice(buttons).map((action) => (
             <MenuItem key={action.id} onSelect={() => run(action)}>
               {action.label}
             </MenuItem>
@@ -183,7 +213,10 @@ function ActionToolbar({
   )
 }
 
-function targetName(target: SelectableStageItem, message: string, partitionName: string): string {
+function targetName(
+  target: Exclude<SelectableStageItem, { kind: 'message' }>,
+  partitionName: string,
+): string {
   switch (target.kind) {
     case 'member':
       return target.member
@@ -191,8 +224,6 @@ function targetName(target: SelectableStageItem, message: string, partitionName:
       return `${target.a} – ${target.b}`
     case 'client':
       return target.client
-    case 'message':
-      return message
     case 'partition':
       return partitionName
   }

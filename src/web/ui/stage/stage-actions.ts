@@ -22,6 +22,8 @@ export interface StageAction {
   readonly log?: Name
   /** The member that the action shows from the inside. */
   readonly inside?: Name
+  /** The member whose Raft state the action opens. */
+  readonly state?: Name
   /** The member that the action removes from the cluster. */
   readonly remove?: Name
   /** Whether a new member takes the removed one's place. */
@@ -114,6 +116,7 @@ function memberActions(
     isIsolated
       ? { id: 'isolate', label: t('stage.heal'), inputs: [{ kind: 'heal' }] as const }
       : { id: 'isolate', label: t('stage.isolate'), inputs: [createPartitionFault(world, [name])] },
+    { id: 'state', label: t('stage.state'), inputs: [], state: name },
     ...writeAction(member, t),
     ...(status === 'running' && member.role !== 'leader'
       ? [

@@ -10,6 +10,11 @@ export const logExplanations = {
     answer: (e) =>
       p`They follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. Its AppendEntries response hints where the logs may match: at ${e.hint.index}.`,
   },
+  'append-ignored': {
+    question: (e) => p`Why does ${memberTextPart(e.member)} keep what follows entry ${e.last}?`,
+    answer: (e) =>
+      p`The message ends at entry ${e.last}, but nothing in it conflicts with the log, which ends at ${e.lastIndex}. Messages can arrive late or twice. Truncating here could remove entries that ${memberTextPart(e.member)} has acknowledged, and that the leader may have committed since.`,
+  },
   truncated: {
     question: (e) =>
       p`Why does ${memberTextPart(e.member)} truncate ${e.from === e.last ? 'entry' : 'entries'} ${formatTruncatedRange(e)}?`,

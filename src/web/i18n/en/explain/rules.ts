@@ -33,6 +33,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     etcdDifference:
       'The paper goes back one entry at a time; etcd’s rejection carries an index and a term, so that whole terms are skipped.',
   },
+  'only-conflicts': {
+    rule: 'A follower truncates its log only where an entry conflicts with a new one: same index, different term.',
+  },
   'leaders-log': {
     rule: 'Where two logs conflict, the leader’s wins. Committed entries are never truncated, because every leader has them.',
   },

@@ -53,6 +53,11 @@ export const networkInputTexts = {
     done: (i) => p`a message delayed ${formatLocalizedDuration(i.micros)}`,
     caption: (i) => p`${b`A message is delayed`} by ${formatLocalizedDuration(i.micros)}.`,
   },
+  'delay-next': {
+    label: () => 'delay',
+    done: (i) =>
+      p`will delay the next ${i.type} by ${formatLocalizedDuration(i.micros)}: ${memberListParts([i.from, i.to])}`,
+  },
   loss: {
     label: NETWORK_LABEL,
     done: (i) => p`loss ${formatPermille(i.permille)}`,

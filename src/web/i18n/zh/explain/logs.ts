@@ -10,6 +10,11 @@ export const logExplanations = {
     answer: (e) =>
       p`它们接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。它在回复里说，两份日志也许到 ${e.hint.index} 是一致的。`,
   },
+  'append-ignored': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么保留条目 ${e.last} 之后的内容？`,
+    answer: (e) =>
+      p`消息只到条目 ${e.last}，日志已到 ${e.lastIndex}，但两者没有冲突。消息可能迟到，也可能重复。如果在这里截掉，就可能丢掉 ${memberTextPart(e.member)} 已经确认、领导者也许已经提交的条目。`,
+  },
   truncated: {
     question: (e) => p`${memberTextPart(e.member)} 为什么截掉条目 ${formatTruncatedRange(e)}？`,
     answer: (e) =>

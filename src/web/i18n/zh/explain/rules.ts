@@ -30,6 +30,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: '只有紧接在两边索引和任期都相同的条目后面，才收下新条目。那么之前的也全都相同。',
     etcdDifference: '论文一次退一条；etcd 的拒绝带着索引和任期，可以跳过整个任期。',
   },
+  'only-conflicts': { rule: '只有已有条目和新条目冲突（索引相同、任期不同），跟随者才会从那里截掉日志。' },
   'leaders-log': { rule: '两份日志不一样，以领导者的为准。已经提交的不会被截掉，因为领导者都有。' },
   commit: {
     rule: '自己任期的条目过半的成员都存下了，而且领导者知道了，才算提交，之前的也一起提交。从此，没有它的成员选不上。',

@@ -53,6 +53,11 @@ export const networkInputTexts = {
     done: (i) => p`一条消息晚到 ${formatLocalizedDuration(i.micros)}`,
     caption: (i) => p`${b`一条消息要晚到`} ${formatLocalizedDuration(i.micros)}。`,
   },
+  'delay-next': {
+    label: () => '延迟',
+    done: (i) =>
+      p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会晚到 ${formatLocalizedDuration(i.micros)}`,
+  },
   loss: {
     label: NETWORK_LABEL,
     done: (i) => p`丢包率 ${formatPermille(i.permille)}`,
