@@ -41,7 +41,7 @@ export default defineConfig({
     customElementPlugin(),
     codeBlocksPlugin(),
     bootScriptPlugin(),
-    devSitePlugin('../src/web/app/fonts/inter-latin-opsz-normal.woff2'),
+    devSitePlugin('../src/web/ui/fonts/inter-latin-opsz-normal.woff2'),
   ],
   worker: {
     format: 'es',

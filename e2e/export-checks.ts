@@ -26,12 +26,12 @@ export async function findSvgExportProblems(page: Page): Promise<readonly string
 
 async function downloadSvg(page: Page): Promise<string> {
   await page.getByRole('button', { name: /^(More|更多)$/ }).click()
+  await page.getByRole('menuitem', { name: /^(Export|导出)…$/ }).click()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: 'SVG' }).click(),
+    page.getByRole('button', { name: 'SVG' }).click(),
   ])
   expect(download.suggestedFilename()).toMatch(/\.svg$/)
-  // Dismiss the confirmation, because it covers the narration that later checks inspect.
-  await page.getByRole('button', { name: /^(Dismiss|关闭提示)$/ }).click()
+  await page.keyboard.press('Escape')
   return readFile(await download.path(), 'utf8')
 }

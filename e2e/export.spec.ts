@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { readFile } from 'node:fs/promises'
 
 import { serveStaticFiles } from '../tools/serve.mjs'
@@ -7,11 +8,15 @@ import { DIST_DIR, expect, test } from './site.ts'
 const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
 
-async function savePicture(page: Page, kind: 'SVG' | 'PNG'): Promise<{ name: string; bytes: Buffer }> {
+async function openExport(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Export…' }).click()
+}
+
+async function save(page: Page, kind: 'SVG' | 'PNG' | 'video'): Promise<{ name: string; bytes: Buffer }> {
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: `Save image as ${kind}`, exact: true }).click(),
+    page.getByRole('button', { name: `Save ${kind}`, exact: true }).click(),
   ])
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) }
 }
@@ -21,7 +26,8 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   await page.goto(`${site.url}#v=1&t=3s&play=0&select=member:n3`)
   await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
 
-  const svg = await savePicture(page, 'SVG')
+  await openExport(page)
+  const svg = await save(page, 'SVG')
   expect(svg.name).toBe('etcdscope-3.000s.svg')
   const text = svg.bytes.toString('utf8')
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id)
@@ -35,9 +41,54 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   expect(ids).toContain('selection')
   expect(text).not.toMatch(/oklch|var\(/)
 
-  const png = await savePicture(page, 'PNG')
+  expect(text).toContain('src:url(data:font/woff2;base64,')
+  expect(text).toMatch(/<text [^>]*font-size="22"[^>]*>n3 /)
+
+  const png = await save(page, 'PNG')
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG')
   const stage = await page.getByTestId('stage').boundingBox()
   expect(png.bytes.readUInt32BE(16)).toBe(Math.round(2 * (stage?.width ?? 0)))
   await site.close()
+})
+
+test('the sequence view exports its own marks', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=3s&play=0&view=sequence`)
+  await expect(page.getByTestId('sequence').getByText('n3').first()).toBeVisible()
+  await page.getByRole('button', { name: 'Export…' }).click()
+  const text = (await save(page, 'SVG')).bytes.toString('utf8')
+  expect(text).toContain('>n3</text>')
+  expect(text).not.toContain('member:n1:timer')
+})
+
+test('a stretch exports as a video of the announced length, and the page stays where it is', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await openExport(page)
+  await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  await page.getByRole('button', { name: 'Save video' }).click()
+  await expect(page.getByRole('progressbar')).toBeVisible()
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByText('Canceled.')).toBeVisible()
+
+  await page.getByLabel('From (seconds)').fill('3.5')
+  await expect(page.getByText('Choose a start and a later end between 0 and 3.000 s.')).toBeVisible()
+  await page.getByLabel('From (seconds)').fill('2.95')
+  await page.getByLabel('To (seconds)').fill('3')
+  await expect(page.getByText('About 2 s of the cluster view')).toBeVisible()
+  const { name, bytes } = await save(page, 'video')
+  expect(name).toMatch(/^etcdscope-2\.950s-3\.000s\.(mp4|webm)$/)
+  const file = new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS })
+  expect(await (await file.getPrimaryVideoTrack())?.getDisplayWidth()).toBe(1920)
+  expect(Math.round(await file.computeDuration())).toBe(2)
+  await expect(page).toHaveURL(/t=3s/)
+})
+
+test('a browser without an encoder says so', async ({ page, site }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'))
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await openExport(page)
+  await page.getByRole('button', { name: 'Save video' }).click()
+  await expect(page.getByText('This browser cannot encode video here')).toBeVisible()
 })

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import subsetFont from 'subset-font'
 
 /**
- * Writes `src/web/app/fonts/` from the two font packages. Keeps all glyphs, but drops weights below 400 and code
+ * Writes `src/web/ui/fonts/` from the two font packages. Keeps all glyphs, but drops weights below 400 and code
  * ligatures, which the page never uses. That saves 40 kB per visitor. Run it after updating either package.
  */
 const FACES = [
@@ -21,6 +21,6 @@ for (const { face, name, ...options } of FACES) {
     new URL(`../../node_modules/@fontsource-variable/${face}/files/${name}.woff2`, import.meta.url),
   )
   const subset = await subsetFont(original, ALL_CHARACTERS, { targetFormat: 'woff2', ...options })
-  writeFileSync(new URL(`../../src/web/app/fonts/${name}.woff2`, import.meta.url), subset)
+  writeFileSync(new URL(`../../src/web/ui/fonts/${name}.woff2`, import.meta.url), subset)
   console.log(`${name}: ${original.length} bytes, now ${subset.length}`)
 }

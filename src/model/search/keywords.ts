@@ -47,6 +47,7 @@ export const RULE_KEYWORDS: Readonly<
   'majority-wins': ['leader-election', 'Election Safety, candidate votes for itself'],
   'cannot-win': ['split-vote', 'candidate loses the election'],
   'log-matching': ['log-truncation', 'Log Matching, consistency check'],
+  'only-conflicts': ['log-truncation', 'late AppendEntries, reordered AppendEntries, shorter AppendEntries'],
   'leaders-log': ['log-truncation', 'conflicting entries, follower has extra entries'],
   commit: ['commit-index', 'commit rule, leader writes to its own disk in parallel'],
   'own-term': ['figure-8', 'commit entries of previous terms'],

@@ -5,6 +5,7 @@ import { createPortal } from 'react-dom'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { ThemeSetting } from '../session/store/app-state.ts'
+import { LazyExportDialog } from '../ui/export/LazyExportDialog.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
@@ -13,7 +14,6 @@ import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
 import { selectOpenStoryKind } from './CaptionArea.tsx'
 import { selectHasCluster } from './has-cluster.ts'
-import { IMAGE_FORMATS, SaveImageButtons, useSaveImage } from './SaveImageButtons.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 
 const EmbedDialog = lazyComponent(
@@ -32,7 +32,7 @@ export function HeaderMenu({
   readonly onShare: (() => void) | null
 }) {
   const t = useT()
-  const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
+  const [dialog, setDialog] = useState<'embed' | 'export' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
   const trigger = (
@@ -45,7 +45,9 @@ export function HeaderMenu({
       <Menu trigger={trigger}>
         {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
         <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
+        {isClusterShown && (
+          <RunItems onEmbed={() => setDialog('embed')} onExport={() => setDialog('export')} />
+        )}
         <MenuSeparator />
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
@@ -53,7 +55,9 @@ export function HeaderMenu({
       {dialog !== null &&
         createPortal(
           dialog === 'embed' ? (
-            <EmbedDialog imageButtons={<SaveImageButtons />} onClose={close} />
+            <EmbedDialog onExport={() => setDialog('export')} onClose={close} />
+          ) : dialog === 'export' ? (
+            <LazyExportDialog onClose={close} />
           ) : (
             <NewClusterDialog onClose={close} />
           ),
@@ -64,11 +68,10 @@ export function HeaderMenu({
 }
 
 /** Menu items that use the run on screen. */
-function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
+function RunItems({ onEmbed, onExport }: { readonly onEmbed: () => void; readonly onExport: () => void }) {
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const save = useSaveImage()
   const [isComparing, isPrivate, hasTour] = useApp((state) => [
     state.route.page === 'compare',
     state.view.hasPrivateFiles,
@@ -100,11 +103,9 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
           {t('shell.embed')}
         </MenuItem>
       )}
-      {IMAGE_FORMATS.map((format) => (
-        <MenuItem key={format} onSelect={() => save(format)}>
-          {t('shell.saveImageAs', { format: format.toUpperCase() })}
-        </MenuItem>
-      ))}
+      <MenuItem title={t('shell.exportHint')} onSelect={onExport}>
+        {t('shell.export')}
+      </MenuItem>
     </>
   )
 }

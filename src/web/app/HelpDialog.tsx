@@ -12,7 +12,6 @@ import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
 import { StageLegend } from './StageLegend.tsx'
-import { SaveImageButtons } from './SaveImageButtons.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 
 interface Shortcut {
@@ -76,10 +75,6 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         )}
         <StageLegend />
         <Settings hasKeys={hasKeys} />
-        <section className={styles.settings}>
-          <h3>{t('shell.savePicture')}</h3>
-          <SaveImageButtons onDone={onClose} />
-        </section>
         <SimulationNote />
       </div>
     </Dialog>

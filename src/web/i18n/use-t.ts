@@ -1,5 +1,4 @@
-import { defined } from '../../base/assert.ts'
-import type { Lang } from '../../base/lang.ts'
+import { pickByLang, type Lang } from '../../base/lang.ts'
 import { createContext, use } from 'react'
 
 import type { CatalogTranslator, CatalogName } from './catalog.ts'
@@ -21,7 +20,5 @@ export function useT(area?: CatalogName): Translator | CatalogTranslator<Catalog
  * @param byPath The result of an eager `import.meta.glob` over one file in every language folder.
  */
 export function useChunkTexts<T>(byPath: Readonly<Record<string, T>>): T {
-  const lang = use(LangContext)
-  const found = Object.entries(byPath).find(([path]) => path.split('/').at(-2) === lang)
-  return defined(found, 'every language has the same files')[1]
+  return pickByLang(byPath, use(LangContext))
 }

@@ -61,7 +61,7 @@ function element(mark: Mark, paint: ColorResolver): string {
   const turned = mark.rotate === 0 ? '' : ` rotate(${round(mark.rotate)})`
   const scaled = mark.scale === 1 ? '' : ` scale(${round(mark.scale, 4)})`
   const transform = `translate(${round(mark.x)} ${round(mark.y)})${turned}${scaled}`
-  const id = mark.id === '' ? [] : [`id="${mark.id}"`]
+  const id = mark.id === '' ? [] : [`id="${escapeXml(mark.id)}"`]
   const placed = [
     ...(mark.opacity === 1 ? [] : [`opacity="${round(mark.opacity, 3)}"`]),
     ...(transform === 'translate(0 0)' ? [] : [`transform="${transform}"`]),

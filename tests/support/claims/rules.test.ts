@@ -152,6 +152,15 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
     grants: 1,
     quorum: 2,
   },
+  'only-conflicts': {
+    kind: 'truncated',
+    member: 'n2',
+    from: LAST,
+    last: LAST,
+    oldTerm: 2,
+    newTerm: 2,
+    entries: [],
+  },
   'leaders-log': {
     kind: 'truncated',
     member: 'n2',

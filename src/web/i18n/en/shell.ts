@@ -38,7 +38,6 @@ export const appShellTexts = {
   details: 'Details',
   detailsHint: 'Logs, disks, keys, members, the console, metrics and the detailed timeline',
   createAssignment: 'Create an assignment',
-  saveImageAs: (p: { format: string }) => `Save image as ${p.format}`,
   pageLinkCopied: 'Link copied.',
   lecture: 'Present',
   lectureHint: 'Presentation mode: a large stage and large captions ( l )',
@@ -52,14 +51,8 @@ export const appShellTexts = {
   createHint: 'Turn this run into an assignment or a story, or grade submissions',
   embed: 'Embed',
   embedHint: 'Embed this view in your own page',
-  savePicture: 'Save image',
-  pictureSaved: (p: { name: string }) => `Saved: ${p.name}`,
-  pictureFailed: (p: { why: 'no-canvas' | 'too-large' | null }) =>
-    p.why === 'no-canvas'
-      ? 'The image cannot be drawn: this browser does not support canvas.'
-      : p.why === 'too-large'
-        ? 'The image is too large for this browser.'
-        : 'The image could not be saved; try again.',
+  export: 'Export…',
+  exportHint: 'Save this view as SVG or PNG, or part of the run as a video',
   shareHint: 'Copy a link to this moment',
   privateOpen:
     'Sharing is off: your files are open in Inspect, or this run is based on them, and a link cannot include them.',

@@ -35,7 +35,6 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   details: '详情',
   detailsHint: '日志、磁盘、键、成员、控制台、指标和详细时间轴',
   createAssignment: '出一道题',
-  saveImageAs: (p) => `保存为 ${p.format} 图片`,
   pageLinkCopied: '链接已复制。',
   lecture: '全屏',
   lectureHint: '给整个教室看：图大，字也大（ l ）',
@@ -49,14 +48,8 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   createHint: '用这次运行出题、写故事，或者批改作业',
   embed: '嵌入',
   embedHint: '把这幅图放进你的网页',
-  savePicture: '保存画面',
-  pictureSaved: (p) => `已保存：${p.name}`,
-  pictureFailed: (p) =>
-    p.why === 'no-canvas'
-      ? '画不出图片：这个浏览器没有 canvas。'
-      : p.why === 'too-large'
-        ? '图片太大，这个浏览器画不了。'
-        : '图片没能保存，请再试一次。',
+  export: '导出…',
+  exportHint: '把当前画面存为 SVG 或 PNG，或把一段运行存为视频',
   shareHint: '复制链接，打开就是这一刻',
   privateOpen: '链接停用了：“检查”里开着你的文件，或者这次运行就是从它们开始的，链接装不下。',
   linkCopied: '链接已复制，打开就是这一刻。',

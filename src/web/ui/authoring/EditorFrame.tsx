@@ -8,6 +8,7 @@ import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import styles from './Authoring.module.css'
 import { PLAYGROUND_ROUTE } from '../../session/route.ts'
+import { downloadBlob } from '../kit/download-blob.ts'
 
 const COPIED_MS = 2000
 
@@ -200,9 +201,5 @@ export function storyPageUrl(page: string): string {
 }
 
 export function downloadTextFile(name: string, text: string): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain;charset=utf-8' }))
-  link.download = name
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000)
+  downloadBlob(new Blob([text], { type: 'text/plain;charset=utf-8' }), name)
 }

@@ -34,7 +34,8 @@ export function computeCaption(session: Session, lang: Lang): FrameCaption {
   return frame === null ? { text: '', event: null } : describeFrame(frame, lang)
 }
 
-function captionFrameOf(session: Session): CaptionFrame | null {
+/** Returns everything that a session's caption depends on, or null until a run has loaded. */
+export function captionFrameOf(session: Session): CaptionFrame | null {
   const { moment, run, view } = session.store.getState()
   if (moment === null) return null
   return {

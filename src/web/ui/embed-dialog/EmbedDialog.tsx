@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useState, type ReactNode } from 'react'
+import { useState } from 'react'
 
 import { galleryPath } from '../../../embed/element/frame-url.ts'
 import { PLAYGROUND_VIEWS } from '../../../embed/element/playground.ts'
@@ -21,17 +21,17 @@ import { EmbedPreview } from './EmbedPreview.tsx'
 import { useEmbedDialogSpec } from './use-embed-content.ts'
 
 /**
- * Dialog for embedding the open story, the current moment or a playground in another page, with options, a live preview and the code. `imageButtons`
- * save it as an image.
+ * Dialog for embedding the open story, the current moment or a playground in another page, with options, a live preview and the code.
  */
 export function EmbedDialog({
-  imageButtons,
+  onExport,
   onClose,
 }: {
-  readonly imageButtons: ReactNode
+  readonly onExport: () => void
   readonly onClose: () => void
 }) {
   const t = useT('embedDialog')
+  const tAll = useT()
   const page = useT()
   const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
   const content = useEmbedDialogSpec(embedOptions)
@@ -115,7 +115,9 @@ export function EmbedDialog({
           />
           {subject !== 'playground' && (
             <DialogField label={t('still')} hint={t('stillWhat')}>
-              {imageButtons}
+              <button type="button" className={controls.button} onClick={onExport}>
+                {tAll('shell.export')}
+              </button>
               <button
                 type="button"
                 className={controls.button}

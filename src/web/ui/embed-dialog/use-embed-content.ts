@@ -13,7 +13,7 @@ import { computeLinkFingerprint, ETCDSCOPE_VERSION } from '../../../model/record
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
-import { createHexColorResolver } from '../stage/export-image.ts'
+import { createHexColorResolver } from '../stage/print-stage.ts'
 import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
 import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 

@@ -1,9 +1,11 @@
-import { Copy, HeartPulse, SquareDashed, ZoomIn, ZoomOut } from 'lucide-react'
+import { Copy, Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut } from 'lucide-react'
 import { useRef, useState, type ReactNode } from 'react'
 
 import type { World } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
+import { useT } from '../../i18n/use-t.ts'
+import { LazyExportDialog } from '../export/LazyExportDialog.tsx'
 import { MessageCard } from '../inspector/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
@@ -38,11 +40,13 @@ export function SequenceView() {
   ])
   const [isUnfolded, setUnfolded] = useState(false)
   const [isSelecting, setSelecting] = useState(false)
+  const [isExporting, setExporting] = useState(false)
+  const exportLabel = useT()('shell.export')
   const model = useSequenceModel(isUnfolded || isDemo)
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
-  const hasLabels = size.width - (hasTabs ? 230 : 0) >= 640
+  const hasLabels = size.width - (hasTabs ? 230 : 0) >= 760
   const copy = async (): Promise<void> => {
     const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
     session.showNotice(isCopied ? 'info' : 'error', isCopied ? t.copied : t.copyFailed)
@@ -93,6 +97,9 @@ export function SequenceView() {
           {tool(t.zoomIn, <ZoomIn size={16} />, () => diagram.current?.zoom(ZOOM_STEP), false)}
           {tool(t.select, <SquareDashed size={16} />, select, hasLabels, isSelecting || hasStretch)}
           {tool(t.copy, <Copy size={16} />, () => void copy(), hasLabels)}
+          {isWide &&
+            !isEmbedded &&
+            tool(exportLabel, <Download size={16} />, () => setExporting(true), hasLabels)}
         </div>
       )}
       <div className={styles.body}>
@@ -114,6 +121,7 @@ export function SequenceView() {
           </div>
         )}
       </div>
+      {isExporting && <LazyExportDialog onClose={() => setExporting(false)} />}
       {!isHandheld && <StageFooter docked />}
     </div>
   )

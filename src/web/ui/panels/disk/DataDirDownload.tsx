@@ -4,6 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { DataDirExportView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
+import { downloadBlob } from '../../kit/download-blob.ts'
 import styles from './DiskPanel.module.css'
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
@@ -44,10 +45,5 @@ export function DataDirDownload({ member }: { readonly member: string }) {
 
 /** Saves bytes as a zip file through the browser's download mechanism. */
 function downloadZip(bytes: Uint8Array, name: string): void {
-  const url = URL.createObjectURL(new Blob([bytes as BlobPart], { type: 'application/zip' }))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = name
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(url), 10_000)
+  downloadBlob(new Blob([bytes as BlobPart], { type: 'application/zip' }), name)
 }

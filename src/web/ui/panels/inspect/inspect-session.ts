@@ -14,6 +14,7 @@ import { minorVersionOf } from '../../../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../../../model/position.ts'
 import { recordingToJson } from '../../../../model/recording/recording-json.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
+import { downloadBlob } from '../../kit/download-blob.ts'
 import { InspectWorkerClient } from './inspect-worker-client.ts'
 import type { DataDirDryRun } from './dry-run.ts'
 
@@ -201,12 +202,7 @@ export class InspectSession {
   /** Downloads the session's recording as a JSON file. */
   saveRun(): void {
     const json = JSON.stringify(recordingToJson(this.session.recording()))
-    const url = URL.createObjectURL(new Blob([json], { type: 'application/json' }))
-    const link = document.createElement('a')
-    link.href = url
-    link.download = 'etcdscope-run.json'
-    link.click()
-    setTimeout(() => URL.revokeObjectURL(url), 10_000)
+    downloadBlob(new Blob([json], { type: 'application/json' }), 'etcdscope-run.json')
   }
 
   /** Loads a run that is based on the user's files, and marks the session as private until another run replaces it. */

@@ -5,6 +5,7 @@ import type { Name } from '../../../../model/name.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import { usePanelQuery } from '../use-panel-query.ts'
+import { downloadBlob } from '../../kit/download-blob.ts'
 import { AlertList } from './AlertList.tsx'
 import { MetricsCharts } from './MetricsCharts.tsx'
 import styles from './MetricsPanel.module.css'
@@ -76,12 +77,7 @@ function SaveButton({ member }: { readonly member: Name }) {
     if (!response.ok) return session.showError(response.error)
     const { text } = response.value.view
     if (text === null) return session.showNotice('error', m('silent', { member }))
-    const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }))
-    const link = document.createElement('a')
-    link.href = url
-    link.download = `${member}-metrics.txt`
-    link.click()
-    setTimeout(() => URL.revokeObjectURL(url), 10_000)
+    downloadBlob(new Blob([text], { type: 'text/plain' }), `${member}-metrics.txt`)
   }
   return (
     <button type="button" className={controls.link} onClick={() => void save()}>

@@ -1,0 +1,13 @@
+import type { texts } from '../../i18n/en/export.ts'
+import { useChunkTexts } from '../../i18n/use-t.ts'
+
+const TEXTS = import.meta.glob<typeof texts>('../../i18n/*/export.ts', { eager: true, import: 'texts' })
+
+export function useExportTexts(): typeof texts {
+  return useChunkTexts(TEXTS)
+}
+
+/** Formats simulated microseconds as seconds, without a unit: `3.250`. */
+export function formatSeconds(micros: number): string {
+  return (micros / 1_000_000).toFixed(3)
+}
