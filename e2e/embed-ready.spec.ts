@@ -112,7 +112,7 @@ test('a `src` that fails after it was replaced does not fail the new figure', as
   const docs = await serveEmbedHostPage(hostPage(''))
   await page.goto(docs.url)
   const result = await page.locator('etcd-scope').evaluate((element: EtcdScopeElement) => {
-    element.setAttribute('src', 'missing.md')
+    element.setAttribute('src', 'missing.txt')
     const done = element.act('crash n5')
     element.removeAttribute('src')
     return done
