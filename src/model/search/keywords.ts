@@ -24,6 +24,8 @@ export const VIEW_KEYWORDS = {
     'inspect, open a data dir, inspect a db file, inspect a wal file, inspect a backup, inspect log files, etcd-dump-logs, incident logs',
   compare: 'compare, compare two runs, compare settings, side by side',
   teach: 'teach, assignment, homework, grade students, presentation',
+  'log-table':
+    'figure 7, start from these logs, table of logs, who can be elected, which servers can become leader, can these logs happen, are these logs possible, which entries are safe, exam question',
   log: 'log panel, compare raft logs, follower progress, nextIndex and matchIndex',
   disk: 'disk panel, WAL record format, WAL record types, WAL bytes',
   keys: 'keys panel, browse keys, bbolt pages',

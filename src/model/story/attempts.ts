@@ -4,6 +4,8 @@ import { encodeUtf8 } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parsePos } from '../position-text.ts'
 import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../position.ts'
+import { normalizeStudentName, regenerateStudentVariant } from '../raft-logs/exercise.ts'
+import { compressTextForUrl } from '../recording/text-link.ts'
 import { formatUrlError } from '../recording/url-error-text.ts'
 import { decodeRecording } from '../recording/decode-recording.ts'
 import type { Recording } from '../recording/recording.ts'
@@ -24,7 +26,7 @@ export interface StudentSubmission {
   readonly source: StoryUrlRef | null
   /**
    * The assignment's ID: its name if built in, or else a hash of its text, so that an edited assignment counts as a
-   * different one. '' for none.
+   * different one. All students' tables from one class link share an ID. '' for none.
    */
   readonly task: string
   /** The submitted run, or null if the link holds only the assignment and no actions. */
@@ -58,12 +60,31 @@ export function parseStudentSubmission(line: string): StudentSubmission {
   const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
   const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
   const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
-  return {
+  return resolveStudentVariant({
     studentName: sanitizeText(studentName.slice(0, MAX_STUDENT_NAME_LENGTH)),
     link,
     source,
     task: source === null ? '' : assignmentId(source),
     run,
+  })
+}
+
+/**
+ * If a submission is for one student's table of logs, replaces its assignment with the regenerated one. If it came
+ * under another name, both names are shown.
+ */
+function resolveStudentVariant(submission: StudentSubmission): StudentSubmission {
+  const { source, studentName } = submission
+  const page = source?.kind === 'story' ? decodeStoryFromUrl(source) : null
+  const variant = page?.ok === true ? regenerateStudentVariant(page.value.text) : null
+  if (variant === null) return submission
+  const owner = sanitizeText(variant.student)
+  const isOwner = studentName === '' || normalizeStudentName(studentName) === normalizeStudentName(owner)
+  return {
+    ...submission,
+    studentName: isOwner ? owner : `${studentName} (${owner})`,
+    source: { kind: 'story', id: compressTextForUrl(variant.page) },
+    task: `logs-${variant.classSeed}`,
   }
 }
 

@@ -11,6 +11,7 @@ const SIDE_VIEW_PATTERNS = [
   'revisions MEMBER',
   'revisions MEMBER KEY',
   'log',
+  'terms',
   'keys',
   'leases',
   'members',

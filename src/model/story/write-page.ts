@@ -82,7 +82,7 @@ export function formatAssignmentMarkdown(
     ...(stats === null ? [] : [formatAuthorSolutionStats(stats)]),
   ]
   return pageOf([
-    `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`,
+    headingOf(title, head),
     block('lab', [
       ...beginning,
       ...(covered && alert === null ? ['show only clients'] : []),
@@ -123,6 +123,31 @@ export function recordingToStoryMarkdown(
     before = pos
   }
   return ok(pageOf(parts))
+}
+
+/** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text. */
+export interface GeneratedStep {
+  readonly lines: readonly string[]
+  readonly texts: readonly string[]
+}
+
+/** Generates a story page from its steps. `head` holds the lines of its front matter. */
+export function formatStoryMarkdown(
+  title: string,
+  steps: readonly GeneratedStep[],
+  head: readonly string[] = [],
+): string {
+  return pageOf([
+    headingOf(title, head),
+    ...steps.flatMap(({ lines, texts }) => [
+      block('lab', lines),
+      ...texts.map((text) => escapeMarkdown(text, Infinity)),
+    ]),
+  ])
+}
+
+function headingOf(title: string, head: readonly string[]): string {
+  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`
 }
 
 function pageOf(parts: readonly string[]): string {

@@ -36,7 +36,7 @@ export interface PosterFigure {
 export const FIGURE_WIDTH = 320
 const [PAD, FONT_SIZE, MIN_FONT_SIZE, LINE_HEIGHT, ROW_HEIGHT, GAP] = [14, 14, 12, 19, 28, 8]
 const INNER_WIDTH = FIGURE_WIDTH - 2 * PAD
-const [MAX_LOG_ROWS, MAX_COMMANDS] = [6, 3]
+const [MAX_LOG_ROWS, MAX_TERM_COLUMNS, MAX_COMMANDS] = [6, 12, 3]
 
 /** Returns the figure of a story's step, or null if it shows none, or a panel that has no static form. */
 export function buildPosterFigure(
@@ -93,6 +93,18 @@ export function buildPosterFigure(
         table: [names, ...rows],
         terms: [[], ...indexes.map((index) => [0, ...termsAt(index)])],
         results,
+      }
+    }
+    case 'terms': {
+      const last = Math.max(0, ...members.map((one) => one.last.index))
+      const indexes = range(Math.max(1, last - MAX_TERM_COLUMNS + 1), last + 1)
+      const terms = members.map((one) => indexes.map((index) => termAtIndex(one, index)))
+      const rows = members.map(({ name }, i) => [name, ...(terms[i] ?? []).map((term) => String(term || ''))])
+      return {
+        title: t('logs'),
+        table: [['', ...indexes.map(String)], ...rows],
+        terms: [[], ...terms.map((row) => [0, ...row])],
+        results: [],
       }
     }
     case 'members': {

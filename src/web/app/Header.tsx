@@ -29,6 +29,7 @@ const SECTION_BY_PAGE: Readonly<Record<Route['page'], Section>> = {
   bugs: 'learn',
   teach: 'teach',
   editor: 'teach',
+  logs: 'teach',
   inspect: 'inspect',
 }
 

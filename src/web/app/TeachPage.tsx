@@ -3,7 +3,7 @@ import { useId } from 'react'
 
 import { galleryPath } from '../../embed/element/frame-url.ts'
 import { useT } from '../i18n/use-t.ts'
-import { AUTHORING_EDITOR_IDS, PLAYGROUND_ROUTE } from '../session/route.ts'
+import { AUTHORING_EDITOR_IDS, LOG_TABLE_ROUTE, PLAYGROUND_ROUTE } from '../session/route.ts'
 import { useSession } from '../session/session-context.tsx'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
@@ -14,6 +14,7 @@ import styles from './TeachPage.module.css'
 export function TeachPage() {
   const t = useT('teach')
   const gallery = useT('gallery')
+  const guide = useT('guide')
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const present = (): void => {
@@ -26,6 +27,11 @@ export function TeachPage() {
       <p>{t('intro')}</p>
       <ul>
         {!phone && <Tool title={t('present')} about={t('presentAbout')} onOpen={present} />}
+        <Tool
+          title={guide('logTable')}
+          about={t('logsAbout')}
+          onOpen={() => session.navigate(LOG_TABLE_ROUTE)}
+        />
         {AUTHORING_EDITOR_IDS.map((editor) => (
           <Tool
             key={editor}

@@ -9,6 +9,7 @@ import { RunScreen } from './RunScreen.tsx'
 
 const CompareScreen = lazyComponent(async () => (await import('./CompareScreen.tsx')).CompareRunsScreen)
 const BugCatalogScreen = lazyComponent(async () => (await import('./BugCatalogScreen.tsx')).BugCatalogScreen)
+const LogTableScreen = lazyComponent(async () => (await import('./LogTableScreen.tsx')).LogTableScreen)
 
 interface RouteSpec<R extends Route> {
   /** Returns the route that a URL names, or null if it names another page. */
@@ -60,6 +61,15 @@ const ROUTES: { readonly [P in Route['page']]: RouteSpec<Extract<Route, { page: 
     print: ({ editor }) => ({ editor }),
     render: () => <RunScreen />,
     run: 'user',
+  },
+  logs: {
+    parse: ({ page, logs, answers, classSeed, author }) =>
+      page === 'logs' || logs !== null
+        ? { page: 'logs', logs, hidesAnswers: answers === false, classSeed, author }
+        : null,
+    print: ({ hidesAnswers, ...keys }) => ({ ...keys, answers: hidesAnswers ? false : null }),
+    render: (route) => <LogTableScreen route={route} />,
+    run: 'none',
   },
   learn: namedPage('learn'),
   teach: namedPage('teach'),

@@ -6,6 +6,8 @@ export function formatViewTitle(id: SearchViewId, t: Translator): string {
   switch (id) {
     case 'inside':
       return t('stage.lookInside')
+    case 'log-table':
+      return t('guide.logTable')
     case 'inspect':
     case 'compare':
     case 'teach':

@@ -27,15 +27,33 @@ export type Route =
       /** The name of the student who submitted the attempt. */
       readonly author: string | null
     }
+  /** A table of Raft logs, and what follows from it. */
+  | {
+      readonly page: 'logs'
+      /** The table as text, which may be malformed. Null for the default table. */
+      readonly logs: string | null
+      readonly hidesAnswers: boolean
+      /** If set, the page instead gives each student a table, derived from this number and the student's name. */
+      readonly classSeed: number | null
+      /** The teacher who set that exercise. */
+      readonly author: string | null
+    }
   /** The catalog of real etcd bugs, optionally for one release. */
   | { readonly page: 'bugs'; readonly release: EtcdRelease | null }
 
 export const PLAYGROUND_ROUTE: Route = { page: 'playground' }
 export const LEARN_ROUTE: Route = { page: 'learn' }
+export const LOG_TABLE_ROUTE: Route = {
+  page: 'logs',
+  logs: null,
+  hidesAnswers: false,
+  classSeed: null,
+  author: null,
+}
 
 /** Returns whether a page is about a run, the user's or a story's. The other pages keep the user's run in the background. */
 export function hasOwnRun({ page }: Route): boolean {
-  return page !== 'learn' && page !== 'teach' && page !== 'inspect' && page !== 'bugs'
+  return !['learn', 'teach', 'inspect', 'bugs', 'logs'].includes(page)
 }
 
 /** Returns the route that opens a guide page at a zero-based step. */

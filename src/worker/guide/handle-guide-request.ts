@@ -14,6 +14,8 @@ import type {
   PlayStoryQuery,
 } from '../../model/protocol/view/guide.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
+import { decideLogTable } from '../../model/raft-logs/decide.ts'
+import { formatLogTableError, parseLogTable } from '../../model/raft-logs/table.ts'
 import { ExerciseGoalTracker } from '../../model/story/goals.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { handleAssignmentRequest } from './handle-assignment-request.ts'
@@ -37,6 +39,12 @@ export function handleGuideRequest(request: GuideWorkerQuery): Result<AnyGuideRe
       return ok({ about: 'two-runs', runs: compareRuns(request) })
     case 'outages':
       return ok({ about: 'outages', outages: measureFailovers(request.settings, request) })
+    case 'logs': {
+      const table = parseLogTable(request.text)
+      return table.ok
+        ? ok({ about: 'logs', verdict: decideLogTable(table.value) })
+        : err(formatLogTableError(table.error))
+    }
     case 'stills':
       return ok({ about: 'stills', stills: buildStoryStillFrames(request.story) })
     default:

@@ -4,6 +4,7 @@ import type { KeySpaceView } from './keys.ts'
 import type { StorageView } from './storage.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
 import type { DueScriptLine, ExerciseGrade, PlayedStory } from '../../story/story.ts'
+import type { LogTableVerdict } from '../../raft-logs/decide.ts'
 import type { FailoverSettings, FailoverSample } from '../../claims/outage.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { Recording } from '../../recording/recording.ts'
@@ -34,6 +35,8 @@ export type GuideWorkerQuery =
       readonly first: number
       readonly last: number
     }
+  /** Decides whether a table of logs can happen. It blocks the worker for up to a few seconds. */
+  | { readonly about: 'logs'; readonly text: string }
   /** Renders a still frame for each step of a played story, for printing. */
   | { readonly about: 'stills'; readonly story: PlayedStory }
 
@@ -105,6 +108,7 @@ export type AnyGuideResponse =
   | { readonly about: 'story'; readonly story: PlayedStory }
   | ({ readonly about: 'goal' } & GoalCheckResult)
   | { readonly about: 'grade'; readonly grade: ExerciseGrade }
+  | { readonly about: 'logs'; readonly verdict: LogTableVerdict }
   /** One still frame per story step. */
   | { readonly about: 'stills'; readonly stills: readonly StillFrame[] }
 

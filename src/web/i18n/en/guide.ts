@@ -26,6 +26,8 @@ export const guideTexts = {
     `Verified against real etcd ${formatList(p.versions)}, with the same responses.`,
   nextScene: 'Next question',
   toShelf: 'Which releases?',
+  logTable: 'Start from these logs',
+  toTable: 'Back to the table',
   toGuide: 'Back to Learn',
   returnScene: 'Back to the story',
   returnLesson: 'Back to the lesson',

@@ -24,6 +24,7 @@ export const searchTexts = {
   'about-inspect': 'Open a real data directory, backup or log. Nothing leaves your browser.',
   'about-compare': 'Replay a run with one setting changed, side by side with the original.',
   'about-teach': 'Present a cluster, create assignments and grade them.',
+  'about-log-table': 'Who can be elected, which entries are safe, and can these logs happen? With Figure 7.',
   'about-log': 'Every member’s Raft log, with the leader’s nextIndex and matchIndex.',
   'about-disk': 'A member’s WAL and snapshot files, record by record.',
   'about-keys': 'The simulated cluster’s keys, with their revisions, leases and watches.',

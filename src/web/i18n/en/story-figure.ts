@@ -26,6 +26,7 @@ export const storyFigure = {
   leaseOf: (p: { ttl: number; keys: string }) => `${p.keys} · lease of ${p.ttl} s`,
 
   logs: 'Logs',
+  termsKey: 'Each number is an entry’s term. A bar marks entries known to be committed.',
   logsKey: 'Small number: the term. Filled: known to be committed.',
   noWrites: 'These logs contain no writes.',
   empty: 'empty',

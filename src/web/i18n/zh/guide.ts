@@ -25,6 +25,8 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   playedForReal: (p) => `在真实的 etcd ${p.versions.join('、')} 上也跑过，结果一样。`,
   nextScene: '下一个问题',
   toShelf: '哪些版本有？',
+  logTable: '从这些日志开始',
+  toTable: '返回表格',
   toGuide: '返回学习页',
   returnScene: '回到故事',
   returnLesson: '回到课程',

@@ -25,6 +25,7 @@ export const searchTexts: TranslatedCatalog<typeof en> = {
   'about-inspect': '打开真实的数据目录、备份或日志，数据不会离开浏览器。',
   'about-compare': '改一个设置重放，和原来的运行对比。',
   'about-teach': '课堂演示、布置作业和批改。',
+  'about-log-table': '谁能当选？哪些条目不会丢？这些日志可能出现吗？内置论文的图 7。',
   'about-log': '每个成员的 Raft 日志，以及领导者记录的 nextIndex 和 matchIndex。',
   'about-disk': '逐条查看成员的 WAL 记录和快照文件。',
   'about-keys': '模拟集群里的键，以及修订号、租约和监听。',

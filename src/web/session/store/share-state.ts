@@ -23,6 +23,10 @@ export interface UrlHashParams {
   /** The name of a page that has no keys of its own. */
   readonly page: string | null
   readonly editor: AuthoringEditorId | null
+  /** The table of logs on the page `logs`, whether its answers are shown, and the seed of a class's exercise. */
+  readonly logs: string | null
+  readonly answers: boolean | null
+  readonly classSeed: number | null
   readonly recording: Recording | null
   /** Id of a guide scene, as in `scene=figure-8`. Lessons work the same way: `lesson=votes&step=3`. */
   readonly scene: string | null
@@ -74,6 +78,9 @@ export interface UrlHashParams {
 export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
   editor: null,
+  logs: null,
+  answers: null,
+  classSeed: null,
   author: null,
   revealedAt: null,
   tour: null,
@@ -114,6 +121,9 @@ export function formatUrlHash(state: UrlHashParams): string {
   }
   add('page', state.page)
   add('create', state.editor)
+  add('logs', state.logs)
+  add('answers', state.answers === null ? null : Number(state.answers))
+  add('class', state.classSeed)
   add('playlist', state.playlist)
   add('scene', state.scene)
   add('lesson', state.lesson)

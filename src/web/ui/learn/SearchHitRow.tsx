@@ -13,7 +13,7 @@ import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
-import { PLAYGROUND_ROUTE } from '../../session/route.ts'
+import { LOG_TABLE_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { PANEL_IDS } from '../../session/store/panels.ts'
@@ -125,6 +125,7 @@ function DescribedRow({
 
 async function openView(session: Session, id: SearchViewId): Promise<void> {
   if (id === 'inspect' || id === 'teach') return session.navigate({ page: id })
+  if (id === 'log-table') return session.navigate(LOG_TABLE_ROUTE)
   session.navigate(PLAYGROUND_ROUTE)
   // The tour hides the controls that these views need.
   if (session.store.getState().view.tour !== null) await skipTour(session)

@@ -49,7 +49,8 @@ export function StoryStepNav({
     story.beforeTask !== true &&
     computeNextStoryPosition(now.context) === null &&
     !now.matches('diverged')
-  const startsOver = isEmbedded && isLast && !hasSummary
+  const returnsToTable = session.isStoryFromLogTable()
+  const startsOver = isEmbedded && isLast && !hasSummary && !returnsToTable
   const replays = clip !== undefined && now.matches('here') && isAtClipEnd(now.context, clip)
   const first = clip?.first ?? 0
   const count = Math.min(story?.steps.length ?? 0, (clip?.last ?? Infinity) + 1) - first
@@ -78,7 +79,7 @@ export function StoryStepNav({
                 ? t('next')
                 : isRandomQuestion
                   ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
-                  : t(hasSummary ? 'summary' : nextLabelKey(after))
+                  : t(hasSummary ? 'summary' : returnsToTable ? 'toTable' : nextLabelKey(after))
   return (
     <div className={styles.stepNav}>
       <button

@@ -24,7 +24,8 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const [isSourceOpen, setSourceOpen] = useState(false)
   const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
-  const toGuide = (): void => session.closeStory(LEARN_ROUTE)
+  const isFromTable = session.isStoryFromLogTable()
+  const toGuide = (): void => session.closeStory(isFromTable ? undefined : LEARN_ROUTE)
   const close = (): void => session.closeStory()
   const explore = (): void => session.navigate(PLAYGROUND_ROUTE)
   const navItems = buildStoryNavItems(context, guide)
@@ -55,8 +56,13 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
         closeButton
       ) : (
         <>
-          <button type="button" className={styles.guide} title={t('toGuide')} onClick={toGuide}>
-            {t('guide')}
+          <button
+            type="button"
+            className={styles.guide}
+            title={t(isFromTable ? 'toTable' : 'toGuide')}
+            onClick={toGuide}
+          >
+            {t(isFromTable ? 'logTable' : 'guide')}
           </button>
           <span className={styles.slash} aria-hidden="true">
             /
@@ -102,7 +108,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
       </span>
       {!phone && closeButton}
       {/* On a phone, an assignment's start screen has already shown this warning. */}
-      {source.kind === 'story' && !(phone && story?.task != null) && (
+      {source.kind === 'story' && !isFromTable && !(phone && story?.task != null) && (
         <span className={styles.untrusted}>{t('stranger')}</span>
       )}
       {isSourceOpen && story !== null && (

@@ -13,6 +13,7 @@ import { ClusterSummaryRow } from './ClusterSummaryRow.tsx'
 import { MembershipFigure, ReleasesFigure } from './MemberFigures.tsx'
 import { HighlightedMessages } from './HighlightedMessages.tsx'
 import type { FigureProps } from './figure-parts.tsx'
+import { TermsFigure } from './TermsFigure.tsx'
 import styles from './StoryFigure.module.css'
 import { TerminalFigure } from './TerminalFigure.tsx'
 
@@ -25,6 +26,7 @@ interface FigureSpec {
 /** The story figures, keyed by the argument of a story's `show` line. Other arguments display a panel instead. */
 export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
   log: { Component: LogsFigure },
+  terms: { Component: TermsFigure, showsResponses: true },
   keys: { Component: KeysFigure },
   leases: { Component: LeasesFigure },
   members: { Component: MembershipFigure },

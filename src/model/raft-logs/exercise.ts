@@ -1,0 +1,71 @@
+import { Rng } from '../../base/rng.ts'
+import { predictElections, type LogEnd } from './elections.ts'
+import { randomLogTable } from './random-table.ts'
+import { tableScript } from './scripts.ts'
+import { currentTermOf, type LogTable } from './table.ts'
+
+/** An exercise on a table: to pick the right candidate at the first attempt. */
+export interface LogExercise {
+  /** The entry that the new leader must overwrite. If null, any leader will do. */
+  readonly erases: LogEnd | null
+  /** The lines of the exercise's `lab` block, including its goal. */
+  readonly lines: readonly string[]
+}
+
+/** Identifies one student's table. */
+export interface StudentVariant {
+  readonly classSeed: number
+  readonly student: string
+}
+
+/** Returns an exercise on a table, or null if no server can be elected. */
+export function buildLogExercise(table: LogTable): LogExercise | null {
+  const winners = predictElections(table).filter(({ wins }) => wins)
+  if (winners.length === 0) return null
+  const holds = (name: string, { index, term }: LogEnd): boolean =>
+    table.some((row) => row.name === name && row.terms[index - 1] === term)
+  const erases =
+    table
+      .flatMap(({ terms }) => terms.map((term) => ({ term, index: terms.indexOf(term) + 1 })))
+      .sort((a, b) => b.term - a.term)
+      .find(
+        (entry) =>
+          winners.some(({ candidate }) => !holds(candidate, entry)) &&
+          !table.some(({ name, isDown }) => isDown && holds(name, entry)),
+      ) ?? null
+  // A lost election raises the term, so naming the term rules out trying every server in turn.
+  const [term = 0, ...others] = new Set(table.map((row) => currentTermOf(table, row)))
+  const goal = [
+    erases === null ? 'somebody leads' : `nobody has entry ${erases.index} of term ${erases.term}`,
+    ...(others.length === 0 ? [`term = ${term + 1}`] : []),
+  ]
+  const setup = [tableScript(table).trimEnd(), 'set seed=1', 'set electionMs=50000', 'wait 1ms']
+  return { erases, lines: [...setup, 'show terms', `goal ${goal.join(' and ')}`] }
+}
+
+/** Returns a student's table. Case and spacing in the name make no difference. */
+export function studentLogTable({ classSeed, student }: StudentVariant): LogTable {
+  return randomLogTable(Rng.fromSeed(classSeed).fork(normalizeStudentName(student)))
+}
+
+export function normalizeStudentName(name: string): string {
+  return name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '')
+}
+
+/** Returns the front matter line that marks a page as one student's variant. */
+export function formatStudentVariant({ classSeed, student }: StudentVariant): string {
+  return `variant: ${classSeed} ${student.replaceAll(/\s+/g, ' ').trim()}`
+}
+
+/**
+ * If a page claims to be a student's variant, returns it with the page that such a student must have solved. That page
+ * is regenerated from the seed and the name, so editing the link cannot make the exercise easier.
+ */
+export function regenerateStudentVariant(page: string): (StudentVariant & { readonly page: string }) | null {
+  const [, seed, student] = /^---\n(?:by: .*\n)?variant: (\d{1,9}) (.{1,80})\n/.exec(page) ?? []
+  if (student === undefined) return null
+  const variant = { classSeed: Number(seed), student }
+  const title = /^# .{1,60}/m.exec(page)?.[0] ?? '# Raft logs'
+  const lines = buildLogExercise(studentLogTable(variant))?.lines ?? []
+  return { ...variant, page: [title, '', '```lab', ...lines, '```', '', 'Solve it.', ''].join('\n') }
+}
