@@ -19,6 +19,7 @@ const SLOTS: Readonly<Record<string, RegExp>> = {
   TEXT: /^"[^"]*"$/,
   RELEASE: /^3\.\d+(\.\d+)?$/,
   MESSAGE: /^(Msg[A-Z]\w+|request|answer)$/,
+  NUMBER: /^\d{1,9}$/,
 }
 
 /** Splits a condition into words, keeping quoted text together. Returns null if a quote is unclosed. */

@@ -250,6 +250,16 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
       happenedSinceLastStoryStep(context, 'snapshot-restored', ({ member }) => member === one.name),
   },
   {
+    singular: 'has entry NUMBER of term NUMBER',
+    plural: 'have entry NUMBER of term NUMBER',
+    past: 'had entry NUMBER of term NUMBER',
+    example: 'nobody has entry 5 of term 3',
+    test:
+      ([index, term]) =>
+      (_, one) =>
+        one.has({ index: Number(index), term: Number(term) }),
+  },
+  {
     singular: 'has WRITE in the log',
     plural: 'have WRITE in the log',
     past: 'had WRITE in the log',

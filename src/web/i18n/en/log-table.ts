@@ -47,7 +47,7 @@ export const logTableTexts = {
   removeServer: 'Remove server',
   removeEntry: 'Remove entry',
   done: 'Done',
-  editHint: 'Select an entry or a name to change it.',
+  editHint: 'Select any cell to edit it.',
 
   votesHead: 'would get the votes of',
   electedHead: (needed: number, of: number) => `can be elected? ${needed} of ${of} needed`,
@@ -92,9 +92,10 @@ export const logTableTexts = {
   runStart: (name: string, { index, term }: LogEnd) =>
     `${name} is about to start an election. ${index === 0 ? 'Its log is empty.' : `Its log ends at index ${index}, in term ${term}.`}`,
   runResult: ({ candidate, term, wins }: PredictedElection, voters: readonly string[], needed: number) =>
-    `${candidate} ${wins ? 'wins' : 'loses'} the election for term ${term} with the ${pluralize(voters.length, 'vote', 'votes')} of ${formatList(voters)}. It takes ${needed}.`,
-  runRepair: (leader: string, index: number, repairs: readonly PredictedRepair[]) =>
-    `${leader} appends entry ${index}, and every running server ends up with its log: ${losses(repairs)}.`,
+    `${candidate} ${wins ? 'wins' : 'loses'} the election for term ${term} with the ${pluralize(voters.length, 'vote', 'votes')} of ${formatList(voters)} (${needed}\u00a0needed).`,
+  runRepair: (leader: string, index: number) =>
+    `${leader} appends entry ${index}, and every running server ends up with its log.`,
+  runLosses: (repairs: readonly PredictedRepair[]) => `Along the way, ${losses(repairs)}.`,
   historyTitle: 'How these logs can happen',
   historyStart: 'Every log starts empty.',
   historyTerm: ({ term, leader, voters, appends, log }: HistoryTerm) =>
@@ -102,7 +103,7 @@ export const logTableTexts = {
   historyCopies: (groups: readonly (readonly [length: number, names: readonly string[]])[]) =>
     groups.length === 0
       ? 'It replicates nothing.'
-      : `It replicates its log ${groups.map(([length, names]) => `up to entry ${length} to ${formatList(names)}`).join('; ')}.`,
+      : `Its log reaches ${groups.map(([length, names]) => `${formatList(names)} up to entry ${length}`).join('; ')}.`,
   historyEnd: 'These are exactly the logs of the table.',
 
   makeExercise: 'Make it an exercise',

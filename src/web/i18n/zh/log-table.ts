@@ -122,8 +122,8 @@ export const logTableTexts: LogTableTexts = {
     `${name} 即将发起选举。${index === 0 ? '它的日志是空的。' : `它的日志到条目 ${index}，任期是 ${term}。`}`,
   runResult: ({ candidate, term, wins }, voters, needed) =>
     `${candidate} 得到 ${voters.join('、')} 的票，在任期 ${term} ${wins ? '当选' : '落选'}。当选需要 ${needed} 票。`,
-  runRepair: (leader, index, repairs) =>
-    `${leader} 追加条目 ${index}，运行中的服务器都和它的日志一致了：${losses(repairs)}。`,
+  runRepair: (leader, index) => `${leader} 追加条目 ${index}，运行中的服务器都和它的日志一致了。`,
+  runLosses: (repairs) => `在这个过程中，${losses(repairs)}。`,
   historyTitle: '这些日志是怎样产生的',
   historyStart: '一开始，所有日志都是空的。',
   historyTerm: ({ term, leader, voters, appends, log }) =>

@@ -178,7 +178,10 @@ export function formatStoryUrlHash(source: StoryUrlRef, step: number): string {
 
 /** Percent-encodes only the characters that would end a value or a URL. */
 function escapeValue(text: string): string {
-  return text.replace(/[^A-Za-z0-9\-_.~:+,/@!*']/gu, (character) => encodeURIComponent(character))
+  // `encodeURIComponent` throws on half a surrogate pair, which a field's length limit can leave behind.
+  return text
+    .replace(/\p{Cs}/gu, '')
+    .replace(/[^A-Za-z0-9\-_.~:+,/@!*']/gu, (character) => encodeURIComponent(character))
 }
 
 export function formatSelectionParam(selection: AppSelection): string {

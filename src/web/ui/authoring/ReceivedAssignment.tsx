@@ -6,7 +6,12 @@ import { useT } from '../../i18n/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StoryMachineContext } from '../../session/machines/story-state.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useApp,
+  useSession,
+  useStorySelector,
+  useWorldWithoutTimers,
+} from '../../session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
@@ -17,6 +22,7 @@ import { parseAuthorSolutionStats, toSolutionStats } from '../../../model/story/
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { TermsTable } from '../panels/subject/TermsFigure.tsx'
 import {
   urlWithHash,
   CopyLinkButton,
@@ -87,6 +93,16 @@ function AuthorProse({
   )
 }
 
+/** Returns whether the assignment asks for every log in full, with `show terms`. */
+function useShowsTerms(): boolean {
+  return useStorySelector(({ context }) => context.story?.steps[0]?.sideView.view === 'terms')
+}
+
+function AssignmentLogs() {
+  const world = useWorldWithoutTimers()
+  return useShowsTerms() && world !== null ? <TermsTable world={world} /> : null
+}
+
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
 export function AssignmentBrief() {
   const t = useT('authoring')
@@ -100,6 +116,7 @@ export function AssignmentBrief() {
       <p>
         <AuthorProse prose={story?.steps[0]?.note} context={context} />
       </p>
+      <AssignmentLogs />
       <dl>
         {story?.task?.alert != null && (
           <div>
@@ -181,6 +198,7 @@ export function ReceivedAssignmentPanel() {
       <header>
         <h2>{story?.title}</h2>
       </header>
+      <AssignmentLogs />
       {solutions.length > 0 ? (
         <SolutionComparison solutions={solutions} />
       ) : (
@@ -229,6 +247,10 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     session.select(null)
     if (hasKeyboard()) field.current?.focus()
   }, [session, isOver])
+  const showsTerms = useShowsTerms()
+  useEffect(() => {
+    if (showsTerms) session.setView({ panel: 'task' })
+  }, [session, showsTerms])
   useEffect(() => () => useStashedAttempt.setState({ text: '', recording: null }), [])
   const back = async (): Promise<void> => {
     session.pause()

@@ -37,7 +37,7 @@ export function ExerciseDialog({
     kind === 'question'
       ? pageUrl({ logs: textToUrlValue(formatLogTable(table)), answers: false })
       : kind === 'class'
-        ? pageUrl({ classSeed, author: author.trim().toWellFormed() || null })
+        ? pageUrl({ classSeed, author: author.trim() || null })
         : exercise && storyPageUrl(exerciseStory(exercise, author, null, t))
   return (
     <Dialog label={t.makeExercise} className={styles.dialog} onClose={onClose}>

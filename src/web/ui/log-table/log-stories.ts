@@ -28,7 +28,9 @@ export function electionStory(table: LogTable, election: PredictedElection, t: L
       lines: [...lines.slice(campaign, write), `check ${wins ? 'somebody' : 'nobody'} leads`],
       texts: [t.runResult(election, voters, majorityOf(table)), rejections.slice(0, 2).join(' ')],
     },
-    ...(wins ? [{ lines: lines.slice(write), texts: [t.runRepair(candidate, end.index + 1, repairs)] }] : []),
+    ...(wins
+      ? [{ lines: lines.slice(write), texts: [t.runRepair(candidate, end.index + 1), t.runLosses(repairs)] }]
+      : []),
   ])
 }
 
@@ -38,9 +40,12 @@ export function historyStory(table: LogTable, history: LogHistory, t: LogTableTe
   return formatStoryMarkdown(t.historyTitle, [
     { lines: [...setup, 'wait 1ms', 'show terms'], texts: [t.historyStart] },
     ...history.map((step, i) => {
-      const groups = [...Map.groupBy(step.replicates, ({ length }) => length)]
-        .sort(([a], [b]) => b - a)
-        .map(([length, all]) => [length, all.map(({ to }) => to)] as const)
+      const groups = [...new Set(step.replicates.map(({ length }) => length))]
+        .sort((a, b) => b - a)
+        .map(
+          (length) =>
+            [length, step.replicates.flatMap((one) => (one.length === length ? one.to : []))] as const,
+        )
       return {
         lines: [...(terms[i - 1]?.stepDown ?? []), ...(terms[i]?.play ?? [])],
         texts: [t.historyTerm(step), t.historyCopies(groups)],

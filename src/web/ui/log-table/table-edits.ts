@@ -50,7 +50,7 @@ export function addRow(table: LogTable): TableEdit | null {
 
 /** Converts a table's text to the value of the URL key `logs`, in which `+` is a space and `/` ends a row. */
 export function textToUrlValue(text: string): string {
-  return text.toWellFormed().replaceAll(': ', ':').replaceAll(' ', '+').replaceAll('\n', '/')
+  return text.replaceAll(': ', ':').replaceAll(' ', '+').replaceAll('\n', '/')
 }
 
 /** The inverse of `textToUrlValue`. */

@@ -28,6 +28,7 @@ const PREDICATES: Patterns = {
   'is up to date': '已跟上',
   'refuses a member change': '拒绝成员变更',
   'gets a snapshot': '收到快照',
+  'has entry NUMBER of term NUMBER': '有条目 NUMBER（任期 NUMBER）',
   'has WRITE in the log': '的日志里有 WRITE',
   'has WRITE on disk': '的磁盘上有 WRITE',
   'has WRITE committed': '知道 WRITE 已提交',

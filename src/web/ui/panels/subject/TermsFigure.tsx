@@ -15,11 +15,31 @@ const MAX_COLUMNS = 64
 /** Keeps the cells from resizing while short logs grow. */
 const MIN_COLUMNS = 8
 
-/** Shows every log as the Raft paper draws it, with the entries truncated since the previous caption. */
+/** The story figure `terms`. In a story that the table of logs generated, it also leads back there. */
 export function TermsFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
-  const guide = useT('guide')
+  const t = useT()
   const session = useSession()
+  return (
+    <>
+      <FigureHeading>{t('storyFigure.logs')}</FigureHeading>
+      <TermsTable world={world} />
+      <p className={styles.note}>{t('storyFigure.termsKey')}</p>
+      {session.isStoryFromLogTable() && (
+        <button
+          type="button"
+          className={`${controls.link} ${styles.back}`}
+          onClick={() => session.closeStory()}
+        >
+          {t('guide.toTable')}
+        </button>
+      )}
+    </>
+  )
+}
+
+/** Shows every log as the Raft paper draws it, with the entries truncated since the previous caption. */
+export function TermsTable({ world }: FigureProps) {
+  const t = useT('storyFigure')
   const events = useApp(({ moment }) => moment?.events) ?? []
   const since = useStorySelector(({ context }) => previousCaptionTime(context))
   const members = world.members.filter(isVoterOrLearner)
@@ -33,62 +53,51 @@ export function TermsFigure({ world }: FigureProps) {
     truncated: findTruncatedEntries(events, since, index),
   }))
   return (
-    <>
-      <FigureHeading>{t('logs')}</FigureHeading>
-      <div className={styles.scroller} tabIndex={0} role="group" aria-label={t('logs')}>
-        <table className={styles.terms}>
-          <thead>
-            <tr>
-              <td />
-              {columns.map(({ index }) => (
-                <th key={index} scope="col">
-                  {index}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {members.map((member) => (
-              <tr key={member.name} data-down={member.status === 'down' || undefined}>
-                <th scope="row">
-                  {member.role === 'leader' && member.status !== 'down' && (
-                    <Crown size={14} role="img" aria-label={t('leader')} />
-                  )}
-                  {member.name}
-                  {member.status === 'down' && <span className={controls.srOnly}> {t('down')}</span>}
-                </th>
-                {columns.map(({ index, truncated }) => {
-                  const term = termAtIndex(member, index)
-                  const lost = truncated.get(member.name)?.term
-                  return (
-                    <td key={index}>
-                      {term > 0 ? (
-                        <b
-                          key={term}
-                          style={termColorStyle(term)}
-                          data-committed={index <= member.commit || undefined}
-                        >
-                          {term}
-                        </b>
-                      ) : (
-                        lost !== undefined && <del>{lost}</del>
-                      )}
-                    </td>
-                  )
-                })}
-              </tr>
+    <div className={styles.scroller} tabIndex={0} role="group" aria-label={t('logs')}>
+      <table className={styles.terms}>
+        <thead>
+          <tr>
+            <td />
+            {columns.map(({ index }) => (
+              <th key={index} scope="col">
+                {index}
+              </th>
             ))}
-          </tbody>
-        </table>
-      </div>
-      <p className={styles.note}>
-        {t('termsKey')}{' '}
-        {session.isStoryFromLogTable() && (
-          <button type="button" className={controls.link} onClick={() => session.closeStory()}>
-            {guide('toTable')}
-          </button>
-        )}
-      </p>
-    </>
+          </tr>
+        </thead>
+        <tbody>
+          {members.map((member) => (
+            <tr key={member.name} data-down={member.status === 'down' || undefined}>
+              <th scope="row">
+                {member.role === 'leader' && member.status !== 'down' && (
+                  <Crown size={14} role="img" aria-label={t('leader')} />
+                )}
+                {member.name}
+                {member.status === 'down' && <span className={controls.srOnly}> {t('down')}</span>}
+              </th>
+              {columns.map(({ index, truncated }) => {
+                const term = termAtIndex(member, index)
+                const lost = truncated.get(member.name)?.term
+                return (
+                  <td key={index}>
+                    {term > 0 ? (
+                      <b
+                        key={term}
+                        style={termColorStyle(term)}
+                        data-committed={index <= member.commit || undefined}
+                      >
+                        {term}
+                      </b>
+                    ) : (
+                      lost !== undefined && <del>{lost}</del>
+                    )}
+                  </td>
+                )
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
   )
 }
