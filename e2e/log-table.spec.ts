@@ -88,7 +88,7 @@ for (const embed of ['', '&embed=stage+narration&controls=play'])
     await button(page, 'Let a run').click()
     await expect(caption(page)).toContainText('a is about to start an election', SLOW)
     await next('a wins the election for term 4')
-    await next('c loses entries 2 to 3')
+    await next('c loses entries 2 and 3')
     await expect(figureRows(page)).toHaveText([/^a\s*124$/, /^b\s*124$/, /^c\s*124$/])
     await button(page, 'Back to the table').first().click()
 
@@ -121,7 +121,7 @@ test('one link gives a student their own table, and the submission is graded', a
   )
   await page.evaluate(async (name) => {
     for (const line of [`campaign ${name}`, 'wait until leader', 'etcdctl put k v', 'wait 1s'])
-      await window.etcdscope.act(line)
+      await window.etcdscope?.act(line)
   }, right)
   const submission = await copyLink(page, 'Copy submission link')
 

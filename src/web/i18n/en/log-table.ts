@@ -10,7 +10,7 @@ import { formatLogTableError, type LogRow } from '../../../model/raft-logs/table
 import { formatList, pluralize } from './phrases.ts'
 
 const entries = (from: number, to: number): string =>
-  from === to ? `entry ${from}` : `entries ${from} to ${to}`
+  from === to ? `entry ${from}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`
 const losses = (repairs: readonly PredictedRepair[]): string =>
   repairs.length === 0
     ? 'no log loses an entry'
@@ -64,7 +64,7 @@ export const logTableTexts = {
     if (decidedBy === 'last-term')
       return `${verdict}: ${candidate}’s last term is ${end.term}, ${isGranted ? 'higher' : 'lower'} than ${voter}’s ${voterEnd.term}.`
     const length = end.index === voterEnd.index ? 'as long as' : isGranted ? 'longer than' : 'shorter than'
-    return `${verdict}: both logs end in term ${end.term}, and ${candidate}’s is ${length} ${voter}’s (${end.index} vs. ${voterEnd.index}).`
+    return `${verdict}: both logs end in term ${end.term}, and ${candidate}’s is ${length} ${voter}’s (${end.index}\u00a0vs.\u00a0${voterEnd.index}).`
   },
   safe: (count: number) =>
     count === 0

@@ -128,14 +128,6 @@ export function AssignmentEditorPanel() {
           onChange={({ target }) => change({ title: target.value })}
         />
         <input
-          className={styles.field}
-          aria-label={t('yourWords')}
-          placeholder={t('wordsHint')}
-          maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
-          value={description}
-          onChange={({ target }) => change({ description: target.value })}
-        />
-        <input
           className={`${styles.field} ${styles.author}`}
           aria-label={t('yourName')}
           placeholder={t('yourName')}
@@ -143,6 +135,14 @@ export function AssignmentEditorPanel() {
           maxLength={MAX_AUTHOR_NAME_LENGTH}
           value={author}
           onChange={({ target }) => change({ author: target.value })}
+        />
+        <input
+          className={styles.field}
+          aria-label={t('yourWords')}
+          placeholder={t('wordsHint')}
+          maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
+          value={description}
+          onChange={({ target }) => change({ description: target.value })}
         />
       </div>
       <div>

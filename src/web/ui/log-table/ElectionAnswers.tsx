@@ -37,7 +37,7 @@ export function ElectionAnswers({
         if (election === undefined)
           return (
             <div key={name} className={styles.down}>
-              <b className={styles.name}>{name}</b> {t.down}
+              {t.down}
             </div>
           )
         const isSelected = focus?.candidate === name

@@ -45,17 +45,25 @@ export function LogGrid({
   readonly onChange: (table: LogTable) => void
 }) {
   const t = useLogTableTexts()
-  const grid = useRef<HTMLDivElement>(null)
+  const editor = useRef<HTMLDivElement>(null)
   const [chosen, setChosen] = useState<CellPosition>({ row: 0, index: 0 })
   const [isEditing, setEditing] = useState(false)
   const takesFocus = useRef(false)
   const cell = clampCell(table, chosen)
   const columns = Math.min(MAX_ENTRIES, Math.max(7, ...table.map(({ terms }) => terms.length)) + 1)
-  const focusCell = (): void => grid.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()
+  const focusCell = (): void => editor.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()
   useEffect(() => {
     if (takesFocus.current) focusCell()
     takesFocus.current = false
   })
+  // Close on a click, not on blur: the keypad's removal moves what is below it, and the click would then miss.
+  useEffect(() => {
+    const onClick = (event: MouseEvent): void => {
+      if (editor.current !== null && !event.composedPath().includes(editor.current)) setEditing(false)
+    }
+    addEventListener('click', onClick)
+    return () => removeEventListener('click', onClick)
+  }, [])
   const apply = (edit: TableEdit): void => {
     setChosen(edit.cell)
     if (edit.table !== table) onChange(edit.table)
@@ -93,13 +101,12 @@ export function LogGrid({
   }
   const added = addRow(table)
   return (
-    <div className={styles.editor}>
+    <div ref={editor} className={styles.editor}>
       <div
-        ref={grid}
         className={styles.grid}
         role="grid"
         aria-label={t.grid}
-        style={{ gridTemplateColumns: `auto repeat(${columns}, minmax(22px, 48px))` }}
+        style={{ gridTemplateColumns: `max-content repeat(${columns}, minmax(22px, 54px)) minmax(0, 1fr)` }}
         onKeyDown={onKeyDown}
       >
         <div role="row" className={styles.ruler}>

@@ -128,7 +128,11 @@ export function LogTablePage({ route }: { readonly route: Extract<Route, { page:
             type="button"
             className={styles.chip}
             aria-expanded={wantsText || !isGridCurrent}
-            onClick={() => setWantsText(!wantsText)}
+            onClick={({ currentTarget }) => {
+              // Safari does not focus a clicked button.
+              currentTarget.focus()
+              setWantsText(!wantsText)
+            }}
           >
             {t.asText}
           </button>
@@ -160,7 +164,7 @@ export function LogTablePage({ route }: { readonly route: Extract<Route, { page:
         <TableText
           text={text}
           isInvalid={!parsed.ok}
-          selectsAll={draft === null && parsed.ok}
+          selectsAll={PRESETS.some(([, preset]) => isPreset(preset))}
           onChange={(next) => {
             setWantsText(true)
             edit(next)
@@ -254,7 +258,8 @@ function TableText({
     // After a story or a reload, the field is open without the user having just asked for it.
     if (document.activeElement?.ariaExpanded !== 'true') return
     field.current?.focus()
-    if (opensSelected) field.current?.select()
+    const end = field.current?.value.length ?? 0
+    field.current?.setSelectionRange(opensSelected ? 0 : end, end)
   }, [opensSelected])
   return (
     <div className={styles.text}>
