@@ -1,3 +1,4 @@
+import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { RaftRole } from '../../model/pb/raft-state.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { LabLineResult } from '../../sim/script/lab-runner.ts'
@@ -44,6 +45,8 @@ export interface RunReportMember {
   readonly applied: number
   readonly lastIndex: number
   readonly revision: number
+  /** The term of each entry in its WAL since the last snapshot. Present only in a run that starts from given logs. */
+  readonly log?: readonly number[]
 }
 
 export function buildRunReport(
@@ -52,7 +55,12 @@ export function buildRunReport(
   violations: readonly InvariantViolation[],
   client: readonly LabLineResult[],
 ): RunReport {
-  const members = sim.members.map(memberReport)
+  const members = sim.members.map((member) => ({
+    ...memberReport(member),
+    ...(sim.config.logs !== undefined && {
+      log: readPersistedRaftState(member.disk).entries.map(({ term }) => term),
+    }),
+  }))
   const running = members.filter((_, i) => sim.members[i]?.status === 'running')
   const { rulesOff } = sim.config
   const rule = rulesOff.length === 0 ? null : rulesOff.join(',')
@@ -89,7 +97,7 @@ export function formatRunReport(report: RunReport): string {
   const leaderLine = `${leader === null ? 'no leader' : `leader ${leader}`}, term ${term}, revision ${revision}\n`
   const members = report.members.map(
     (m) =>
-      `  ${m.name.padEnd(8)} ${m.role.padEnd(13)} term ${m.term}, commit ${m.commit}, applied ${m.applied}, log to ${m.lastIndex}, revision ${m.revision}\n`,
+      `  ${m.name.padEnd(8)} ${m.role.padEnd(13)} term ${m.term}, commit ${m.commit}, applied ${m.applied}, log to ${m.lastIndex}, revision ${m.revision}${m.log === undefined ? '' : `, terms [${m.log.join(' ')}]`}\n`,
   )
   const lines = report.client.map(({ line, stdout, stderr, exit }) => {
     const code = exit === 0 ? '' : `  (exit ${exit})`
