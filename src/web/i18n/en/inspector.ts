@@ -133,6 +133,7 @@ export const texts = {
   unknownMessage: 'This run has no such message.',
   notSent: (p: { time: string }) => `It has not been sent yet. That happens at ${p.time}.`,
   inFlight: (p: { to: Name; time: string }) => `In flight: it reaches ${p.to} at ${p.time}.`,
+  skip: 'Skip ahead',
   doomed: (p: { to: Name }) => `In flight, but it will not reach ${p.to}.`,
   queued: (p: { to: Name }) => `${p.to} is paused, and reads it when it resumes.`,
   completes: (p: { to: Name }) => `It completes ${p.to}’s request.`,

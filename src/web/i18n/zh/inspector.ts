@@ -106,6 +106,7 @@ export const texts: typeof english = {
   unknownMessage: '这次运行里没有这条消息。',
   notSent: (p) => `还没有发出，发送时间是 ${p.time}。`,
   inFlight: (p) => `传输中，将在 ${p.time} 到达 ${p.to}。`,
+  skip: '跳到那时',
   doomed: (p) => `传输中，但到不了 ${p.to}。`,
   queued: (p) => `${p.to} 已暂停，恢复后才会读到它。`,
   completes: (p) => `${p.to} 的请求到此结束。`,

@@ -1,8 +1,10 @@
 import { X } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 
+import type { Lang } from '../../../base/lang.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { downloadBlob } from '../kit/download-blob.ts'
@@ -10,7 +12,7 @@ import { captureStageScene } from '../stage/scene-capture.ts'
 import { formatSeconds, useExportTexts } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
 import { paintSlide, slideToSvg } from './slide-image.ts'
-import { composeSlide, readCaption } from './slide.ts'
+import { composeSlide, readCaption, type Slide } from './slide.ts'
 import { VideoExport } from './VideoExport.tsx'
 
 /** Saves the view on screen as an image with its caption, or a stretch of the run as a video. */
@@ -33,18 +35,30 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
+interface Still {
+  readonly slide: Slide
+  /** The stage, whose theme applies. */
+  readonly element: HTMLElement
+  /** The file name without its extension. */
+  readonly stem: string
+}
+
+function captureStill(session: Session, lang: Lang): Still | null {
+  const scene = captureStageScene()
+  if (scene === null) return null
+  const stem = `etcdscope-${formatSeconds(session.playhead())}s`
+  return { slide: composeSlide(scene, readCaption(session, lang)), element: scene.element, stem }
+}
+
 function ImageExport() {
   const { lang } = useT()
   const texts = useExportTexts()
   const session = useSession()
   const canvas = useRef<HTMLCanvasElement>(null)
   const [status, setStatus] = useState('')
-  const [still] = useState(() => {
-    const scene = captureStageScene()
-    if (scene === null) return null
-    const stem = `etcdscope-${formatSeconds(session.playhead())}s`
-    return { slide: composeSlide(scene, readCaption(session, lang)), element: scene.element, stem }
-  })
+  const [still, setStill] = useState<Still | null>(null)
+  // The stage cannot be captured while React renders.
+  useLayoutEffect(() => setStill(captureStill(session, lang)), [session, lang])
   useLayoutEffect(() => {
     if (still !== null && canvas.current !== null) paintSlide(canvas.current, still.slide, still.element)
   }, [still])

@@ -46,7 +46,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
                 <th scope="col">matchIndex</th>
               </tr>
               <tr>
-                <td>etcd</td>
+                <td />
                 <td>Next</td>
                 <td>Match</td>
               </tr>

@@ -1,8 +1,9 @@
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { MessageDelivery, MessageDetails } from '../../../model/protocol/view/message.ts'
 import { clientDisplayName, formatEntryLabel } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useActionsLocked, useSession } from '../../session/session-context.tsx'
+import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { usePanelQuery } from '../panels/use-panel-query.ts'
 import { getMessageActions } from '../stage/stage-actions.ts'
@@ -34,6 +35,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
   const texts = useInspectorTexts()
   const session = useSession()
   const isLocked = useActionsLocked()
+  const canSeek = useApp(({ view: { embed } }) => embed?.lock !== 'seek' && embed?.lock !== 'all')
   const { fate, sent } = details
   const isRaft = sent.type.startsWith('Msg')
   const [from, to] = [clientDisplayName(sent.from, t.lang), clientDisplayName(sent.to, t.lang)]
@@ -55,7 +57,18 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
         {note !== null && <p className={styles.note}>{note}</p>}
       </div>
       <div className={styles.outcome}>
-        <p aria-live="polite">{describeFate({ ...details, sent: { ...sent, from, to } }, texts)}</p>
+        <p>
+          <span aria-live="polite">{describeFate({ ...details, sent: { ...sent, from, to } }, texts)}</span>{' '}
+          {fate.kind === 'in-flight' && canSeek && (
+            <button
+              type="button"
+              className={controls.link}
+              onClick={() => void session.seek(posAtEndOfInstant(fate.arrivesAt))}
+            >
+              {texts.skip}
+            </button>
+          )}
+        </p>
         {fate.kind === 'delivered' && <StateChanges delivery={fate} from={from} to={to} />}
         {fate.kind === 'in-flight' && !fate.isDoomed && isRaft && !isLocked && (
           <div className={styles.actions}>

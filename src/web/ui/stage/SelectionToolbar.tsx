@@ -25,10 +25,7 @@ import { useCanLookInside } from './use-stage-controls.ts'
 const TOOLBAR_HEIGHT = 46
 
 /** The number of actions that get a button. The rest are in a menu. */
-const MAX_BUTTONS = { floating: 5, docked: 4 }
-
-/** The room in pixels to keep for a floating card, which scrolls if it needs more. */
-const CARD_SIZE = { width: 330, height: 360 }
+const MAX_BUTTONS = 4
 
 const MessageCard = lazyComponent(async () => (await import('../inspector/MessageCard.tsx')).MessageCard)
 const MemberCard = lazyComponent(async () => (await import('../inspector/MemberCard.tsx')).MemberCard)
@@ -38,7 +35,7 @@ interface ToolbarProps {
   readonly target: SelectableStageItem
 }
 
-/** A floating toolbar next to the selection on the stage, with the actions available for it, primary action first. A message or a member's state gets a card instead. */
+/** A floating toolbar next to the selection on the stage, with the actions available for it, primary action first. A card is always docked. */
 export function SelectionToolbar({
   world,
   layout,
@@ -52,45 +49,29 @@ export function SelectionToolbar({
   readonly onCrowded: () => void
 }) {
   const actionSet = useTargetActions({ world, target })
-  const card = useTargetCard(target)
+  const hasCard = useTargetCard(target) !== null
   const own = findTargetBox(target, items, layout)
   const labels = (actionSet?.actions ?? [])
-    .map(({ label }, i) => (i < MAX_BUTTONS.floating ? label : '…'))
-    .slice(0, MAX_BUTTONS.floating + 1)
-  const cards = items.flatMap(({ kind, box }) =>
-    ['client', 'quorum', 'partition'].includes(kind) ? box : [],
-  )
+    .map(({ label }, i) => (i < MAX_BUTTONS ? label : '…'))
+    .slice(0, MAX_BUTTONS + 1)
   const placement =
-    card !== null
-      ? // A card keeps its place while its message moves.
-        placeBoxCached(layout, { ...CARD_SIZE, near: { x: layout.size.width, y: 0 }, taken: [] })
-      : own &&
-        placeBoxCached(layout, {
-          width: Math.ceil(labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)),
-          height: TOOLBAR_HEIGHT,
-          near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
-          taken: [...(target.kind === 'member' ? [] : [inflateBox(own, 4)]), ...cards],
-        })
-  // A cutaway fills the stage.
-  const crowded =
-    card === null
-      ? actionSet !== null && placement?.isFree === false
-      : placement?.isFree === false || layout.cutaways !== undefined || layout.size.height < CARD_SIZE.height
+    own &&
+    placeBoxCached(layout, {
+      width: Math.ceil(labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)),
+      height: TOOLBAR_HEIGHT,
+      near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
+      taken: [
+        ...(target.kind === 'member' ? [] : [inflateBox(own, 4)]),
+        ...items.flatMap(({ kind, box }) => (['client', 'quorum', 'partition'].includes(kind) ? box : [])),
+      ],
+    })
+  const crowded = hasCard || (actionSet !== null && placement?.isFree === false)
   useLayoutEffect(() => {
     if (crowded) onCrowded()
   }, [crowded, onCrowded])
-  if (crowded) return null
+  if (actionSet === null || crowded) return null
   const style = placement === null ? undefined : { left: `${placement.box.x}px`, top: `${placement.box.y}px` }
-  if (card !== null)
-    return (
-      <div
-        className={styles.card}
-        style={{ ...style, width: CARD_SIZE.width, maxHeight: `calc(100% - ${style?.top} - 4px)` }}
-      >
-        {card}
-      </div>
-    )
-  return actionSet === null ? null : <ActionToolbar actionSet={actionSet} style={style} />
+  return <ActionToolbar actionSet={actionSet} style={style} />
 }
 
 /**
@@ -101,10 +82,15 @@ export function DockedSelectionToolbar(props: ToolbarProps) {
   const actionSet = useTargetActions(props)
   const card = useTargetCard(props.target)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const acts = useApp(({ run }) => run.userActions.length)
+  const [acts, isEmbedded] = useApp(({ run, view }) => [run.userActions.length, view.embed !== null] as const)
   const [before] = useState(acts)
   usePlaybackHold(isHandheld && (card ?? actionSet) !== null && acts === before)
-  if (card !== null) return <div className={styles.dockedCard}>{card}</div>
+  if (card !== null)
+    return (
+      <div className={styles.dockedCard} data-sheet={(isHandheld && !isEmbedded) || undefined}>
+        {card}
+      </div>
+    )
   return actionSet === null ? null : <ActionToolbar actionSet={actionSet} docked />
 }
 
@@ -159,7 +145,6 @@ function ActionToolbar({
 }) {
   const t = useT()
   const session = useSession()
-  const buttons = MAX_BUTTONS[docked ? 'docked' : 'floating']
   const run = ({ inputs, log, write, remove, replace = false, inside, state }: StageAction): void => {
     if (write !== undefined) {
       session.select({ kind: 'client', client: write.client })
@@ -182,12 +167,12 @@ function ActionToolbar({
       aria-label={actionSet.name}
       data-actions=""
     >
-      {actionSet.actions.slice(0, buttons).map((action) => (
+      {actionSet.actions.slice(0, MAX_BUTTONS).map((action) => (
         <ToolbarButton key={action.id} className={styles.act} onClick={() => run(action)}>
           {action.label}
         </ToolbarButton>
       ))}
-      {actionSet.actions.length > buttons && (
+      {actionSet.actions.length > MAX_BUTTONS && (
         <Menu
           trigger={
             <ToolbarButton className={styles.act} aria-label={t('stage.otherActions')}>
@@ -195,7 +180,7 @@ function ActionToolbar({
             </ToolbarButton>
           }
         >
-          {actionSet.actions.slice(buttons).map((action) => (
+          {actionSet.actions.slice(MAX_BUTTONS).map((action) => (
             <MenuItem key={action.id} onSelect={() => run(action)}>
               {action.label}
             </MenuItem>

@@ -1,0 +1,36 @@
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import { locateMemberButton } from './user-actions.ts'
+
+test('a message opens in flight, can be delayed, and then says what its receiver did', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await expect(locateMemberButton(page, 'n3')).toBeVisible()
+  await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
+  await page.getByRole('button', { name: /^append 14, n3 to n4/ }).click()
+  const card = page.getByRole('region', { name: 'AppendEntries from n3 to n4' })
+  await expect(card.getByRole('row', { name: 'prevLogIndex Index 13' })).toBeVisible()
+  await expect(card).toContainText('it reaches n4 at 3.058 s')
+  expect(await axeViolations(page)).toEqual([])
+
+  await card.getByRole('button', { name: 'Delay 50 ms' }).click()
+  await expect(card).toContainText('it reaches n4 at 3.108 s')
+  await card.getByRole('button', { name: 'Skip ahead' }).click()
+  await expect(card).toContainText('n4 accepts it and appends entry 14.')
+  await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
+})
+
+test('a member’s menu opens its state, which a link reproduces', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await locateMemberButton(page, 'n3').click()
+  await page.getByRole('button', { name: 'Other actions' }).click()
+  await page.getByRole('menuitem', { name: 'State' }).click()
+  await expect(page).toHaveURL(/select=member:n3:state/)
+  await page.reload()
+  const card = page.getByRole('region', { name: 'State of n3' })
+  await expect(card.getByRole('row', { name: 'votedFor Vote n3' })).toBeVisible()
+  await expect(card.getByRole('row', { name: 'n1 14 13' })).toBeVisible()
+  expect(await axeViolations(page)).toEqual([])
+})
