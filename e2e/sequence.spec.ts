@@ -1,3 +1,5 @@
+import { readFile } from 'node:fs/promises'
+
 import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
@@ -68,6 +70,23 @@ test('a stretch chosen by mouse or keyboard is copied as Mermaid', async ({ page
   for (const key of ['ArrowDown', 'Shift+ArrowDown', '+', 'ArrowLeft']) await page.keyboard.press(key)
   await expect(page).toHaveURL(/select=msg/)
   await expect(page.locator('[data-mark=stretch]')).toHaveCount(1)
+})
+
+test('an exported image shows only the chosen stretch', async ({ page, site }) => {
+  await page.goto(`${site}${AFTER_WRITE}&view=sequence`)
+  const { x, y } = await findRequest(page)
+  await expect(page.getByTestId('sequence')).toContainText('commit 13')
+  await page.mouse.move(x - 40, y)
+  await page.mouse.down()
+  await page.mouse.move(x + 320, y, { steps: 3 })
+  await page.mouse.up()
+  await page.getByTestId('sequence').getByRole('button', { name: 'Export' }).click()
+  await expect(page.getByRole('dialog')).toContainText('of the sequence view')
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save SVG' }).click()
+  const svg = await readFile(await (await download).path(), 'utf8')
+  expect(svg).toContain('commit 14')
+  expect(svg).not.toContain('commit 13')
 })
 
 test.describe('on a phone', () => {

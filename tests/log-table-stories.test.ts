@@ -56,7 +56,9 @@ test('random tables can happen, differ from each other, and have the same goal',
 
 test('a student’s table never changes, because links that were handed out depend on it', () => {
   const table = studentLogTable({ classSeed: 7, student: 'Ada Lovelace' })
-  expect(formatLogTable(table, '; ')).toMatchInlineSnapshot(`"a: 1 1 1 4 5 5 5; b: 1 1 1 2 2 2 3 3 3; c: 1 1 1 4; d: 1 1 1 4 5 5 5; e: 1 1 1 4 4 4"`)
+  expect(formatLogTable(table, '; ')).toMatchInlineSnapshot(
+    `"a: 1 1 1 4 5 5 5; b: 1 1 1 2 2 2 3 3 3; c: 1 1 1 4; d: 1 1 1 4 5 5 5; e: 1 1 1 4 4 4"`,
+  )
   expect(studentLogTable({ classSeed: 7, student: ' ada  lovelace' })).toEqual(table)
 })
 

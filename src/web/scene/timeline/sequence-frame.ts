@@ -75,6 +75,7 @@ export function layoutSequence(
   const scale =
     fit === null ? camera.scale : (span - 24) / Math.max(1, axis.toHops(fit.to) - axis.toHops(start))
   const following = Math.max(0, axis.toHops(at) - span / scale)
+  // Panning stops with the playhead near the left edge.
   const origin =
     fit !== null
       ? axis.toHops(start) - 24 / scale

@@ -47,7 +47,13 @@ function captureStill(session: Session, lang: Lang): Still | null {
   const scene = captureStageScene()
   if (scene === null) return null
   const stem = `etcdscope-${formatSeconds(session.playhead())}s`
-  return { slide: composeSlide(scene, readCaption(session, lang)), element: scene.element, stem }
+  const { stretch } = session.store.getState().view
+  const marks = (stretch && scene.fit?.(stretch)) ?? scene.marks
+  return {
+    slide: composeSlide({ ...scene, marks }, readCaption(session, lang)),
+    element: scene.element,
+    stem,
+  }
 }
 
 function ImageExport() {

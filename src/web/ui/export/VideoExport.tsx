@@ -19,7 +19,7 @@ const ENDS = ['from', 'to'] as const
 export function VideoExport() {
   const texts = useExportTexts()
   const session = useSession()
-  const inside = useApp(({ view }) => view.inside)
+  const [inside, isSequence] = useApp(({ view }) => [view.inside, view.isSequence] as const)
   const [{ presets, end }] = useState(() => {
     const [state, now] = [session.store.getState(), session.playhead()]
     return { presets: suggestStretches(state, now), end: Math.max(now, state.run.seenTo) }
@@ -69,7 +69,7 @@ export function VideoExport() {
           ))}
         </div>
       </fieldset>
-      <p>{problem ?? texts.summary({ seconds, inside })}</p>
+      <p>{problem ?? texts.summary({ seconds, inside, isSequence })}</p>
       <div className={styles.buttons}>
         <button
           type="button"

@@ -8,6 +8,7 @@ import type { StageOptions } from '../../scene/input.ts'
 import { buildStageScene } from '../../scene/stage-scene.ts'
 import { createSession } from '../../session/create-session.ts'
 import type { Session } from '../../session/session.ts'
+import { captureStageScene } from '../stage/scene-capture.ts'
 import { currentStageMoment } from '../stage/stage-moment.ts'
 import { composeSlide, FIXED_CAPTION_HEIGHT, readCaption, type Slide } from './slide.ts'
 
@@ -63,6 +64,7 @@ export async function* drawVideoFrames(
   })
   const options = frameOptions(page, lang)
   const texts = createCatalogTranslator('picture', lang)
+  const drawSequence = captureStageScene()?.animate?.(stretch, options.size)
   const frameMs = 1000 / FRAMES_PER_SECOND
   try {
     await session.loaded()
@@ -71,7 +73,8 @@ export async function* drawVideoFrames(
       await session.seek(posAtEndOfInstant(Number.isInteger(at) ? at + MIN_PHASE : at))
       await waitForLookAhead(session)
       const moment = currentStageMoment(session)
-      const marks = moment === null ? [] : buildStageScene(options, moment, texts).marks
+      const marks =
+        (await drawSequence?.(at)) ?? (moment === null ? [] : buildStageScene(options, moment, texts).marks)
       const slide = composeSlide(
         { marks, size: options.size },
         readCaption(session, lang),

@@ -8,19 +8,21 @@ import {
   type Ref,
 } from 'react'
 
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { clamp } from '../../scene/geometry.ts'
 import { formatSequenceAsMermaid } from '../../scene/timeline/mermaid.ts'
-import { defaultSequenceScale, layoutSequence } from '../../scene/timeline/sequence-frame.ts'
+import { defaultSequenceScale, layoutSequence, MIN_TERM_PITCH } from '../../scene/timeline/sequence-frame.ts'
 import type { SequenceModel } from '../../scene/timeline/sequence-model.ts'
 import { buildSequenceScene } from '../../scene/timeline/sequence-scene.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
-import { registerStageCapture } from '../stage/scene-capture.ts'
+import { registerStageCapture, type CapturedScene } from '../stage/scene-capture.ts'
 import { SvgMarks } from '../stage/SvgMarks.tsx'
+import { animateSequence } from './animate-sequence.ts'
 import styles from './SequenceView.module.css'
 import { useSequenceGestures } from './use-sequence-gestures.ts'
 
@@ -37,12 +39,20 @@ interface DiagramProps {
   readonly fullWidth: number
   readonly cardWidth: number
   readonly isSelecting: boolean
+  readonly hasHeartbeats: boolean
 }
 
 const [MIN_ZOOM, MAX_ZOOM] = [0.2, 8]
 
 /** Draws the diagram at the playhead. Panning pauses the run, and the view follows the playhead again once that moves. */
-export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSelecting }: DiagramProps) {
+export function SequenceDiagram({
+  ref: handle,
+  model,
+  fullWidth,
+  cardWidth,
+  isSelecting,
+  hasHeartbeats,
+}: DiagramProps) {
   const t = useSequenceTexts()
   const session = useSession()
   const keysId = useId()
@@ -84,10 +94,21 @@ export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSe
     zoom: (factor) => move(0, factor),
     toMermaid: () => formatSequenceAsMermaid(model, stretch ?? frame, t),
   }))
-  const capture = useEffectEvent(() => {
-    const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang)
-    const captured = buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
-    return ref.current && { marks: captured, size, element: ref.current }
+  const capture = useEffectEvent((): CapturedScene | null => {
+    const draw = (fit: TimeStretch | null) => {
+      const now = layoutSequence(
+        model,
+        size,
+        Math.min(Math.floor(session.playhead()), fit?.to ?? Infinity),
+        camera,
+        t.lang,
+        fit,
+      )
+      return buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
+    }
+    const animate: CapturedScene['animate'] = (shown, frameSize) =>
+      animateSequence(session, shown, frameSize, hasHeartbeats, t)
+    return ref.current && { marks: draw(null), size, element: ref.current, fit: draw, animate }
   })
   useEffect(() => registerStageCapture(() => capture()), [])
 
@@ -121,7 +142,11 @@ export function SequenceDiagram({ ref: handle, model, fullWidth, cardWidth, isSe
               key={name}
               type="button"
               className={styles.lane}
-              style={{ top: y, width: frame.left - 8, height: Math.min(44, frame.pitch) }}
+              style={{
+                top: y + (frame.pitch < MIN_TERM_PITCH ? 0 : 8),
+                width: frame.left - 8,
+                height: Math.min(44, frame.pitch),
+              }}
               aria-label={name}
               aria-pressed={selection?.kind === 'member' && selection.member === name}
               onClick={() => session.select({ kind: 'member', member: name })}

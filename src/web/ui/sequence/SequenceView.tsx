@@ -111,6 +111,7 @@ export function SequenceView() {
               fullWidth={size.width}
               cardWidth={isWide ? CARD_WIDTH : 0}
               isSelecting={isSelecting}
+              hasHeartbeats={isUnfolded || isDemo}
             />
           )}
           {isSelecting && !hasStretch && <p className={styles.hint}>{t.selectHint}</p>}

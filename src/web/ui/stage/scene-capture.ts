@@ -1,4 +1,5 @@
 import type { DrawnMark } from '../../../embed/element/api.d.ts'
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import { listDrawnItems, type Mark } from '../../scene/mark.ts'
 import { getCssZoom } from '../kit/local-point.ts'
@@ -8,6 +9,10 @@ export interface CapturedScene {
   readonly marks: readonly Mark[]
   readonly size: StageSize
   readonly element: HTMLElement
+  /** In the sequence view, redraws the picture so that a stretch fills it. */
+  readonly fit?: (stretch: TimeStretch) => readonly Mark[]
+  /** In the sequence view, returns a function that draws the frames of a stretch's video, for increasing times. */
+  readonly animate?: (stretch: TimeStretch, size: StageSize) => (at: number) => Promise<readonly Mark[]>
 }
 
 const sources = new Set<() => CapturedScene | null>()

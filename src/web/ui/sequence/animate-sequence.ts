@@ -1,0 +1,40 @@
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
+import type { StageSize } from '../../scene/layout-constraints.ts'
+import type { Mark } from '../../scene/mark.ts'
+import { defaultSequenceScale, layoutSequence } from '../../scene/timeline/sequence-frame.ts'
+import { buildSequenceModel, type SequenceModel } from '../../scene/timeline/sequence-model.ts'
+import { buildSequenceScene } from '../../scene/timeline/sequence-scene.ts'
+import type { SequenceTexts } from '../../scene/timeline/sequence-text.ts'
+import type { Session } from '../../session/session.ts'
+
+/** How much simulated time is loaded at once, in microseconds. */
+const BATCH = 10_000_000
+
+/**
+ * Returns a function that draws a video's frame at a time, for increasing times. The diagram grows in place if the whole
+ * stretch is legible at once, and otherwise scrolls. The function rejects if the worker refuses.
+ */
+export function animateSequence(
+  session: Session,
+  stretch: TimeStretch,
+  size: StageSize,
+  hasHeartbeats: boolean,
+  t: SequenceTexts,
+): (at: number) => Promise<readonly Mark[]> {
+  let model: SequenceModel | null = null
+  const camera = { scale: defaultSequenceScale(size.width), from: null }
+  return async (at) => {
+    if (model === null || at > model.data.to) {
+      const until = posAtEndOfInstant(Math.ceil(Math.min(stretch.to, at + BATCH)))
+      const response = await session.queryPanel({ about: 'sequence', since: 0, hasHeartbeats }, until)
+      if (!response.ok) throw new Error(response.error.why)
+      const { marks } = session.store.getState().run
+      model = buildSequenceModel(response.value.view.sequence, marks, session.recording().config, t)
+    }
+    const fitted = layoutSequence(model, size, at, camera, t.lang, stretch)
+    const fits = stretch.to - stretch.from <= BATCH && fitted.scale >= camera.scale * 0.6
+    const frame = fits ? fitted : layoutSequence(model, size, at, camera, t.lang)
+    return buildSequenceScene(model, frame, { messages: [], stretch: null }, t)
+  }
+}
