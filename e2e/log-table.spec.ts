@@ -119,10 +119,9 @@ test('one link gives a student their own table, and the submission is graded', a
   await expect(figureRows(page)).toHaveText(
     table.map(({ name, terms }) => new RegExp(`^${name}\\s*${terms.join('')}$`)),
   )
-  await page.evaluate(async (name) => {
-    for (const line of [`campaign ${name}`, 'wait until leader', 'etcdctl put k v', 'wait 1s'])
-      await window.etcdscope?.act(line)
-  }, right)
+  await button(page, `Campaign ${right}`).click()
+  await expect(figureRows(page).getByRole('img')).toBeVisible(SLOW)
+  await button(page, 'Write a key').click()
   const submission = await copyLink(page, 'Copy submission link')
 
   await page.goto(`${site}#page=playground`)

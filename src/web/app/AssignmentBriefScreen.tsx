@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import { DrillStagePlaceholder } from '../ui/drill/DrillStagePlaceholder.tsx'
 import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from '../ui/authoring/Authoring.tsx'
+import { useTermsExercise } from '../ui/kit/use-side-view.ts'
 import { Header } from './Header.tsx'
 import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { StageBody } from './StageBody.tsx'
@@ -28,11 +29,14 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   const [help, setHelp] = useState(false)
   const covered = useApp(({ view }) => view.drill !== null)
   const isReady = useStorySelector((now) => now.hasTag('attempting'))
+  // While the student compares logs, no election timer may run out.
+  const staysPaused = useTermsExercise() !== null
   const usedPointer = useRef(false)
   const begin = (): void => {
     if (!usedPointer.current) focusWorkspace()
     onBegin()
-    session.play()
+    if (staysPaused) session.pause()
+    else session.play()
   }
   return (
     <div className={styles.briefScreen}>

@@ -4,7 +4,7 @@ import { useT } from '../i18n/use-t.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
-import { useStorySideView } from '../ui/kit/use-side-view.ts'
+import { useStorySideView, useTermsExercise } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
@@ -40,7 +40,8 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const hasActions = useHasActionBar()
   const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
-  const subject = useStorySideView()
+  const exerciseFigure = useTermsExercise()
+  const subject = useStorySideView() ?? exerciseFigure
   const isInside = useApp(({ view }) => view.inside !== null)
   useBackgroundPlayback(subject !== null || visibleArea !== null)
   const authoringMode = useAuthoringMode()

@@ -123,7 +123,7 @@ export const logTableTexts = {
       ? 'Get a leader elected at the first attempt.'
       : `Get entry ${erases.index} of term ${erases.term} overwritten in every log, with a single election.`,
   taskHow: (erases: LogEnd | null) =>
-    `Compare the logs, then select a server and choose Campaign.${erases === null ? '' : ' Once it leads, write any key.'}`,
+    `Choose who campaigns.${erases === null ? '' : ' Once it leads, write any key.'}`,
   classIntro:
     'You get your own table of logs. It depends on your name, so enter the one that your teacher knows.',
   start: 'Get my table',

@@ -21,8 +21,10 @@ import type { StoryProse } from '../../../model/story/page.ts'
 import { parseAuthorSolutionStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useTermsExercise } from '../kit/use-side-view.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
-import { TermsTable } from '../panels/subject/TermsFigure.tsx'
+import { TermsFigure, TermsTable } from '../panels/subject/TermsFigure.tsx'
 import {
   urlWithHash,
   CopyLinkButton,
@@ -93,14 +95,10 @@ function AuthorProse({
   )
 }
 
-/** Returns whether the assignment asks for every log in full, with `show terms`. */
-function useShowsTerms(): boolean {
-  return useStorySelector(({ context }) => context.story?.steps[0]?.sideView.view === 'terms')
-}
-
-function AssignmentLogs() {
+/** Shows every log in full, if the assignment asks for that. */
+function AssignmentLogs({ Figure }: { readonly Figure: typeof TermsTable }) {
   const world = useWorldWithoutTimers()
-  return useShowsTerms() && world !== null ? <TermsTable world={world} /> : null
+  return useTermsExercise() !== null && world !== null ? <Figure world={world} /> : null
 }
 
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
@@ -116,7 +114,7 @@ export function AssignmentBrief() {
       <p>
         <AuthorProse prose={story?.steps[0]?.note} context={context} />
       </p>
-      <AssignmentLogs />
+      <AssignmentLogs Figure={TermsTable} />
       <dl>
         {story?.task?.alert != null && (
           <div>
@@ -143,13 +141,18 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
   const t = useT('authoring')
   const now = useStorySelector((state) => state)
   const { context } = now
+  const staysPaused = useTermsExercise() !== null
   return (
     <EditorStatusStrip
       headline={<AuthorProse prose={context.story?.steps[0]?.say} context={context} />}
       detail={t('thenSolved')}
       note={t('waits')}
     >
-      <PrimaryButton autoFocus hint={t('clockStarts')} onClick={now.hasTag('attempting') ? onBegin : null}>
+      <PrimaryButton
+        autoFocus
+        hint={staysPaused ? '' : t('clockStarts')}
+        onClick={now.hasTag('attempting') ? onBegin : null}
+      >
         {t('begin')}
       </PrimaryButton>
     </EditorStatusStrip>
@@ -159,6 +162,8 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
 /** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
 export function ReceivedAssignmentPanel() {
   const author = useAuthor()
+  // A phone shows the logs in place of the stage.
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const t = useT('authoring')
   const session = useSession()
   const context = useStorySelector((now) => now.context)
@@ -198,7 +203,7 @@ export function ReceivedAssignmentPanel() {
       <header>
         <h2>{story?.title}</h2>
       </header>
-      <AssignmentLogs />
+      {!phone && <AssignmentLogs Figure={TermsFigure} />}
       {solutions.length > 0 ? (
         <SolutionComparison solutions={solutions} />
       ) : (
@@ -247,7 +252,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     session.select(null)
     if (hasKeyboard()) field.current?.focus()
   }, [session, isOver])
-  const showsTerms = useShowsTerms()
+  const showsTerms = useTermsExercise() !== null
   useEffect(() => {
     if (showsTerms) session.setView({ panel: 'task' })
   }, [session, showsTerms])

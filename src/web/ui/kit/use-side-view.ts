@@ -8,6 +8,14 @@ export function useStorySideView(): StorySideViewSpec | null {
   return useStorySelector(selectSideView)
 }
 
+/** Returns the figure of an exercise that is solved on whole logs (`show terms`), or else null. */
+export function useTermsExercise(): StorySideViewSpec | null {
+  return useStorySelector(({ context: { story } }) => {
+    const shown = story?.task == null ? undefined : story.steps[0]?.sideView
+    return shown?.view === 'terms' ? shown : null
+  })
+}
+
 function selectSideView(now: StoryMachineState): StorySideViewSpec | null {
   const shown = isStoryNarrating(now)
     ? getStoryCaptionAt(now.context.story, now.context)?.sideView

@@ -52,7 +52,7 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
   const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
-  const isReady = useStorySelector(({ context }) => context.captionAt !== null)
+  const isReady = useStorySelector(({ context }) => context.captionAt !== null || context.story?.task != null)
   const isCovered = useStorySelector(isClusterHiddenByQuiz)
   const [isSessionReady, isPresenting] = useApp(({ status, view }) => [status.kind === 'ready', view.present])
   // The user's choices apply only until the next caption.

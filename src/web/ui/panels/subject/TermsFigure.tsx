@@ -6,6 +6,7 @@ import { useApp, useSession, useStorySelector } from '../../../session/session-c
 import controls from '../../kit/controls.module.css'
 import { termColorStyle } from '../../kit/term-colors.ts'
 import { findTruncatedEntries, previousCaptionTime } from '../../kit/truncated-entries.ts'
+import { useTermsExercise } from '../../kit/use-side-view.ts'
 import { isVoterOrLearner } from './figure-data.ts'
 import { FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './TermsFigure.module.css'
@@ -15,10 +16,38 @@ const MAX_COLUMNS = 64
 /** Keeps the cells from resizing while short logs grow. */
 const MIN_COLUMNS = 8
 
-/** The story figure `terms`. In a story that the table of logs generated, it also leads back there. */
+/** The story figure `terms`. In an exercise it can start elections, and in a story from the table of logs it leads back there. */
 export function TermsFigure({ world }: FigureProps) {
   const t = useT()
   const session = useSession()
+  const isAttempting = useStorySelector((now) => now.matches('attempting'))
+  const campaign = (member: string): void => {
+    session.play()
+    void session.act({ kind: 'campaign', member })
+  }
+  if (useTermsExercise() !== null)
+    return (
+      <div>
+        <TermsTable world={world} />
+        {isAttempting && (
+          <div className={styles.campaigns}>
+            <span aria-hidden>{t('stage.campaign')}</span>
+            {world.members.filter(isVoterOrLearner).map(({ name, status, role }) => (
+              <button
+                key={name}
+                type="button"
+                className={controls.button}
+                aria-label={`${t('stage.campaign')} ${name}`}
+                disabled={status !== 'running' || role === 'leader'}
+                onClick={() => campaign(name)}
+              >
+                {name}
+              </button>
+            ))}
+          </div>
+        )}
+      </div>
+    )
   return (
     <>
       <FigureHeading>{t('storyFigure.logs')}</FigureHeading>
