@@ -10,6 +10,11 @@ export interface AnswerFocus {
   readonly voter: string | null
 }
 
+/** Shortens a name to fit a vote's circle: `server1` to `s1`, and `alice` to `ali`. */
+function abbreviate(name: string): string {
+  return name.length <= 3 ? name : name.replace(/^(.)\D*(\d+)$/, '$1$2').slice(0, 3)
+}
+
 /** One row per server, level with its log on wide screens: its votes, whether they elect it, and a button to play that. */
 export function ElectionAnswers({
   table,
@@ -70,7 +75,7 @@ export function ElectionAnswers({
                   onFocus={select(vote.voter)}
                   onClick={select(vote.voter)}
                 >
-                  <span>{vote.voter}</span>
+                  <span>{abbreviate(vote.voter)}</span>
                 </button>
               ))}
             </div>
