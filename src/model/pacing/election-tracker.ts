@@ -26,10 +26,14 @@ export class ElectionEpisodeTracker {
   /** The candidate and voter of each in-flight vote request or response, by message number. */
   private ballots = new Map<number, { candidate: Name; voter: Name; isResponse: boolean }>()
 
-  constructor(private readonly list: SlowMotionEpisodeList) {}
+  /** @param endsAtWin Set if a new leader appends no entry, so that no commit follows the election. */
+  constructor(
+    private readonly list: SlowMotionEpisodeList,
+    private readonly endsAtWin: boolean,
+  ) {}
 
   clone(list: SlowMotionEpisodeList): ElectionEpisodeTracker {
-    const copy = new ElectionEpisodeTracker(list)
+    const copy = new ElectionEpisodeTracker(list, this.endsAtWin)
     copy.campaigns = new Map(this.campaigns)
     copy.ballots = new Map(this.ballots)
     return copy
@@ -125,6 +129,7 @@ export class ElectionEpisodeTracker {
         continues: false,
         won: 0,
       })
+      if (this.endsAtWin) this.end(event.member, event.at)
     }
   }
 

@@ -48,7 +48,7 @@ export class SlowMotionEpisodeBuilder {
 
   constructor(private readonly config: ClusterConfig) {
     this.list = new SlowMotionEpisodeList()
-    this.elections = new ElectionEpisodeTracker(this.list)
+    this.elections = new ElectionEpisodeTracker(this.list, config.paper === true)
     this.leaderTracker = new LeaderIntervalTracker(config)
   }
 
