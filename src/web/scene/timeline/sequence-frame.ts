@@ -87,7 +87,15 @@ export function layoutSequence(
     clamp(axis.toTime(origin + (x - left) / scale), Math.min(at, data.from), at)
   const ys = new Map(lanes.map(({ name, y }) => [name, y]))
   return {
-    ...{ size, at, scale, left, right, bottom, pitch, lanes, timeAt },
+    size,
+    at,
+    scale,
+    left,
+    right,
+    bottom,
+    pitch,
+    lanes,
+    timeAt,
     from: timeAt(left),
     to: timeAt(right),
     x: (time) => left + (axis.toHops(time) - origin) * scale,

@@ -44,8 +44,10 @@ export function listSequenceArrows({ data }: SequenceModel, frame: SequenceFrame
       whole.x2 > whole.x1 ? clamp((px - whole.x1) / (whole.x2 - whole.x1)) : instant
     const [first, last] = [share(left, 0), share(head, 1)]
     const line = {
-      ...{ x1: lerp(whole.x1, whole.x2, first), y1: lerp(whole.y1, whole.y2, first) },
-      ...{ x2: lerp(whole.x1, whole.x2, last), y2: lerp(whole.y1, whole.y2, last) },
+      x1: lerp(whole.x1, whole.x2, first),
+      y1: lerp(whole.y1, whole.y2, first),
+      x2: lerp(whole.x1, whole.x2, last),
+      y2: lerp(whole.y1, whole.y2, last),
     }
     const end =
       last < 1 ? (head < right ? 'traveling' : 'clipped') : flight.dropped === null ? 'arrived' : 'lost'
@@ -251,7 +253,11 @@ function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong:
   const tip = { x: line.x1 + dx * kept, y: line.y1 + dy * kept, stroke, round: true } as const
   const id = `message:${flight.id}`
   const shaft = shapeMark(id, linePath({ x1: 0, y1: 0, x2: dx * kept, y2: dy * kept }), {
-    ...{ x: line.x1, y: line.y1, stroke, width, ...(isReply(flight) && { dash: [5, 4] }) },
+    x: line.x1,
+    y: line.y1,
+    stroke,
+    width,
+    ...(isReply(flight) && { dash: [5, 4] }),
     item: { kind: 'message', member: flight.from, text, box },
   })
   if (end === 'clipped' || Math.hypot(dx, dy) < 4) return [shaft]
