@@ -6,7 +6,7 @@ import type { AppState } from '../../session/store/app-state.ts'
 export type StretchPreset = 'selected' | 'election' | 'action' | 'all'
 
 /** Simulated time to show before a stretch's first event, and after an election is won. */
-const [LEAD_IN, LEAD_OUT] = [10_000, 60_000]
+const [LEAD_IN, LEAD_OUT] = [30_000, 60_000]
 
 /** Returns the stretches that the user is likely to want, the likeliest first. None is empty or goes beyond what has been played. */
 export function suggestStretches(
