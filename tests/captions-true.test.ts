@@ -132,12 +132,33 @@ const ISOLATED: Recording = {
   inputs: [{ pos: { at: 100_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } }],
 }
 
+/** An append that a later one overtakes, which random runs seldom have. */
+const LATE_APPEND: Recording = {
+  ...ISOLATED,
+  inputs: [
+    { pos: { at: 50_000, seq: 0 }, input: { kind: 'campaign', member: 'n1' } },
+    {
+      pos: { at: 1_000_000, seq: 0 },
+      input: { kind: 'delay-next', type: 'MsgApp', from: 'n1', to: 'n2', micros: 500_000 },
+    },
+    ...[1_010_000, 1_200_000].map((at) => ({
+      pos: { at, seq: 0 },
+      input: {
+        kind: 'client',
+        client: 'c1',
+        request: { verb: 'put', key: 'a', value: '1' },
+        to: ['n1'],
+      } as const,
+    })),
+  ],
+}
+
 test('over 200 random runs, the caption is true of every sampled frame', { timeout: 600_000 }, () => {
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
   const recordings = fuzzSeeds(200).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
-  for (const recording of [...recordings, ISOLATED]) {
+  for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       const { pattern, isTrue } = check(sample)
       seen.add(pattern)

@@ -16,10 +16,9 @@ export function suggestStretches(
   const marks = run.marks.filter(({ at }) => at <= now)
   const end = Math.max(now, run.seenTo)
   // One action may be several inputs, as with Show me.
-  const actedAt =
-    run.userActions
-      .map(({ inputs }) => run.recording?.inputs[inputs]?.pos.at ?? Infinity)
-      .findLast((at) => at <= now) ?? marks.findLast(({ kind }) => kind === 'action')?.at
+  const actedAt = run.userActions
+    .map(({ inputs }) => run.recording?.inputs[inputs]?.pos.at ?? Infinity)
+    .findLast((at) => at <= now)
   const election = findLastElection(marks)
   const recent = [
     ...(election === null ? [] : [{ preset: 'election', ...election } as const]),
