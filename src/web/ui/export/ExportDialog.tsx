@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useLayoutEffect, useRef, useState } from 'react'
+import { useCallback, useLayoutEffect, useRef, useState } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -63,12 +63,17 @@ function ImageExport() {
   const canvas = useRef<HTMLCanvasElement>(null)
   const [status, setStatus] = useState('')
   const [still, setStill] = useState<Still | null>(null)
-  // The stage cannot be captured while React renders.
-  useLayoutEffect(() => setStill(captureStill(session, lang)), [session, lang])
+  // The stage cannot be captured while React renders, so that waits until this section is mounted.
+  const capture = useCallback(
+    (section: HTMLElement | null) => {
+      if (section !== null) setStill(captureStill(session, lang))
+    },
+    [session, lang],
+  )
   useLayoutEffect(() => {
     if (still !== null && canvas.current !== null) paintSlide(canvas.current, still.slide, still.element)
   }, [still])
-  if (still === null) return null
+  if (still === null) return <section ref={capture} hidden />
   const save = (blob: Blob | null, extension: string): void => {
     const name = `${still.stem}.${extension}`
     if (blob !== null) downloadBlob(blob, name)

@@ -4,6 +4,7 @@ import {
   getFirstEncodableVideoCodec,
   Mp4OutputFormat,
   Output,
+  Quality,
   WebMOutputFormat,
 } from 'mediabunny'
 
@@ -12,8 +13,8 @@ import { paintCanvas, type CanvasPalette } from '../stage/paint-canvas.ts'
 import { FRAME_SIZE, FRAMES_PER_SECOND, type VideoFrame } from './video-frames.ts'
 
 const VIDEO_SIZE = { width: 1920, height: 1080 }
-/** Bits per second. Flat drawings need few. */
-const BITRATE = 4_000_000
+/** Flat drawings need few bits per second. */
+const QUALITY = new Quality({ bitrate: 4_000_000 })
 
 export interface EncodedVideo {
   readonly blob: Blob
@@ -31,13 +32,13 @@ export async function encodeVideo(
   signal: AbortSignal,
   onProgress: (share: number) => void,
 ): Promise<EncodedVideo | null> {
-  const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { ...VIDEO_SIZE, bitrate: BITRATE })
+  const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { ...VIDEO_SIZE, quality: QUALITY })
   if (codec === null) return null
   const format = codec === 'avc' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat()
   const output = new Output({ format, target: new BufferTarget() })
   const canvas = Object.assign(document.createElement('canvas'), VIDEO_SIZE)
   const ctx = defined(canvas.getContext('2d', { alpha: false }), 'the page needs a canvas to play at all')
-  const source = new CanvasSource(canvas, { codec, bitrate: BITRATE })
+  const source = new CanvasSource(canvas, { codec, quality: QUALITY })
   output.addVideoTrack(source, { frameRate: FRAMES_PER_SECOND })
   try {
     await output.start()
