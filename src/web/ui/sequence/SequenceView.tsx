@@ -1,5 +1,5 @@
-import { Copy, Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut } from 'lucide-react'
-import { useRef, useState, type ReactNode } from 'react'
+import { Copy, Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
+import { useRef, useState } from 'react'
 
 import type { World } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
@@ -51,25 +51,6 @@ export function SequenceView() {
     const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
     session.showNotice(isCopied ? 'info' : 'error', isCopied ? t.copied : t.copyFailed)
   }
-  const tool = (
-    label: string,
-    icon: ReactNode,
-    onClick: () => void,
-    isLabeled: boolean,
-    isPressed?: boolean,
-  ) => (
-    <button
-      type="button"
-      className={controls.button}
-      title={label}
-      aria-label={label}
-      aria-pressed={isPressed}
-      onClick={onClick}
-    >
-      {icon}
-      {isLabeled && label}
-    </button>
-  )
   const select = (): void => {
     if (isSelecting || hasStretch) session.setView({ stretch: null })
     setSelecting(!isSelecting && !hasStretch)
@@ -86,20 +67,31 @@ export function SequenceView() {
       <StageControls />
       {hasTools && (
         <div className={styles.tools}>
-          {tool(
-            t.heartbeats,
-            <HeartPulse size={16} />,
-            () => setUnfolded(!isUnfolded),
-            hasLabels || !isWide,
-            isUnfolded || isDemo,
+          <Tool
+            label={t.heartbeats}
+            icon={HeartPulse}
+            isLabeled={hasLabels || !isWide}
+            isPressed={isUnfolded || isDemo}
+            onClick={() => setUnfolded(!isUnfolded)}
+          />
+          <Tool label={t.zoomOut} icon={ZoomOut} onClick={() => diagram.current?.zoom(1 / ZOOM_STEP)} />
+          <Tool label={t.zoomIn} icon={ZoomIn} onClick={() => diagram.current?.zoom(ZOOM_STEP)} />
+          <Tool
+            label={t.select}
+            icon={SquareDashed}
+            isLabeled={hasLabels}
+            isPressed={isSelecting || hasStretch}
+            onClick={select}
+          />
+          <Tool label={t.copy} icon={Copy} isLabeled={hasLabels} onClick={() => void copy()} />
+          {isWide && !isEmbedded && (
+            <Tool
+              label={exportLabel}
+              icon={Download}
+              isLabeled={hasLabels}
+              onClick={() => setExporting(true)}
+            />
           )}
-          {tool(t.zoomOut, <ZoomOut size={16} />, () => diagram.current?.zoom(1 / ZOOM_STEP), false)}
-          {tool(t.zoomIn, <ZoomIn size={16} />, () => diagram.current?.zoom(ZOOM_STEP), false)}
-          {tool(t.select, <SquareDashed size={16} />, select, hasLabels, isSelecting || hasStretch)}
-          {tool(t.copy, <Copy size={16} />, () => void copy(), hasLabels)}
-          {isWide &&
-            !isEmbedded &&
-            tool(exportLabel, <Download size={16} />, () => setExporting(true), hasLabels)}
         </div>
       )}
       <div className={styles.body}>
@@ -125,6 +117,31 @@ export function SequenceView() {
       {isExporting && <LazyExportDialog onClose={() => setExporting(false)} />}
       {!isHandheld && <StageFooter docked />}
     </div>
+  )
+}
+
+interface ToolProps {
+  readonly label: string
+  readonly icon: LucideIcon
+  /** Whether the label is visible beside the icon. */
+  readonly isLabeled?: boolean
+  readonly isPressed?: boolean
+  readonly onClick: () => void
+}
+
+function Tool({ label, icon: Icon, isLabeled = false, isPressed, onClick }: ToolProps) {
+  return (
+    <button
+      type="button"
+      className={controls.button}
+      title={label}
+      aria-label={label}
+      aria-pressed={isPressed}
+      onClick={onClick}
+    >
+      <Icon size={16} aria-hidden />
+      {isLabeled && label}
+    </button>
   )
 }
 
