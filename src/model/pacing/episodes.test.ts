@@ -152,3 +152,8 @@ test('a cloned builder continues independently of the original', () => {
   expect([copy.episodes(), copy.leaderIntervals()]).toEqual([whole.episodes(), whole.leaderIntervals()])
   expect([half.episodes(), half.leaderIntervals()]).toEqual(before)
 })
+
+test('without a no-op, an election ends at the win', () => {
+  const [election] = watch(recordingOf([], { paper: true, preVote: false }), 4 * SECOND).kinds('election')
+  expect((election?.end ?? Infinity) - (election?.start ?? 0)).toBeLessThan(SECOND / 10)
+})

@@ -32,7 +32,9 @@ export function useVerdict(table: LogTable | null): VerdictSearch {
     if (key === null || !isSearching) return
     const search = new AbortController()
     const { signal } = search
-    const stop = (): void => void (signal.aborted || setResult({ key, verdict: 'stopped' }))
+    const stop = (): void => {
+      if (!signal.aborted) setResult({ key, verdict: 'stopped' })
+    }
     const run = async (): Promise<void> => {
       const worker = idle.current ?? (await session.spawnWorker())
       idle.current = null
