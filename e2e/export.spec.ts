@@ -3,7 +3,7 @@ import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { readFile } from 'node:fs/promises'
 
 import { serveStaticFiles } from '../tools/serve.mjs'
-import { DIST_DIR, expect, test } from './site.ts'
+import { DIST_DIR, expect, readTraceHash, test } from './site.ts'
 
 const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
@@ -67,6 +67,7 @@ test('a stretch exports as a video of the announced length, and the page stays w
   await page.goto(`${site}#v=1&t=3s&play=0`)
   await openExport(page)
   await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  const hash = await readTraceHash(page)
   await page.getByRole('button', { name: 'Save video' }).click()
   await expect(page.getByRole('progressbar')).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
@@ -82,7 +83,7 @@ test('a stretch exports as a video of the announced length, and the page stays w
   const file = new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS })
   expect(await (await file.getPrimaryVideoTrack())?.getDisplayWidth()).toBe(1920)
   expect(Math.round(await file.computeDuration())).toBe(2)
-  await expect(page).toHaveURL(/t=3s/)
+  expect(await readTraceHash(page)).toBe(hash)
 })
 
 test('a browser without an encoder says so', async ({ page, site }) => {
