@@ -39,11 +39,11 @@ test('raft-logs names the violated property, or the malformed row', async () => 
   expect(JSON.parse(impossible.out)).toMatchObject({
     possible: false,
     script: null,
-    reason: expect.stringMatching(/^Log Matching/),
+    reason: expect.stringMatching(/^Log Matching/) as string,
   })
   expect(await run(['raft-logs'], 'a: 1\nb: one')).toMatchObject({
     exit: 2,
     out: '',
-    err: expect.stringContaining('Row 2 (b)'),
+    err: expect.stringContaining('Row 2 (b)') as string,
   })
 })
