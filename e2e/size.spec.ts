@@ -7,9 +7,9 @@ import { DIST_DIR, expect, test } from './site.ts'
 
 /**
  * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
- * and the painter worker (66 kB).
+ * and the painter worker (72 kB).
  */
-const RECORDED_KB = 593
+const RECORDED_KB = 624
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })

@@ -163,6 +163,7 @@ test.each([
   ['a: 1 3; b: 2 3', 'Log Matching: a and b both have term 3 at index 2'],
   ['a: 1 2; b: 2', 'Election Safety: term 2'],
   ['a: 3 3; b: 4 4; c: 2', 'Election restriction'],
+  [formatLogTable(FIGURE_7, '; ').replace('b: 1 1 1 4', 'b: 1 1 1 9'), 'the leader of term 9 cannot'],
 ])('"%s" is impossible: %s', (text, reason) => {
   expect(formatVerdict(decideLogTable(parse(text)))).toContain(reason)
 })

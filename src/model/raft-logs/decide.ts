@@ -1,6 +1,6 @@
 import type { LogHistory } from './history.ts'
 import { searchHistory } from './search.ts'
-import { commonPrefixLength, type LogTable } from './table.ts'
+import { commonPrefixLength, compareLogs, majorityOf, type LogTable } from './table.ts'
 
 /** An entry in a table. `index` counts from 1. */
 export interface LogCell {
@@ -40,7 +40,8 @@ export type LogTableVerdict =
 export function decideLogTable(table: LogTable): LogTableVerdict {
   const violation = findLogViolation(table)
   if (violation !== null) return { possible: false, violation }
-  const result = searchHistory(table)
+  const blocked = findBlockedTerm(table)
+  const result = blocked === null ? searchHistory(table) : ({ kind: 'exhausted', term: blocked } as const)
   if (result.kind === 'found') return { possible: true, history: result.history }
   if (result.kind === 'gave-up') return { possible: null }
   const { term } = result
@@ -48,6 +49,24 @@ export function decideLogTable(table: LogTable): LogTableVerdict {
     terms.flatMap((one, i) => (one === term ? { name, index: i + 1, term } : [])),
   )
   return { possible: false, violation: { property: 'election-restriction', term, cells } }
+}
+
+/**
+ * Returns a term whose leader cannot have had enough votes, or null. Entries are only ever copied, so at its election each
+ * branch of older entries was on some server, and different branches on different servers. Those with a more up-to-date
+ * branch refused. This settles most impossible tables without a search.
+ */
+function findBlockedTerm(table: LogTable): number | null {
+  const terms = [...new Set(table.flatMap((row) => row.terms))].sort((a, b) => a - b)
+  const isBlocked = (term: number): boolean => {
+    const older = table.map((row) => row.terms.filter((one) => one < term))
+    const own = older[table.findIndex((row) => row.terms.includes(term))] ?? []
+    const isTip = (log: readonly number[]): boolean =>
+      older.every((other) => other.length <= log.length || commonPrefixLength(log, other) < log.length)
+    const refusing = new Set(older.filter((log) => isTip(log) && compareLogs(log, own) > 0).map(String))
+    return table.length - refusing.size < majorityOf(table)
+  }
+  return terms.find(isBlocked) ?? null
 }
 
 /** Returns a violation that shows in one log or in a pair of logs, or null. */

@@ -62,10 +62,12 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
   member.server = server
   const { term, lastTerm, lastIndex, committed } = server.node.status()
   const last = { term: lastTerm, index: lastIndex }
+  // A given log is where the run begins, not something that the member recovers.
+  const recovers = restart && (member.incarnation > 1 || cluster.config.logs === undefined || cluster.at > 0)
   cluster.emit({
     kind: 'started',
     member: name,
-    restart,
+    restart: recovers,
     term,
     last,
     commit: committed,
@@ -75,8 +77,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     quotaBytes: options.quotaBytes,
   })
   const { membership, applied, consistentIndex } = server
-  // A given log is where the run begins, not something that the member recovers.
-  if (restart && (member.incarnation > 1 || cluster.config.logs === undefined || cluster.at > 0)) {
+  if (recovers) {
     const [next, isRepaired] = [Math.max(applied, consistentIndex) + 1, repairs.includes('log')]
     cluster.emit({ kind: 'replayed', member: name, snapshot: applied, last: lastIndex, next, isRepaired })
   }

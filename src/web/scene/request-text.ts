@@ -73,6 +73,7 @@ export function formatRequestState(
     case 'unavailable':
       return t(isBrief ? 'noReply' : 'noConnection')
     case 'error':
-      return t(what.verb === 'watch' && request.responseCount > 0 ? 'ended' : 'refused')
+      if (what.verb === 'watch' && request.responseCount > 0) return t('ended')
+      return t(request.text.endsWith('interrupted') ? 'canceled' : 'refused')
   }
 }

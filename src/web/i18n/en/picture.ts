@@ -80,6 +80,7 @@ export const pictureTexts = {
   overwritten: (p: { term: number }) => `no reply; overwritten in term ${p.term}`,
   noConnection: 'no connection',
   refused: 'refused',
+  canceled: 'canceled',
   errorCompacted: 'error: compacted',
   errorFuture: 'error: future revision',
   errorNoSpace: 'error: space exceeded',

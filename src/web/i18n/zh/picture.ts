@@ -73,6 +73,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   overwritten: (p) => `没有回复，在任期 ${p.term} 被覆盖`,
   noConnection: '无法连接',
   refused: '被拒绝',
+  canceled: '已取消',
   isUpToDate: (p) => `${p.candidate} 的日志至少和我的一样新吗？`,
   canVote: (p) => `我能投票给 ${p.candidate} 吗？`,
   term: '任期',
