@@ -38,7 +38,8 @@ export function validateGivenLogs(config: ClusterConfig): string | null {
   if (config.logs === undefined) return null
   const given = configWithLogs(config, config.logs)
   if (!given.ok) return given.error
-  const namesOf = ({ initialCluster }: ClusterConfig): string => initialCluster.map(({ name }) => name).join()
+  const namesOf = ({ initialCluster }: ClusterConfig): string =>
+    JSON.stringify(initialCluster.map(({ name }) => name))
   return config.paper === true && getGivenLogs(config) !== null && namesOf(given.value) === namesOf(config)
     ? null
     : 'logs decides the members and implies paper=true, so neither can be changed'

@@ -42,11 +42,15 @@ export interface LogTree {
   readonly transientAfter: (log: LogNode, period: number) => LogNode
 }
 
+/** Every `LogSet` has a bit for each node, so the tree's memory grows with the square of its size. */
+const MAX_NODES = 5000
+
 /**
  * Builds the finite set of logs that the search works with. Where a transient node is imprecise, it allows more than Raft
- * does, so a table that the search cannot reach is impossible. The table must satisfy `findLogViolation`.
+ * does, so a table that the search cannot reach is impossible. The table must satisfy `findLogViolation`. Returns null
+ * if there would be more than `MAX_NODES` logs.
  */
-export function buildLogTree(table: LogTable): LogTree {
+export function buildLogTree(table: LogTable): LogTree | null {
   const terms = [...new Set(table.flatMap((row) => row.terms))].sort((a, b) => a - b)
   const spans = [...terms, Infinity].flatMap((term, i) => [
     ...(term > (terms[i - 1] ?? 0) + 1 ? [{ first: (terms[i - 1] ?? 0) + 1, last: term - 1 }] : []),
@@ -88,9 +92,10 @@ export function buildLogTree(table: LogTable): LogTree {
       .sort((a, b) => a.anchor.length - b.anchor.length)
     const [first, to] = [own[0], own.at(-1)]
     const anchors = to === undefined ? visible.filter((node) => node.period < period) : [to]
-    for (const { anchor } of anchors) add(anchor, period, true)
+    if (byKey.size <= MAX_NODES) for (const { anchor } of anchors) add(anchor, period, true)
     return { ...span, visible: first && to ? { from: addVisible(first.anchor.slice(0, -1)), to } : null }
   })
+  if (byKey.size > MAX_NODES) return null
 
   const nodes = [...byKey.values()]
   const lengthOf = ({ anchor, isTransient }: LogNode): number => anchor.length + Number(isTransient)

@@ -34,6 +34,7 @@ const MAX_DEPTH = 1500
 
 export function searchHistory(table: LogTable): SearchResult {
   const tree = buildLogTree(table)
+  if (tree === null) return { kind: 'gave-up' }
   for (const pass of PASSES) {
     const result = new HistorySearch(table, tree, pass).run()
     if (result.kind !== 'gave-up') return result
