@@ -31,7 +31,7 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
     `${p.to} rejects it: term ${p.m.term} is older than its currentTerm, ${p.before.term}. Its reply tells ${p.from} about the newer term.`,
   'newer-term': (p) =>
     `Term ${p.m.term} is newer than ${p.to}’s currentTerm, ${p.before.term}, so ${p.to} adopts it as a follower.`,
-  'wrong-role': (p) => `${p.to} ignores it: it is a ${p.before.role}, which has no use for this message.`,
+  'wrong-role': (p) => `${p.to} ignores it: a ${p.before.role} has no use for this message.`,
   'vote-granted': (p) =>
     `${p.to} grants its vote: it has not voted in term ${p.m.term}, and its own log ${logEnd(p.before.last)}.`,
   'vote-repeated': (p) => `${p.to} has already voted for ${p.from} in term ${p.m.term}, and says so again.`,
@@ -47,7 +47,7 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
     `${p.to} grants nothing: term ${p.m.term} is older than its currentTerm, ${p.before.term}.`,
   'vote-in-lease': (p) =>
     p.before.role === 'leader'
-      ? `${p.to} ignores it: it is the leader, and with CheckQuorum it stays so while a majority responds.`
+      ? `${p.to} ignores it: with CheckQuorum, a leader stays in office as long as a majority responds.`
       : `${p.to} ignores it: it has heard from its leader, ${p.before.leader}, within the election timeout (CheckQuorum).`,
   'vote-counted': (p) =>
     `${p.to} counts the ${p.m.reject ? 'refusal' : ballot(p)}. It has ${p.grants} of the ${p.quorum} ${ballot(p)}s that it needs.`,
@@ -79,7 +79,7 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
     `The logs do not match at ${p.m.index}, so ${p.to} backs up to find where they do.`,
   'rejection-stale': (p) =>
     `${p.to} ignores it: it answers an earlier attempt, and ${p.to} has moved on from index ${p.m.index}.`,
-  'heartbeat-ack': (p) => `${p.to} notes that ${p.from} is alive. It has no new entries for it.`,
+  'heartbeat-ack': (p) => `${p.to} notes that ${p.from} is alive and has no entries to catch up on.`,
   'heartbeat-ack-behind': (p) =>
     `${p.to} notes that ${p.from} is alive, but has acknowledged only up to ${p.before.match} of ${p.before.last.index}.`,
   'snapshot-installed': (p) => `${p.to} replaces its log and its state with the snapshot.`,
