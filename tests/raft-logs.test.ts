@@ -281,6 +281,7 @@ test('a table survives its text forms and the `set` lines of its config', () => 
   const table = parse('leader (down, term 9, commit 1): 1 1 4\n\n  2nd : 1,1  # a comment\nc1:')
   for (const separator of ['\n', '; ', ';'] as const)
     expect(parse(formatLogTable(table, separator))).toEqual(table)
+  expect(parse('a (Crashed): 1')).toEqual(parse('a (down): 1'))
   expect(memberNamesOf(table)).toEqual(['leader', 's2nd', 'sc1'])
   const base = defaultAppClusterConfig(5)
   const config = applyClusterSetting(base, 'logs', formatLogTable(table))
@@ -303,7 +304,7 @@ test.each([
   ['a: 0', 'Row 1 (a) has "0"'],
   ['a: -1', 'Row 1 (a) has "-1"'],
   [`a: ${'1 '.repeat(51)}`, 'Row 1 (a) has more than 50 entries'],
-  ['a (dead): 1', 'Row 1 (a) has the option "dead"'],
+  ['a (asleep): 1', 'Row 1 (a) has the option "asleep"'],
   ['a (term 1): 2', 'Row 1 (a) has an entry of term 2'],
   ['a (commit 2): 1', 'Row 1 (a) cannot have a commit index above 1'],
   ['a:;b:;c:;d:;e:;f:;g:;h:;i:;j:', 'Row 10 (j) is one too many'],

@@ -65,7 +65,7 @@ function parseRow(line: string, row: number): Result<LogRow, LogTableError> {
   let parsed: LogRow = { name, terms: words.map(Number), isDown: false }
   for (const option of options.split(',').map((part) => part.trim())) {
     const [, key, value] = /^(term|commit)\s*=?\s*(\d{1,3})$/.exec(option) ?? []
-    if (option === 'down') parsed = { ...parsed, isDown: true }
+    if (/^(down|crashed|dead|offline|stopped)$/i.test(option)) parsed = { ...parsed, isDown: true }
     else if (key !== undefined)
       parsed = { ...parsed, [key === 'term' ? 'currentTerm' : 'commitIndex']: Number(value) }
     else if (option !== '') return err({ ...where, why: 'bad-option', text: option.slice(0, 20) })

@@ -44,6 +44,7 @@ export const authoringTexts = {
   titleHint: 'A title, or your question',
   wordsHint: 'What they need to know, in two sentences',
   someTask: 'Can you fix this cluster?',
+  fromLogs: 'Or start from a table of logs',
   breakFirst: 'Break something first.',
   breakHow:
     'Click a member and crash it, or cut a link. Your actions become the starting point of the assignment.',

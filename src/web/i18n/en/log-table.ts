@@ -102,8 +102,8 @@ export const logTableTexts = {
     `Term ${term}: ${leader} is elected${voters.length === 0 ? '' : ` by ${formatList([...voters, 'itself'])}`}, and appends ${appends === 0 ? 'nothing' : entries(log.length - appends + 1, log.length)}.`,
   historyCopies: (groups: readonly (readonly [length: number, names: readonly string[]])[]) =>
     groups.length === 0
-      ? 'It replicates nothing.'
-      : `Its log reaches ${groups.map(([length, names]) => `${formatList(names)} up to entry ${length}`).join('; ')}.`,
+      ? 'It is cut off before it replicates anything, and then restarts as a follower.'
+      : `Its log reaches ${groups.map(([length, names]) => `${formatList(names)} up to entry ${length}`).join('; ')}. Then it is cut off, and restarts as a follower.`,
   historyEnd: 'These are exactly the logs of the table.',
 
   makeExercise: 'Make it an exercise',

@@ -44,6 +44,7 @@ export const authoringTexts: TranslatedCatalog<typeof en> = {
   titleHint: '标题，或者你的问题',
   wordsHint: '用两句话交代背景',
   someTask: '你能修好这个集群吗？',
+  fromLogs: '或者从一张日志表开始',
   breakFirst: '先制造一个故障。',
   breakHow: '点一个成员让它宕机，或者断开一条链路。你做过的事就是题目的开头。',
   fixFirst: '现在把它修好，',

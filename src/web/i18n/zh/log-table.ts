@@ -130,8 +130,8 @@ export const logTableTexts: LogTableTexts = {
     `任期 ${term}：${leader} ${voters.length === 0 ? '' : `得到 ${voters.join('、')} 的票`}当选，${appends === 0 ? '没有追加条目' : `追加${entries(log.length - appends + 1, log.length)}`}。`,
   historyCopies: (groups) =>
     groups.length === 0
-      ? '它没有复制任何条目。'
-      : `${groups.map(([length, names]) => `${names.join('、')} 复制到条目 ${length}`).join('；')}。`,
+      ? '它还没复制任何条目就被隔开了，随后重启，成为跟随者。'
+      : `${groups.map(([length, names]) => `${names.join('、')} 复制到条目 ${length}`).join('；')}。随后它被隔开并重启，成为跟随者。`,
   historyEnd: '现在的日志和表格完全一样。',
 
   makeExercise: '出成练习',

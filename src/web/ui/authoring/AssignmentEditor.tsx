@@ -6,6 +6,7 @@ import { formatInputAsCommand } from '../../../model/input/input-text.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { TOUR_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import { LOG_TABLE_ROUTE } from '../../session/route.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { guessAssignmentSetupLength } from '../../../model/story/assignment.ts'
 import { MAX_AUTHOR_NAME_LENGTH } from '../../../model/story/author-name.ts'
@@ -320,6 +321,7 @@ export function AssignmentEditorStrip() {
   if (actions === given || (hasNoFaults === true && offer?.result == null))
     return (
       <EditorStatusStrip headline={t('breakFirst')} note={t('breakHow')}>
+        <LogTableLink />
         {none}
       </EditorStatusStrip>
     )
@@ -367,5 +369,16 @@ export function AssignmentEditorStrip() {
     >
       <CopyLinkButton link={storyPageUrl(page)} />
     </EditorStatusStrip>
+  )
+}
+
+/** Leads a teacher with a question about logs to the page for those. */
+function LogTableLink() {
+  const t = useT('authoring')
+  const session = useSession()
+  return (
+    <button type="button" className={controls.button} onClick={() => session.navigate(LOG_TABLE_ROUTE)}>
+      {t('fromLogs')}
+    </button>
   )
 }

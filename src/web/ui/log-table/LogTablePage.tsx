@@ -269,7 +269,6 @@ function TableText({
         aria-describedby={id}
         aria-invalid={isInvalid}
         rows={Math.max(5, Math.min(10, text.split('\n').length))}
-        wrap="off"
         autoCapitalize="off"
         autoCorrect="off"
         spellCheck={false}
