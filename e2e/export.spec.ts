@@ -28,7 +28,7 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
 
   await openExport(page)
   const svg = await save(page, 'SVG')
-  expect(svg.name).toBe('etcdscope-3.000s.svg')
+  expect(svg.name).toBe('etcdscope-cluster-3.000s.svg')
   const text = svg.bytes.toString('utf8')
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id)
   expect(new Set(ids).size).toBe(ids.length)
@@ -55,7 +55,10 @@ test('the sequence view exports its own marks', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0&view=sequence`)
   await expect(page.getByTestId('sequence').getByText('n3').first()).toBeVisible()
   await page.getByRole('button', { name: 'Export…' }).click()
-  const text = (await save(page, 'SVG')).bytes.toString('utf8')
+  await page.getByRole('button', { name: 'From the start' }).click()
+  const { name, bytes } = await save(page, 'SVG')
+  expect(name).toBe('etcdscope-sequence-0.000s-3.000s.svg')
+  const text = bytes.toString('utf8')
   expect(text).toContain('>n3</text>')
   expect(text).not.toContain('member:n1:timer')
 })
@@ -79,7 +82,7 @@ test('a stretch exports as a video of the announced length, and the page stays w
   await page.getByLabel('To (seconds)').fill('3')
   await expect(page.getByText('About 2 s of the cluster view')).toBeVisible()
   const { name, bytes } = await save(page, 'video')
-  expect(name).toMatch(/^etcdscope-2\.950s-3\.000s\.(mp4|webm)$/)
+  expect(name).toMatch(/^etcdscope-cluster-2\.950s-3\.000s\.(mp4|webm)$/)
   const file = new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS })
   expect(await (await file.getPrimaryVideoTrack())?.getDisplayWidth()).toBe(1920)
   expect(Math.round(await file.computeDuration())).toBe(2)
@@ -92,4 +95,20 @@ test('a browser without an encoder says so', async ({ page, site }) => {
   await openExport(page)
   await page.getByRole('button', { name: 'Save video' }).click()
   await expect(page.getByText('This browser cannot encode video here')).toBeVisible()
+})
+
+test('Teach exports the last election from its crash, with a slider for the image', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
+  await page.evaluate(`etcdscope.act('crash n3').then(() => etcdscope.seek('8s'))`)
+  await page.getByRole('banner').getByText('Teach', { exact: true }).click()
+  await page.getByRole('button', { name: 'Export for slides' }).click()
+  await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(page.getByLabel('From (seconds)')).toHaveValue('2.970')
+  await expect(page.getByRole('dialog').getByRole('img')).toHaveAccessibleName(/election|vote/i)
+  await page.getByRole('slider', { name: 'Moment', exact: true }).press('Home')
+  expect((await save(page, 'PNG')).name).toBe('etcdscope-cluster-2.970s.png')
 })

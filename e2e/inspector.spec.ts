@@ -25,12 +25,27 @@ test('a message opens in flight, can be delayed, and then says what its receiver
 test('a member’s menu opens its state, which a link reproduces', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0`)
   await locateMemberButton(page, 'n3').click()
-  await page.getByRole('button', { name: 'Other actions' }).click()
-  await page.getByRole('menuitem', { name: 'State' }).click()
+  await page.getByRole('button', { name: 'State', exact: true }).click()
   await expect(page).toHaveURL(/select=member:n3:state/)
   await page.reload()
   const card = page.getByRole('region', { name: 'State of n3' })
   await expect(card.getByRole('row', { name: 'votedFor Vote n3' })).toBeVisible()
   await expect(card.getByRole('row', { name: 'n1 14 13' })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
+})
+
+test('S opens the leader’s state, and M cycles through the messages in flight', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await expect(locateMemberButton(page, 'n3')).toBeVisible()
+  await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
+  await page.keyboard.press('s')
+  await expect(page.getByRole('region', { name: 'State of n3' })).toContainText(
+    'advances nextIndex when it sends',
+  )
+  await page.keyboard.press('m')
+  await expect(page).toHaveURL(/select=msg:/)
+  const first = page.url()
+  await page.keyboard.press('m')
+  await expect(page).not.toHaveURL(first)
+  await expect(page.getByRole('button', { name: 'Drop' })).toBeVisible()
 })

@@ -5,6 +5,7 @@ import { createPortal } from 'react-dom'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { ThemeSetting } from '../session/store/app-state.ts'
+import { setExportRequested, useExportRequested } from '../ui/export/export-request.ts'
 import { LazyExportDialog } from '../ui/export/LazyExportDialog.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
@@ -32,9 +33,15 @@ export function HeaderMenu({
   readonly onShare: (() => void) | null
 }) {
   const t = useT()
-  const [dialog, setDialog] = useState<'embed' | 'export' | 'cluster' | null>(null)
+  const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const isReady = useApp(({ status }) => status.kind === 'ready')
+  const isExporting = useExportRequested() && isClusterShown && isReady
+  const openExport = (): void => {
+    close()
+    setExportRequested(true)
+  }
   const trigger = (
     <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>
       <Ellipsis size={18} aria-hidden />
@@ -45,19 +52,17 @@ export function HeaderMenu({
       <Menu trigger={trigger}>
         {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
         <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-        {isClusterShown && (
-          <RunItems onEmbed={() => setDialog('embed')} onExport={() => setDialog('export')} />
-        )}
+        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} onExport={openExport} />}
         <MenuSeparator />
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
+      {isExporting &&
+        createPortal(<LazyExportDialog onClose={() => setExportRequested(false)} />, document.body)}
       {dialog !== null &&
         createPortal(
           dialog === 'embed' ? (
-            <EmbedDialog onExport={() => setDialog('export')} onClose={close} />
-          ) : dialog === 'export' ? (
-            <LazyExportDialog onClose={close} />
+            <EmbedDialog onExport={openExport} onClose={close} />
           ) : (
             <NewClusterDialog onClose={close} />
           ),

@@ -33,6 +33,8 @@ const CLUSTER_SHORTCUTS: readonly Shortcut[] = [
   { keys: ['1', '…', '9'], text: 'keyDigits' },
   { keys: ['Tab'], text: 'keyTab' },
   { keys: ['i'], text: 'keyInside' },
+  { keys: ['s'], text: 'keyState' },
+  { keys: ['m'], text: 'keyMessage' },
   { keys: ['n'], text: 'keyWrite' },
   { keys: ['k'], text: 'keyCrash' },
   { keys: ['p'], text: 'keyPartition' },

@@ -5,6 +5,7 @@ import { galleryPath } from '../../embed/element/frame-url.ts'
 import { useT } from '../i18n/use-t.ts'
 import { AUTHORING_EDITOR_IDS, LOG_TABLE_ROUTE, PLAYGROUND_ROUTE } from '../session/route.ts'
 import { useSession } from '../session/session-context.tsx'
+import { setExportRequested } from '../ui/export/export-request.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { Playlists } from '../ui/learn/Playlists.tsx'
@@ -21,12 +22,17 @@ export function TeachPage() {
     session.navigate(PLAYGROUND_ROUTE)
     setPresentationMode(session, true)
   }
+  const openExport = (): void => {
+    session.navigate(PLAYGROUND_ROUTE)
+    setExportRequested(true)
+  }
   return (
     <section className={styles.teach}>
       <h2>{t('title')}</h2>
       <p>{t('intro')}</p>
       <ul>
         {!phone && <Tool title={t('present')} about={t('presentAbout')} onOpen={present} />}
+        <Tool title={t('export')} about={t('exportAbout')} onOpen={openExport} />
         <Tool
           title={guide('logTable')}
           about={t('logsAbout')}

@@ -1,7 +1,10 @@
 /** Texts of the Export dialog. They load with it. */
 export const texts = {
   title: 'Export for slides',
-  image: 'Image of this moment',
+  image: 'Image',
+  moment: 'Moment',
+  onScreen: 'Use the picture on screen',
+  imageFailed: 'The image could not be drawn. Close this dialog and try again.',
   saveAs: (p: { format: string }) => `Save ${p.format}`,
   saved: (p: { name: string }) => `Saved ${p.name}`,
   imageTooLarge: 'The image is too large for this browser. Save it as SVG instead.',

@@ -14,6 +14,8 @@ export const helpTexts = {
   keyTab: 'move between members; Enter selects',
   keyInside: 'look inside a member, or go back to the cluster',
   keyWrite: 'write a key',
+  keyState: 'show the state of the selected member, or of the leader',
+  keyMessage: 'pause and open the next message in flight',
   keyCrash: 'crash or restart the selected member',
   keyPartition: 'partition: digits choose a side, Enter applies',
   keyEscape: 'cancel the tool, clear the selection, leave the inside view',

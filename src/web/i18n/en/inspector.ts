@@ -158,6 +158,8 @@ export const texts = {
     `The cluster has committed up to ${p.cluster}, but ${p.name} knows only of ${p.own}. A leader’s commitIndex advances only when a majority has an entry of its own term.`,
   applyLags: (p: { name: Name; applied: number; commit: number }) =>
     `${p.name} has not yet applied ${entries(p.applied + 1, p.commit)}.`,
+  nextAdvances:
+    'Unlike the paper, etcd advances nextIndex when it sends entries to a follower that is keeping up, without waiting for the reply.',
   matchLags: (p: { name: Name; peers: readonly string[] }) =>
     `matchIndex counts only the acknowledgments that have reached ${p.name}. The logs really match further: ${p.peers.join(', ')}.`,
   matchesUpTo: (p: { peer: Name; index: number }) => `${p.peer} up to ${p.index}`,

@@ -36,6 +36,7 @@ export const panelTexts = {
   compacted: 'not in log',
   newest: 'Newest',
 
+  progressTitle: (p: { leader: string }) => `${p.leader}’s matchIndex and nextIndex`,
   match: 'match',
   next: 'next',
   itself: 'itself',

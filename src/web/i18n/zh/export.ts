@@ -2,7 +2,10 @@ import type { texts as english } from '../en/export.ts'
 
 export const texts: typeof english = {
   title: '导出到幻灯片',
-  image: '此刻的图片',
+  image: '图片',
+  moment: '时刻',
+  onScreen: '使用当前画面',
+  imageFailed: '图片生成失败。请关闭对话框后重试。',
   saveAs: (p) => `保存 ${p.format}`,
   saved: (p) => `已保存 ${p.name}`,
   imageTooLarge: '图片太大，这个浏览器无法生成。请改存 SVG。',

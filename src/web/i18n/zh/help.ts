@@ -17,6 +17,8 @@ export const helpTexts: TranslatedCatalog<typeof en> = {
   keyTab: '逐个移到下一个成员，Enter 选中',
   keyInside: '查看成员内部，或回到集群',
   keyWrite: '写入一个键',
+  keyState: '查看选中成员（或领导者）的状态',
+  keyMessage: '暂停并打开下一条传输中的消息',
   keyCrash: '让选中的成员宕机或重启',
   keyPartition: '网络分区：按数字选一边，Enter 断开',
   keyEscape: '收起工具，取消选中，退出内部视图',

@@ -125,6 +125,7 @@ export const texts: typeof english = {
   leaderCommitLags: (p) =>
     `集群已提交到 ${p.cluster}，但 ${p.name} 只知道提交到了 ${p.own}。要等过半成员存下本任期的条目，领导者的 commitIndex 才会前进。`,
   applyLags: (p) => `${p.name} 还没有应用${entries(p.applied + 1, p.commit)}。`,
+  nextAdvances: '与论文不同，只要跟随者跟得上，etcd 发出条目时就推进 nextIndex，不等回复。',
   matchLags: (p) =>
     `matchIndex 只计入 ${p.name} 已收到的确认。实际上日志一致的部分更长：${p.peers.join('，')}。`,
   matchesUpTo: (p) => `${p.peer} 到 ${p.index}`,

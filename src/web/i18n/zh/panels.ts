@@ -37,6 +37,7 @@ export const panelTexts: TranslatedCatalog<typeof en> = {
   compacted: '不在日志里',
   newest: '最新',
 
+  progressTitle: (p) => `${p.leader} 的 matchIndex 和 nextIndex`,
   match: 'match',
   next: 'next',
   itself: '自己',

@@ -6,6 +6,8 @@ export const teachTexts: TranslatedCatalog<typeof en> = {
   intro: '先在演练场里搭好场景，再拿来演示、出题或写成故事。学生只需要一个链接。',
   present: '全屏演示',
   presentAbout: '全屏显示你的集群，字幕大到整个教室都看得清。',
+  export: '导出到幻灯片',
+  exportAbout: '把你的运行存为带字幕的 SVG、PNG 或视频。',
   logsAbout: '输入一张像论文图 7 那样的表，看谁能当选，以及这些日志是否可能出现。',
   assignment: '出一道题',
   assignmentAbout: '选好起点和目标，学生用链接提交答案。',

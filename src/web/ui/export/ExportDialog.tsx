@@ -1,24 +1,45 @@
 import { X } from 'lucide-react'
-import { useCallback, useLayoutEffect, useRef, useState } from 'react'
+import { useState } from 'react'
 
-import type { Lang } from '../../../base/lang.ts'
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { useSession } from '../../session/session-context.tsx'
-import type { Session } from '../../session/session.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { downloadBlob } from '../kit/download-blob.ts'
-import { captureStageScene } from '../stage/scene-capture.ts'
 import { formatSeconds, useExportTexts } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
-import { paintSlide, slideToSvg } from './slide-image.ts'
-import { composeSlide, readCaption, type Slide } from './slide.ts'
+import { ImageExport } from './ImageExport.tsx'
+import { suggestStretches } from './stretches.ts'
 import { VideoExport } from './VideoExport.tsx'
 
-/** Saves the view on screen as an image with its caption, or a stretch of the run as a video. */
+const ENDS = ['from', 'to'] as const
+
+/** Lets the user choose a stretch of the run, and saves it as an image with its caption or as a video. */
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const texts = useExportTexts()
+  const session = useSession()
+  const [{ presets, end }] = useState(() => {
+    const [state, now] = [session.store.getState(), session.playhead()]
+    return { presets: suggestStretches(state, now), end: Math.max(now, state.run.seenTo) }
+  })
+  const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from), to: formatSeconds(to) })
+  const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
+  // Only the picture on screen has a selection, or a story's highlights and caption.
+  const [isOnScreen, setOnScreen] = useState(() => {
+    const { selection, inside, stretch } = session.store.getState().view
+    const isAnnotated =
+      (selection !== null && inside === null) || isStoryNarrating(session.story.getSnapshot())
+    return presets.length === 0 || (stretch === null && isAnnotated)
+  })
+  const choose = (chosen: typeof fields): void => {
+    setFields(chosen)
+    setOnScreen(false)
+  }
+  const stretch = { from: Math.round(Number(fields.from) * 1e6), to: Math.round(Number(fields.to) * 1e6) }
+  const isValid =
+    stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end))
   return (
     <Dialog label={texts.title} className={styles.dialog} onClose={onClose}>
       <div className={styles.head}>
@@ -28,78 +49,47 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
         </button>
       </div>
       <div className={styles.columns}>
-        <ImageExport />
-        <VideoExport />
+        <section>
+          <h3>{texts.stretch}</h3>
+          <fieldset aria-label={texts.stretch}>
+            <div className={styles.buttons}>
+              {presets.map(({ preset, ...times }) => (
+                <button
+                  key={preset}
+                  type="button"
+                  className={controls.button}
+                  aria-pressed={ENDS.every((side) => fields[side] === formatSeconds(times[side]))}
+                  onClick={() => choose(toFields(times))}
+                >
+                  {texts.presets[preset]}
+                </button>
+              ))}
+            </div>
+            <div className={styles.times}>
+              {ENDS.map((side) => (
+                <label key={side}>
+                  {texts[side]}
+                  <input
+                    type="number"
+                    className={controls.field}
+                    min={0}
+                    step="any"
+                    value={fields[side]}
+                    onChange={({ target }) => choose({ ...fields, [side]: target.value })}
+                  />
+                </label>
+              ))}
+            </div>
+          </fieldset>
+          {!isValid && <p role="alert">{texts.badStretch({ end: formatSeconds(end) })}</p>}
+        </section>
+        <ImageExport
+          stretch={isValid ? stretch : null}
+          isOnScreen={isOnScreen}
+          onOnScreenChange={setOnScreen}
+        />
+        <VideoExport stretch={isValid ? stretch : null} />
       </div>
     </Dialog>
-  )
-}
-
-interface Still {
-  readonly slide: Slide
-  /** The stage, whose theme applies. */
-  readonly element: HTMLElement
-  /** The file name without its extension. */
-  readonly stem: string
-}
-
-function captureStill(session: Session, lang: Lang): Still | null {
-  const scene = captureStageScene()
-  if (scene === null) return null
-  const stem = `etcdscope-${formatSeconds(session.playhead())}s`
-  const { stretch } = session.store.getState().view
-  const marks = (stretch && scene.fit?.(stretch)) ?? scene.marks
-  return {
-    slide: composeSlide({ ...scene, marks }, readCaption(session, lang)),
-    element: scene.element,
-    stem,
-  }
-}
-
-function ImageExport() {
-  const { lang } = useT()
-  const texts = useExportTexts()
-  const session = useSession()
-  const canvas = useRef<HTMLCanvasElement>(null)
-  const [status, setStatus] = useState('')
-  const [still, setStill] = useState<Still | null>(null)
-  // The stage cannot be captured while React renders, so that waits until this section is mounted.
-  const capture = useCallback(
-    (section: HTMLElement | null) => {
-      if (section !== null) setStill(captureStill(session, lang))
-    },
-    [session, lang],
-  )
-  useLayoutEffect(() => {
-    if (still !== null && canvas.current !== null) paintSlide(canvas.current, still.slide, still.element)
-  }, [still])
-  if (still === null) return <section ref={capture} hidden />
-  const save = (blob: Blob | null, extension: string): void => {
-    const name = `${still.stem}.${extension}`
-    if (blob !== null) downloadBlob(blob, name)
-    setStatus(blob === null ? texts.imageTooLarge : texts.saved({ name }))
-  }
-  return (
-    <section aria-label={texts.image}>
-      <h3>{texts.image}</h3>
-      <canvas ref={canvas} className={styles.preview} role="img" aria-label={still.slide.caption} />
-      <div className={styles.buttons}>
-        <button
-          type="button"
-          className={`${controls.button} ${controls.solid}`}
-          onClick={() => save(slideToSvg(still.slide, still.element), 'svg')}
-        >
-          {texts.saveAs({ format: 'SVG' })}
-        </button>
-        <button
-          type="button"
-          className={controls.button}
-          onClick={() => canvas.current?.toBlob((blob) => save(blob, 'png'))}
-        >
-          {texts.saveAs({ format: 'PNG' })}
-        </button>
-      </div>
-      <p role="status">{status}</p>
-    </section>
   )
 }

@@ -33,7 +33,7 @@ export function suggestStretches(
     .filter(({ from, to }) => from < to)
 }
 
-/** Returns the stretch from just before the last winner's timeout until its first appends have arrived. */
+/** Returns the stretch from just before the old leader's crash, or else the winner's timeout, until the winner's first appends have arrived. */
 function findLastElection(marks: readonly TimelineMark[]): TimeStretch | null {
   const won = marks.findLast((mark) => mark.kind === 'elected')
   if (won === undefined) return null
@@ -41,5 +41,28 @@ function findLastElection(marks: readonly TimelineMark[]): TimeStretch | null {
     .filter((mark) => mark.kind === 'lane')
     .filter(({ member, at }) => member === won.member && at <= won.at)
   const began = lane[lane.findLastIndex(({ role }) => role === 'follower') + 1] ?? won
-  return { from: began.at - LEAD_IN, to: won.at + LEAD_OUT }
+  const old = marks.filter((mark) => mark.kind === 'elected').at(-2)
+  const ended = marks
+    .filter((mark) => mark.kind === 'lane')
+    .find(
+      ({ member, at, role, status }) =>
+        member === old?.member && at > old.at && (role !== 'leader' || status === 'down'),
+    )
+  const from = ended?.status === 'down' ? Math.min(ended.at, began.at) : began.at
+  return { from: from - LEAD_IN, to: won.at + LEAD_OUT }
+}
+
+/** How far from a candidacy to its win the vote requests are typically in flight. */
+const VOTE_REQUEST_SHARE = 0.3
+
+/** Returns the moment of a stretch to show in an image: while the votes of its last election are requested, or else its end. */
+export function suggestMoment(marks: readonly TimelineMark[], { from, to }: TimeStretch): SimMicros {
+  const won = marks.filter((mark) => mark.kind === 'elected').findLast(({ at }) => from <= at && at <= to)
+  if (won === undefined) return to
+  const began =
+    marks
+      .filter((mark) => mark.kind === 'lane')
+      .findLast(({ member, role, at }) => member === won.member && role === 'candidate' && at <= won.at) ??
+    won
+  return Math.max(from, Math.round(began.at + (won.at - began.at) * VOTE_REQUEST_SHARE))
 }

@@ -5,6 +5,7 @@ import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
 import { createCatalogTranslator, getTranslator } from '../../i18n/translator.ts'
 import type { StageOptions } from '../../scene/input.ts'
+import type { Mark } from '../../scene/mark.ts'
 import { buildStageScene } from '../../scene/stage-scene.ts'
 import { createSession } from '../../session/create-session.ts'
 import type { Session } from '../../session/session.ts'
@@ -15,6 +16,8 @@ import { composeSlide, FIXED_CAPTION_HEIGHT, readCaption, type Slide } from './s
 export const FRAMES_PER_SECOND = 30
 /** The size in CSS pixels at which a frame is laid out. It is smaller than the video, so that text is large on a slide. */
 export const FRAME_SIZE = { width: 1152, height: 648 }
+/** The part of a frame above its caption. */
+export const PICTURE_SIZE = { width: FRAME_SIZE.width, height: FRAME_SIZE.height - FIXED_CAPTION_HEIGHT }
 /** The last frame stays this long, so that its caption can be read. */
 const END_HOLD_MS = 1500
 /** Pacing is final only once the run has been simulated this far beyond the playhead. */
@@ -53,31 +56,18 @@ export async function* drawVideoFrames(
 ): AsyncGenerator<VideoFrame> {
   const { from, to } = stretch
   const { speed, tempo } = page.clock()
-  const { view } = page.store.getState()
-  const session = createSession({
-    spawn: () => page.spawnWorker(),
-    recording: page.recording(),
-    at: posAtEndOfInstant(Math.floor(from)),
-    view: { inside: view.inside, detail: view.detail, lang },
-    play: false,
-    speed,
-  })
-  const options = frameOptions(page, lang)
-  const texts = createCatalogTranslator('picture', lang)
-  const drawSequence = captureStageScene()?.animate?.(stretch, options.size)
+  const drawSequence = captureStageScene()?.animate?.(stretch, PICTURE_SIZE)
   const frameMs = 1000 / FRAMES_PER_SECOND
+  const session = createExportSession(page, from, lang)
   try {
     await session.loaded()
     for (let at = from; ;) {
-      await waitForLookAhead(session)
-      await session.seek(posAtEndOfInstant(Number.isInteger(at) ? at + MIN_PHASE : at))
-      await waitForLookAhead(session)
-      const moment = currentStageMoment(session)
-      const marks =
-        (await drawSequence?.(at)) ?? (moment === null ? [] : buildStageScene(options, moment, texts).marks)
-      const slide = composeSlide(
-        { marks, size: options.size },
-        readCaption(session, lang),
+      const slide = await drawSlide(
+        page,
+        session,
+        Number.isInteger(at) ? at + MIN_PHASE : at,
+        lang,
+        await drawSequence?.(at),
         FIXED_CAPTION_HEIGHT,
       )
       const progress = playbackMs(page, { from, to: at }) / playbackMs(page, stretch)
@@ -94,11 +84,47 @@ export async function* drawVideoFrames(
   }
 }
 
+/** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
+export function createExportSession(page: Session, at: number, lang: Lang): Session {
+  const { inside, detail } = page.store.getState().view
+  return createSession({
+    spawn: () => page.spawnWorker(),
+    recording: page.recording(),
+    at: posAtEndOfInstant(Math.floor(at)),
+    view: { inside, detail, lang },
+    play: false,
+    speed: page.clock().speed,
+  })
+}
+
+/**
+ * Moves a loaded export session to a time, and draws the stage with its caption. Calls must not overlap.
+ * @param picture Marks of `PICTURE_SIZE` to use in place of the stage.
+ * @throws If the worker crashes.
+ */
+export async function drawSlide(
+  page: Session,
+  session: Session,
+  at: number,
+  lang: Lang,
+  picture?: readonly Mark[],
+  captionHeight?: number,
+): Promise<Slide> {
+  await waitForLookAhead(session)
+  await session.seek(posAtEndOfInstant(at))
+  await waitForLookAhead(session)
+  const moment = currentStageMoment(session)
+  const texts = createCatalogTranslator('picture', lang)
+  const marks =
+    picture ?? (moment === null ? [] : buildStageScene(frameOptions(page, lang), moment, texts).marks)
+  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang), captionHeight)
+}
+
 function frameOptions(page: Session, lang: Lang): StageOptions {
   const { inside, detail } = page.store.getState().view
   const { config } = page.recording()
   return {
-    size: { width: FRAME_SIZE.width, height: FRAME_SIZE.height - FIXED_CAPTION_HEIGHT },
+    size: PICTURE_SIZE,
     reserved: [],
     detail,
     selection: null,

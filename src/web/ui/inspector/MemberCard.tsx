@@ -62,6 +62,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
             </tbody>
           </table>
         )}
+        {progress !== null && progress.length > 0 && <p>{texts.nextAdvances}</p>}
         {explainMemberKnowledge(member, world, texts).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}

@@ -8,7 +8,6 @@ import {
   type Ref,
 } from 'react'
 
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { clamp } from '../../scene/geometry.ts'
@@ -95,20 +94,11 @@ export function SequenceDiagram({
     toMermaid: () => formatSequenceAsMermaid(model, stretch ?? frame, t),
   }))
   const capture = useEffectEvent((): CapturedScene | null => {
-    const draw = (fit: TimeStretch | null) => {
-      const now = layoutSequence(
-        model,
-        size,
-        Math.min(Math.floor(session.playhead()), fit?.to ?? Infinity),
-        camera,
-        t.lang,
-        fit,
-      )
-      return buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
-    }
-    const animate: CapturedScene['animate'] = (shown, frameSize) =>
-      animateSequence(session, shown, frameSize, hasHeartbeats, t)
-    return ref.current && { marks: draw(null), size, element: ref.current, fit: draw, animate }
+    const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang)
+    const drawn = buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
+    const animate: CapturedScene['animate'] = (shown, frameSize, mustFit) =>
+      animateSequence(session, shown, frameSize, hasHeartbeats, t, mustFit)
+    return ref.current && { marks: drawn, size, element: ref.current, animate }
   })
   useEffect(() => registerStageCapture(() => capture()), [])
 

@@ -13,7 +13,7 @@ const BATCH = 10_000_000
 
 /**
  * Returns a function that draws a video's frame at a time, for increasing times. The diagram grows in place if the whole
- * stretch is legible at once, and otherwise scrolls. The function rejects if the worker refuses.
+ * stretch is legible at once or `mustFit`, and otherwise scrolls. The function rejects if the worker refuses.
  */
 export function animateSequence(
   session: Session,
@@ -21,6 +21,7 @@ export function animateSequence(
   size: StageSize,
   hasHeartbeats: boolean,
   t: SequenceTexts,
+  mustFit = false,
 ): (at: number) => Promise<readonly Mark[]> {
   let model: SequenceModel | null = null
   const camera = { scale: defaultSequenceScale(size.width), from: null }
@@ -34,7 +35,7 @@ export function animateSequence(
     }
     const fitted = layoutSequence(model, size, at, camera, t.lang, stretch)
     const fits = stretch.to - stretch.from <= BATCH && fitted.scale >= camera.scale * 0.6
-    const frame = fits ? fitted : layoutSequence(model, size, at, camera, t.lang)
+    const frame = fits || mustFit ? fitted : layoutSequence(model, size, at, camera, t.lang)
     return buildSequenceScene(model, frame, { messages: [], stretch: null }, t)
   }
 }

@@ -24,7 +24,7 @@ import { useCanLookInside } from './use-stage-controls.ts'
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
 
-/** The number of actions that get a button. The rest are in a menu. */
+/** The number of actions that get a button, plus a member's State where there is room. The rest are in a menu. */
 const MAX_BUTTONS = 4
 
 const MessageCard = lazyComponent(async () => (await import('../inspector/MessageCard.tsx')).MessageCard)
@@ -51,9 +51,10 @@ export function SelectionToolbar({
   const actionSet = useTargetActions({ world, target })
   const hasCard = useTargetCard(target) !== null
   const own = findTargetBox(target, items, layout)
+  const buttonCount = actionSet?.buttonCount ?? 0
   const labels = (actionSet?.actions ?? [])
-    .map(({ label }, i) => (i < MAX_BUTTONS ? label : '…'))
-    .slice(0, MAX_BUTTONS + 1)
+    .map(({ label }, i) => (i < buttonCount ? label : '…'))
+    .slice(0, buttonCount + 1)
   const placement =
     own &&
     placeBoxCached(layout, {
@@ -106,6 +107,8 @@ function useTargetCard(target: SelectableStageItem): ReactNode {
 interface ActionSet {
   readonly name: string
   readonly actions: readonly StageAction[]
+  /** How many of the actions get a button. */
+  readonly buttonCount: number
 }
 
 /** Actions that the Members panel already shows for the selected member. The toolbar omits them to save space. */
@@ -122,6 +125,7 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
     hasMembersPanel
   const isInside = useApp(({ view }) => view.inside !== null)
   const canOpen = useCanLookInside() && !isInside
+  const hasRoomForState = useMediaQuery('(min-width: 520px)')
   if (target.kind === 'message') return null
   const actions = getStageActions(target, world, t, fsyncMs * 1000).filter(
     ({ id, log, inside }) =>
@@ -131,7 +135,8 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
   )
   if (actions.length === 0) return null
   const name = t('stage.actionsOf', { what: targetName(target, t('stage.wallButton')) })
-  return { name, actions }
+  const throughState = hasRoomForState ? actions.findIndex(({ id }) => id === 'state') + 1 : 0
+  return { name, actions, buttonCount: Math.max(MAX_BUTTONS, throughState) }
 }
 
 function ActionToolbar({
@@ -167,12 +172,12 @@ function ActionToolbar({
       aria-label={actionSet.name}
       data-actions=""
     >
-      {actionSet.actions.slice(0, MAX_BUTTONS).map((action) => (
+      {actionSet.actions.slice(0, actionSet.buttonCount).map((action) => (
         <ToolbarButton key={action.id} className={styles.act} onClick={() => run(action)}>
           {action.label}
         </ToolbarButton>
       ))}
-      {actionSet.actions.length > MAX_BUTTONS && (
+      {actionSet.actions.length > actionSet.buttonCount && (
         <Menu
           trigger={
             <ToolbarButton className={styles.act} aria-label={t('stage.otherActions')}>
@@ -180,7 +185,7 @@ function ActionToolbar({
             </ToolbarButton>
           }
         >
-          {actionSet.actions.slice(MAX_BUTTONS).map((action) => (
+          {actionSet.actions.slice(actionSet.buttonCount).map((action) => (
             <MenuItem key={action.id} onSelect={() => run(action)}>
               {action.label}
             </MenuItem>

@@ -9,10 +9,12 @@ export interface CapturedScene {
   readonly marks: readonly Mark[]
   readonly size: StageSize
   readonly element: HTMLElement
-  /** In the sequence view, redraws the picture so that a stretch fills it. */
-  readonly fit?: (stretch: TimeStretch) => readonly Mark[]
-  /** In the sequence view, returns a function that draws the frames of a stretch's video, for increasing times. */
-  readonly animate?: (stretch: TimeStretch, size: StageSize) => (at: number) => Promise<readonly Mark[]>
+  /** In the sequence view, returns a function that draws the frames of a stretch's video, for increasing times. With `mustFit`, it never scrolls. */
+  readonly animate?: (
+    stretch: TimeStretch,
+    size: StageSize,
+    mustFit?: boolean,
+  ) => (at: number) => Promise<readonly Mark[]>
 }
 
 const sources = new Set<() => CapturedScene | null>()

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef } from 'react'
 
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import type { World } from '../../../model/protocol/view/world.ts'
+import { isInFlight, type World } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
@@ -13,7 +13,8 @@ import { useCanLookInside } from './use-stage-controls.ts'
 /**
  * Binds the stage's keyboard shortcuts everywhere except in form fields and dialogs. Digits select and focus a member,
  * `k` crashes the current member, and `p` starts a partition. Enter confirms it or moves to the member's actions. `i`
- * switches the view. Escape cancels or, with nothing to cancel, returns to the cluster view.
+ * switches the view, `s` opens the current member's state, and `m` the next message in flight.
+ * Escape cancels or, with nothing to cancel, returns to the cluster view.
  */
 export function useStageShortcuts(
   world: World,
@@ -61,6 +62,11 @@ export function useStageShortcuts(
       return true
     }
     if (locked) return false
+    if (key === 's') return toggleState(target)
+    if (key === 'm') {
+      void openNextMessage()
+      return true
+    }
     if (key === 'k') return crash(target)
     if (key === 'p') {
       session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] })
@@ -79,10 +85,37 @@ export function useStageShortcuts(
     return armed !== null || selection !== null || closesMember
   }
 
+  const currentMember = (target: EventTarget | null): Name | null =>
+    (target === dismissed.current ? null : focusedMember(target)) ??
+    (selection?.kind === 'member' ? selection.member : inside)
+
+  const toggleState = (target: EventTarget | null): boolean => {
+    const member = currentMember(target) ?? world.cluster.leader ?? world.members[0]?.name
+    if (member === undefined) return false
+    const isOpen =
+      selection?.kind === 'member' && selection.member === member && selection.showsState === true
+    session.select(isOpen ? null : { kind: 'member', member, showsState: true })
+    return true
+  }
+
+  const listInFlight = (): readonly number[] =>
+    [...session.store.getState().run.flights.values()]
+      .filter((flight) => isInFlight(flight, session.playhead()))
+      .map(({ id }) => id)
+      .toSorted((a, b) => a - b)
+
+  /** Pauses and cycles through the messages in flight. If there is none, steps to the next message first. */
+  const openNextMessage = async (): Promise<void> => {
+    session.pause()
+    if (listInFlight().length === 0 && session.store.getState().view.embed?.lock !== 'seek')
+      await session.step(1, 'message')
+    const ids = listInFlight()
+    const id = ids.find((one) => selection?.kind === 'message' && one > selection.id) ?? ids[0]
+    if (id !== undefined) session.select({ kind: 'message', id })
+  }
+
   const crash = (target: EventTarget | null): boolean => {
-    const name =
-      (target === dismissed.current ? null : focusedMember(target)) ??
-      (selection?.kind === 'member' ? selection.member : inside)
+    const name = currentMember(target)
     const member = world.members.find((one) => one.name === name)
     if (member === undefined) return toggleCrash()
     if (inside === null) session.select({ kind: 'member', member: member.name })

@@ -19,6 +19,7 @@ export function FollowerProgressRow({
   const maxInflight = useApp(({ run }) => run.recording?.config.maxInflightMsgs ?? 0)
   return (
     <div className={styles.rows} role="group" aria-label={t('panel.progressOf', { leader: leader.name })}>
+      <div className={styles.title}>{t('panel.progressTitle', { leader: leader.name })}</div>
       <div className={styles.head}>
         {t('panel.match')}
         <br />
