@@ -377,8 +377,10 @@ function LogTableLink() {
   const t = useT('authoring')
   const session = useSession()
   return (
-    <button type="button" className={controls.button} onClick={() => session.navigate(LOG_TABLE_ROUTE)}>
-      {t('fromLogs')}
-    </button>
+    <div>
+      <button type="button" className={controls.link} onClick={() => session.navigate(LOG_TABLE_ROUTE)}>
+        {t('fromLogs')}
+      </button>
+    </div>
   )
 }
