@@ -14,6 +14,8 @@ export interface ServerLogReport {
   /** The times of the earliest and the latest line. */
   readonly from: number | null
   readonly to: number | null
+  /** False if no line names a time zone. Times are then the log's local times, read as UTC. */
+  readonly hasTimeZone: boolean
   readonly wrapper: LogWrapper
   /** The newest minor release that a line names, such as `3.5`. */
   readonly release: string | null

@@ -1,0 +1,155 @@
+import { type LogEntry, parseGoDuration, readField } from './log-entry.ts'
+
+/**
+ * The messages that matter for a diagnosis, in the wording of etcd 3.3 to 3.7. The first match wins. `ID` stands for a
+ * member ID. The groups are `self` (the member that logs), `peer`, `term`, `base` (an earlier term) and `took`.
+ */
+const MESSAGES = [
+  // First, because in 3.4 and older these messages quote the user's keys.
+  [
+    'quota-full',
+    /^(?:failed to apply request|apply request took|request ).*(?:etcdserver: no space|database space exceeded)/,
+  ],
+  [
+    'slow-request',
+    /^apply request took too long|took too long \(.*\) to execute|^apply entries took too long/,
+  ],
+  [
+    'leader',
+    /raft\.node: (?<self>ID) (?:elected leader|changed leader from ID to) (?<peer>ID) at term (?<term>\d+)/,
+  ],
+  ['leader', /\b(?<self>(?<peer>ID)) became leader at term (?<term>\d+)/],
+  ['lost-leader', /raft\.node: (?<self>ID) lost leader (?<peer>ID) at term/],
+  ['campaign', /\b(?<self>ID) is starting a new election at term (?<base>\d+)/],
+  ['campaign', /\b(?<self>ID) became (?:pre-)?candidate at term (?<term>\d+)/],
+  [
+    'campaign',
+    /\b(?<self>ID) \[logterm: (?<base>\d+), index: \d+\] sent Msg(?:Pre)?Vote request to (?<peer>ID) at term (?<term>\d+)/,
+  ],
+  ['vote-rejected', /\b(?<self>ID) received Msg(?:Pre)?VoteResp rejection from (?<peer>ID)/],
+  ['vote-ignored', /\b(?<self>ID) \[logterm[^\]]*\] ignored Msg(?:Pre)?Vote from (?<peer>ID)/],
+  [
+    'higher-term-reply',
+    /\b(?<self>ID) \[term: (?<base>\d+)\] received a Msg(?:App|Heartbeat)Resp message with higher term from (?<peer>ID) \[term: (?<term>\d+)/,
+  ],
+  ['stepped-down', /\b(?<self>ID) stepped down to follower since quorum is not active/],
+  [
+    'routine',
+    /^(?<self>ID) (?:became follower|received Msg|\[(?:log)?term: |switched to configuration|as single-node)/,
+  ],
+  ['log-lost', /tocommit\(\d+\) is out of range/],
+  ['disk-full', /no space left on device/],
+  [
+    'quota-full',
+    /database space (?:quota )?exceeded|exceeded backend quota|exceeds? backend quota|alarm NOSPACE raised|etcdserver: no space/,
+  ],
+  ['member-removed', /member has been permanently removed|I've been removed from the cluster/],
+  ['other-cluster', /cluster ID mismatch/i],
+  [
+    'files-damaged',
+    /crc mismatch|max entry size limit exceeded|wal: (?:file|snapshot) not found|wal: slice bounds|(?:read wal|read WAL|open WAL).*(?:EOF|repair|proto)|failed to recover v3 backend|recovering backend from snapshot error|database file .* (?:is missing|does not match with snapshot)|freepages: failed|invalid database|checksum error|page \d+ already freed|invalid (?:freelist )?page|Page expected to be/,
+  ],
+  [
+    'peer-certificate',
+    /(?:peer|prober|Raft message).*(?:x509: |tls: (?:bad|expired|unknown) certificate)|does not match any of DNSNames/,
+  ],
+  ['certificate', /x509: |tls: (?:bad|expired|unknown) certificate/],
+  ['slow-fsync', /^slow fdatasync|sync duration of (?<took>\S+), expected less/],
+  [
+    'late-heartbeat',
+    /failed to send out heartbeat on time(?: \(exceeded the \S+ timeout for (?<took>[\w.]+))?/,
+  ],
+  ['defrag-end', /^finished defragment/],
+  ['defrag', /^(?:starting (?:to )?defragment|defragmenting)/],
+  ['stop', /^received signal; shutting down|received \w+ signal, shutting down/],
+  ['boot', /^starting an etcd server|^etcd Version: /],
+  ['start', /^starting etcd server|^starting server\.\.\. /],
+  ['routine', /^(?:re)?starting member (?<self>ID) in cluster/],
+  ['ready', /^published (?:local member to cluster|\{Name:)/],
+  ['peer-up', /^peer (?:(?<peer>ID) )?became active/],
+  ['peer-down', /^peer (?:(?<peer>ID) )?became inactive/],
+  [
+    'unreachable',
+    /^prober detected unhealthy status|health check for peer (?<peer>ID) could not connect|^failed to reach the peer ?URL/,
+  ],
+  ['upgraded', /^updated (?:the )?cluster version/],
+  ['fatal', /alarm CORRUPT raised|found data inconsistency|found different hash|etcdserver: corrupt cluster/],
+  [
+    'timeout',
+    /etcdserver: (?:request timed out|no leader|leader changed)|ReadIndex response took too long|timed out waiting for read index|sending buffer is full/,
+  ],
+] as const
+
+export type LogEventKind = (typeof MESSAGES)[number][0]
+
+const PATTERNS = MESSAGES.map(([kind, { source, flags }]) => ({
+  kind,
+  pattern: new RegExp(source.replace(/(?<!cluster )ID/g, '[\\da-f]{1,16}'), flags),
+}))
+
+/** The facts in one recognized message. */
+export interface LogMessage {
+  readonly kind: LogEventKind
+  readonly self: string | null
+  /** The other member that the message is about. For `leader` and `lost-leader`, the leader. */
+  readonly peer: string | null
+  readonly term: number | null
+  /** The term before an election or a jump, or the term of a candidate's last entry. */
+  readonly base: number | null
+  /** A duration in ms, or 0. */
+  readonly took: number
+}
+
+/** A recognized message, or a burst of the same message from one member. */
+export interface LogEvent {
+  readonly kind: LogEventKind
+  /** The member that logged it, if known. */
+  member: string | null
+  readonly peer: string | null
+  /** The times of the first and the last message, in ms. Both are 0 in a log without timestamps. */
+  readonly at: number
+  until: number
+  /** The number of messages, or for `campaign` the number of elections. */
+  count: number
+  /** The highest `term`, the lowest `base` and the longest `took` in the burst. */
+  term: number | null
+  base: number | null
+  took: number
+  /** The release that a `start` names, such as `3.5.21`. */
+  readonly version: string | null
+  readonly file: string
+  readonly line: number
+  readonly text: string
+}
+
+/** Returns what an entry says, or null if it has no bearing on a diagnosis. */
+export function recognizeMessage({ message, fields, isFatal }: LogEntry): LogMessage | null {
+  for (const { kind, pattern } of PATTERNS) {
+    const match = pattern.exec(message)
+    // etcd skips or repairs some damaged files, and then only warns.
+    if (match === null || (kind === 'files-damaged' && isFatal === false)) continue
+    const { self = null, peer, term, base, took } = match.groups ?? {}
+    return {
+      kind,
+      self,
+      peer: peer ?? (/^(?:peer-|unreachable)/.test(kind) ? readPeer(fields) : null),
+      term: term === undefined ? null : Number(term),
+      base: base === undefined ? null : Number(base),
+      took: parseGoDuration(took ?? readField(fields, '(?:took|exceeded-duration)') ?? ''),
+    }
+  }
+  const isAlarm = message.startsWith('alarm raised')
+  if (isFatal !== true && !isAlarm) return null
+  const kind = isAlarm && fields.includes('NOSPACE') ? 'quota-full' : 'fatal'
+  return { kind, self: null, peer: null, term: null, base: null, took: 0 }
+}
+
+/** Returns the member ID in a field, or null if it is missing or cut off. */
+export function readMemberId(fields: string, pattern: RegExp): string | null {
+  const id = pattern.exec(fields)?.[1]
+  return id === undefined || id === '0' ? null : id
+}
+
+function readPeer(fields: string): string | null {
+  return readMemberId(fields, /"(?:remote-)?peer-id": ?"([\da-f]{1,16})"/)
+}
