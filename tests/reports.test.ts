@@ -2,6 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
+import { getIdleClusterStatus } from '../src/model/explain/idle-status.ts'
+import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
+import { buildWorldFromSim } from '../src/worker/views/world.ts'
+import { summarizeQuorum } from '../src/web/ui/stage/quorum-summary.ts'
 import { main } from '../src/node/cli/main.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from './support/play.ts'
 
@@ -155,4 +159,86 @@ test('every report fixture has a test here, and every other test that the README
     ([, file, name = '']) => !text(new URL(`../${file}`, import.meta.url)).includes(name),
   )
   expect([rows.length > 15, missing.map(([row]) => row)]).toEqual([true, []])
+})
+
+test.each(['3.4', '3.6'])(
+  'all-members-change-address: on %s nobody can dial anybody, so every request times out',
+  (release) => {
+    const script = readFileSync(new URL('all-members-change-address.lab', FIXTURES_DIR), 'utf8')
+    const run = playLabScript(script.replace('release=3.6', `release=${release}`))
+    expect(run.sim.leader()).toBeNull()
+    // 3.4 answers `member list` from memory, but not before it has published itself.
+    for (const line of ['put color blue', 'member update', 'member list'])
+      expect(outputOf(run, line)).toEqual([expect.stringContaining('context deadline exceeded')])
+  },
+)
+
+test('one member that changes its address keeps working, and two that do reach only the third', () => {
+  const move = (name: string, port: number): string =>
+    `stop ${name}\netcd --name ${name} --listen-peer-urls http://127.0.0.1:${port} --initial-advertise-peer-urls http://127.0.0.1:${port}\n`
+  const put = 'wait 5s\netcdctl put a 1 --endpoints=127.0.0.1:2379\n'
+  const run = playLabScript(
+    `wait until healthy\ntransfer n3\nwait 1s\n${move('n1', 2480)}${put}${move('n2', 22480)}${put}crash n3\n${put}`,
+  )
+  expect(outputOf(run, 'put a').map((output) => output === 'OK\n')).toEqual([true, true, false])
+})
+
+test.each(['3.5', '3.6'])(
+  'leader-of-two-removes-itself: on %s the other member is stuck, says why, and a restart does not help',
+  (release) => {
+    const script = readFileSync(new URL('leader-of-two-removes-itself.lab', FIXTURES_DIR), 'utf8')
+    const run = playLabScript(script.replace('release=3.6', `release=${release}`))
+    expect(outputOf(run, 'put color green')).toEqual([expect.stringContaining('Error')])
+    expect(run.sim.member('n1').status).toBe('down')
+    const world = buildWorldFromSim(run.sim, {
+      violations: [],
+      checkers: null,
+      outcomes: new WriteOutcomeIndex(),
+    })
+    expect(getIdleClusterStatus(world)).toMatchObject({
+      state: 'outdated-list',
+      member: 'n2',
+      voters: 2,
+      quorum: 2,
+    })
+    expect(summarizeQuorum(world).sets).toEqual([{ up: 1, voters: 2, quorum: 2 }])
+  },
+)
+
+test('late-append: the older, shorter append truncates nothing', () => {
+  const { sim } = playReport('late-append')
+  expect(eventsOfKind(sim, 'append-ignored')).toMatchObject([{ member: 'n2' }])
+  expect(eventsOfKind(sim, 'truncated')).toEqual([])
+})
+
+test.each(['3.4', '3.5', '3.6', '3.7'])(
+  '%s rejects a missing folder and a folder as a snapshot, as the real tools do',
+  (release) => {
+    const tool = release === '3.4' ? 'etcdctl' : 'etcdutl'
+    const run = playLabScript(
+      [
+        `set release=${release}`,
+        'set members=1',
+        'wait until healthy',
+        'etcdctl snapshot save nope/x.db',
+        `${tool} snapshot status n1.etcd`,
+        "printf 'watch a\\n' | etcdctl watch -i",
+      ].join('\n'),
+    )
+    expect(run.results.slice(-3).map(({ stderr, exit }) => [stderr, exit])).toEqual([
+      ['Error: could not open nope/x.db.part (open nope/x.db.part: no such file or directory)\n', 5],
+      [release < '3.6' ? 'Error: open n1.etcd: is a directory\n' : 'Error: invalid database\n', 1],
+      [`Error: ${release === '3.4' ? 'Error' : 'error'} reading watch request line: EOF\n`, 3],
+    ])
+  },
+)
+
+test('a negative quota is reported as it is, and as 18 EB in the table', () => {
+  const run = playLabScript(
+    'set members=1\nwait until healthy\nstop n1\netcd --name n1 --quota-backend-bytes=-1\nwait 3s\netcdctl endpoint status\netcdctl endpoint status -w json',
+  )
+  expect(outputOf(run, 'endpoint status')).toEqual([
+    expect.stringContaining(', 18 EB, '),
+    expect.stringContaining('"dbSizeQuota":-1'),
+  ])
 })

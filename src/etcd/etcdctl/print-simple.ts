@@ -233,7 +233,8 @@ export const STATUS_TABLE_FORMATS: ByRelease<EndpointTableFormat<StatusResponse>
       humanBytes(status.dbSize),
       humanBytes(status.dbSizeInUse),
       `${100 - Math.floor((status.dbSizeInUse * 100) / status.dbSize)}%`,
-      humanBytes(status.dbSizeQuota),
+      // etcdctl converts a negative quota to an unsigned integer.
+      status.dbSizeQuota < 0 ? '18 EB' : humanBytes(status.dbSizeQuota),
       ...raftCells(status),
       status.downgrade?.targetVersion ?? '',
       String(status.downgrade?.enabled ?? false),

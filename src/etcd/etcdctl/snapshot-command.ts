@@ -80,6 +80,9 @@ function runDeprecated(
   return run(cmd)
 }
 
+/** The folders that a client's machine has before anything is saved on it. */
+const EXISTING_FOLDERS = ['.', '..', '/tmp', '/var/tmp']
+
 function* snapshotSave(cmd: EtcdctlInvocation): CommandCoroutine {
   const [path] = cmd.args
   if (path === undefined || cmd.args.length > 1) {
@@ -96,14 +99,16 @@ function* snapshotSave(cmd: EtcdctlInvocation): CommandCoroutine {
       `snapshot must be requested to one selected node, not multiple [${list}]`,
     )
   }
+  const part = `${path}.part`
+  const folder = cleanPath(path).replace(/\/?[^/]*$/, '') || '.'
+  if (!EXISTING_FOLDERS.includes(folder) && !cmd.shell.files.isDirectory(folder))
+    throw new ExitError(EXIT_INTERRUPTED, `could not open ${part} (open ${part}: no such file or directory)`)
   if (cmd.shell.files.isDirectory(path)) {
-    const part = `${path}.part`
     throw new ExitError(
       EXIT_INTERRUPTED,
       `could not rename ${part} to ${path} (rename ${part} ${path}: file exists)`,
     )
   }
-  // DIFF(etcd): a missing directory is created.
   const request = { verb: 'snapshot', path: cleanPath(path) } as const
   // The timeout applies only if `--command-timeout` was given explicitly.
   const call = cmd.flags.has('command-timeout')

@@ -131,6 +131,10 @@ export function runSnapshotStatus(cmd: EtcdctlInvocation): number {
   const { files, release } = cmd.shell
   const isMissing = valueForRelease(CHECKS_FILE_FIRST, release) && !files.exists(path)
   const format = isMissing ? 'simple' : cmd.format
+  if (files.isDirectory(path)) {
+    const errors = { '3.4': `open ${path}: is a directory`, '3.6': 'invalid database' }
+    throw new ExitError(EXIT_ERROR, valueForRelease(errors, release))
+  }
   const status = files.status(path)
   if ('error' in status) throw new ExitError(EXIT_ERROR, status.error)
   const { columns, cells, json, fields } = valueForRelease(STATUS_FORMATS, cmd.shell.release)

@@ -154,6 +154,13 @@ export type IdleClusterStatus = { readonly kind: 'calm' } & (
       readonly voters: number
       readonly quorum: number
     }
+  /** The newest member list has a quorum running, but no running voter knows that list. By `member`'s own, too few are. */
+  | {
+      readonly state: 'outdated-list'
+      readonly member: Name
+      readonly voters: number
+      readonly quorum: number
+    }
   /** A quorum is running but partitioned: no voter can reach more than `together` voters, including itself. */
   | {
       readonly state: 'apart'

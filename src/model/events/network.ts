@@ -71,7 +71,7 @@ export const NETWORK_EVENT_SPECS = {
   dropped: {
     hashed: ['msg'],
     display: 'captioned',
-    priority: ({ why }) => (why === 'reader' || why === 'stranger' ? 'action' : null),
+    priority: ({ why }) => (why === 'reader' || why === 'stranger' || why === 'address' ? 'action' : null),
     isListed: isNotHeartbeat,
   },
 } satisfies TraceEventSpecTable<NetworkEvent>

@@ -29,6 +29,23 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
       return { kind: 'calm', state: 'lonely', leader, term, followers: counted, ...rest }
     }
   }
+  const voters = running.filter(({ isVoter }) => isVoter)
+  const isShort = ({ voterSets: [own, outgoing] }: MemberView): boolean =>
+    own !== undefined &&
+    outgoing === undefined &&
+    own.isIncomplete !== true &&
+    own.names.length > 0 &&
+    running.filter(({ name }) => own.names.includes(name)).length < own.quorum
+  const [first] = voters
+  const [own] = first?.voterSets ?? []
+  if (leader === null && first !== undefined && own !== undefined && voters.every(isShort))
+    return {
+      kind: 'calm',
+      state: 'outdated-list',
+      member: first.name,
+      voters: own.names.length,
+      quorum: own.quorum,
+    }
   const apart = findShortfall(world, (names) => largestConnectedGroup(names, world).length)
   if (apart !== null) {
     const { counted, ...rest } = apart

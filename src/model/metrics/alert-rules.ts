@@ -1,3 +1,4 @@
+import { DISABLED_QUOTA } from '../recording/config.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { GrpcCode, GrpcMethod } from './grpc.ts'
@@ -197,7 +198,7 @@ export const ALERT_RULES: readonly AlertRule[] = [
     severity: 'critical',
     forDuration: 10 * MINUTE,
     expr: `100 * etcd_mvcc_db_total_size_in_bytes${JOB} / etcd_server_quota_backend_bytes${JOB} > 95`,
-    evaluate: byMember(({ db, quotaBytes }) => (100 * db.total) / quotaBytes, 95),
+    evaluate: byMember(({ db, quotaBytes }) => (100 * db.total) / (quotaBytes || DISABLED_QUOTA), 95),
   },
   {
     name: 'etcdExcessiveDatabaseGrowth',

@@ -1,3 +1,4 @@
+import { DISABLED_QUOTA } from '../recording/config.ts'
 import type { Name } from '../name.ts'
 import { GRPC_METHODS, type GrpcMethod } from './grpc.ts'
 import type { Histogram } from './histogram.ts'
@@ -63,7 +64,7 @@ export const METRIC_FAMILIES = {
   etcd_server_proposals_committed_total: gauge(({ committed }) => committed),
   etcd_server_proposals_failed_total: counter(({ failed }) => failed),
   etcd_server_proposals_pending: gauge(({ pending }) => pending),
-  etcd_server_quota_backend_bytes: gauge(({ quotaBytes }) => quotaBytes),
+  etcd_server_quota_backend_bytes: gauge(({ quotaBytes }) => quotaBytes || DISABLED_QUOTA),
   etcd_server_slow_apply_total: counter(({ slowApplies }) => slowApplies),
   etcd_server_version: {
     type: 'gauge',

@@ -144,7 +144,7 @@ export class MetricsCollector {
   /** Counts a send failure if the peer was unreachable. Random packet loss does not count, because TCP retransmits. */
   private dropped({ type, from, to, why }: TraceEventOf<'dropped'>): void {
     if (type === 'ClientRequest' || type === 'ClientReply') return
-    if (why === 'down' || why === 'cut' || why === 'stranger')
+    if (why === 'down' || why === 'cut' || why === 'stranger' || why === 'address')
       this.peer(from, to, ({ sentFailures }) => ({ sentFailures: (sentFailures ?? 0) + 1 }))
   }
 

@@ -75,6 +75,9 @@ export interface ConfiguredMember {
 
 export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024
 
+/** What etcd reports as its quota if that is disabled, as `quotaBytes` 0 does. DIFF(etcd): it repeats any negative value. */
+export const DISABLED_QUOTA = -1
+
 export const ENDPOINT_MODES = ['running', 'all'] as const
 
 /** The safety rules that can be disabled in a run. Each names one check or mechanism in Raft or etcd. */

@@ -218,6 +218,7 @@ export class SimClusterState {
       machine.identity = identity
       machine.priorIncarnations = machine.incarnation
       machine.listenPeerUrls = []
+      machine.hasMoved = false
       this.indexMembers()
       return machine
     }

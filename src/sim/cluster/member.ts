@@ -61,6 +61,8 @@ export class SimMember {
   membershipStatus: MembershipStatus = 'voter'
   /** Peer URLs that the process listens on, as given at startup. */
   listenPeerUrls: readonly string[] = []
+  /** Whether its flags gave it other peer URLs than it had before. Plain restarts then keep those. */
+  hasMoved = false
   /** True if the power will fail in the middle of the next fsync. */
   tearNextSync = false
   /** The member's own --quota-backend-bytes, or null to use the cluster's. */

@@ -16,6 +16,7 @@ import type { SimMember } from './member.ts'
  */
 export function connectedSince(cluster: SimClusterState, one: SimMember, other: SimMember): SimMicros | null {
   const { links } = cluster
+  if (haveLostEachOthersAddress(one, other)) return null
   if (!hasPeerReadTimeout(cluster, one)) {
     if (one.status === 'down' || other.status === 'down') return null
     const started = bothRunningSince(one, other)
@@ -82,8 +83,8 @@ export function findReachableMemberByUrl(
 }
 
 /**
- * Returns true if `to` listens on a peer URL in `from`'s member list. Streams are dialed by the reading side, so this
- * matters only for one-off HTTP requests: snapshots, version checks and forwarded requests.
+ * Returns true if `to` listens on a peer URL in `from`'s member list. Streams are dialed by the reading side, so by
+ * itself this matters only for one-off HTTP requests: snapshots, version checks and forwarded requests.
  */
 export function listensOnAdvertisedUrl(from: SimMember, to: SimMember): boolean {
   const advertised = from.server?.membership.member(to.id)?.peerURLs
@@ -91,6 +92,19 @@ export function listensOnAdvertisedUrl(from: SimMember, to: SimMember): boolean 
     advertised === undefined ||
     to.listenPeerUrls.length === 0 ||
     advertised.some((url) => to.listenPeerUrls.includes(url))
+  )
+}
+
+/**
+ * Returns whether two members have no connection at all, because neither listens where the other dials. One right address
+ * is enough: that side's messages go by HTTP requests, and the other's over the stream that it opens. Changing the member
+ * list alone does not close streams that are open.
+ */
+export function haveLostEachOthersAddress(one: SimMember, other: SimMember): boolean {
+  return (
+    (one.hasMoved || other.hasMoved) &&
+    !listensOnAdvertisedUrl(one, other) &&
+    !listensOnAdvertisedUrl(other, one)
   )
 }
 

@@ -11,7 +11,7 @@ import type { SimClusterState } from './cluster.ts'
 import type { SimFlight } from './flight.ts'
 import type { SimMember } from './member.ts'
 import { UNREACHABLE_AFTER_MICROS } from './links.ts'
-import { listensOnAdvertisedUrl, hasPeerReadTimeout } from './members.ts'
+import { haveLostEachOthersAddress, listensOnAdvertisedUrl, hasPeerReadTimeout } from './members.ts'
 import { findMachineInOtherCluster } from './cluster-identity.ts'
 
 /** Sends a Raft message. Its arrival time, and whether it is lost, are decided at send time. */
@@ -37,9 +37,11 @@ export function sendRaftMessage(
           ? 'loss'
           : to.status === 'down' || (db !== null && !listensOnAdvertisedUrl(from, to))
             ? 'down'
-            : null
+            : haveLostEachOthersAddress(from, to)
+              ? 'address'
+              : null
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS
-  const isUnreachable = why === 'down' || (isSilent && hasPeerReadTimeout(cluster, from))
+  const isUnreachable = why === 'down' || why === 'address' || (isSilent && hasPeerReadTimeout(cluster, from))
   if (isUnreachable) cluster.unreachable.push({ from, peer: m.to })
   const diesAt = why === null ? -1 : why === 'down' ? arrivesAt : midpoint(at, arrivesAt)
   const { entries } = m

@@ -34,7 +34,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
   member.startedAt = cluster.at
   member.lastPause = null
   member.diskState = null
-  member.listenPeerUrls = listenUrlsFor(cluster, member)
+  if (!member.hasMoved) member.listenPeerUrls = listenUrlsFor(cluster, member)
   const rng = cluster.rngs.root.fork(`raft/${name}/${member.incarnation}`)
   const options = {
     id,

@@ -5,6 +5,7 @@ import type { World } from '../../model/protocol/view/world.ts'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { formatDisabledRules } from '../i18n/captions/disabled-rules.ts'
 import type { Translator } from '../i18n/translator.ts'
+import { getIdleClusterStatus } from '../../model/explain/idle-status.ts'
 import { useT } from '../i18n/use-t.ts'
 import { isLeaderCutOff } from '../../model/protocol/view/reachability.ts'
 import { useApp } from '../session/session-context.tsx'
@@ -19,6 +20,11 @@ export function ClusterSummary() {
   const tolerance = useApp(({ moment }) => (moment === null ? 0 : remainingFailureTolerance(moment.world)))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
   const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
+  // Without a leader, what counts is the list of the members that could elect one.
+  const [ownVoters, ownQuorum] = useApp(({ moment }) => {
+    const status = moment === null ? null : getIdleClusterStatus(moment.world)
+    return status?.state === 'outdated-list' ? [status.voters, status.quorum] : [null, null]
+  })
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : getDisabledSafetyRules(config)
   if (cluster === null) return <div className={styles.summary} />
@@ -38,9 +44,9 @@ export function ClusterSummary() {
       <li>
         {cluster.joint !== null
           ? t('shell.joint', { now: cluster.joint.incoming.length, old: cluster.joint.outgoing.length })
-          : t(tolerance < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
-              voters: cluster.voters,
-              quorum: cluster.quorum,
+          : t(tolerance < 0 || ownVoters !== null ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
+              voters: ownVoters ?? cluster.voters,
+              quorum: ownQuorum ?? cluster.quorum,
               n: tolerance,
             })}
       </li>

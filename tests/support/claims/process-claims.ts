@@ -110,6 +110,7 @@ export const processClaimCheckers = {
       was.from === from &&
       was.to === to &&
       (why === 'reader') === (isManual || was.why === 'reader') &&
+      (why === 'address') === (was.why === 'address' && !isManual) &&
       (why !== 'stranger' || sim.member(to).identity.clusterId !== sim.member(from).identity.clusterId)
     )
   },

@@ -39,6 +39,11 @@ export const stateClaimCheckers: StateCheckers = {
             names.filter((name) => isRunning(sim, name)).length === claim.running &&
             claim.running < claim.quorum,
         )
+      case 'outdated-list': {
+        const { voters = [], quorum = 0 } = raftStatusOf(sim, claim.member) ?? {}
+        const running = voters.filter((id) => sim.memberById(id)?.status === 'running')
+        return voters.length === claim.voters && quorum === claim.quorum && running.length < quorum
+      }
       case 'apart':
         return voterSetsOf(sim).some(
           (names, _, voterSets) =>

@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
-import { DEFAULT_QUOTA_BYTES } from '../../../model/recording/config.ts'
+import { DISABLED_QUOTA } from '../../../model/recording/config.ts'
 import { formatAlarm } from '../../../model/releases/alarm-text.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
@@ -31,7 +31,7 @@ export function buildStatusResponse(server: ServerState): ApiResponse {
     ],
     isLearner: server.membership.member(server.options.id)?.isLearner === true,
     storageVersion: reportedStorageVersion(server),
-    dbSizeQuota: etcd.hasExtendedStatus ? quotaBytes || DEFAULT_QUOTA_BYTES : 0,
+    dbSizeQuota: etcd.hasExtendedStatus ? quotaBytes || DISABLED_QUOTA : 0,
     downgrade: etcd.hasExtendedStatus
       ? { enabled: downgradeInfo?.enabled ?? false, targetVersion: downgradeInfo?.target ?? '' }
       : null,

@@ -49,16 +49,18 @@ export const launchMemberHandler: SimInputHandler<SimInputOfKind<'launch'>> = {
         `discovery failed: listen tcp ${address}: bind: address already in use`,
       )
     }
+    const { listenPeerUrls: before } = member
+    member.hasMoved ||= hasWal(member.disk) && before.length > 0 && !own.some((url) => before.includes(url))
     member.listenPeerUrls = own
     if (!hasWal(member.disk)) {
       const joins = input.joins === true
-      const before = member.identity
+      const { identity } = member
       cluster.updateIdentity(member, { flags: { members: initialMembers, token: input.token }, joins })
       const problem =
         validateBootstrapFlags(etcdName, initialMembers, own, joins) ??
         (joins ? joinExistingCluster(cluster, member, initialMembers, input.token) : null)
       if (problem !== null) {
-        cluster.updateIdentity(member, before)
+        cluster.updateIdentity(member, identity)
         createEmptyDb(member)
         return exitWithFatalError(cluster, member, `discovery failed: ${problem}`)
       }

@@ -108,6 +108,8 @@ const drops: Readonly<Record<MessageDropReason, (p: Link) => string>> = {
   loss: (p) => `${p.to} never sees it: the network lost it.`,
   down: (p) => `${p.to} never sees it: the process that it was sent to was down.`,
   reader: (p) => `${p.to} never sees it: you dropped it.`,
+  address: (p) =>
+    `${p.to} never sees it: neither it nor ${p.from} listens at the address that the other dials.`,
   stranger: (p) => `${p.to} discards it: it belongs to a different cluster than ${p.from}.`,
 }
 

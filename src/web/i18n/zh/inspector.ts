@@ -86,6 +86,7 @@ export const texts: typeof english = {
     loss: (p) => `${p.to} 没有收到：网络丢包。`,
     down: (p) => `${p.to} 没有收到：接收它的进程已经宕机。`,
     reader: (p) => `${p.to} 没有收到：你丢弃了它。`,
+    address: (p) => `${p.to} 收不到它：它和 ${p.from} 都已经不在对方要连的地址上监听了。`,
     stranger: (p) => `${p.to} 丢弃了它：它和 ${p.from} 不属于同一个集群。`,
   },
   messageCard: (p) => `${p.from} 发给 ${p.to} 的 ${p.name}`,

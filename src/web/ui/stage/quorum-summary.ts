@@ -19,11 +19,11 @@ export interface QuorumSummary {
   readonly connected: number
 }
 
-/** Counts the running voters by the leader's member list or, without a leader, by that of the member that has applied the most. */
+/** Counts the running voters by the leader's member list or, without a leader, by that of the live member that has applied the most. */
 export function summarizeQuorum(world: World): QuorumSummary {
   const informed = world.members
     .filter(({ voterSets }) => voterSets.some(({ names }) => names.length > 0))
-    .toSorted((a, b) => b.applied - a.applied)
+    .toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down') || b.applied - a.applied)
   const source = informed.find(({ name }) => name === world.cluster.leader) ?? informed[0]
   const [first, ...rest] = source === undefined ? clusterVoterSets(world) : memberVoterSets(source, world)
   const count = ({ names, quorum }: VoterSet): VoterCount => ({

@@ -7,6 +7,8 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
   switch (c.state) {
     case 'no-quorum':
       return p`${b`No majority: only ${c.running} of ${c.voters} ${pluralize(c.voters, 'voter', 'voters')} ${pluralize(c.running, 'is', 'are')} running.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
+    case 'outdated-list':
+      return p`${b`${memberTextPart(c.member)} still counts ${c.voters} voters, so it needs ${c.quorum} votes.`} Too few of them are running. It never learned that a later membership change was committed.`
     case 'apart':
       return p`${b`No majority: ${c.together === 1 ? p`none of the ${c.voters} voters can reach another` : p`at most ${c.together} of ${c.voters} voters can reach each other`}.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
     case 'led':

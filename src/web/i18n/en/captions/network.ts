@@ -18,7 +18,7 @@ export const networkCaptions = {
       ? p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`} The partition still separates them.`
       : p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`}`,
   /**
-   * Only messages dropped by the user or sent from another cluster get a caption. Other losses are evident on the
+   * Only messages dropped by the user, sent from another cluster or to an old address get a caption. Other losses are evident on the
    * stage.
    */
   dropped: (e) =>
@@ -26,7 +26,9 @@ export const networkCaptions = {
       ? p`${b`A message from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is dropped`} (${e.type}).`
       : e.why === 'stranger'
         ? p`${b`${memberTextPart(e.to)} ignores ${memberTextPart(e.from)}’s message.`} It comes from another cluster.`
-        : null,
+        : e.why === 'address'
+          ? p`${b`${memberTextPart(e.from)} cannot reach ${memberTextPart(e.to)}.`} Each dials the address in its member list, where the other no longer listens.`
+          : null,
 } satisfies EventCaptionTable
 
 function formatPartitionSides(

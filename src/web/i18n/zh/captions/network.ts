@@ -18,7 +18,7 @@ export const networkCaptions = {
       ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}但它们之间仍隔着网络分区。`
       : p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}`,
   /**
-   * Only messages dropped by the user or sent from another cluster get a caption. Other losses are evident on the
+   * Only messages dropped by the user, sent from another cluster or to an old address get a caption. Other losses are evident on the
    * stage.
    */
   dropped: (e) =>
@@ -26,7 +26,9 @@ export const networkCaptions = {
       ? p`${b`${memberTextPart(e.from)} 发给 ${memberTextPart(e.to)} 的一条消息丢了`}（${e.type}）。`
       : e.why === 'stranger'
         ? p`${b`${memberTextPart(e.to)} 不理会 ${memberTextPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
-        : null,
+        : e.why === 'address'
+          ? p`${b`${memberTextPart(e.from)} 连不上 ${memberTextPart(e.to)}。`}双方连的都是成员名单里的地址，而对方已经不在那里监听了。`
+          : null,
 } satisfies EventCaptionTable
 
 function formatPartitionSides(

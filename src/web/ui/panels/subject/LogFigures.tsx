@@ -45,7 +45,10 @@ export function LogsFigure({ world }: FigureProps) {
   const newest = rows
     .slice(Math.max(0, first))
     .filter(({ held }) =>
-      held.some(({ kind, term }) => term > 1 && kind !== 'attributes' && kind !== 'version'),
+      held.some(
+        ({ kind, term }) =>
+          (term > 1 || kind !== 'conf-change') && kind !== 'attributes' && kind !== 'version',
+      ),
     )
     .map(({ index }) => index)
     .slice(-MAX_ROWS)
