@@ -30,10 +30,13 @@ function outputOf({ results }: LabScriptTestResult, line: string): readonly stri
   return results.filter((one) => one.line.includes(line)).map(({ stdout, stderr }) => stdout + stderr)
 }
 
-async function runInspect(file: string): Promise<{ readonly text: string; readonly exit: number }> {
+async function runInspect(
+  file: string,
+  ...flags: string[]
+): Promise<{ readonly text: string; readonly exit: number }> {
   let text = ''
   const append = (more: string): string => (text += more)
-  const exit = await main(['inspect', fileURLToPath(new URL(file, FIXTURES_DIR))], {
+  const exit = await main(['inspect', ...flags, fileURLToPath(new URL(file, FIXTURES_DIR))], {
     out: append,
     err: append,
   })
@@ -145,6 +148,26 @@ test('voters-that-the-db-calls-learners: the mismatch is reported, along with th
   const { text } = await runInspect('voters-that-the-db-calls-learners.tar.gz')
   expect(text).toContain('a3 and a2 are voters, but are still listed as learners there')
   expect(text).toMatch(/3\.6 .*\n.*too many learner members in cluster/)
+})
+
+test('torn-wal-record: 3.5.5 and 3.5.6 exit with the real error, and the advice is a newer patch', async () => {
+  const { error } = JSON.parse(readFileSync(new URL('torn-wal-record.txt', FIXTURES_DIR), 'utf8')) as {
+    error: string
+  }
+  const inspectOn = (release: string) => runInspect('torn-wal-record.tar.gz', '--release', release)
+  const affected = [
+    await inspectOn('3.5.5'),
+    await inspectOn('3.5.6'),
+    await runInspect('torn-wal-record.txt', '--text'),
+  ]
+  for (const { text } of affected) expect(text).toContain(error)
+  for (const { text } of [...affected, await runInspect('torn-wal-record.tar.gz')]) {
+    expect(text).toMatch(/3\.5\.5 and 3\.5\.6 do not start.*3\.5\.7 or newer repairs/)
+    expect(text).toMatch(/cp -a .*\n.*Start a fixed patch release.*#15068/)
+    expect(text).not.toMatch(/member remove|snapshot restore|--plan/)
+  }
+  for (const release of ['3.5.4', '3.5.7'])
+    expect((await inspectOn(release)).text).toContain('3.5 and 3.6 start on this disk')
 })
 
 test('every report fixture has a test here, and every other test that the README names exists', () => {

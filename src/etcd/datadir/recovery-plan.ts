@@ -107,7 +107,7 @@ function planRestart(members: readonly ParsedMemberDir[]): RecoveryPlan | null {
       ['wait 6s'],
     )
     if (dir !== null) {
-      const command = `mv ${dataDirArg(target)} ${dataDirArg(target)}.before`
+      const command = `mv ${dataDirArg(target)} ${dataDirArg(target)}.old`
       steps.push({ action: 'aside', ...onOwnMachine(target), command, lab: [`wipe ${member}`] })
     }
     if (!present.includes(target)) present.push(target)
@@ -118,7 +118,17 @@ function planRestart(members: readonly ParsedMemberDir[]): RecoveryPlan | null {
     const command = `${startCommand(target)} ${flags}`
     steps.push({ action: 'join', ...onOwnMachine(target), command, lab: [`start ${member}`] })
   }
-  return { strategy: survivor === null ? 'start' : 'alone', steps, backupRevision: null }
+  // Starting intact members is harmless. Any other plan first copies every data directory.
+  const copies = steps.every(({ action }) => action === 'start')
+    ? []
+    : targets.flatMap((target) =>
+        target.dir === null ? [] : [backUpDirStep(target.name, dataDirArg(target))],
+      )
+  return {
+    strategy: survivor === null ? 'start' : 'alone',
+    steps: [...copies, ...steps],
+    backupRevision: null,
+  }
 }
 
 /** Returns the fields for a step that runs on the member's own machine. */
@@ -134,7 +144,6 @@ function forceNewClusterSteps(target: RecoveryMember): RecoveryStep[] {
   const start = startCommand(target)
   const again = [`stop ${target.name}`, `start ${target.name}`, 'wait until leader']
   return [
-    backUpDirStep(target.name, dataDirArg(target)),
     { action: 'alone', ...onOwnMachine(target), command: `${start} --force-new-cluster`, lab: [] },
     { action: 'again', ...onOwnMachine(target), command: start, lab: again },
   ]

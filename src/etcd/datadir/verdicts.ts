@@ -1,4 +1,5 @@
 import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
+import { allReleases } from '../../model/releases/release-name.ts'
 import { lastReleaseWithBug } from '../../model/releases/bugs.ts'
 import {
   getReleaseBehavior,
@@ -39,6 +40,8 @@ export interface BootReport extends BootVerdict {
   /** True if the directories include a quorum of the voters, so a leader can be elected. */
   readonly serves: boolean
   readonly warnings: readonly DataDirWarning[]
+  /** The release that the user named, or null if it was detected. */
+  readonly requested: ReleaseName | null
 }
 
 /**
@@ -78,12 +81,19 @@ export function buildBootReport(
     }),
   ) as BootReport['byRelease']
   const serves = primary.after !== null && hasVoterQuorum(primary.runningMembers, primary.after)
+  const candidates =
+    requested === null ? allReleases().filter((one) => minorVersionOf(one) === release) : [requested]
+  const mayRejectTorn = candidates.some((one) => getReleaseBehavior(one).has('rejects-torn-record'))
+  const torn = mayRejectTorn ? members.filter(({ wal }) => wal.describeOversizedTail() !== null) : []
+  // Look for other problems with a patch that gets past the torn record.
+  const repaired = torn.length > 0 && requested !== null ? predictBoot(members, release) : primary
   return {
     ...primary,
+    requested,
     answers: servedBy(primary),
     byRelease,
     serves,
-    warnings: collectDataDirWarnings(all, primary, byRelease),
+    warnings: collectDataDirWarnings(all, repaired, byRelease, torn),
   }
 }
 
@@ -126,6 +136,7 @@ export function buildBootReportWithoutWal(
   return {
     release,
     ...primary,
+    requested,
     repaired: false,
     runningMembers: boots ? [member] : [],
     problems,

@@ -10,12 +10,13 @@ import type { BootedState, BootOutcome, BootVerdict } from './verdict.ts'
 
 /**
  * Finds inconsistencies between or within data directories, including ones that do not prevent a boot. The most
- * important warning comes first.
+ * important warning comes first. `torn` lists the members that the installed patch may reject for a torn WAL record.
  */
 export function collectDataDirWarnings(
   all: readonly ParsedMemberDir[],
   { problems, after, runningMembers, fatal }: BootVerdict,
   byRelease: Readonly<Record<MinorVersion, BootOutcome>>,
+  torn: readonly ParsedMemberDir[],
 ): readonly DataDirWarning[] {
   const members = all.filter(({ wal }) => wal.segments.length > 0)
   const dbAhead = problems.find((problem) => problem.kind === 'db-kept')
@@ -30,6 +31,7 @@ export function collectDataDirWarnings(
   )
   const hasFatalError = failed.length > 0 && fatal !== null && !isVersionMismatchError(fatal)
   const truncated = all.filter(hasLostEntries).map(({ dir }) => dir.name)
+  const repairable = torn.filter((member) => runningMembers.includes(member) && !hasLostEntries(member))
   const found: (DataDirWarning | null)[] = [
     ...members.map(checkMembershipMismatch),
     hasFatalError ? { kind: 'dies', dirs: failed.map(({ dir }) => dir.name) } : null,
@@ -37,6 +39,7 @@ export function collectDataDirWarnings(
     dbAhead !== undefined || all.length === 1 || truncated.length === 0
       ? null
       : { kind: 'log-cut', dirs: truncated },
+    repairable.length === 0 ? null : { kind: 'torn-record', dirs: repairable.map(({ dir }) => dir.name) },
     clusters.size > 1
       ? {
           kind: 'other-cluster',

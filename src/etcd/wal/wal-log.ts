@@ -16,7 +16,7 @@ import {
   type WalRecordType,
   type WalSnapshot,
 } from '../../model/pb/walpb.ts'
-import { WAL_LENGTH_FIELD_BYTES } from './frame.ts'
+import { decodeWalFrameSize, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
 import { type WalSegmentEndStatus, type ScannedWalRecord, visitWalSegmentRecords } from './scan.ts'
 import { listWalSegments, type WalSegment } from './segments.ts'
 
@@ -96,6 +96,25 @@ export class WalRecordIndex {
       else this.corrupt = problem
       break
     }
+  }
+
+  /**
+   * Returns the error of a release with the bug `rejects-torn-record`, or null unless the torn last record is longer
+   * than the rest of its file. Like etcd, the limit ignores the length field.
+   */
+  describeOversizedTail(): string | null {
+    const source = this.sources.at(-1)
+    if (this.torn === null || source === undefined) return null
+    const { offset } = this.torn
+    const field = source.read(offset, offset + WAL_LENGTH_FIELD_BYTES)
+    if (field.length < WAL_LENGTH_FIELD_BYTES) return null
+    const frame = decodeWalFrameSize(new DataView(field.buffer, field.byteOffset, field.length), 0)
+    if (frame === null) return null
+    const { recordBytes, padBytes } = frame
+    const limit = source.size - offset - padBytes
+    return recordBytes > limit
+      ? `wal: max entry size limit exceeded, recBytes: ${recordBytes}, fileSize(${source.size}) - offset(${offset}) - padBytes(${padBytes}) = entryLimit(${limit})`
+      : null
   }
 
   /** Number of valid records. */

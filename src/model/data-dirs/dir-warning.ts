@@ -9,6 +9,8 @@ export type DataDirWarning =
    * others.
    */
   | { readonly kind: 'log-cut'; readonly dirs: readonly string[] }
+  /** The last WAL record is torn and longer than the rest of its file, which only 3.5.5 and 3.5.6 cannot repair. */
+  | { readonly kind: 'torn-record'; readonly dirs: readonly string[] }
   /** Only `here` of the voters' data dirs are present, too few to elect a leader. */
   | { readonly kind: 'no-quorum'; readonly here: number; readonly voters: number }
   /** The directories belong to different clusters. */

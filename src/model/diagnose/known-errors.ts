@@ -6,14 +6,14 @@ interface KnownError {
   readonly pattern: RegExp
   /** The ID of the scene that demonstrates the error, or null if there is none. */
   readonly scene: string | null
-  /** Suggested commands to run next. */
+  /** Harmless commands to run next. Steps that can destroy data belong in `advice/known-error-advice.ts`. */
   readonly nextCommands: readonly string[]
 }
 
 const STATUS = 'etcdctl endpoint status --cluster -w table'
 const MEMBERS = 'etcdctl member list -w table'
-const HASHES = 'etcdctl endpoint hashkv --cluster'
-const INSPECT_LOG = 'journalctl -u etcd --since -10m | grep -v \'"level":"info"\''
+const DISK_LOAD = 'iostat -x 1 5'
+const INSPECT_LOG = 'journalctl -u etcd --since -10m'
 
 /** All known errors by ID, most urgent first. */
 export const KNOWN_ERRORS = {
@@ -21,7 +21,7 @@ export const KNOWN_ERRORS = {
     pattern:
       /corrupt cluster|alarm:CORRUPT|Alarm(\(s\):)? CORRUPT|found data inconsistency|checkInitialHashKV|hash values? mismatch/,
     scene: 'data-inconsistency',
-    nextCommands: [HASHES, 'etcdctl snapshot save backup.db'],
+    nextCommands: ['etcdctl alarm list'],
   },
   'no-quorum': { pattern: /etcdInsufficientMembers/, scene: 'quorum-lost', nextCommands: [STATUS, MEMBERS] },
   'no-leader': {
@@ -34,24 +34,17 @@ export const KNOWN_ERRORS = {
     pattern:
       /database space exceeded|alarm:NOSPACE|NOSPACE|exceeded backend quota|etcdBackendQuotaLowSpace|etcdDatabaseQuotaLowSpace/,
     scene: 'space-quota',
-    nextCommands: [
-      STATUS,
-      'etcdctl snapshot save backup.db',
-      'etcdctl get --prefix --limit=1 -w json ""',
-      'etcdctl compact REVISION',
-      'etcdctl defrag --cluster --command-timeout=60s',
-      'etcdctl alarm disarm',
-    ],
+    nextCommands: [STATUS, 'etcdctl get --prefix --limit=1 -w json ""'],
   },
   'out-of-range': {
     pattern: /tocommit\(\d+\) is out of range|state\.commit \d+ is out of range/,
     scene: 'stale-data-dir',
-    nextCommands: [MEMBERS, 'etcdctl member remove ID', 'etcdctl member add NAME --peer-urls=URL'],
+    nextCommands: [MEMBERS],
   },
   unreadable: {
     pattern: /unmarshal should never fail/,
     scene: 'skipping-a-release',
-    nextCommands: ['etcdctl snapshot save backup.db', 'etcd --name NAME --data-dir DIR --snapshot-count=1'],
+    nextCommands: ['etcd --version'],
   },
   'downgrade-target': {
     pattern: /wrong downgrade target version format|invalid downgrade target version/,
@@ -61,7 +54,7 @@ export const KNOWN_ERRORS = {
   'downgrade-runs': {
     pattern: /cluster has a downgrade job in progress/,
     scene: 'downgrade',
-    nextCommands: [STATUS, 'etcdctl downgrade cancel'],
+    nextCommands: [STATUS],
   },
   'no-downgrade': { pattern: /no inflight downgrade job/, scene: 'downgrade', nextCommands: [STATUS] },
   'no-cluster-version': {
@@ -73,6 +66,11 @@ export const KNOWN_ERRORS = {
     pattern: /invalid downgrade|cluster cannot be downgraded|version "\d[\d.]*" is not supported/,
     scene: 'downgrade',
     nextCommands: [STATUS],
+  },
+  'torn-record': {
+    pattern: /wal: max entry size limit exceeded, recBytes/,
+    scene: null,
+    nextCommands: ['etcd --version', 'df -h'],
   },
   'bad-log': {
     pattern: /crc mismatch|wal: file not found|wal: max entry|walpb: /,
@@ -100,13 +98,13 @@ export const KNOWN_ERRORS = {
   bootstrapped: {
     pattern: /has already been bootstrapped/,
     scene: 'stale-data-dir',
-    nextCommands: [MEMBERS, 'etcdctl member remove ID', 'etcdctl member add NAME --peer-urls=URL'],
+    nextCommands: [MEMBERS],
   },
   'not-listed': {
     pattern:
       /member count is unequal|no match found for existing member|couldn't find local name|unmatched member while checking PeerURLs/,
     scene: 'bootstrap-failure',
-    nextCommands: [MEMBERS, 'etcdctl member add NAME --peer-urls=URL'],
+    nextCommands: [MEMBERS],
   },
   'other-cluster': {
     pattern: /cluster ID mismatch|request sent was ignored/,
@@ -152,7 +150,7 @@ export const KNOWN_ERRORS = {
   'member-exists': {
     pattern: /member ID already exist|Peer URLs already exists|peerURL exists/,
     scene: 'replace-member',
-    nextCommands: [MEMBERS, 'etcdctl member remove ID'],
+    nextCommands: [MEMBERS],
   },
   'no-such-member': { pattern: /member not found/, scene: null, nextCommands: [MEMBERS] },
   'bad-urls': {
@@ -164,13 +162,13 @@ export const KNOWN_ERRORS = {
     pattern:
       /slow fdatasync|sync duration of [\d.]+\w+, expected less|server is likely overloaded|likely from slow disk|failed to send out heartbeat on time|etcdHighFsyncDurations|etcdHighCommitDurations/,
     scene: 'slow-disk',
-    nextCommands: ['etcdctl check perf', STATUS],
+    nextCommands: [DISK_LOAD, STATUS],
   },
   'apply-slow': {
     pattern:
       /apply request took too long|took too long \([^)]*\) to execute|apply entries took too long|etcdGRPCRequestsSlow|etcdHighNumberOfFailedGRPCRequests/,
     scene: 'slow-disk',
-    nextCommands: [STATUS, 'etcdctl check perf'],
+    nextCommands: [STATUS, DISK_LOAD],
   },
   'read-waits': {
     pattern: /waiting for ReadIndex response took too long|timed out waiting for read index response/,
@@ -328,12 +326,12 @@ export const KNOWN_ERRORS = {
   'root-stays': {
     pattern: /invalid auth management/,
     scene: null,
-    nextCommands: ['etcdctl --user=root auth disable'],
+    nextCommands: ['etcdctl --user=root user get root'],
   },
   'auth-off': {
     pattern: /authentication is not enabled/,
     scene: 'enabling-auth',
-    nextCommands: ['etcdctl auth enable'],
+    nextCommands: ['etcdctl user list'],
   },
   'name-taken': {
     pattern: /user name already exists|role name already exists/,

@@ -11,6 +11,7 @@ import {
   type InspectTranslator,
   formatReleaseBootResult,
 } from '../../web/i18n/inspect-report.ts'
+import { formatAdviceSteps } from '../../web/i18n/advice.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import type {
   InspectedMember,
@@ -37,7 +38,7 @@ export function formatInspectReport(opened: InspectedFilesReport, space: SpaceUs
       ? []
       : ['inspect --plan simulates the recovery, and prints its commands for each machine.'],
     verdict === null ? [] : releaseLines(verdict, t),
-    space === null ? [] : spaceLines(space, t),
+    space === null ? [] : spaceLines(space, verdict, t),
   ]
   return parts
     .filter((lines) => lines.length > 0)
@@ -60,9 +61,13 @@ function releaseLines(verdict: BootVerdictSummary, t: InspectTranslator): readon
 }
 
 /** Formats a breakdown of the space used in the db file. */
-function spaceLines(space: SpaceUsageView, t: InspectTranslator): readonly string[] {
+function spaceLines(
+  space: SpaceUsageView,
+  verdict: BootVerdictSummary | null,
+  t: InspectTranslator,
+): readonly string[] {
   const { size, prefixes } = space
-  const advice = adviceForSpaceUsage(space, t)
+  const advice = adviceForSpaceUsage(space, t, verdict?.requested ?? verdict?.release)
   const parts = dbSpaceBreakdown(space).map(([part, bytes]) => t(`${part}Bytes`, { bytes }))
   return [
     formatDbSpaceHeadline(space, t),
@@ -74,9 +79,6 @@ function spaceLines(space: SpaceUsageView, t: InspectTranslator): readonly strin
 
 const MAX_LISTED_PREFIXES = 5
 
-function adviceLines({ summary, details, commands }: InspectAdvice, head: string): readonly string[] {
-  return [
-    ...[summary, details].filter((text) => text !== '' && text !== head),
-    ...commands.map((command) => `  ${command}`),
-  ]
+function adviceLines({ summary, details, steps }: InspectAdvice, head: string): readonly string[] {
+  return [...[summary, details].filter((text) => text !== '' && text !== head), ...formatAdviceSteps(steps)]
 }

@@ -8,6 +8,8 @@ import {
   summarizeDiagnosedCluster,
   type PastedTextDiagnosis,
 } from '../../model/diagnose/diagnosis.ts'
+import { adviceContextOf, adviceForKnownError } from '../../model/advice/known-error-advice.ts'
+import { describeAdviceStep, formatAdviceSteps } from '../../web/i18n/advice.ts'
 import { KNOWN_ERRORS } from '../../model/diagnose/known-errors.ts'
 import { usageError, type CommandIo } from './io.ts'
 
@@ -57,6 +59,10 @@ function diagnosisToJson(diagnosis: PastedTextDiagnosis): unknown {
       means: t(`says-${id}`),
       scene: KNOWN_ERRORS[id].scene,
       next: KNOWN_ERRORS[id].nextCommands,
+      steps: adviceForKnownError(id, adviceContextOf(diagnosis)).map((step) => ({
+        ...step,
+        text: describeAdviceStep(step, 'en'),
+      })),
     })),
   }
 }
@@ -81,6 +87,7 @@ function formatDiagnosis(diagnosis: PastedTextDiagnosis): string {
       t(`says-${id}`),
       `  ${line}${times > 1 ? ` (${t('times', { n: times })})` : ''}`,
       ...KNOWN_ERRORS[id].nextCommands.map((command) => `  $ ${command}`),
+      ...formatAdviceSteps(adviceForKnownError(id, adviceContextOf(diagnosis))),
     ]),
   ]
   return parts

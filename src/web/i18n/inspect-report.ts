@@ -10,6 +10,17 @@ import type {
   SpaceUsageView,
   BootVerdictSummary,
 } from '../../model/protocol/view/inspect.ts'
+import {
+  type AdviceContext,
+  type AdviceStep,
+  buildAdvice,
+  type RemedyChoice,
+} from '../../model/advice/advice.ts'
+import {
+  CORRUPTION_REMEDIES,
+  NO_SPACE_REMEDIES,
+  TORN_RECORD_REMEDIES,
+} from '../../model/advice/known-error-advice.ts'
 import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
 import { groupRecoveryStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../model/releases/releases.ts'
@@ -18,13 +29,12 @@ import type { CatalogTranslator } from './catalog.ts'
 
 export type InspectTranslator = CatalogTranslator<'inspect'>
 
-/** A finding about inspected files, with an explanation and the commands that address it. */
+/** A finding about inspected files, with an explanation and the steps that address it. */
 export interface InspectAdvice {
   /** The finding in one sentence. */
   readonly summary: string
   readonly details: string
-  /** Commands that can be pasted into a shell as they are. */
-  readonly commands: readonly string[]
+  readonly steps: readonly AdviceStep[]
 }
 
 /**
@@ -155,6 +165,8 @@ export function formatReleaseBootResult(
   t: InspectTranslator,
 ): string {
   const { boots, entryIndex, answers, lastFailingPatch } = verdict.byRelease[release]
+  if (release === verdict.release && verdict.warnings[0]?.kind === 'torn-record')
+    return t(boots ? 'startsUnlessTorn' : 'diesOnTorn')
   if (lastFailingPatch !== null && entryIndex !== null)
     return t('diesUpTo', { last: lastFailingPatch, index: entryIndex })
   if (!boots) return entryIndex === null ? t('diesWith') : t('diesAt', { index: entryIndex })
@@ -180,102 +192,116 @@ export function adviceForWarning(
 ): InspectAdvice {
   const { members, verdict } = opened
   const ahead = mostUpToDateMember(opened)
-  const none: readonly string[] = []
+  const advise = (
+    summary: string,
+    details: string,
+    choices: readonly RemedyChoice[] = [],
+  ): InspectAdvice => ({
+    summary,
+    details,
+    steps: buildAdvice(choices, adviceContextOfFiles(opened)),
+  })
+  // Rebuilding from the db is possible only for a single data dir whose db is readable and its own.
+  const db = members.length === 1 ? ahead.db : null
+  const isForeign = verdict?.warnings.some(({ kind }) => kind === 'voters-differ') === true
+  const rebuild = (summary: string, first: readonly RemedyChoice[]): InspectAdvice =>
+    db === null || 'problem' in db || isForeign
+      ? advise(summary, t('useAnother'), [...first, 'restore-backup'])
+      : advise(summary, t('useDb', db), [...first, 'restore-db'])
   switch (warning.kind) {
     case 'snapshot-before-3.7': {
       const release = verdict?.release ?? '3.6'
-      return {
-        summary: t('trap'),
-        details: t('trapHow', { entry: warning.entry, release }),
-        commands: [
-          'etcdctl snapshot save backup.db',
-          ...members.flatMap((member) =>
-            member.wal === null ? [] : [`${startCommandFor(member)} --snapshot-count=1`],
-          ),
-        ],
-      }
+      return advise(t('trap'), t('trapHow', { entry: warning.entry, release }), ['snapshot-on-3.6'])
     }
-    case 'no-quorum':
-      if (warning.here === 0) return { summary: t('othersGone'), ...restoreAdvice(opened, t) }
-      return {
-        summary: t('othersGone'),
-        details: t('noQuorumHow', {
-          name: ahead.name ?? ahead.dir,
-          revision: verdict?.after?.revision ?? 0,
-        }),
-        commands: [`${startCommandFor(ahead)} --force-new-cluster`],
-      }
+    case 'torn-record':
+      return advise(t('tornRecord', warning), t('tornRecordHow'), TORN_RECORD_REMEDIES)
+    case 'no-quorum': {
+      if (warning.here === 0) return rebuild(t('othersGone'), ['start-others'])
+      const how = t('noQuorumHow', { name: ahead.name ?? ahead.dir, revision: verdict?.after?.revision ?? 0 })
+      return advise(t('othersGone'), how, ['start-others', 'force-new-cluster'])
+    }
     case 'db-kept':
-      return { summary: t(verdict?.noWal == null ? 'dbKept' : 'noLog'), ...restoreAdvice(opened, t) }
+      return rebuild(t(verdict?.noWal == null ? 'dbKept' : 'noLog'), ['replace-member'])
     case 'log-cut':
-      return { summary: t('logCut', warning), details: t('logCutHow'), commands: none }
+      return advise(t('logCut', warning), t('logCutHow'), ['replace-member', 'restore-backup'])
     case 'dies': {
-      const { dirs } = warning
       if (members.length === 1 && verdict !== null)
-        return { summary: formatStartableReleases(opened, verdict, t), ...restoreAdvice(opened, t) }
+        return rebuild(formatStartableReleases(opened, verdict, t), ['replace-member'])
       const rest = verdict?.serves === true
-      return { summary: t('someDie', { dirs, rest }), details: rest ? t('rejoin') : '', commands: none }
+      const choices: readonly RemedyChoice[] = rest
+        ? ['replace-member']
+        : ['replace-member', 'restore-backup']
+      return advise(t('someDie', { dirs: warning.dirs, rest }), rest ? t('rejoin') : '', choices)
     }
     case 'other-cluster':
-      return { summary: t('otherClusters', warning), details: t('otherClustersHow'), commands: none }
+      return advise(t('otherClusters', warning), t('otherClustersHow'))
     case 'same-member':
-      return { summary: t('sameMember', warning), details: t('sameMemberHow'), commands: none }
+      return advise(t('sameMember', warning), t('sameMemberHow'))
     case 'removed':
-      return { summary: t('wasRemoved', warning), details: t('wasRemovedHow'), commands: none }
-    case 'voters-differ':
-      return { summary: t('votersDiffer', warning), details: t('votersDifferHow', warning), commands: none }
-    case 'old-members':
-      return { summary: t('oldMembers', warning), details: t('oldMembersHow', warning), commands: none }
-    case 'hashes-differ':
-      return { summary: t('hashesDiffer'), details: t('hashesDifferHow', warning), commands: none }
-    case 'no-space':
+      // The removed member's own files may predate the cluster that it left, so its size is unknown.
       return {
-        summary: t('noSpace'),
-        details: t('noSpaceHow'),
-        commands: [
-          `etcdctl compact ${verdict?.after?.revision ?? 'REVISION'}`,
-          'etcdctl defrag --cluster',
-          'etcdctl alarm disarm',
-        ],
+        summary: t('wasRemoved', warning),
+        details: t('wasRemovedHow'),
+        steps: buildAdvice(['rejoin'], { ...adviceContextOfFiles(opened), voters: null }),
       }
+    case 'voters-differ':
+      return advise(t('votersDiffer', warning), t('votersDifferHow', warning))
+    case 'old-members':
+      return advise(t('oldMembers', warning), t('oldMembersHow', warning))
+    case 'hashes-differ':
+      return advise(t('hashesDiffer'), t('hashesDifferHow', warning), CORRUPTION_REMEDIES)
+    case 'no-space':
+      return advise(t('noSpace'), t('noSpaceHow'), NO_SPACE_REMEDIES)
   }
 }
 
-/** Returns advice to restore a single member from its own db, or to use another source if that db is unusable. */
-function restoreAdvice(
-  { members, verdict }: InspectedFilesReport,
-  t: InspectTranslator,
-): Omit<InspectAdvice, 'summary'> {
-  const [only] = members.length === 1 ? members : []
-  const db = only?.db ?? null
-  const isForeign = verdict?.warnings.some(({ kind }) => kind === 'voters-differ') === true
-  if (only === undefined || db === null || 'problem' in db || isForeign)
-    return { details: t('useAnother'), commands: [] }
-  const tool = verdict?.release === '3.4' ? 'etcdctl' : 'etcdutl'
-  const [from, to] = [`${only.dir}/member/snap/db`, `${only.dir}.new`].map(shellQuote)
-  const command = `${tool} snapshot restore ${from} --skip-hash-check --data-dir ${to}`
-  return { details: t('useDb', db), commands: [command] }
+/** Returns the release and size of the cluster in the opened data dirs, and commands that use its names and paths. */
+function adviceContextOfFiles(opened: InspectedFilesReport): AdviceContext {
+  const { members, verdict } = opened
+  const ahead = mostUpToDateMember(opened)
+  const [db, fresh] = [`${ahead.dir}/member/snap/db`, `${ahead.dir}.new`].map(shellQuote)
+  // Learners are counted too, which at worst keeps a step whose text says when it applies.
+  const size = Math.max(...members.map((member) => member.members.length))
+  return {
+    release: verdict?.requested ?? verdict?.release ?? null,
+    voters: size === 0 ? null : size,
+    commands: {
+      'copy-data-dir': members.map(({ dir }) => `cp -a ${shellQuote(dir)} ${shellQuote(`${dir}.before`)}`),
+      'snapshot-on-3.6': members.flatMap((member) =>
+        member.wal === null ? [] : [`${startCommandFor(member)} --snapshot-count=1`],
+      ),
+      'force-new-cluster': [`${startCommandFor(ahead)} --force-new-cluster`],
+      'restore-db': [`etcdutl snapshot restore ${db} --skip-hash-check --data-dir ${fresh}`],
+      compact: [`etcdctl compact ${verdict?.after?.revision ?? 'REVISION'}`, DEFRAG],
+    },
+  }
 }
 
-/** Returns the state of a backup file and the command that restores it, if it can be restored. */
+const DEFRAG = 'etcdctl defrag --cluster'
+
+/** Returns the state of a backup file and the steps that restore it, if it can be restored. */
 export function adviceForBackup(backup: BackupSummary, t: InspectTranslator): InspectAdvice {
   const { state, file } = backup
-  const none: readonly string[] = []
-  const restore = `etcdutl snapshot restore ${file} --data-dir restored.etcd`
+  const restore = (flags: string): readonly AdviceStep[] =>
+    buildAdvice(['restore-file'], {
+      release: null,
+      voters: null,
+      commands: { 'restore-file': [`etcdutl snapshot restore ${file} --data-dir restored.etcd${flags}`] },
+    })
   switch (state) {
     case 'whole':
-      return { summary: t('backupWhole'), details: '', commands: [restore] }
+      return { summary: t('backupWhole'), details: '', steps: restore('') }
     case 'opened':
     case 'no-hash':
       return {
         summary: t(state === 'opened' ? 'backupOpened' : 'backupNoHash'),
         details: '',
-        commands: [`${restore} --skip-hash-check`],
+        steps: restore(' --skip-hash-check'),
       }
     case 'changed':
-      return { summary: t('backupChanged'), details: t('backupChangedHow'), commands: none }
+      return { summary: t('backupChanged'), details: t('backupChangedHow'), steps: [] }
     case 'cut':
-      return { summary: t('backupCut'), details: t('backupCutHow', backup), commands: none }
+      return { summary: t('backupCut'), details: t('backupCutHow', backup), steps: [] }
   }
 }
 
@@ -309,13 +335,14 @@ export function formatDbSpaceHeadline(
 export function adviceForSpaceUsage(
   { bytes, liveBytes, size, compactedSize, revision }: SpaceUsageView,
   t: InspectTranslator,
+  release: AdviceContext['release'] = null,
 ): InspectAdvice | null {
   if (size <= compactedSize) return null
-  const compact = bytes > liveBytes ? [`etcdctl compact ${revision}`] : []
+  const commands = { defragment: [DEFRAG], compact: [`etcdctl compact ${revision}`, DEFRAG] }
   return {
     summary: t('givesBack', { least: compactedSize }),
     details: t('defragBlocks'),
-    commands: [...compact, 'etcdctl defrag --cluster'],
+    steps: buildAdvice([bytes > liveBytes ? 'compact' : 'defragment'], { release, voters: null, commands }),
   }
 }
 

@@ -45,6 +45,7 @@ function verdictView(verdict: BootReport): BootVerdictSummary {
   const noWal = problems.some(({ kind }) => kind === 'no-wal')
   return {
     release,
+    requested: verdict.requested,
     byRelease,
     boots,
     serves,

@@ -47,7 +47,16 @@ test('one of three members restarts alone, and the others join it', () => {
 
 test('two of three members restart, and a new member replaces the third', () => {
   const { way, does, found } = planOf((path) => !path.startsWith('m3/') || path.endsWith('.snap'))
-  expect([way, ...does]).toEqual(['start', 'start m1', 'start m2', 'remove m3', 'add m3', 'join m3'])
+  expect([way, ...does]).toEqual([
+    'start',
+    'keep m1',
+    'keep m2',
+    'start m1',
+    'start m2',
+    'remove m3',
+    'add m3',
+    'join m3',
+  ])
   expect(found.trial).toMatchObject(RECOVERED)
 })
 

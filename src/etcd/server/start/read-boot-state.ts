@@ -72,6 +72,8 @@ export function readBootState<
   const hasDb = has(DB_PATH) && files.source(DB_PATH).size > 0
   let db: Result<Db | null> = hasDb ? openDb(DB_PATH) : ok(null)
   if (!db.ok) return fail(db.error)
+  const oversized = etcd.has('rejects-torn-record') ? log.describeOversizedTail() : null
+  if (oversized !== null) return fail(`discovery failed: ${oversized}`)
   const walSnapshots = validSnapshotEntries(log)
   if (!walSnapshots.ok) return fail(`discovery failed: ${walSnapshots.error}`)
   const { snapshot, broken } = etcd.readsSnapFiles

@@ -105,6 +105,8 @@ export interface InspectedFilesReport {
 export interface BootVerdictSummary {
   /** The release that this verdict applies to: the one that wrote the data. */
   readonly release: MinorVersion
+  /** The release that the user named, or null if it was detected. */
+  readonly requested: EtcdRelease | MinorVersion | null
   readonly byRelease: Readonly<Record<MinorVersion, ReleaseBootSummary>>
   readonly boots: boolean
   /** Whether enough voters start to elect a leader. */

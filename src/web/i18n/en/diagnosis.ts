@@ -3,30 +3,27 @@ import { pluralize } from './phrases.ts'
 
 /** For each known error or alert from etcd, its client or its monitoring: the meaning and the first thing to check. */
 const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
-  corrupt:
-    'Two members hold different data, so one disk is corrupt. Find the outlier, remove it, and have it rejoin.',
+  corrupt: 'A corruption check found that two members hold different data.',
   'no-quorum': 'Fewer than a majority of members are running. Writes fail until one more is back.',
   'no-leader':
     'There is currently no leader. If this lasts more than a few seconds, too few members can reach each other.',
-  'no-space':
-    'The db is at or near its quota, where writes are rejected. Save a backup, compact to the current revision, defragment each member (it serves no requests meanwhile), then disarm the alarm.',
+  'no-space': 'The db is at or near its quota, where writes are rejected.',
   'out-of-range':
-    'This member’s disk is behind what the others know it had: it was wiped or restored from an old copy. Remove the member, and add it back with an empty disk.',
-  unreadable:
-    '3.7.0 to 3.7.3 cannot read an entry that 3.5 wrote. The data is intact: start 3.7.4 or newer. Or go back to 3.6, let it write one snapshot with --snapshot-count=1, then upgrade again without that flag. Do this on every member.',
+    'This member’s log is shorter than it once was: its disk was wiped, damaged or restored from an old copy.',
+  unreadable: '3.7.0 to 3.7.3 cannot read an entry that 3.5 wrote. The data is intact: start 3.7.4 or newer.',
   downgrade:
     'This etcd is older than its data. Start the release that wrote the data, or follow the etcdctl downgrade procedure.',
-  'bad-log':
-    'The log on this disk is corrupt or incomplete. If the others are healthy, remove this member and add it back.',
-  removed: 'This member was removed from its cluster and cannot rejoin. Add a new one with an empty disk.',
+  'torn-record':
+    'The last WAL record is torn, often by a full disk. 3.5.5 and 3.5.6 do not start on it, but 3.5.7 or newer repairs it.',
+  'bad-log': 'The log on this disk is corrupt or incomplete.',
+  removed: 'This member was removed from its cluster, and cannot rejoin with its old data.',
   'not-listed':
     'Its --initial-cluster does not match `etcdctl member list`, or it has not been added yet. Both must list the same members, each once.',
   'other-cluster':
     'This member was bootstrapped in a different cluster than its peers. Check its data dir and its --initial-cluster.',
   'bad-backup':
-    'This file has changed since it was saved. If etcdutl hashkv changed it, its data is still intact: restore it with --skip-hash-check.',
-  'not-enough-started':
-    'The change would leave the cluster without a majority, so it was rejected. Start the member that is down, or remove it before you add another.',
+    'This file has no hash, or has changed since it was saved. Open it in Inspect to see whether its data is intact.',
+  'not-enough-started': 'The change would leave the cluster without a majority, so it was rejected.',
   'learner-behind': 'The learner has not caught up yet. Wait, and promote it again.',
   unreachable: 'Nothing is listening at that address: the member is down, or the address is wrong.',
   'timed-out': 'The request timed out. A write may still have succeeded, so read the key before you retry.',
@@ -51,24 +48,21 @@ const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
   'not-the-leader': 'Only the leader handles this request. Send it to the leader.',
   clock: 'The clocks of two members differ. Raft is not affected, but leases, certificates and logs are.',
   elected: 'A leader was elected: the cluster is working.',
-  'no-snapshot-file':
-    'The db is older than the newest snapshot, or is missing, so this member cannot start. If the others are healthy, remove it and add it back; otherwise restore a backup.',
+  'no-snapshot-file': 'The db is older than the newest snapshot, or is missing, so this member cannot start.',
   'bad-db':
-    'The file member/snap/db cannot be used: it is corrupt, or this process lacks permission to open it. Keep a copy. If it is corrupt and the others are healthy, remove this member and add it back.',
+    'The file member/snap/db cannot be used: it is corrupt, or this process lacks permission to open it.',
   'disk-full':
-    'The disk itself is full, which is not the same as the quota. Free up space, but do not delete anything in the data dir.',
-  bootstrapped:
-    'This member is starting with an empty disk, but the others know that it has run before. Remove it, add it back, and start it with --initial-cluster-state=existing.',
+    'The disk itself is full, which is not the same as the quota. Free up space, but do not delete anything in the data dir, and do not defragment: that needs more space.',
+  bootstrapped: 'This member is starting with an empty disk, but the others know that it has run before.',
   'not-published':
     'This member has started but cannot reach a majority, so it serves no clients yet. Start the others, and check the peer URLs and the firewall.',
   'stepped-down':
     'This leader stopped hearing from a majority and stepped down. The other members are down, or it is partitioned from them.',
   'not-a-learner': 'This member is not a learner: it is already a voter.',
-  'too-many-learners':
-    'By default a cluster allows one learner at a time. Promote or remove the existing one.',
+  'too-many-learners': 'By default a cluster allows one learner at a time. Promote the existing one first.',
   'asked-a-learner':
     'The request went to a learner, which serves only status requests and serializable reads. Send it to a voter.',
-  'member-exists': 'A member with this address or ID already exists. To replace it, remove it first.',
+  'member-exists': 'A member with this address or ID already exists. If you have just added it, start it.',
   'no-such-member':
     'No member has this ID. It may have been removed; member list shows the IDs, in hexadecimal.',
   'bad-urls': 'A peer URL needs a scheme, a host and a port, and no path.',

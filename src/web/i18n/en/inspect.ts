@@ -85,11 +85,15 @@ export const inspectTexts = {
 
   trap: 'Use 3.7.4 or newer. For an older 3.7, let 3.6 write a snapshot first.',
   trapHow: (p: { entry: number; release: string }) =>
-    `Entry ${p.entry} is in a format that 3.7.0 to 3.7.3 cannot read, and a snapshot makes them skip it. Take a backup first. Then ${
-      p.release === '3.6'
-        ? 'start 3.6 once more like this'
-        : `upgrade to ${p.release === '3.4' ? '3.5, then to 3.6' : '3.6'}, start it like this`
-    }, and write one key. Do this on every member, one at a time. Then upgrade to 3.7 and remove --snapshot-count=1.`,
+    `Entry ${p.entry} is in a format that 3.7.0 to 3.7.3 cannot read, and a snapshot makes them skip it.${
+      p.release === '3.6' ? '' : ` Upgrade to ${p.release === '3.4' ? '3.5, then to 3.6' : '3.6'} first.`
+    }`,
+  tornRecord: (p: { dirs: readonly string[] }) =>
+    `3.5.5 and 3.5.6 do not start on ${formatList(p.dirs)}, but 3.5.7 or newer repairs the WAL and starts.`,
+  tornRecordHow:
+    'The last WAL record is torn, often by a full disk. Do not remove the member or delete its WAL.',
+  startsUnlessTorn: 'starts after truncating a torn write, except for 3.5.5 and 3.5.6',
+  diesOnTorn: 'starts from 3.5.7 on; 3.5.5 and 3.5.6 crash with',
   alone: (p: { here: number }) =>
     p.here === 0
       ? 'Without its voters it cannot serve requests.'
@@ -104,34 +108,33 @@ export const inspectTexts = {
       : `It takes ${p.quorum} of ${p.voters} voters to elect a leader: start ${p.quorum - p.here} more.`,
   othersGone: 'Are the others permanently lost?',
   noQuorumHow: (p: { name: string; revision: number }) =>
-    `Then ${p.name} can continue alone with all its data, up to revision ${p.revision}. The others rejoin with empty disks:`,
+    `Then ${p.name} can continue alone with all its data, up to revision ${p.revision}. The others rejoin with empty disks.`,
   dbKept: 'Do not start it: the end of its log is missing.',
   noLog: 'Do not start it: its WAL is missing.',
   keptReads: (p: { index: number }) =>
     `If it started like this, its next writes would time out and be lost, up to entry ${p.index}.`,
   keptMute: 'If it started like this, it would serve no requests.',
   useDb: (p: { revision: number }) =>
-    `Its db is intact, with everything up to revision ${p.revision}. Rebuild the cluster from it.`,
+    `Its db is intact, with everything up to revision ${p.revision}. If no other member is healthy, rebuild the cluster from it.`,
   useAnother: 'Use another member’s data dir, or restore a backup.',
   someDie: (p: { dirs: readonly string[]; rest: boolean }) =>
     `${formatList(p.dirs)} would crash on startup.${p.rest ? ' The others keep running.' : ''}`,
   logCut: (p: { dirs: readonly string[] }) =>
     `Do not start ${formatList(p.dirs)}: ${pluralize(p.dirs.length, 'its log has', 'their logs have')} lost entries.`,
-  logCutHow:
-    'Such a member can make the others crash or lose acknowledged writes. Have it rejoin with an empty disk:',
-  rejoin: 'A member that crashes can rejoin with an empty disk:',
+  logCutHow: 'Such a member can make the others crash or lose acknowledged writes.',
+  rejoin: 'A member that crashes can rejoin with an empty disk.',
   otherClusters: (p: {
     clusters: readonly { readonly cluster: string; readonly dirs: readonly string[] }[]
   }) =>
     `These directories belong to ${p.clusters.length} clusters: ${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} to ${cluster}`).join('; ')}.`,
   otherClustersHow: 'They never communicate. Inspect each cluster separately.',
   sameMember: (p: { dirs: readonly string[] }) => `${formatList(p.dirs)} belong to the same member.`,
-  sameMemberHow: 'Only ever run one of them: the newer one.',
+  sameMemberHow: 'Only ever run one of them: the newer one. Keep the other as a copy.',
   wasRemoved: (p: { dir: string }) => `The member in ${p.dir} was removed from its cluster.`,
-  wasRemovedHow: 'The others will not let it rejoin. Add a new member, and start it on an empty disk.',
+  wasRemovedHow: 'The others will not let it rejoin with this data.',
   votersDiffer: (p: { dir: string }) => `The db in ${p.dir} does not match its log.`,
   votersDifferHow: (p: { db: readonly string[]; log: readonly string[] }) =>
-    `The db lists the members ${formatList(p.db)}, but the log lists ${formatList(p.log)}. The db comes from another cluster or another point in time. Restore the correct one.`,
+    `The db lists the members ${formatList(p.db)}, but the log lists ${formatList(p.log)}. The db comes from another cluster or another point in time. Copy the data directory, then put the correct db back.`,
   oldMembers: (p: { dir: string }) =>
     `Do not upgrade to 3.6 yet: the db in ${p.dir} has stale membership data.`,
   oldMembersHow: (p: { learners: readonly string[]; removed: readonly string[] }) =>
@@ -148,7 +151,7 @@ export const inspectTexts = {
           ]),
     ].join(
       ' ',
-    )} Older 3.5 releases failed to record the change. 3.5 ignores these records, but 3.6 reads them. First run the latest 3.5 on all members together: each corrects its own record.`,
+    )} Older 3.5 releases failed to record the change. 3.5 ignores these records, but 3.6 reads them. Copy each data directory, then run the latest 3.5 on all members together: each corrects its own record.`,
   noSpace: 'The db is full: writes are rejected.',
   noSpaceHow: `A restart does not clear the NOSPACE alarm. Free up space, then disarm it. ${DEFRAG_BLOCKS}`,
 
@@ -175,7 +178,7 @@ export const inspectTexts = {
   'does-start': (p: { member: string }) => `Start ${p.member}`,
   'does-alone': (p: { member: string }) => `Start ${p.member} as a single-member cluster`,
   'does-again': (p: { member: string }) => `Restart ${p.member} without that flag`,
-  'does-remove': (p: { member: string }) => `${p.member} is gone: remove it first`,
+  'does-remove': (p: { member: string }) => `Only if ${p.member} cannot be started again: remove it`,
   'does-add': (p: { member: string }) =>
     `Add ${p.member}, once all others have been connected for five seconds`,
   'does-aside': (p: { member: string }) => `Move the old files of ${p.member} aside`,
@@ -361,6 +364,6 @@ export const inspectTexts = {
     `These files cover fewer than ${p.quorum} of the ${p.voters} voters, so they do not show what was committed.`,
   hashesDiffer: 'Two members have different keys at the same revision.',
   hashesDifferHow: (p: { dirs: readonly string[] }) =>
-    `${formatList(p.dirs)} disagree: one of them is corrupt. Find the outlier with endpoint hashkv, remove it, and have it rejoin.`,
+    `${formatList(p.dirs)} disagree: one of them is corrupt.`,
   sideBySide: 'Members side by side',
 } as const

@@ -3,24 +3,22 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { diagnosisTexts as en } from '../en/diagnosis.ts'
 
 const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
-  corrupt: '两个成员的数据不一样，有一块磁盘坏了。找出跟别人不同的那个，移除它，再让它重新加入。',
+  corrupt: '损坏检查发现两个成员的数据不一致。',
   'no-quorum': '还在运行的不到一半。再回来一个之前，什么都写不进去。',
   'no-leader': '现在没有领导者。要是过了几秒还这样，就是互相连得上的成员太少了。',
-  'no-space':
-    'db 用满了配额，或者快满了；满了就不让写。先存一个备份，按当前的修订号压缩历史，再给每个成员整理碎片（这时它不响应任何请求），最后解除告警。',
-  'out-of-range': '这个成员的磁盘比别人记得的旧：清空过，或者换回了旧数据。移除它，再用空磁盘重新加入。',
-  unreadable:
-    '3.7.0 到 3.7.3 读不了 3.5 写的条目。数据没坏：换成 3.7.4 或更新的版本就能启动。也可以退回 3.6，用 --snapshot-count=1 让它写一个快照，再去掉这个参数升级。每个成员都要这么做。',
+  'no-space': 'db 用满了配额，或者快满了；满了就会拒绝写入。',
+  'out-of-range': '这个成员的日志比以前短：磁盘被清空、损坏，或者换回了旧数据。',
+  unreadable: '3.7.0 到 3.7.3 读不了 3.5 写的条目。数据没坏：换成 3.7.4 或更新的版本就能启动。',
   downgrade: '这个 etcd 比它的数据旧。用写下这些数据的版本启动，或者走 etcdctl downgrade 的流程。',
-  'bad-log': '这块磁盘上的日志坏了，或者缺了一段。其他成员要是都好，就移除它，再重新加入。',
-  removed: '这个成员已经被移出集群，不会再让它进来。加一个新的，用空磁盘启动。',
+  'torn-record':
+    'WAL 的最后一条记录没写完，常见原因是磁盘已满。3.5.5 和 3.5.6 因此无法启动，3.5.7 及更新的版本会自动修复。',
+  'bad-log': '这块磁盘上的日志已损坏，或者缺了一段。',
+  removed: '这个成员已经被移出集群，不能带着旧数据重新加入。',
   'not-listed':
     '它的 --initial-cluster 和 `etcdctl member list` 列的成员不一样，或者还没有先 member add。两边要一致，每个成员写一次。',
   'other-cluster': '它和别人不是同一个集群建起来的：看看它的数据目录和 --initial-cluster。',
-  'bad-backup':
-    '这个文件和存下来的时候不一样。如果只是跑过 etcdutl hashkv，数据还是好的：恢复时加上 --skip-hash-check。',
-  'not-enough-started':
-    '这样一改，集群就凑不够一半以上，所以没有答应。先把未运行的启动起来，或者先移除它，再加新的。',
+  'bad-backup': '这个文件没有哈希，或者保存之后被改动过。在这里打开它，可以查看数据是否完好。',
+  'not-enough-started': '这项变更会让集群失去多数派，所以被拒绝了。',
   'learner-behind': '学习者还没跟上。等一等，再提升它。',
   unreachable: '那个地址没有响应：成员宕机了，或者地址不对。',
   'timed-out': '没等到回复。写入可能已经成功了：先读一下这个键，再决定要不要重写。',
@@ -39,20 +37,18 @@ const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
   'not-the-leader': '这件事只有领导者能做：去问它。',
   clock: '两个成员的时钟对不上。Raft 不在乎，但租约、证书和日志会受影响。',
   elected: '选出了领导者：集群在正常工作。',
-  'no-snapshot-file':
-    'db 比最新的快照旧，或者不见了，这个成员启动不了。其他成员正常的话，移除它再重新加入；否则从备份恢复。',
-  'bad-db':
-    'member/snap/db 用不了：文件坏了，或者进程没有权限打开。先留一份副本。文件坏了而其他成员正常的话，移除它再重新加入。',
-  'disk-full': '磁盘本身满了，这和配额是两回事。腾出空间，但别删数据目录里的文件。',
-  bootstrapped:
-    '这个成员用空磁盘启动，可其他成员记得它运行过。移除它，重新添加，再带上 --initial-cluster-state=existing 启动。',
+  'no-snapshot-file': 'db 比最新的快照旧，或者不见了，这个成员启动不了。',
+  'bad-db': 'member/snap/db 用不了：文件坏了，或者进程没有权限打开。',
+  'disk-full':
+    '磁盘本身满了，这和配额是两回事。腾出空间，但别删数据目录里的文件，也别整理碎片：那需要更多空间。',
+  bootstrapped: '这个成员用空磁盘启动，可其他成员记得它运行过。',
   'not-published':
     '这个成员启动了，但连不上过半成员，还不能接待客户端。把其他成员启动起来，再检查成员间地址和防火墙。',
   'stepped-down': '领导者收不到过半成员的确认，不再领导了。不是它们宕机了，就是它自己被隔离了。',
   'not-a-learner': '这个成员不是学习者，它已经有投票权了。',
-  'too-many-learners': '默认一次只能有一个学习者。先提升或者移除现有的那个。',
+  'too-many-learners': '默认一次只能有一个学习者。先提升现有的那个。',
   'asked-a-learner': '请求发给了学习者。它只回复状态查询和就地读，请改问投票成员。',
-  'member-exists': '成员列表里已经有这个地址或 ID 了。要替换它，先把它移除。',
+  'member-exists': '成员列表里已经有这个地址或 ID 了。如果是刚添加的，启动它即可。',
   'no-such-member': '没有这个 ID 的成员，可能已经移除了。member list 会列出十六进制的 ID。',
   'bad-urls': '成员间地址要有协议、主机和端口，不能带路径。',
   'read-waits': '读请求在等领导者确认提交位置。这个成员被隔离了，或者没有领导者，或者领导者太慢。',

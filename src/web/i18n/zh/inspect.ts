@@ -73,7 +73,12 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
 
   trap: '请用 3.7.4 或更新的版本。要用更早的 3.7，就先让 3.6 写一个快照。',
   trapHow: (p) =>
-    `条目 ${p.entry} 的写法，3.7.0 到 3.7.3 读不了，有了快照就会跳过它。先存一个备份。然后${p.release === '3.6' ? '把 3.6 这样再启动一次' : `升级到${p.release === '3.4' ? ' 3.5，再到' : ''} 3.6，这样启动`}，写一个键。每个成员都要这么做，一个一个来。然后升级到 3.7，记得去掉 --snapshot-count=1。`,
+    `条目 ${p.entry} 的写法，3.7.0 到 3.7.3 读不了，有了快照就会跳过它。${p.release === '3.6' ? '' : `先升级到${p.release === '3.4' ? ' 3.5，再到' : ''} 3.6。`}`,
+  tornRecord: (p) =>
+    `3.5.5 和 3.5.6 无法在 ${formatList(p.dirs)} 上启动，3.5.7 及更新的版本会修复 WAL 并启动。`,
+  tornRecordHow: 'WAL 的最后一条记录没写完，常见原因是磁盘已满。不要移除成员，也不要删除它的 WAL。',
+  startsUnlessTorn: '截掉末尾没写完的部分就能启动，但 3.5.5 和 3.5.6 除外',
+  diesOnTorn: '3.5.7 起能启动；3.5.5 和 3.5.6 会退出，最后写的是',
   alone: (p) =>
     p.here === 0
       ? '没有投票成员，集群起不来。'
@@ -84,27 +89,27 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
       : `${p.voters} 个投票成员里要有 ${p.quorum} 个，才选得出领导者：还差 ${p.quorum - p.here} 个。`,
   othersGone: '其他的都找不回来了？',
   noQuorumHow: (p) =>
-    `那么 ${p.name} 可以带着它有的数据独自继续，到修订号 ${p.revision} 为止。其他成员用空磁盘重新加入：`,
+    `那么 ${p.name} 可以带着它有的数据独自继续，到修订号 ${p.revision} 为止。其他成员用空磁盘重新加入。`,
   dbKept: '先别启动：日志末尾缺了一段。',
   noLog: '先别启动：日志（WAL）不见了。',
   keptReads: (p) => `就这样启动的话，接下来的写入会超时，也都会丢，一直到条目 ${p.index}。`,
   keptMute: '就这样启动的话，它不会响应任何请求。',
-  useDb: (p) => `db 是好的，到修订号 ${p.revision} 的数据都在。用它重新开始。`,
+  useDb: (p) => `db 是好的，到修订号 ${p.revision} 的数据都在。如果没有其他正常的成员，就用它重建集群。`,
   useAnother: '用别的成员的数据目录，或者恢复一个备份。',
   someDie: (p) => `${formatList(p.dirs)} 一启动就会退出。${p.rest ? '其他成员照常运行。' : ''}`,
   logCut: (p) => `先别启动 ${formatList(p.dirs)}：日志丢了条目。`,
-  logCutHow: '带上这样的成员，其他成员可能丢掉回复过成功的写入，甚至一起退出。让它用空磁盘重新加入：',
-  rejoin: '退出的成员可以用空磁盘重新加入：',
+  logCutHow: '带上这样的成员，其他成员可能丢掉回复过成功的写入，甚至一起退出。',
+  rejoin: '退出的成员可以用空磁盘重新加入。',
   otherClusters: (p) =>
     `这些目录分属 ${p.clusters.length} 个集群：${p.clusters.map(({ cluster, dirs }) => `${formatList(dirs)} 属于 ${cluster}`).join('；')}。`,
   otherClustersHow: '它们互不往来。请一个集群一个集群地看。',
   sameMember: (p) => `${formatList(p.dirs)} 是同一个成员的。`,
-  sameMemberHow: '只能启动其中一个：新的那个。',
+  sameMemberHow: '只能启动其中一个：新的那个。另一个留作副本。',
   wasRemoved: (p) => `${p.dir} 的成员已经被移出集群。`,
-  wasRemovedHow: '其他成员不会再让它进来。加一个新成员，用空磁盘启动。',
+  wasRemovedHow: '其他成员不会让它带着这份数据重新加入。',
   votersDiffer: (p) => `${p.dir} 的 db 和日志不是一套。`,
   votersDifferHow: (p) =>
-    `db 里的成员是 ${formatList(p.db)}，日志里是 ${formatList(p.log)}：db 来自别的集群，或者别的时候。把原来的放回去。`,
+    `db 里的成员是 ${formatList(p.db)}，日志里是 ${formatList(p.log)}：db 来自别的集群，或者别的时候。先复制数据目录，再把正确的 db 放回去。`,
   oldMembers: (p) => `先别升级到 3.6：${p.dir} 的 db 里，成员信息是旧的。`,
   oldMembersHow: (p) =>
     `${[
@@ -135,7 +140,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   'does-start': (p) => `启动 ${p.member}`,
   'does-alone': (p) => `让 ${p.member} 独自组成一个集群`,
   'does-again': (p) => `停下 ${p.member}，去掉那个参数再启动`,
-  'does-remove': (p) => `${p.member} 回不来了：先移除它`,
+  'does-remove': (p) => `仅当 ${p.member} 无法再启动时：移除它`,
   'does-add': (p) => `等其他成员都连上五秒，再添加 ${p.member}`,
   'does-aside': (p) => `把 ${p.member} 的旧文件挪开`,
   'does-join': (p) => `用空的数据目录启动 ${p.member}`,
@@ -294,7 +299,6 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   quorumHolds: (p) => `过半成员都有（${p.voters} 个里的 ${p.quorum} 个）：到索引 ${p.index}。`,
   quorumAbsent: (p) => `${p.voters} 个投票成员，法定人数 ${p.quorum}，这里的文件不够：看不出哪些已经提交。`,
   hashesDiffer: '两个成员修订号相同，键却不一样。',
-  hashesDifferHow: (p) =>
-    `${formatList(p.dirs)} 对不上，有一个坏了。用 endpoint hashkv 看看是谁跟别人不同，移除它，再让它重新加入。`,
+  hashesDifferHow: (p) => `${formatList(p.dirs)} 对不上，有一个坏了。`,
   sideBySide: '成员对照',
 }

@@ -1,6 +1,8 @@
 import { Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 
+import type { AdviceStep } from '../../../../model/advice/advice.ts'
+import { describeAdviceStep } from '../../../i18n/advice.ts'
 import type { InspectAdvice } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
@@ -16,22 +18,47 @@ export function AdviceSection({
   readonly advice: InspectAdvice
   /** The heading already shown above. The advice omits its own heading if it is the same. */
   readonly head?: string
-  /** Content that replaces the advice's own commands, when more steps are needed. */
+  /** Content that replaces the advice's own steps, when more steps are needed. */
   readonly children?: ReactNode
 }) {
   const t = useT('inspect')
-  const { summary, details, commands } = advice
-  // Each `etcd` command starts a server on its own machine, so give each its own copy button.
-  const startsServers = commands.some((line) => line.startsWith('etcd '))
-  const blocks = startsServers || commands.length === 0 ? commands : [commands.join('\n')]
+  const { summary, details, steps } = advice
+  const startsServers = steps.some(startsServer)
   return (
     <section className={styles.advice}>
       {summary !== head && <h3>{summary}</h3>}
       {details !== '' && <p>{details}</p>}
       {startsServers && children === undefined && <p>{t('ownFlags')}</p>}
-      {children ?? blocks.map((text, i) => <CopyableShellCommands key={text} text={text} quiet={i > 0} />)}
+      {children ?? <AdviceSteps steps={steps} />}
     </section>
   )
+}
+
+/** Shows the steps of advice in order, each with its commands. */
+export function AdviceSteps({ steps }: { readonly steps: readonly AdviceStep[] }) {
+  const { lang } = useT('inspect')
+  if (steps.length === 0) return null
+  return (
+    <ol className={styles.steps}>
+      {steps.map((step) => {
+        const { id, commands } = step
+        // Each `etcd` command starts a server on its own machine, so give each its own copy button.
+        const blocks = startsServer(step) || commands.length === 0 ? commands : [commands.join('\n')]
+        return (
+          <li key={id}>
+            <p>{describeAdviceStep(step, lang)}</p>
+            {blocks.map((text) => (
+              <CopyableShellCommands key={text} text={text} quiet />
+            ))}
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+function startsServer({ commands }: AdviceStep): boolean {
+  return commands.some((line) => line.startsWith('etcd '))
 }
 
 /**

@@ -15,6 +15,8 @@ import {
   type ClusterReproduction,
   reproduceDiagnosedCluster,
 } from '../../../../model/diagnose/reproduction.ts'
+import type { AdviceContext } from '../../../../model/advice/advice.ts'
+import { adviceContextOf, adviceForKnownError } from '../../../../model/advice/known-error-advice.ts'
 import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
 import controls from '../../kit/controls.module.css'
 import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
@@ -22,7 +24,7 @@ import { InspectHeader } from './InspectHeader.tsx'
 import type { InspectSession } from './inspect-session.ts'
 import panel from './InspectPanel.module.css'
 import styles from './PastedTextReport.module.css'
-import { CopyableShellCommands } from './AdviceSection.tsx'
+import { AdviceSteps, CopyableShellCommands } from './AdviceSection.tsx'
 
 /**
  * Shows the diagnosis of pasted text: the members it reports, then each known error with its meaning and next steps.
@@ -52,7 +54,11 @@ export function PastedTextReport({
           </article>
         )}
         {diagnosis.knownErrors.map((knownError) => (
-          <KnownErrorSection key={knownError.id} knownError={knownError} />
+          <KnownErrorSection
+            key={knownError.id}
+            knownError={knownError}
+            context={adviceContextOf(diagnosis)}
+          />
         ))}
       </div>
     </>
@@ -122,7 +128,13 @@ function ReproduceButton({ reproduction }: { readonly reproduction: ClusterRepro
   )
 }
 
-function KnownErrorSection({ knownError: { id, line, times } }: { readonly knownError: KnownErrorMatch }) {
+function KnownErrorSection({
+  knownError: { id, line, times },
+  context,
+}: {
+  readonly knownError: KnownErrorMatch
+  readonly context: AdviceContext
+}) {
   const t = useT('diagnosis')
   const session = useSession()
   const guide = useGuide(t.lang)
@@ -146,6 +158,7 @@ function KnownErrorSection({ knownError: { id, line, times } }: { readonly known
         </p>
       )}
       <CopyableShellCommands text={nextCommands.join('\n')} />
+      <AdviceSteps steps={adviceForKnownError(id, context)} />
     </section>
   )
 }

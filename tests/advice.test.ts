@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+
+import { LANGS } from '../src/base/lang.ts'
+import { type AdviceContext, type AdviceStep, buildAdvice } from '../src/model/advice/advice.ts'
+import { adviceForKnownError } from '../src/model/advice/known-error-advice.ts'
+import { REMEDIES, type RemedyId, RISKS } from '../src/model/advice/remedies.ts'
+import { KNOWN_ERROR_IDS, KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
+import { describeAdviceStep } from '../src/web/i18n/advice.ts'
+import { createCatalogTranslator } from '../src/web/i18n/translator.ts'
+
+const REMEDY_IDS = Object.keys(REMEDIES) as RemedyId[]
+const CONTEXTS = ([null, '3.4', '3.5.5', '3.7.4'] as const).flatMap((release) =>
+  [null, 1, 3].map((voters): AdviceContext => ({ release, voters })),
+)
+const DESTRUCTIVE_COMMAND =
+  /member remove|force-new-cluster|snapshot restore|etcdctl (compact|defrag|del|check perf)|auth (dis|en)able|\b(rm|mv) /
+
+const riskOf = ({ id }: Pick<AdviceStep, 'id'>): number => RISKS.indexOf(REMEDIES[id].risk)
+const BACKUP = RISKS.indexOf('backup')
+const idsOf = (steps: readonly AdviceStep[]): readonly RemedyId[] => steps.map(({ id }) => id)
+
+test('all advice is ordered by risk, backs up first, and covers a single-member cluster', () => {
+  for (const context of CONTEXTS) {
+    // Advice for data dirs is some choice of remedies, so try every pair too.
+    const all = [
+      ...KNOWN_ERROR_IDS.map((id) => adviceForKnownError(id, context)),
+      ...REMEDY_IDS.flatMap((a) => REMEDY_IDS.map((b) => buildAdvice([a, b], context))),
+    ]
+    const unsafe = all.filter((steps) => {
+      const risks = steps.map(riskOf)
+      const text = steps.map((step) => describeAdviceStep(step, 'en')).join(' ')
+      const needsOthers = steps.some(({ commands }) => /member (remove|add)|force-new/.test(commands.join()))
+      return (
+        risks.some((risk, i) => risk < (risks[i - 1] ?? 0)) ||
+        (Math.max(...risks) > BACKUP && !text.includes('copy its data directory')) ||
+        (needsOthers && context.voters === 1) ||
+        (needsOthers && context.voters === null && !/only (one )?member/.test(text))
+      )
+    })
+    expect(unsafe.map(idsOf)).toEqual([])
+  }
+})
+
+test('destructive advice occurs only in remedies that declare their risk', () => {
+  const t = createCatalogTranslator('diagnosis', 'en')
+  const harmless = [
+    ...KNOWN_ERROR_IDS.flatMap((id) => KNOWN_ERRORS[id].nextCommands),
+    ...REMEDY_IDS.filter((id) => riskOf({ id }) <= BACKUP).flatMap((id) => REMEDIES[id].commands),
+  ]
+  expect(harmless.filter((command) => DESTRUCTIVE_COMMAND.test(command))).toEqual([])
+  const meanings = KNOWN_ERROR_IDS.map((id) => t(`says-${id}`))
+  expect(meanings.filter((text) => /\b(remove|restore|wipe) (it|the|this|a)\b/i.test(text))).toEqual([])
+})
+
+test('advice mentions a known bug only to releases that may have it', () => {
+  const bugsAt = (release: AdviceContext['release']) =>
+    buildAdvice(['defragment'], { release, voters: 3 }).at(-1)?.bugs
+  expect(bugsAt('3.5.5')).toEqual({
+    issues: [14685, 18842],
+    affected: [['3.5.0', '3.5.16']],
+    fixed: ['3.5.17'],
+  })
+  expect(bugsAt('3.5.10')?.issues).toEqual([18842])
+  expect(bugsAt(null)?.fixed).toEqual(['3.4.35', '3.5.17'])
+  expect(bugsAt('3.5.17')).toBeNull()
+})
+
+test('3.4 restores with etcdctl, because it has no etcdutl', () => {
+  const steps = adviceForKnownError('bad-log', { release: '3.4.23', voters: 1 })
+  expect(idsOf(steps)).toEqual(['copy-data-dir', 'restore-db', 'restore-backup'])
+  expect(steps[1]?.commands[0]).toMatch(/^etcdctl snapshot restore/)
+})
+
+test('each step has its own text in every language', () => {
+  const texts = LANGS.flatMap((lang) =>
+    REMEDY_IDS.map((id) => describeAdviceStep({ id, commands: [], bugs: null }, lang)),
+  )
+  expect(new Set(texts).size).toBe(texts.length)
+})
