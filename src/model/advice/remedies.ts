@@ -55,7 +55,12 @@ const TABLE = {
     hazards: ['forgets-compacted-revision', 'compacts-last-tombstone', ...DEFRAG_BUGS],
   },
   disarm: { risk: 'discards-history', isOnline: true, commands: [DISARM] },
-  'remove-member': { risk: 'discards-member', commands: [REMOVE], ifOnlyMember: 'keep-only-member' },
+  'remove-member': {
+    risk: 'discards-member',
+    isOnline: true,
+    commands: [REMOVE],
+    ifOnlyMember: 'keep-only-member',
+  },
   'replace-member': { risk: 'discards-member', commands: [REMOVE, ADD], ifOnlyMember: 'restore-backup' },
   rejoin: { risk: 'discards-member', commands: [ADD], ifOnlyMember: 'restore-backup' },
   'force-new-cluster': {

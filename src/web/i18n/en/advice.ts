@@ -16,8 +16,9 @@ const steps: Readonly<Record<RemedyId, string>> = {
   'keep-only-member':
     'If the cluster has only one member, never remove it: it has the only copy of the data. To grow the cluster, add a learner.',
   'copy-data-dir':
-    'Before you change anything, stop the member and copy its data directory to a disk with enough room.',
-  'save-snapshot': 'Back up first: save a snapshot, or stop a member and copy its data directory.',
+    'Before you change a member, stop it and copy its data directory to a disk with enough room. Leave the others running.',
+  'save-snapshot':
+    'Back up first: save a snapshot. If a member is already stopped, copy its data directory too.',
   'start-fixed-release':
     'Start a fixed patch release on the same data directory. No acknowledged write is lost, even in a single-member cluster.',
   'snapshot-on-3.6':
