@@ -1,6 +1,7 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
+import { NO_ETCD_FILES } from '../../model/data-dirs/filter-etcd-files.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
 import { extractArchive } from './archive.ts'
 import { type InspectedBackup, backupToJson, inspectBackup } from './backup.ts'
@@ -48,7 +49,7 @@ export function openDataDirs(
   release: ReleaseName | null = null,
 ): Result<OpenedDataDirs> {
   const dirs = groupFilesByMember(files, fallback)
-  if (dirs.length === 0) return err('there is no WAL, no .snap file and no db in it')
+  if (dirs.length === 0) return err(NO_ETCD_FILES)
   const members = dirs.map(parseMemberDir)
   const [only] = members.length === 1 && members[0]?.dir.isDataDir === true ? members : []
   const verdict = members.some(({ wal }) => wal.segments.length > 0)

@@ -11,10 +11,10 @@ export const inspectTexts = {
   inspect: 'Inspect',
   bytes: (p: { bytes: number }) => humanBytes(p.bytes),
 
-  openTitle: 'Open a real etcd data dir',
+  openTitle: 'Open the logs or data of a real etcd',
   openWhat:
-    'A data dir, one of its .wal or .snap files, its db, a snapshot save file, or an archive of them (.tar.gz, .zip). Open several members to compare them. You can also open a run saved here (.json).',
-  openDrop: 'Drop it here, or browse for it.',
+    'Server logs of one or more members (plain or .gz), a data dir or one of its files, a backup, or an archive of data dirs (.tar.gz, .zip). You can also open a run saved here (.json).',
+  openDrop: 'Drop files here, or browse for them.',
   chooseDir: 'Choose a directory',
   chooseFiles: 'Choose files',
   staysHere:
@@ -25,9 +25,9 @@ export const inspectTexts = {
   another: 'Open another',
   openChoice: 'Open items',
   stillOpen: 'Still open:',
-  reading: (p: { names: string; bytes: number }) => `Reading ${p.names}, ${humanBytes(p.bytes)}…`,
-  stop: 'Stop reading',
-  nothing: 'There is no .wal, .snap or db among these files.',
+  reading: (p: { names: string }) => `Reading ${p.names}…`,
+  stop: 'Cancel',
+  nothing: 'This is neither a text log nor etcd data (a WAL, a .snap file or a db).',
   refused: 'Cannot inspect this:',
   died: 'The worker that was reading the files stopped. The simulation is not affected.',
   asking: 'Reading…',

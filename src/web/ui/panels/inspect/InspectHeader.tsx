@@ -40,7 +40,7 @@ export function InspectHeader({
         </select>
       )}
       <button type="button" className={controls.button} onClick={() => inspector.close()}>
-        {t(current?.content.kind === 'text' ? 'closeText' : 'close')}
+        {t(current?.isPasted === true ? 'closeText' : 'close')}
       </button>
       <button type="button" className={controls.button} onClick={() => inspector.show(null)}>
         <Plus size={16} aria-hidden /> {t('another')}

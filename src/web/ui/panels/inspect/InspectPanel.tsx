@@ -13,7 +13,7 @@ import { InspectHeader, OpenDocumentsNav } from './InspectHeader.tsx'
 import { type InspectSession, getInspectSession, type InspectNavigationState } from './inspect-session.ts'
 import { InspectKeyHistory } from './InspectKeyHistory.tsx'
 import { InspectEmptyState } from './InspectEmptyState.tsx'
-import { PastedTextReport } from './PastedTextReport.tsx'
+import { TextReport } from './TextReport.tsx'
 import { WalRecordBrowser } from './WalRecordBrowser.tsx'
 import { DbSpaceUsagePage } from './DbSpaceUsagePage.tsx'
 import { BootVerdictPage } from './BootVerdictPage.tsx'
@@ -26,6 +26,7 @@ export { openDroppedFiles } from './open-dropped-files.ts'
  */
 export function InspectPanel() {
   const t = useT('inspect')
+  const pastedT = useT('diagnosis')
   const inspector = getInspectSession(useSession())
   const state = useSyncExternalStore(inspector.subscribe, () => inspector.state)
   const { current } = state
@@ -57,15 +58,21 @@ export function InspectPanel() {
       )}
       {current?.content.kind === 'reading' && (
         <div className={styles.reading}>
-          <p role="status">{t('reading', { names: current.title, bytes: current.content.bytes })}</p>
+          <p role="status">{t('reading', { names: current.title })}</p>
+          <progress value={current.content.fraction ?? undefined} aria-label={t('asking')} />
           <button type="button" className={controls.button} onClick={() => inspector.close()}>
             {t('stop')}
           </button>
-          <p className={styles.note}>{t('stays')}</p>
+          {!current.isPasted && <p className={styles.note}>{t('stays')}</p>}
         </div>
       )}
       {current?.content.kind === 'text' && (
-        <PastedTextReport inspector={inspector} diagnosis={current.content.reading} />
+        <>
+          <InspectHeader inspector={inspector} note={current.isPasted ? pastedT('pasteStays') : t('stays')} />
+          <div className={styles.page} tabIndex={0}>
+            <TextReport logs={current.content.logs} diagnosis={current.content.reading} />
+          </div>
+        </>
       )}
       {current?.content.kind === 'files' && (
         <OpenedFiles inspector={inspector} place={current.location} opened={current.content.opened} />

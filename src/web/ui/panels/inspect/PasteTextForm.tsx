@@ -3,7 +3,7 @@ import { useId } from 'react'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import styles from './PastedTextReport.module.css'
+import styles from './TextReport.module.css'
 
 /**
  * A text box for logs and command output. During an incident, people have text at hand and will not open a disk full of

@@ -3,24 +3,22 @@ import type { UserOpenedFile } from '../../../../model/protocol/view/inspect.ts'
 const MAX_FILES = 10_000
 const MAX_DEPTH = 8
 
-/** Collects the relevant files from a file picker's result, which is either files or a directory. */
+/** Collects the files from a file picker's result, which is either files or a directory. */
 export function collectPickedFiles(list: FileList): UserOpenedFile[] {
-  return filterEtcdFiles(
-    [...list].map((file) => ({ path: file.webkitRelativePath || file.name, blob: file })),
-  )
+  return [...list].map((file) => ({ path: file.webkitRelativePath || file.name, blob: file }))
 }
 
 /** An item of a drop, which must be extracted while the drop event is being handled. Null if it is not a file. */
 export type DroppedFileItem = FileSystemEntry | File | null
 
-/** Collects the relevant files from dropped items, walking directories recursively. */
+/** Collects the files from dropped items, walking directories recursively. */
 export async function collectDroppedFiles(entries: readonly DroppedFileItem[]): Promise<UserOpenedFile[]> {
   const found: UserOpenedFile[] = []
   for (const entry of entries) {
     if (entry instanceof File) found.push({ path: entry.name, blob: entry })
     else if (entry !== null) await walk(entry, entry.name, 0, found)
   }
-  return filterEtcdFiles(found)
+  return found
 }
 
 async function walk(
@@ -41,12 +39,4 @@ async function walk(
     if (batch.length === 0) return
     for (const one of batch) await walk(one, `${path}/${one.name}`, depth + 1, found)
   }
-}
-
-/** Keeps only etcd's files and archives. A single file is kept whatever its name. */
-function filterEtcdFiles(files: readonly UserOpenedFile[]): UserOpenedFile[] {
-  if (files.length < 2) return [...files]
-  return files.filter(({ path }) =>
-    /\.(wal|snap|db|gz|tgz|tar|zip)$|(^|\/)(db|(wal|snap)\/[^/]+|[^/]*snapshot[^/]*)$/.test(path),
-  )
 }

@@ -1,6 +1,8 @@
-import { err, type Result } from '../../../../base/result.ts'
+import { err, ok, type Result } from '../../../../base/result.ts'
+import { filterEtcdFiles, NO_ETCD_FILES } from '../../../../model/data-dirs/filter-etcd-files.ts'
 import type { PastedTextDiagnosis } from '../../../../model/diagnose/diagnosis.ts'
 import { type DiagnosisError, diagnosePastedText } from '../../../../model/diagnose/diagnose-text.ts'
+import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import type { Session } from '../../../session/session.ts'
 import type {
   InspectQuery,
@@ -28,11 +30,17 @@ export interface InspectDocument {
   readonly id: number
   /** Display name in the list of open documents. */
   readonly title: string
-  readonly content:
-    | { readonly kind: 'reading'; readonly bytes: number }
+  /** False for files, which mark the session as holding private data while they are open. */
+  readonly isPasted: boolean
+  readonly content: /** `fraction` runs from 0 to 1, and is null where progress is not measured. */
+    | { readonly kind: 'reading'; readonly fraction: number | null }
     | { readonly kind: 'files'; readonly opened: InspectedFilesReport }
-    /** Pasted text instead of files. It is diagnosed in the page and sent nowhere. */
-    | { readonly kind: 'text'; readonly reading: PastedTextDiagnosis }
+    /** `logs` describes the server logs in the text, and `reading` its etcdctl output and errors. One may be null. */
+    | {
+        readonly kind: 'text'
+        readonly logs: ServerLogReport | null
+        readonly reading: PastedTextDiagnosis | null
+      }
   readonly location: InspectNavigationState
 }
 
@@ -63,6 +71,8 @@ export interface InspectError {
   readonly reason: string
 }
 
+type ReadResult = Result<InspectDocument['content'], InspectError>
+
 /**
  * Holds the documents that are open on the Inspect page. Files are parsed in workers separate from the simulation, so
  * a malicious file cannot stop the cluster. While files are open, the session is marked as holding private data.
@@ -91,32 +101,52 @@ export class InspectSession {
     if (files.length === 0) return this.fail({ kind: 'nothing', reason: '' })
     const saved = await readSavedRun(files)
     if (saved !== null) return this.play(saved)
-    const title = titleFromFiles(files)
-    const text = await readTextFile(files)
-    if (text !== null) return this.openText(text, title)
-    const bytes = files.reduce((sum, { blob }) => sum + (blob as Blob).size, 0)
-    const id = this.add(title, { kind: 'reading', bytes })
-    const fail = (kind: InspectError['kind'], reason: string): void => {
-      this.removeDocument(id)
-      this.fail({ kind, reason })
-    }
-    const worker = await this.session.spawnWorker().catch((error: unknown) => String(error))
-    if (typeof worker === 'string') return fail('died', worker)
-    if (!this.has(id)) return worker.terminate()
-    const reader = new InspectWorkerClient(worker, (reason) => fail('died', reason))
-    this.workers.set(id, reader)
-    const response = await reader.query({ about: 'open', files })
-    if (!this.has(id)) return
-    if (response.ok) this.updateDocument(id, { content: { kind: 'files', opened: response.value.opened } })
-    else fail('refused', response.error)
+    await this.read(files, titleFromFiles(files), false)
   }
 
   /** Diagnoses pasted text and opens it as a document, or reports that it is not recognized. */
-  openText(text: string, title = titleFromText(text)): void {
-    const reading = diagnosePastedText(text)
-    if (!reading.ok) return this.fail({ kind: reading.error, reason: '' })
-    this.setDraft('')
-    this.add(title, { kind: 'text', reading: reading.value })
+  openText(text: string): void {
+    void this.read([{ path: '', blob: new Blob([text]) }], titleFromText(text), true)
+  }
+
+  /** Adds a document and fills it from a new worker. Closing the document cancels the reading. */
+  private async read(files: readonly UserOpenedFile[], title: string, isPasted: boolean): Promise<void> {
+    const id = this.add(title, isPasted)
+    const fail = (problem: InspectError): void => {
+      if (!this.has(id)) return
+      this.removeDocument(id)
+      this.fail(problem)
+    }
+    const worker = await this.session.spawnWorker().catch((error: unknown) => String(error))
+    if (typeof worker === 'string') return fail({ kind: 'died', reason: worker })
+    if (!this.has(id)) return worker.terminate()
+    const client = new InspectWorkerClient(worker, (reason) => fail({ kind: 'died', reason }))
+    this.workers.set(id, client)
+    const text = await client.query({ about: 'open-text', files })
+    if (!text.ok) return fail({ kind: 'refused', reason: text.error })
+    const isText = text.value.found || isPasted
+    const content = await (isText ? this.readText(id, client) : readDataDirs(client, files))
+    if (!content.ok) return fail(content.error)
+    if (!this.has(id)) return
+    if (isText) this.stopWorker(id)
+    if (isPasted) this.setDraft('')
+    this.updateDocument(id, { content: content.value })
+  }
+
+  /** Reads the text files that the worker has opened, slice by slice, and updates the document's progress. */
+  private async readText(id: number, client: InspectWorkerClient): Promise<ReadResult> {
+    for (;;) {
+      const response = await client.query({ about: 'read-text' })
+      if (!response.ok) return err({ kind: 'refused', reason: response.error })
+      const { progress } = response.value
+      if (progress.state === 'reading') {
+        this.updateDocument(id, { content: { kind: 'reading', fraction: progress.fraction } })
+        continue
+      }
+      const reading = diagnosePastedText(progress.text)
+      if (!reading.ok && progress.report === null) return err({ kind: reading.error, reason: '' })
+      return ok({ kind: 'text', logs: progress.report, reading: reading.ok ? reading.value : null })
+    }
   }
 
   setDraft(draft: string): void {
@@ -218,8 +248,9 @@ export class InspectSession {
     })
   }
 
-  private add(title: string, content: InspectDocument['content']): number {
-    const doc: InspectDocument = { id: ++this.ids, title, content, location: INITIAL_LOCATION }
+  private add(title: string, isPasted: boolean): number {
+    const content = { kind: 'reading', fraction: null } as const
+    const doc: InspectDocument = { id: ++this.ids, title, isPasted, content, location: INITIAL_LOCATION }
     this.setState({ documents: [...this.state.documents, doc], current: doc, problem: null })
     return doc.id
   }
@@ -233,9 +264,13 @@ export class InspectSession {
     this.setState({ documents, current: documents.find((one) => one.id === this.state.current?.id) ?? null })
   }
 
-  private removeDocument(id: number): void {
+  private stopWorker(id: number): void {
     this.workers.get(id)?.terminate('The files were closed.')
     this.workers.delete(id)
+  }
+
+  private removeDocument(id: number): void {
+    this.stopWorker(id)
     const { documents, current } = this.state
     this.setState({
       documents: documents.filter((one) => one.id !== id),
@@ -249,7 +284,7 @@ export class InspectSession {
 
   private setState(patch: Partial<InspectorState>): void {
     this.state = { ...this.state, ...patch }
-    const holdsFiles = this.state.documents.some(({ content }) => content.kind !== 'text')
+    const holdsFiles = this.state.documents.some(({ isPasted }) => !isPasted)
     this.session.setPrivateFilesOpen(holdsFiles || this.isRunningOpenedFiles())
     for (const listener of this.listeners) listener()
   }
@@ -273,15 +308,16 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   }
 }
 
-/** Returns the text of a single log or terminal capture (`.txt`, `.log`, `.out`), or null for other files. */
-async function readTextFile(files: readonly UserOpenedFile[]): Promise<string | null> {
-  const [file] = files
-  if (files.length !== 1 || file === undefined || !/\.(txt|log|out)$/.test(file.path)) return null
-  return (file.blob as Blob).slice(-MAX_TEXT_BYTES).text()
+async function readDataDirs(
+  client: InspectWorkerClient,
+  files: readonly UserOpenedFile[],
+): Promise<ReadResult> {
+  const response = await client.query({ about: 'open', files: filterEtcdFiles(files) })
+  if (response.ok) return ok({ kind: 'files', opened: response.value.opened })
+  const reason = response.error
+  return err(reason === NO_ETCD_FILES ? { kind: 'nothing', reason: '' } : { kind: 'refused', reason })
 }
 
-/** Only this many bytes at the end of a log file are read, since the end matters most. */
-const MAX_TEXT_BYTES = 16 * 1024 * 1024
 const MAX_SAVED_RUN_BYTES = 16 * 1024 * 1024
 
 function currentDataDirs(session: Session): string | undefined {

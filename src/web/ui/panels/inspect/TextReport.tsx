@@ -2,7 +2,6 @@ import { Crown, Play } from 'lucide-react'
 import { useState } from 'react'
 
 import { describeDiagnosedCluster } from '../../../i18n/diagnosis-summary.ts'
-import { getStoryTitle, useGuide } from '../../../i18n/story-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import {
@@ -18,50 +17,61 @@ import {
 import type { AdviceContext } from '../../../../model/advice/advice.ts'
 import { adviceContextOf, adviceForKnownError } from '../../../../model/advice/known-error-advice.ts'
 import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
+import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import controls from '../../kit/controls.module.css'
 import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
-import { InspectHeader } from './InspectHeader.tsx'
-import type { InspectSession } from './inspect-session.ts'
+import { ServerLogDiagnosis } from './ServerLogDiagnosis.tsx'
+import { StoryLink } from './StoryLink.tsx'
 import panel from './InspectPanel.module.css'
-import styles from './PastedTextReport.module.css'
+import styles from './TextReport.module.css'
 import { AdviceSteps, CopyableShellCommands } from './AdviceSection.tsx'
 
+/** A log this short that shows no cause is a question about its lines, so they are explained one by one. */
+const MAX_EXPLAINED_LINES = 2
+
 /**
- * Shows the diagnosis of pasted text: the members it reports, then each known error with its meaning and next steps.
+ * Shows what a text says: the diagnosis of its server logs or else its known errors, and the members that its etcdctl
+ * output reports.
  */
-export function PastedTextReport({
-  inspector,
+export function TextReport({
+  logs,
   diagnosis,
 }: {
-  readonly inspector: InspectSession
-  readonly diagnosis: PastedTextDiagnosis
+  readonly logs: ServerLogReport | null
+  readonly diagnosis: PastedTextDiagnosis | null
 }) {
-  const t = useT('diagnosis')
-  const [first, ...more] = describeDiagnosedCluster(diagnosis, t)
-  const reproduction = reproduceDiagnosedCluster(diagnosis)
+  const knownErrors = diagnosis?.knownErrors ?? []
+  const cluster = diagnosis !== null && <ClusterSummary diagnosis={diagnosis} />
+  const explainsLines =
+    logs === null ||
+    (knownErrors.length > 0 &&
+      logs.lines <= MAX_EXPLAINED_LINES &&
+      ['none', 'unknown'].includes(logs.diagnosis.cause))
+  if (!explainsLines) return <ServerLogDiagnosis report={logs}>{cluster}</ServerLogDiagnosis>
   return (
     <>
-      <InspectHeader inspector={inspector} note={t('pasteStays')} />
-      <div className={panel.page} tabIndex={0}>
-        {first !== undefined && (
-          <article className={styles.cluster}>
-            <h2 className={panel.verdict}>{first}</h2>
-            {more.map((sentence) => (
-              <p key={sentence}>{sentence}</p>
-            ))}
-            <Members diagnosis={diagnosis} label={first} />
-            {reproduction !== null && <ReproduceButton reproduction={reproduction} />}
-          </article>
-        )}
-        {diagnosis.knownErrors.map((knownError) => (
-          <KnownErrorSection
-            key={knownError.id}
-            knownError={knownError}
-            context={adviceContextOf(diagnosis)}
-          />
-        ))}
-      </div>
+      {cluster}
+      {diagnosis?.knownErrors.map((knownError) => (
+        <KnownErrorSection key={knownError.id} knownError={knownError} context={adviceContextOf(diagnosis)} />
+      ))}
     </>
+  )
+}
+
+function ClusterSummary({ diagnosis }: { readonly diagnosis: PastedTextDiagnosis }) {
+  const t = useT('diagnosis')
+  const [first, ...more] = describeDiagnosedCluster(diagnosis, t)
+  if (first === undefined) return null
+  const reproduction = reproduceDiagnosedCluster(diagnosis)
+  return (
+    <article className={styles.cluster}>
+      <h2 className={panel.verdict}>{first}</h2>
+      {more.map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      <Members diagnosis={diagnosis} label={first} />
+      {reproduction !== null && <ReproduceButton reproduction={reproduction} />}
+    </article>
   )
 }
 
@@ -136,8 +146,6 @@ function KnownErrorSection({
   readonly context: AdviceContext
 }) {
   const t = useT('diagnosis')
-  const session = useSession()
-  const guide = useGuide(t.lang)
   const { scene, nextCommands } = KNOWN_ERRORS[id]
   return (
     <section className={styles.knownError}>
@@ -145,18 +153,7 @@ function KnownErrorSection({
       <p>
         <code>{line}</code> {times > 1 && t('times', { n: times })}
       </p>
-      {scene !== null && guide !== null && (
-        <p>
-          {t('watch')}{' '}
-          <button
-            type="button"
-            className={controls.link}
-            onClick={() => session.openStory({ kind: 'scene', id: scene })}
-          >
-            {getStoryTitle({ kind: 'scene', id: scene }, guide)}
-          </button>
-        </p>
-      )}
+      {scene !== null && <StoryLink name={scene} />}
       <CopyableShellCommands text={nextCommands.join('\n')} />
       <AdviceSteps steps={adviceForKnownError(id, context)} />
     </section>

@@ -1,0 +1,10 @@
+/** The error for files among which no WAL, snapshot or db was found. */
+export const NO_ETCD_FILES = 'there is no WAL, no .snap file and no db in it'
+
+/** Keeps the files that are named like etcd's files or like archives. A single file is kept whatever its name. */
+export function filterEtcdFiles<F extends { readonly path: string }>(files: readonly F[]): readonly F[] {
+  if (files.length < 2) return files
+  return files.filter(({ path }) =>
+    /\.(wal|snap|db|gz|tgz|tar|zip)$|(^|\/)(db|(wal|snap)\/[^/]+|[^/]*snapshot[^/]*)$/.test(path),
+  )
+}
