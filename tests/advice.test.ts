@@ -1,5 +1,11 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
+import { byteSourceFromArray } from '../src/base/byte-source.ts'
+import { extractIfArchive, openDataDirs } from '../src/etcd/datadir/inspect.ts'
+import { buildRecoveryPlan } from '../src/etcd/datadir/recovery-plan.ts'
+import { adviceForWarning } from '../src/web/i18n/inspect-report.ts'
+import { buildInspectOverview } from '../src/worker/inspect/opened-view.ts'
 import { LANGS } from '../src/base/lang.ts'
 import { type AdviceContext, type AdviceStep, buildAdvice } from '../src/model/advice/advice.ts'
 import { adviceForKnownError } from '../src/model/advice/known-error-advice.ts'
@@ -63,6 +69,22 @@ test('advice mentions a known bug only to releases that may have it', () => {
   expect(bugsAt('3.5.10')?.issues).toEqual([18842])
   expect(bugsAt(null)?.fixed).toEqual(['3.4.35', '3.5.17'])
   expect(bugsAt('3.5.17')).toBeNull()
+})
+
+test.each([
+  ['log-zeroed-35', ['copy-data-dir', 'restore-db']],
+  ['one-of-three-37', ['start-others', 'copy-data-dir', 'force-new-cluster']],
+  ['one-db-of-three-damaged-36', ['copy-data-dir', 'replace-member']],
+])('the advice for %s fits its cluster, and its recovery plan starts with a copy', (name, expected) => {
+  const bytes = readFileSync(new URL(`fixtures/started/${name}.tar.gz`, import.meta.url))
+  const files = extractIfArchive(name, byteSourceFromArray(bytes))
+  const opened = openDataDirs(files.ok ? files.value : [])
+  if (!opened.ok) throw new Error(opened.error)
+  const report = buildInspectOverview(opened.value)
+  const t = createCatalogTranslator('inspect', 'en')
+  const [first] = (report.verdict?.warnings ?? []).map((warning) => adviceForWarning(warning, report, t))
+  expect(idsOf(first?.steps ?? [])).toEqual(expected)
+  expect(buildRecoveryPlan(opened.value)?.steps[0]?.action).toBe('keep')
 })
 
 test('3.4 restores with etcdctl, because it has no etcdutl', () => {

@@ -70,6 +70,12 @@ export function buildAdvice(choices: readonly RemedyChoice[], context: AdviceCon
     }))
 }
 
+/** Returns the steps that lose no write, to try before a disaster recovery. Empty if they would only be a backup. */
+export function stepsBeforeRecovery(steps: readonly AdviceStep[]): readonly AdviceStep[] {
+  const lossless = steps.filter(({ id }) => REMEDIES[id].risk !== 'discards-writes')
+  return lossless.slice(0, lossless.findLastIndex(({ id }) => REMEDIES[id].risk !== 'backup') + 1)
+}
+
 function riskRank(id: RemedyId): number {
   return RISKS.indexOf(REMEDIES[id].risk)
 }

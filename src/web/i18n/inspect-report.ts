@@ -365,6 +365,7 @@ export function describeRecoveryPlan(
   const spansMachines = plan.steps.some(({ on }) => on !== plan.steps[0]?.on)
   const kept = plan.backupRevision ?? ('problem' in trial ? null : trial.revision)
   return [
+    ...(plan.strategy !== 'start' && spansMachines ? [t('lastResort')] : []),
     ...(plan.strategy === 'restore' && spansMachines ? [t('way-restore')] : []),
     ...(plan.strategy === 'start' || kept === null ? [] : [t('lost', { revision: kept })]),
     'problem' in trial ? t('planFails', trial) : t('planEnds', trial),

@@ -184,6 +184,8 @@ export const inspectTexts = {
   'does-aside': (p: { member: string }) => `Move the old files of ${p.member} aside`,
   'does-join': (p: { member: string }) => `Start ${p.member} on an empty data dir`,
   'does-restore': (p: { member: string }) => `Create a new data dir for ${p.member}`,
+  lastResort:
+    'Use this plan only if no majority of the members can be started: it replaces the whole cluster.',
   tellsOfLoss:
     '--bump-revision and --mark-compacted are for clients that have cached the lost data: their watches are canceled, and they reload everything.',
   planEnds: (p: { members: number; revision: number; keys: number }) =>

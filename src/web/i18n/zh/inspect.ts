@@ -145,6 +145,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   'does-aside': (p) => `把 ${p.member} 的旧文件挪开`,
   'does-join': (p) => `用空的数据目录启动 ${p.member}`,
   'does-restore': (p) => `给 ${p.member} 建一个新的数据目录`,
+  lastResort: '仅当无法启动过半成员时才使用这个方案：它会替换整个集群。',
   tellsOfLoss:
     '有些客户端还记得丢掉的改动。加上 --bump-revision 和 --mark-compacted，它们的监听就会中断，然后重新读一遍全部数据。',
   planEnds: (p) => `在这里先跑过一遍：最后有 ${p.members} 个成员，修订号 ${p.revision}，${p.keys} 个键。`,

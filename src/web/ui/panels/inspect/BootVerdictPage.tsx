@@ -76,11 +76,16 @@ export function BootVerdictPage({
             <RecoverySteps inspector={inspector} />
           </AdviceSection>
         )}
-        {verdict?.warnings.map((warning, i) => (
-          <AdviceSection key={i} advice={adviceForWarning(warning, opened, t)} head={head}>
-            {warning === planned ? <RecoverySteps inspector={inspector} /> : undefined}
-          </AdviceSection>
-        ))}
+        {verdict?.warnings.map((warning, i) => {
+          const advice = adviceForWarning(warning, opened, t)
+          return (
+            <AdviceSection key={i} advice={advice} head={head}>
+              {warning === planned ? (
+                <RecoverySteps inspector={inspector} advice={advice.steps} />
+              ) : undefined}
+            </AdviceSection>
+          )
+        })}
         {verdict !== null && (
           <ReleaseCompatibility
             releases={MINOR_VERSIONS.slice(releaseIndex)}

@@ -8,13 +8,21 @@ import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { DryRunStatus } from './DryRunStatus.tsx'
-import { CopyableShellCommands, CopyButton } from './AdviceSection.tsx'
+import { type AdviceStep, stepsBeforeRecovery } from '../../../../model/advice/advice.ts'
+import { AdviceSteps, CopyableShellCommands, CopyButton } from './AdviceSection.tsx'
 
 /**
  * Shows the recovery plan for a cluster that cannot recover on its own: the commands for each machine, tested in the
  * simulator before they are shown.
  */
-export function RecoverySteps({ inspector }: { readonly inspector: InspectSession }) {
+export function RecoverySteps({
+  inspector,
+  advice = [],
+}: {
+  readonly inspector: InspectSession
+  /** The advice that the plan details. Its less destructive steps are shown first. */
+  readonly advice?: readonly AdviceStep[]
+}) {
   const t = useT('inspect')
   const response = useWorkerQuery({ about: 'recovery' }, (query) => inspector.query(query)).data
   if (response === null) return <p role="status">{t('planComes')}</p>
@@ -24,6 +32,7 @@ export function RecoverySteps({ inspector }: { readonly inspector: InspectSessio
   const { plan, trial } = recovery
   return (
     <section aria-label={t('planSteps')}>
+      {plan.strategy !== 'start' && <AdviceSteps steps={stepsBeforeRecovery(advice)} />}
       {describeRecoveryPlan(recovery, t).map((text) => (
         <p key={text}>{text}</p>
       ))}
