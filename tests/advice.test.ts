@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
+import { LANGS } from '../src/base/lang.ts'
 import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { extractIfArchive, openDataDirs } from '../src/etcd/datadir/inspect.ts'
 import { buildRecoveryPlan } from '../src/etcd/datadir/recovery-plan.ts'
 import { adviceForWarning } from '../src/web/i18n/inspect-report.ts'
 import { buildInspectOverview } from '../src/worker/inspect/opened-view.ts'
-import { LANGS } from '../src/base/lang.ts'
+import type { AdviceTexts } from '../src/web/i18n/en/advice.ts'
 import { type AdviceContext, type AdviceStep, buildAdvice } from '../src/model/advice/advice.ts'
 import { adviceForKnownError } from '../src/model/advice/known-error-advice.ts'
 import { REMEDIES, type RemedyId, RISKS } from '../src/model/advice/remedies.ts'
@@ -34,7 +35,7 @@ test('all advice is ordered by risk, backs up first, and covers a single-member 
     ]
     const unsafe = all.filter((steps) => {
       const risks = steps.map(riskOf)
-      const text = steps.map((step) => describeAdviceStep(step, 'en')).join(' ')
+      const text = steps.map((step) => describeAdviceStep(step)).join(' ')
       const needsOthers = steps.some(({ commands }) => /member (remove|add)|force-new/.test(commands.join()))
       return (
         risks.some((risk, i) => risk < (risks[i - 1] ?? 0)) ||
@@ -72,7 +73,7 @@ test('advice mentions a known bug only to releases that may have it', () => {
 })
 
 test.each([
-  ['log-zeroed-35', ['copy-data-dir', 'restore-db']],
+  ['log-zeroed-35', ['copy-data-dir', 'restore-db', 'restore-backup']],
   ['one-of-three-37', ['start-others', 'copy-data-dir', 'force-new-cluster']],
   ['one-db-of-three-damaged-36', ['copy-data-dir', 'replace-member']],
 ])('the advice for %s fits its cluster, and its recovery plan starts with a copy', (name, expected) => {
@@ -94,8 +95,13 @@ test('3.4 restores with etcdctl, because it has no etcdutl', () => {
 })
 
 test('each step has its own text in every language', () => {
-  const texts = LANGS.flatMap((lang) =>
-    REMEDY_IDS.map((id) => describeAdviceStep({ id, commands: [], bugs: null }, lang)),
+  const languages = import.meta.glob<AdviceTexts>('../src/web/i18n/*/advice.ts', {
+    eager: true,
+    import: 'adviceTexts',
+  })
+  expect(Object.keys(languages)).toHaveLength(LANGS.length)
+  const texts = Object.values(languages).flatMap((language) =>
+    REMEDY_IDS.map((id) => describeAdviceStep({ id, commands: [], bugs: null }, language)),
   )
   expect(new Set(texts).size).toBe(texts.length)
 })

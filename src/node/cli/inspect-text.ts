@@ -61,7 +61,7 @@ function diagnosisToJson(diagnosis: PastedTextDiagnosis): unknown {
       next: KNOWN_ERRORS[id].nextCommands,
       steps: adviceForKnownError(id, adviceContextOf(diagnosis)).map((step) => ({
         ...step,
-        text: describeAdviceStep(step, 'en'),
+        text: describeAdviceStep(step),
       })),
     })),
   }

@@ -1,14 +1,9 @@
-import type { Lang } from '../../base/lang.ts'
 import type { AdviceStep } from '../../model/advice/advice.ts'
 import { REMEDIES } from '../../model/advice/remedies.ts'
-import { adviceTexts as en } from './en/advice.ts'
-import { adviceTexts as zh } from './zh/advice.ts'
+import { adviceTexts, type AdviceTexts } from './en/advice.ts'
 
-const TEXTS: Readonly<Record<Lang, typeof en>> = { en, zh }
-
-/** Describes a step of advice, followed by the known bugs that concern it. */
-export function describeAdviceStep({ id, bugs }: AdviceStep, lang: Lang): string {
-  const texts = TEXTS[lang]
+/** Describes a step of advice, followed by the known bugs that concern it. `texts` defaults to English. */
+export function describeAdviceStep({ id, bugs }: AdviceStep, texts: AdviceTexts = adviceTexts): string {
   const step = texts.steps[id]
   if (bugs === null) return step
   return texts[REMEDIES[id].hazards === undefined ? 'withBugs' : 'hazard']({ step, bugs: texts.bugs(bugs) })
@@ -17,7 +12,7 @@ export function describeAdviceStep({ id, bugs }: AdviceStep, lang: Lang): string
 /** Formats advice for a terminal: numbered steps, each followed by its commands. */
 export function formatAdviceSteps(steps: readonly AdviceStep[]): readonly string[] {
   return steps.flatMap((step, i) => [
-    `  ${i + 1}. ${describeAdviceStep(step, 'en')}`,
+    `  ${i + 1}. ${describeAdviceStep(step)}`,
     ...step.commands.map((command) => `     $ ${command}`),
   ])
 }

@@ -58,3 +58,5 @@ export const adviceTexts = {
     `${p.step} Use the newest patch release for this step. ${p.bugs}`,
   withBugs: (p: { step: string; bugs: string }): string => `${p.step} ${p.bugs}`,
 }
+
+export type AdviceTexts = typeof adviceTexts

@@ -1,7 +1,7 @@
-import type { adviceTexts as en } from '../en/advice.ts'
+import type { AdviceTexts } from '../en/advice.ts'
 import { formatList } from './phrases.ts'
 
-export const adviceTexts: typeof en = {
+export const adviceTexts: AdviceTexts = {
   steps: {
     'known-cause': '原因可能是 etcd 的 bug。升级可以避免再次发生，但不会修复数据。',
     'compare-hashes':

@@ -1,13 +1,20 @@
 import { Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 
+import { pickByLang } from '../../../../base/lang.ts'
 import type { AdviceStep } from '../../../../model/advice/advice.ts'
 import { describeAdviceStep } from '../../../i18n/advice.ts'
+import type { AdviceTexts } from '../../../i18n/en/advice.ts'
 import type { InspectAdvice } from '../../../i18n/inspect-report.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import { copyText } from '../../kit/copy-text.ts'
 import styles from './AdviceSection.module.css'
+
+const TEXTS = import.meta.glob<AdviceTexts>('../../../i18n/*/advice.ts', {
+  eager: true,
+  import: 'adviceTexts',
+})
 
 /** Shows a finding and the commands that address it, with copy buttons. */
 export function AdviceSection({
@@ -46,7 +53,7 @@ export function AdviceSteps({ steps }: { readonly steps: readonly AdviceStep[] }
         const blocks = startsServer(step) || commands.length === 0 ? commands : [commands.join('\n')]
         return (
           <li key={id}>
-            <p>{describeAdviceStep(step, lang)}</p>
+            <p>{describeAdviceStep(step, pickByLang(TEXTS, lang))}</p>
             {blocks.map((text) => (
               <CopyableShellCommands key={text} text={text} quiet />
             ))}
