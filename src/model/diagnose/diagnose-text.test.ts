@@ -96,15 +96,13 @@ etcd_server_quota_backend_bytes 2.147483648e+09`)
   expect(members).toMatchObject([{ id: 'd794a66729b461eb', leads: true, quota: 2_147_483_648 }])
 })
 
-test('ignores errors that an election resolved or that are a day old', () => {
-  const line = (at: string, msg: string): string => JSON.stringify({ level: 'info', ts: at, msg })
-  const lost = line('2026-01-02T03:04:05.1Z', 'raft.node: 1a lost leader 2b at term 3')
-  const elected = line('2026-01-02T03:04:06.3Z', 'raft.node: 1a elected leader 3c at term 4')
-  const later = line('2026-01-03T03:04:06.3Z', 'slow fdatasync')
-  const known = (text: string): readonly string[] => read(text).knownErrors.map(({ id }) => id)
-  expect(known(lost)).toEqual(['no-leader'])
-  expect(known(`${elected}\n${lost}`)).toEqual(['elected'])
-  expect(known(`${lost}\n${later}`)).toEqual(['disk-slow'])
+test('explains a single log line, but of a longer log only the errors that need repair', () => {
+  const line = (msg: string): string => JSON.stringify({ level: 'info', ts: '2026-01-02T03:04:05.1Z', msg })
+  const lost = line('raft.node: 1a lost leader 2b at term 3')
+  const elected = line('raft.node: 1a elected leader 3c at term 4')
+  expect(knownErrorIdsIn(lost)).toEqual(['no-leader'])
+  expect(knownErrorIdsIn(`${lost}\n${elected}`)).toEqual([])
+  expect(knownErrorIdsIn(`${line('database space exceeded')}\n${lost}\n${elected}`)).toEqual(['no-space'])
 })
 
 test("finds status responses nested in another tool's report", () => {
@@ -155,14 +153,6 @@ test('hashes taken at different compact revisions do not indicate corruption', (
   expect([knownErrorIdsIn(hashes(50, 90)), knownErrorIdsIn(hashes(50, 50))]).toEqual([[], ['corrupt']])
 })
 
-test('uses the end of a log as the current state, regardless of length and time zones', () => {
-  const lost = '2026-03-01T10:00:00.000Z etcdserver: no leader'
-  const elected = (at: string): string => `${at} raft.node: 8e9e05c5 elected leader 91bc3c39 at term 9`
-  const long = `${lost}\n${'.\n'.repeat(50_000)}${elected('2026-03-02T10:00:00.000Z')}`
-  expect(knownErrorIdsIn(long)).not.toContain('no-leader')
-  expect(knownErrorIdsIn(`${elected('2026-03-01T17:00:00.000123+0800')}\n${lost}`)).toContain('no-leader')
-})
-
 describe('does not infer more than the input shows', () => {
   function summarize(...lines: readonly string[]): {
     up: number
@@ -204,16 +194,6 @@ describe('does not infer more than the input shows', () => {
       deposed: 0,
       errorIds: ['other-cluster'],
     })
-  })
-
-  it.each([
-    ['Jan 01 10:00:00 h etcd[1]: *', 'Jan 01 10:00:02 h etcd[1]: *'],
-    ['{"ts":1767261600.1,"msg":"*"}', '{"ts":1767261602.1,"msg":"*"}'],
-    ['*', '*'],
-  ])('an election clears the no-leader error in lines like %s', (first, second) => {
-    const [lost, elected] = ['82 lost leader 91 at term 2', '82 elected leader 91 at term 3']
-    expect(summarize(first.replace('*', lost), second.replace('*', elected)).errorIds).toEqual(['elected'])
-    expect(summarize(first.replace('*', elected), second.replace('*', lost)).errorIds).toContain('no-leader')
   })
 
   it('reads samples in Prometheus format and does not treat a zero counter as an error', () => {

@@ -3,10 +3,10 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { parseMetricSample, membersFromMetrics } from './metric-samples.ts'
 import type { PastedTextDiagnosis, DiagnosedMember, KnownErrorMatch } from './diagnosis.ts'
 import { type EtcdctlRow, splitEtcdctlOutput } from './split-etcdctl-output.ts'
-import { pickTimestampParser, parseLogTimestamp } from './log-timestamp.ts'
+import { withoutLogSymptoms } from '../server-logs/without-log-symptoms.ts'
 import { KNOWN_ERROR_IDS, type KnownErrorId, matchKnownError } from './known-errors.ts'
 
-/** Maximum input length. Megabytes of logs parse in a second; anything larger should be filtered with `grep` first. */
+/** Maximum input length. Server logs of any size go to `ServerLogReader` instead. */
 const MAX_TEXT_LENGTH = 20_000_000
 const MAX_LINE_LENGTH = 300
 
@@ -14,17 +14,16 @@ const MAX_LINE_LENGTH = 300
 export type DiagnosisError = 'unknown' | 'cut' | 'tooLong'
 
 /**
- * Diagnoses pasted text: any mix of `endpoint status`, `endpoint health` and `member list` output, log lines, errors
- * and alert names.
+ * Diagnoses pasted text: any mix of `endpoint status`, `endpoint health` and `member list` output, metrics, errors
+ * and alert names. Of a server log, it reads only the errors that need repair; `ServerLogReader` diagnoses the rest.
  */
 export function diagnosePastedText(text: string): Result<PastedTextDiagnosis, DiagnosisError> {
   if (text.length > MAX_TEXT_LENGTH) return err('tooLong')
   const builder = new DiagnosisBuilder()
-  const { rows, documents, lines } = splitEtcdctlOutput(text)
+  const { rows, documents, lines } = splitEtcdctlOutput(withoutLogSymptoms(text))
   for (const row of rows) builder.row(row)
   const samples = lines.flatMap((line) => parseMetricSample(line) ?? [])
-  const clock = documents.length > 0 ? parseLogTimestamp : pickTimestampParser(lines)
-  for (const line of lines) if (parseMetricSample(line) === null) builder.line(line, clock(line))
+  for (const line of lines) if (parseMetricSample(line) === null) builder.line(line)
   for (const document of documents) builder.document(document)
   for (const member of membersFromMetrics(samples)) builder.member(member)
   if (samples.some(({ name, value }) => name === 'etcd_server_has_leader' && value === 0))
@@ -52,10 +51,6 @@ const UNKNOWN: DiagnosedMember = {
   quota: null,
 }
 
-/** Errors more than an hour older than the newest log line are considered out of date. */
-const RECENT_WINDOW_MS = 3_600_000
-const ENDED_BY_ELECTION: readonly KnownErrorId[] = ['no-leader', 'elections', 'proposals-fail']
-
 /** Matches the client's retry warning for a member that does not respond. */
 const RETRIES = /^retrying of unary invoker failed/
 
@@ -65,35 +60,24 @@ class DiagnosisBuilder {
   members: readonly DiagnosedMember[] = []
   /** Distinct hashes, keyed by what was hashed: `revision 100`, plus the compact revision if reported. */
   private readonly hashes = new Map<string, Set<string>>()
-  private readonly matched = new Map<KnownErrorId, { line: string; times: number; at: number | null }>()
-  /** Timestamps in ms of the newest log line and of the most recent election. */
-  private newest: number | null = null
-  private elected: number | null = null
+  private readonly matched = new Map<KnownErrorId, { line: string; times: number }>()
 
   get knownErrors(): readonly KnownErrorMatch[] {
     for (const [hashed, hashes] of this.hashes) {
       const line = `${hashed}: hashes ${[...hashes].join(', ')}`
-      if (hashes.size > 1) this.matched.set('corrupt', { line, times: hashes.size, at: null })
+      if (hashes.size > 1) this.matched.set('corrupt', { line, times: hashes.size })
     }
     const clusters = new Set(this.members.flatMap(({ cluster }) => cluster ?? []))
     if (clusters.size > 1)
       this.matched.set('other-cluster', {
         line: `cluster_id ${[...clusters].join(', ')}`,
         times: 1,
-        at: null,
       })
     return KNOWN_ERROR_IDS.flatMap((id) => {
       const matched = this.matched.get(id)
-      if (matched === undefined || this.isOutdated(id, matched.at)) return []
+      if (matched === undefined) return []
       return [{ id, line: matched.line, times: matched.times }]
     })
-  }
-
-  /** Returns whether an error is out of date: too old, or a leadership problem that a later election resolved. */
-  private isOutdated(id: KnownErrorId, at: number | null): boolean {
-    if (at === null || this.newest === null) return false
-    const isEnded = ENDED_BY_ELECTION.includes(id) && this.elected !== null && this.elected >= at
-    return isEnded || this.newest - at > RECENT_WINDOW_MS
   }
 
   row(row: EtcdctlRow): void {
@@ -169,9 +153,7 @@ class DiagnosisBuilder {
       this.line(document.reason)
     } else if (typeof msg === 'string') {
       const more = [document.error, document.reason].filter((one) => typeof one === 'string')
-      const at =
-        typeof document.ts === 'number' ? document.ts * 1000 : parseLogTimestamp(asString(document.ts) ?? '')
-      if (!RETRIES.test(msg) || this.members.length === 0) this.line([msg, ...more].join(': '), at)
+      if (!RETRIES.test(msg) || this.members.length === 0) this.line([msg, ...more].join(': '))
     } else if (document.raftTerm !== undefined && isRecord(document.header)) {
       this.status(asString(endpoint), document)
     } else {
@@ -182,8 +164,7 @@ class DiagnosisBuilder {
     }
   }
 
-  line(line: string, at = parseLogTimestamp(line)): void {
-    if (at !== null) this.newest = Math.max(at, this.newest ?? at)
+  line(line: string): void {
     const cells = line.split(', ')
     const [first = '', second = '', third = ''] = cells
     if (isHex(second) && /^\d+\.\d+\.\d+/.test(third)) return this.statusLine(cells)
@@ -203,20 +184,9 @@ class DiagnosisBuilder {
     }
     const id = matchKnownError(line)
     if (id === null) return
-    // Assume that lines without timestamps are in chronological order.
-    if (
-      id === 'elected' &&
-      at === null &&
-      this.matched.get('no-leader')?.line.includes('lost leader') === true
-    )
-      this.matched.delete('no-leader')
-    if (id === 'elected' && at !== null) this.elected = Math.max(at, this.elected ?? at)
     const matched = this.matched.get(id)
-    if (matched === undefined) this.matched.set(id, { line: line.slice(0, MAX_LINE_LENGTH), times: 1, at })
-    else {
-      matched.times++
-      matched.at = at === null || matched.at === null ? null : Math.max(at, matched.at)
-    }
+    if (matched === undefined) this.matched.set(id, { line: line.slice(0, MAX_LINE_LENGTH), times: 1 })
+    else matched.times++
   }
 
   /** Records a health check. A member that reports an alarm or rejects the request still counts as responding. */

@@ -37,15 +37,28 @@ const RULES: readonly Rule[] = [
   findSymptoms,
 ]
 
-/** Picks the one cause that the events prove, with its evidence. */
-export function diagnoseLog(history: LogHistory): Pick<ServerLogReport, 'diagnosis' | 'evidence'> {
+/** Picks the one cause that the events prove, with its evidence. `minor` is 5 for etcd 3.5, or 0 if unknown. */
+export function diagnoseLog(
+  history: LogHistory,
+  minor: number,
+): Pick<ServerLogReport, 'diagnosis' | 'evidence'> {
   let finding: Finding | null = null
   for (const rule of RULES) finding ??= rule(history)
+  // From 3.6 on, a full quota can leave no line, so silence does not clear a cluster with a very small one.
+  const [quota] = finding === null && minor >= 6 ? history.all('quota') : []
+  if (quota !== undefined) finding = { cause: 'unknown', events: [quota], at: 0, member: null }
   finding ??= { cause: 'none', events: history.all('leader').slice(-1), member: null }
   const events = [...new Set(finding.events.filter((event) => event != null))].slice(0, MAX_EVIDENCE)
   const { cause, at = events[0]?.at, member = events[0]?.member ?? null, peer = null, duration } = finding
   return {
-    diagnosis: { cause, at: at || null, member, peer, duration: duration || null },
+    diagnosis: {
+      cause,
+      at: at || null,
+      member,
+      peer,
+      duration: duration || null,
+      hasSmallQuota: quota !== undefined,
+    },
     evidence: events
       .toSorted((a, b) => a.at - b.at || a.line - b.line)
       .map((event) => ({
@@ -306,8 +319,8 @@ function findDeath(history: LogHistory): Finding | null {
   const death = history.downtimes.find(({ proof }) => proof.kind !== 'stop')
   if (death === undefined) return null
   const { member, at, proof, restart } = death
-  // Only the restart is dated if no peer saw the member go.
-  if (proof.kind !== 'peer-down') return { cause: 'process-died', events: [restart, proof], member }
+  // The time is unknown if no peer saw the member go.
+  if (proof.kind !== 'peer-down') return { cause: 'process-died', events: [restart, proof], member, at: 0 }
   const elected = history.between(at, at + NEAR_MS, 'leader').find((one) => one.member !== member)
   return {
     cause: 'process-died',

@@ -15,8 +15,16 @@ export interface LogEntry {
 }
 
 /** Matches the start of an entry in zap's JSON format or in the text format of 3.4 and older. */
-export const ENTRY_START =
+const ENTRY_START =
   /\{\\*"level\\*": ?\\*"|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ [CEWNID] \| |raft\d{4}\/\d\d\/\d\d /g
+
+/** Returns the offset of each entry in a line. There are several if line breaks were lost. */
+export function findEntryStarts(line: string): readonly number[] {
+  const starts: number[] = []
+  for (let match = ENTRY_START.exec(line); match !== null; match = ENTRY_START.exec(line))
+    starts.push(match.index)
+  return starts
+}
 
 const CAPNSLOG = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ ([CEWNID]) \| (?:([\w/]+): )?/
 const RAFT_LOG = /(?:raft)?\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (?:INFO|WARN|ERROR): /
@@ -39,6 +47,7 @@ export function readField(fields: string, name: string): string | null {
 
 /** Removes the escaping that a log collector added to a JSON entry, however many times it did so. */
 export function unescapeEntry(text: string): string {
+  if (!text.includes('level\\') && !text.includes('""msg')) return text
   let plain = text.includes('""msg""') ? text.replaceAll('""', '"') : text
   for (let depth = 0; depth < 4 && /\\"level\\+":/.test(plain); depth++)
     plain = plain.replace(/\\(["\\])/g, '$1')
@@ -48,7 +57,7 @@ export function unescapeEntry(text: string): string {
 /** Finds etcd's entry in a line. Returns null if there is none, or if an etcd client wrote it. */
 export function parseLogEntry(line: string): LogEntry | null {
   if (line.includes('"msg":')) {
-    const start = Math.max(0, line.search(/\{"level":(?!.*\{"level":)/))
+    const start = Math.max(0, line.lastIndexOf('{"level":'))
     const fields = line.slice(start)
     const message = readField(fields, 'msg')
     if (message === null) return null

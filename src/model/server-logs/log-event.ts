@@ -1,4 +1,4 @@
-import { type LogEntry, parseGoDuration, readField } from './log-entry.ts'
+import { type LogEntry, parseGoDuration } from './log-entry.ts'
 
 /**
  * The messages that matter for a diagnosis, in the wording of etcd 3.3 to 3.7. The first match wins. `ID` stands for a
@@ -41,7 +41,7 @@ const MESSAGES = [
   ['disk-full', /no space left on device/],
   [
     'quota-full',
-    /database space (?:quota )?exceeded|exceeded backend quota|exceeds? backend quota|alarm NOSPACE raised|etcdserver: no space/,
+    /database space (?:quota )?exceeded|exceeded backend quota|alarm NOSPACE raised|etcdserver: no space/,
   ],
   ['member-removed', /member has been permanently removed|I've been removed from the cluster/],
   ['other-cluster', /cluster ID mismatch/i],
@@ -72,6 +72,7 @@ const MESSAGES = [
     'unreachable',
     /^prober detected unhealthy status|health check for peer (?<peer>ID) could not connect|^failed to reach the peer ?URL/,
   ],
+  ['quota', /^enabled backend quota$/],
   ['upgraded', /^updated (?:the )?cluster version/],
   ['fatal', /alarm CORRUPT raised|found data inconsistency|found different hash|etcdserver: corrupt cluster/],
   [
@@ -86,6 +87,30 @@ const PATTERNS = MESSAGES.map(([kind, { source, flags }]) => ({
   kind,
   pattern: new RegExp(source.replace(/(?<!cluster )ID/g, '[\\da-f]{1,16}'), flags),
 }))
+
+const TOOK = /"(?:took|exceeded-duration)": ?"([^"]*)"/
+/** Matches a quota below 100 MB. */
+const SMALL_QUOTA = /"quota-size-bytes": ?\d{1,8}[,}]/
+
+/** A cache for `firstMatch`. Most messages are constant, because their values are in fields. */
+const FIRST_MATCHES = new Map<string, number>()
+
+/** Returns the index of the first pattern that matches, or the number of patterns. */
+function firstMatch(message: string): number {
+  let index = FIRST_MATCHES.get(message)
+  if (index === undefined) {
+    index = PATTERNS.findIndex(({ pattern }) => pattern.test(message))
+    if (index < 0) index = PATTERNS.length
+    if (FIRST_MATCHES.size >= 1000) FIRST_MATCHES.clear()
+    FIRST_MATCHES.set(detach(message), index)
+  }
+  return index
+}
+
+/** Copies a substring, which in V8 would otherwise keep its whole chunk in memory. */
+export function detach(text: string): string {
+  return ` ${text}`.slice(1)
+}
 
 /** The facts in one recognized message. */
 export interface LogMessage {
@@ -124,10 +149,11 @@ export interface LogEvent {
 
 /** Returns what an entry says, or null if it has no bearing on a diagnosis. */
 export function recognizeMessage({ message, fields, isFatal }: LogEntry): LogMessage | null {
-  for (const { kind, pattern } of PATTERNS) {
+  for (const { kind, pattern } of PATTERNS.slice(firstMatch(message))) {
     const match = pattern.exec(message)
     // etcd skips or repairs some damaged files, and then only warns.
     if (match === null || (kind === 'files-damaged' && isFatal === false)) continue
+    if (kind === 'quota' && !SMALL_QUOTA.test(fields)) return null
     const { self = null, peer, term, base, took } = match.groups ?? {}
     return {
       kind,
@@ -135,7 +161,7 @@ export function recognizeMessage({ message, fields, isFatal }: LogEntry): LogMes
       peer: peer ?? (/^(?:peer-|unreachable)/.test(kind) ? readPeer(fields) : null),
       term: term === undefined ? null : Number(term),
       base: base === undefined ? null : Number(base),
-      took: parseGoDuration(took ?? readField(fields, '(?:took|exceeded-duration)') ?? ''),
+      took: parseGoDuration(took ?? TOOK.exec(fields)?.[1] ?? ''),
     }
   }
   const isAlarm = message.startsWith('alarm raised')

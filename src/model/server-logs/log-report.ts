@@ -23,7 +23,7 @@ export interface ServerLogReport {
   readonly lines: number
 }
 
-/** What went wrong. `none` means that the lines show no failure, and `unknown` that they show one but not its cause. */
+/** What went wrong. `none` means that the lines show no failure, and `unknown` that they cannot tell. */
 export type LogCause =
   | 'slow-disk'
   | 'process-frozen'
@@ -56,6 +56,8 @@ export interface LogDiagnosis {
   readonly peer: string | null
   /** The length of the stall or outage in ms, if the lines show it. */
   readonly duration: number | null
+  /** Whether the cause is `unknown` only because a very small quota may have filled without a log line. */
+  readonly hasSmallQuota: boolean
 }
 
 export interface LogEvidence {

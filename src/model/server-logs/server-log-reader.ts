@@ -1,6 +1,6 @@
 import { diagnoseLog } from './diagnose-log.ts'
 import {
-  ENTRY_START,
+  findEntryStarts,
   type LogEntry,
   parseLogEntry,
   parseTimestamp,
@@ -10,6 +10,7 @@ import {
   UNKNOWN_YEAR,
 } from './log-entry.ts'
 import {
+  detach,
   type LogEvent,
   type LogEventKind,
   type LogMessage,
@@ -112,7 +113,7 @@ export class ServerLogReader {
       this.members,
     )
     return {
-      ...diagnoseLog(history),
+      ...diagnoseLog(history, this.minor),
       members: [...this.members.values()].map(({ id, name, last }) => ({ id, name, hasLog: last !== null })),
       terms: buildTerms(history, [...this.terms.values()]),
       marks: buildMarks(history),
@@ -144,7 +145,7 @@ export class ServerLogReader {
       const part = text.slice(start, start + MAX_LINE_LENGTH)
       const newline = part.indexOf('\n')
       if (newline < 0 && part.length < MAX_LINE_LENGTH) break
-      const end = newline >= 0 ? newline : [...part.matchAll(ENTRY_START)].at(-1)?.index || part.length
+      const end = newline >= 0 ? newline : findEntryStarts(part).at(-1) || part.length
       if (end > 0) this.readLine(part.slice(0, end))
       start += end
       if (newline >= 0) {
@@ -167,7 +168,7 @@ export class ServerLogReader {
       line = line.trimEnd().replace(/^│ ?| ?│$/g, '')
       if (this.wrapper === 'plain') this.wrapper = 'kubernetes'
     }
-    const starts = [...line.matchAll(ENTRY_START)].map(({ index }) => index)
+    const starts = findEntryStarts(line)
     if (this.open !== null && starts.length === 0) {
       const rest = line.replace(/^\S+ std(?:err|out) [FP] |\r$/g, '')
       if (
@@ -217,7 +218,7 @@ export class ServerLogReader {
     const writer = self ?? (stream.isMixed ? null : this.addMember(stream.member))
     if (writer !== null) {
       writer.last = Math.max(at, writer.last ?? 0)
-      const name = message?.kind === 'ready' ? /\{Name:(\S{1,63}) /.exec(text)?.[1] : undefined
+      const name = message?.kind === 'ready' ? /\{Name:([!-~]{1,63}) /.exec(text)?.[1] : undefined
       if (name !== undefined) writer.name = detach(name)
     }
     const version =
@@ -330,6 +331,7 @@ const QUOTED_FIELDS = [
   'exceeded-duration',
   'signal',
   'alarm',
+  'quota-size',
   'peer-id',
   'remote-peer-id',
   'local-server-version',
@@ -342,9 +344,4 @@ function quoteEntry({ message, fields }: LogEntry): string {
   })
   // Control characters in someone else's log must not reach a terminal.
   return detach((message + values.join('')).slice(0, MAX_TEXT_LENGTH).replace(/\p{Cc}/gu, ' '))
-}
-
-/** Copies a substring, which in V8 would otherwise keep its whole chunk in memory. */
-function detach(text: string): string {
-  return ` ${text}`.slice(1)
 }

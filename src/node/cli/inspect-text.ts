@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs'
+import { closeSync, readFileSync, statSync } from 'node:fs'
 
+import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
 import { describeDiagnosedCluster } from '../../web/i18n/diagnosis-summary.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { diagnosePastedText } from '../../model/diagnose/diagnose-text.ts'
@@ -11,35 +12,66 @@ import {
 import { adviceContextOf, adviceForKnownError } from '../../model/advice/known-error-advice.ts'
 import { describeAdviceStep, formatAdviceSteps } from '../../web/i18n/advice.ts'
 import { KNOWN_ERRORS } from '../../model/diagnose/known-errors.ts'
+import { readTextFiles, selectTextFiles, type SourceFile } from '../../worker/inspect/read-text-files.ts'
+import { openFileByteSource } from './file-source.ts'
+import { formatLogDiagnosis, logReportToJson } from './log-diagnosis.ts'
 import { usageError, type CommandIo } from './io.ts'
 
 /**
- * Runs `inspect --text FILE` (`-` for stdin), which diagnoses etcdctl output, a log, an error message or an alert name.
+ * Runs `inspect --text FILE…` (`-` for stdin), which diagnoses server logs, etcdctl output, an error message or an alert
+ * name. Files may be gzipped, and are read in slices.
  */
-export function inspectTextCommand(path: string, json: boolean, io: CommandIo): number {
-  let text: string
-  try {
-    text = readFileSync(path === '-' ? 0 : path, 'utf8')
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return usageError(io, `${path}: it cannot be read (${code})`)
-  }
-  const diagnosis = diagnosePastedText(text)
-  if (!diagnosis.ok) {
-    const problem = t(diagnosis.error)
+export function inspectTextCommand(paths: readonly string[], json: boolean, io: CommandIo): number {
+  const fail = (problem: string): number => {
     if (json) io.out(`${JSON.stringify({ problem })}\n`)
     io.err(`etcdscope: ${problem}\n`)
     return 1
   }
-  io.out(
-    json
-      ? `${JSON.stringify(diagnosisToJson(diagnosis.value), null, 2)}\n`
-      : formatDiagnosis(diagnosis.value),
-  )
-  return 0
+  const open: number[] = []
+  try {
+    const files: SourceFile[] = []
+    for (const path of paths) {
+      const source = openText(path, open)
+      if (typeof source === 'string') return usageError(io, `${path}: it cannot be read (${source})`)
+      // The content decides, whatever the file is called.
+      if (selectTextFiles([{ path: 'text', source }]).length === 0) return fail(`${path} is not a text file.`)
+      files.push({ path, source })
+    }
+    for (const progress of readTextFiles(files)) {
+      if (!progress.ok) return fail(progress.error)
+      if (progress.value.state !== 'done') continue
+      const { report, text } = progress.value
+      const pasted = diagnosePastedText(text)
+      if (!pasted.ok && report === null) return fail(t(pasted.error))
+      const found = pasted.ok ? pasted.value : { members: [], knownErrors: [] }
+      if (json) {
+        const diagnosis = report === null ? undefined : logReportToJson(report)
+        io.out(`${JSON.stringify({ diagnosis, ...diagnosisToJson(found) }, null, 2)}\n`)
+      } else {
+        const parts = [
+          report === null ? '' : formatLogDiagnosis(report),
+          pasted.ok ? formatDiagnosis(found) : '',
+        ]
+        io.out(parts.filter((part) => part !== '').join('\n'))
+      }
+    }
+    return 0
+  } finally {
+    for (const file of open) closeSync(file)
+  }
 }
 
-function diagnosisToJson(diagnosis: PastedTextDiagnosis): unknown {
+/** Opens a file, or reads a pipe to its end. Returns the error code if that fails. */
+function openText(path: string, open: number[]): ByteSource | string {
+  try {
+    if (path !== '-' && statSync(path).isFile()) return openFileByteSource(path, open)
+    return byteSourceFromArray(readFileSync(path === '-' ? 0 : path))
+  } catch (error) {
+    return error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
+  }
+}
+
+function diagnosisToJson(diagnosis: PastedTextDiagnosis): object {
   const { voters, quorum, up, leader, behind, releases } = summarizeDiagnosedCluster(diagnosis)
   const spare = Math.max(0, up - quorum)
   return {

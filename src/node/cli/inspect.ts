@@ -22,7 +22,7 @@ import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
 export function inspectCommand(args: ParsedArgs, io: CommandIo): number {
   const paths = args.positional
   const text = getFlag(args, 'text') ?? (paths[0] === '-' ? '-' : null)
-  if (text !== null) return inspectTextCommand(text, args.flags.has('json'), io)
+  if (text !== null) return inspectTextCommand([...new Set([text, ...paths])], args.flags.has('json'), io)
   if (paths.length === 0) return usageError(io, 'inspect needs a data dir, an archive or a file')
   const release = parseReleaseFlag(args)
   if (!release.ok) return usageError(io, release.error)

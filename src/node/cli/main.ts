@@ -83,7 +83,7 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
     description: 'Analyze real data directories, backups, logs or etcdctl output.',
     options: {
       '--plan': 'also print a recovery plan',
-      '--text <file>': 'read logs, an error or etcdctl output; "-" is standard input',
+      '--text <file>': 'read logs (more files may follow), an error or etcdctl output; "-" is standard input',
       '--release <version>': 'etcd release that would start from the files',
       ...JSON_FLAG,
     },

@@ -13,6 +13,7 @@ export interface ServerLogTexts {
   /** Completes a summary with its time and punctuation. */
   readonly sentence: (summary: string, time: string | null) => string
   readonly causes: Readonly<Record<LogCause, (facts: Facts) => readonly [summary: string, details: string]>>
+  readonly smallQuota: readonly [summary: string, details: string]
   readonly fetch: Readonly<Record<FetchTarget, string>>
 }
 
@@ -79,7 +80,7 @@ export const serverLogTexts: ServerLogTexts = {
       'etcd does not log who sent it. Check systemd, the kubelet and its probes, or the container runtime.',
     ],
     'process-died': ({ member, seconds }) => [
-      `${member} had stopped without logging a shutdown${seconds === null ? '' : `, and it started again ${seconds} s later`}`,
+      `${member} went down without logging a shutdown${seconds === null ? '' : `, and started again ${seconds} s later`}`,
       'Unless lines are missing here, the process was killed or its host went down. The kernel log shows an out-of-memory kill.',
     ],
     'cut-off': ({ member, seconds }) => [
@@ -107,6 +108,10 @@ export const serverLogTexts: ServerLogTexts = {
       'The cause is often in another member’s log, or just before these lines.',
     ],
   },
+  smallQuota: [
+    'these lines cannot tell whether anything failed',
+    'The quota is very small, and from 3.6 on etcd can refuse writes for it without logging a line. Look for a NOSPACE alarm.',
+  ],
   fetch: {
     logs: 'Get the complete, unfiltered log of every member',
     previous: 'Get the log from before the last restart',

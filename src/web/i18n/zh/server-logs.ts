@@ -89,6 +89,10 @@ export const serverLogTexts: ServerLogTexts = {
       '原因往往在其他成员的日志里，或者就在这些日志之前。',
     ],
   },
+  smallQuota: [
+    '仅凭这些日志无法判断是否发生了故障',
+    '配额非常小，而从 3.6 起，etcd 因配额拒绝写入时可能不留任何日志。请检查是否有 NOSPACE 告警。',
+  ],
   fetch: {
     logs: '获取每个成员未经过滤的完整日志',
     previous: '获取上次重启之前的日志',

@@ -1,0 +1,175 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
+import { describe, expect, test } from 'vitest'
+
+import type { ServerLogReport } from '../src/model/server-logs/log-report.ts'
+import { ServerLogReader } from '../src/model/server-logs/server-log-reader.ts'
+import { inspectTextCommand } from '../src/node/cli/inspect-text.ts'
+import { describeLogReport } from '../src/web/i18n/describe-log-report.ts'
+import { serverLogTexts as en } from '../src/web/i18n/en/server-logs.ts'
+import { serverLogTexts as zh } from '../src/web/i18n/zh/server-logs.ts'
+
+const ROOT = fileURLToPath(new URL('fixtures/server-logs', import.meta.url))
+const casesIn = (folder: string): string[] =>
+  readdirSync(join(ROOT, folder)).filter((name) => !name.endsWith('.md'))
+const readText = (...path: string[]): string => readFileSync(join(ROOT, ...path), 'utf8')
+const logPaths = (name: string): string[] =>
+  [1, 2, 3].map((n) => join(ROOT, 'incidents', name, `m${n}.log.gz`))
+const logsOf = (name: string): string[] =>
+  logPaths(name).map((path) => gunzipSync(readFileSync(path)).toString())
+
+interface Diagnosis {
+  readonly cause: string
+  readonly summary: string
+  readonly evidence: readonly { readonly file: string; readonly line: number }[]
+  readonly terms: readonly { readonly term: number; readonly leader: string }[]
+}
+
+function inspect(paths: readonly string[], json: boolean): { code: number; output: string } {
+  let output = ''
+  const write = (text: string): void => void (output += text)
+  const code = inspectTextCommand(paths, json, { out: write, err: write })
+  return { code, output }
+}
+
+const diagnose = (paths: readonly string[]): Diagnosis =>
+  (JSON.parse(inspect(paths, true).output) as { diagnosis: Diagnosis }).diagnosis
+
+function read(...chunks: readonly string[]): ServerLogReport {
+  const reader = new ServerLogReader()
+  for (const chunk of chunks) reader.push(chunk)
+  const report = reader.finish()
+  if (report === null) throw new Error('no server log')
+  return report
+}
+
+test.each(casesIn('excerpts'))('diagnoses the excerpt %s', (name) => {
+  const expected = JSON.parse(readText('excerpts', name, 'expected.json')) as Diagnosis & {
+    must_not_say: string[]
+  }
+  const paths = [join(ROOT, 'excerpts', name, 'input.log')]
+  const { cause, terms, evidence } = diagnose(paths)
+  expect({ cause, terms }).toEqual({ cause: expected.cause, terms: expected.terms })
+  expect(evidence).not.toEqual([])
+
+  const text = readText('excerpts', name, 'input.log')
+  const report = read(text)
+  expect(read(...text.split(/(?<=,)/))).toEqual(report)
+  // The output may quote the log, so only our own words count.
+  const said = inspect(paths, false)
+    .output.replace(/^ {2}.*$/gm, '')
+    .toLowerCase()
+  expect(expected.must_not_say.filter((claim) => said.includes(claim.toLowerCase()))).toEqual([])
+  for (const [lang, texts] of Object.entries({ en, zh })) {
+    const { story, summary } = describeLogReport(report, texts)
+    expect(summary).not.toMatch(/null|undefined/)
+    if (story !== null) expect(readText('../../../guide', lang, `${story}.md`)).not.toBe('')
+  }
+})
+
+/** The leaders of terms 2 and up. */
+const LEADERS: Readonly<Record<string, readonly string[]>> = {
+  a_leader_killed: ['m1', 'm2'],
+  b_leader_frozen: ['m2', 'm3'],
+  c_slow_disk: ['m1'],
+  d_cut_off: ['m3'],
+  f_no_space: ['m3'],
+  g_too_fast: ['m2', 'm1'],
+  h_two_gone: ['m1', 'm3'],
+}
+
+const WRAPPERS: Readonly<Record<string, (line: string, n: number) => string>> = {
+  journald: (line, n) => `Dec 18 06:00:00 host-${n} etcd[1]: ${line}\r\n`,
+  compose: (line, n) => `\u001B[36metcd-${n}  |\u001B[0m ${line}\n`,
+  escaped: (line) => `${JSON.stringify({ log: `${line}\n`, stream: 'stderr' })}\n`,
+  'escaped twice': (line) => `${JSON.stringify({ message: JSON.stringify({ log: line }) })}\n`,
+  glued: (line) => line,
+  console: (line) => {
+    const { level, ts, caller, msg, ...fields } = JSON.parse(line) as Record<string, string>
+    return `${[ts, level, caller, msg, JSON.stringify(fields)].join('\t')}\n`
+  },
+}
+
+describe.each(casesIn('incidents'))('the incident %s', (name) => {
+  const truth = JSON.parse(readText('incidents', name, 'truth.json')) as {
+    cause: string
+    members: Record<string, string>
+  }
+  // etcd 3.7 logged nothing at all when its quota filled.
+  const cause = name === 'f_no_space' ? 'unknown' : truth.cause
+  const terms = LEADERS[name]?.map((leader, i) => ({ term: i + 2, leader: truth.members[leader] }))
+
+  test('gets its cause, terms and leaders from gzipped files', () => {
+    expect(diagnose(logPaths(name))).toMatchObject({ cause, terms })
+  })
+
+  test.each(Object.entries(WRAPPERS))('gets the same from one paste: %s', (_, wrap) => {
+    const lines = logsOf(name).flatMap((log, n) =>
+      log
+        .split('\n')
+        .filter((line) => line.startsWith('{'))
+        .map((line) => wrap(line, n)),
+    )
+    expect(read(...lines)).toMatchObject({ diagnosis: { cause }, terms })
+  })
+
+  test('is still reported the morning after', () => {
+    const routine =
+      '{"level":"info","ts":"2026-12-19T09:00:00Z","caller":"mvcc/index.go:194","msg":"compact tree index"}\n'
+    expect(read(...logsOf(name).map((log) => log + routine)).diagnosis.cause).toBe(cause)
+  })
+})
+
+test('an election ends the time without a leader, whatever the time zones', () => {
+  const report = read(
+    '2026-03-01T10:00:00.000Z host etcd[1]: raft.node: 1a lost leader 2b at term 8\n',
+    '2026-03-01T18:00:02.000+0800 host etcd[1]: raft.node: 1a elected leader 3c at term 9\n',
+  )
+  expect(report).toMatchObject({
+    diagnosis: { cause: 'unknown' },
+    terms: [{ from: Date.UTC(2026, 2, 1, 10, 0, 2), to: null }],
+  })
+})
+
+/** Each line is the second at which it was logged, the member that logged it, and its message. */
+const SHORT_LOGS: Readonly<Record<string, readonly string[]>> = {
+  'log-lost': ['01 a1 tocommit(23) is out of range [lastIndex(0)]. Was the raft log corrupted?'],
+  'other-cluster': ['01 a1 request cluster ID mismatch (got 1f want 2e)'],
+  'disruptive-member': [
+    '01 a1 a1 [term: 2] received a MsgAppResp message with higher term from b2 [term: 40]',
+  ],
+  upgrade: [
+    '01 a1 starting server... [version: 3.3.27, cluster version: 3.3]',
+    '20 a1 received terminated signal, shutting down...',
+    '22 a1 starting server... [version: 3.4.9, cluster version: 3.3]',
+  ],
+  'link-cut': ['01 a1 peer b2 became inactive', '01 b2 peer a1 became inactive', '02 c3 saved snapshot'],
+}
+
+test.each(Object.entries(SHORT_LOGS))('finds %s in interleaved logs of the old format', (cause, lines) => {
+  const names = ['a1', 'b2', 'c3'].map((id) => `00 ${id} restarting member ${id} in cluster 1f`)
+  const wrap = (line: string): string =>
+    line.replace(/^(\d+) (\w+) (.*)/, '$2 | 2024-02-13 10:00:$1.000000 I | etcdserver: $3\n')
+  expect(read(...[...names, ...lines].map(wrap)).diagnosis.cause).toBe(cause)
+})
+
+test('a key that looks like an error is not a cause', () => {
+  const line =
+    '2024-02-13 11:50:37.707581 W | etcdserver: read-only range request "key:x509: no space left on device" took too long (1s) to execute'
+  expect(read(line).diagnosis.cause).toBe('unknown')
+})
+
+test('binary garbage gets one sentence', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'etcdscope-'))
+  const path = join(dir, 'garbage')
+  writeFileSync(
+    path,
+    Uint8Array.from({ length: 9000 }, (_, i) => (i * 7919) % 251),
+  )
+  const result = inspect([path], false)
+  rmSync(dir, { recursive: true })
+  expect(result).toEqual({ code: 1, output: `etcdscope: ${path} is not a text file.\n` })
+})
