@@ -284,12 +284,11 @@ function findStall(history: LogHistory, needsElection: boolean): Finding | null 
 
 function findUpgrade(history: LogHistory): Finding | null {
   const starts = history.all('start').filter(({ member, version }) => member !== null && version !== null)
+  const rank = ({ version }: LogEvent): number =>
+    (version ?? '').split('.').reduce((sum, part) => sum * 1000 + Number(part), 0)
   const newer = starts.filter((start, i) => {
     const old = starts.findLast(({ member }, j) => j < i && member === start.member)
-    return (
-      old !== undefined &&
-      (start.version ?? '').localeCompare(old.version ?? '', undefined, { numeric: true }) > 0
-    )
+    return old !== undefined && rank(start) > rank(old)
   })
   const last = newer.at(-1)
   // An upgrade does not explain a failure.

@@ -41,7 +41,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'no-quorum': ({ member, seconds }) => [
       `${member} had no leader and could not get votes from a majority${lasting(seconds)}`,
-      'Without a quorum it could not serve writes or linearizable reads. Its log alone does not show why its peers did not answer.',
+      'Without a majority it could not serve writes or linearizable reads. Its log alone does not show why its peers did not answer.',
     ],
     'member-removed': ({ member }) => [
       `${member} found that it had been removed from the cluster`,
@@ -85,7 +85,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'cut-off': ({ member, seconds }) => [
       `${member} was cut off from its peers${lasting(seconds)}`,
-      'It kept running, but could not serve writes or linearizable reads. Nothing here shows that the other members lost their quorum.',
+      'It kept running, but could not serve writes or linearizable reads. Nothing here shows that the other members lost their majority.',
     ],
     'link-cut': ({ member, peer }) => [
       `${member} and ${peer} lost their connection while another member still reached both`,
@@ -93,7 +93,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'restarted-too-fast': ({ member, peer }) => [
       `${member} was stopped before ${peer} was back from its restart`,
-      'Two members were out at once, which costs a cluster of three its quorum. Wait for endpoint health to pass before you stop the next member.',
+      'Two members were out at once, which costs a cluster of three its majority. Wait for endpoint health to pass before you stop the next member.',
     ],
     upgrade: ({ member }) => [
       `${member} restarted with a newer release`,

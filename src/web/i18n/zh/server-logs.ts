@@ -21,8 +21,8 @@ export const serverLogTexts: ServerLogTexts = {
       '每次竞选失败都会增加任期，所以任期之差不等于 leader 更换的次数。预投票可以避免这种情况，从 3.5 起默认开启。',
     ],
     'no-quorum': ({ member, seconds }) => [
-      `${member} 没有 leader，也得不到多数派的选票${lasting(seconds)}`,
-      '没有多数派，它就无法处理写入和线性一致读。仅凭它的日志看不出其他成员为什么没有响应。',
+      `${member} 没有 leader，也得不到过半的选票${lasting(seconds)}`,
+      '联系不上过半成员，它就无法处理写入和线性一致读。仅凭它的日志看不出其他成员为什么没有响应。',
     ],
     'member-removed': ({ member }) => [
       `${member} 发现自己已被移出集群`,
@@ -66,7 +66,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'cut-off': ({ member, seconds }) => [
       `${member} 与其他成员失去了联系${lasting(seconds)}`,
-      '它仍在运行，但无法处理写入和线性一致读。没有迹象表明其他成员失去了多数派。',
+      '它仍在运行，但无法处理写入和线性一致读。没有迹象表明其他成员也凑不齐过半。',
     ],
     'link-cut': ({ member, peer }) => [
       `${member} 与 ${peer} 之间的连接中断，而另一个成员仍能连通双方`,
@@ -74,7 +74,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'restarted-too-fast': ({ member, peer }) => [
       `${peer} 重启后尚未恢复，${member} 就被停止了`,
-      '两个成员同时不可用，三成员集群就会失去多数派。请等 endpoint health 通过后再停止下一个成员。',
+      '两个成员同时不可用，三成员集群就凑不齐过半成员。请等 endpoint health 通过后再停止下一个成员。',
     ],
     upgrade: ({ member }) => [
       `${member} 以更新的版本重启`,
