@@ -89,7 +89,7 @@ export const inspectTexts = {
       p.release === '3.6' ? '' : ` Upgrade to ${p.release === '3.4' ? '3.5, then to 3.6' : '3.6'} first.`
     }`,
   tornRecord: (p: { dirs: readonly string[] }) =>
-    `3.5.5 and 3.5.6 do not start on ${formatList(p.dirs)}, but 3.5.7 or newer repairs the WAL and starts.`,
+    `3.5.5 and 3.5.6 do not start on the data in ${formatList(p.dirs)}, but 3.5.7 or newer repairs the WAL and starts.`,
   tornRecordHow:
     'The last WAL record is torn, often by a full disk. Do not remove the member or delete its WAL.',
   startsUnlessTorn: 'starts after truncating a torn write, except for 3.5.5 and 3.5.6',
