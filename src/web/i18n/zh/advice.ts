@@ -30,7 +30,7 @@ export const adviceTexts: AdviceTexts = {
     rejoin:
       '如果其他成员正常且过半，把它作为新成员添加，再用空数据目录和 --initial-cluster-state=existing 启动。',
     'force-new-cluster':
-      '仅当多数派永久丢失时：停止所有成员，用数据完好且日志最新的那个组建新集群。它没收到的写入会丢失。之后去掉这个参数。',
+      '仅当过半成员永久丢失时：停止所有成员，用数据完好且日志最新的那个组建新集群。它没收到的写入会丢失。之后去掉这个参数。',
     'restore-db':
       '如果它是唯一的成员，或者没有完好的成员，不要移除它。只要它的 db 比备份新，就用 db 重建集群。尚未写入 db 的数据会丢失。',
     'restore-backup':

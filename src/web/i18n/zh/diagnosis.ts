@@ -18,7 +18,7 @@ const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
     '它的 --initial-cluster 和 `etcdctl member list` 列的成员不一样，或者还没有先 member add。两边要一致，每个成员写一次。',
   'other-cluster': '它和别人不是同一个集群建起来的：看看它的数据目录和 --initial-cluster。',
   'bad-backup': '这个文件没有哈希，或者保存之后被改动过。在这里打开它，可以查看数据是否完好。',
-  'not-enough-started': '这项变更会让集群失去多数派，所以被拒绝了。',
+  'not-enough-started': '这项变更会让集群凑不齐过半成员，所以被拒绝了。',
   'learner-behind': '学习者还没跟上。等一等，再提升它。',
   unreachable: '那个地址没有响应：成员宕机了，或者地址不对。',
   'timed-out': '没等到回复。写入可能已经成功了：先读一下这个键，再决定要不要重写。',
