@@ -11,6 +11,7 @@ import type { AdviceTexts } from '../src/web/i18n/en/advice.ts'
 import { type AdviceContext, type AdviceStep, buildAdvice } from '../src/model/advice/advice.ts'
 import { adviceForKnownError } from '../src/model/advice/known-error-advice.ts'
 import { REMEDIES, type RemedyId, RISKS } from '../src/model/advice/remedies.ts'
+import { diagnosePastedText } from '../src/model/diagnose/diagnose-text.ts'
 import { KNOWN_ERROR_IDS, KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
 import { describeAdviceStep } from '../src/web/i18n/advice.ts'
 import { createCatalogTranslator } from '../src/web/i18n/translator.ts'
@@ -86,6 +87,13 @@ test.each([
   const [first] = (report.verdict?.warnings ?? []).map((warning) => adviceForWarning(warning, report, t))
   expect(idsOf(first?.steps ?? [])).toEqual(expected)
   expect(buildRecoveryPlan(opened.value)?.steps[0]?.action).toBe('keep')
+})
+
+test('a torn record gets its advice even in a log framed by k9s', () => {
+  const found = diagnosePastedText(
+    '│ {"level":"fatal","error":"wal: max entry size limit exceeded, recBytes: 634, │',
+  )
+  expect(found.ok && found.value.knownErrors.map(({ id }) => id)).toEqual(['torn-record'])
 })
 
 test('3.4 restores with etcdctl, because it has no etcdutl', () => {

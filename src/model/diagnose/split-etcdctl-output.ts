@@ -50,7 +50,9 @@ export function splitEtcdctlOutput(text: string): EtcdctlOutputParts {
       if (line !== '' && !/^[+┌├└─┬┼┴┐┤┘-]+$/.test(line)) lines.push(line)
       continue
     }
-    if (cells.every((cell) => HEADING.test(cell))) header = cells.map((cell) => cell.toLowerCase())
+    // No etcdctl table has one column: this is a line of text in a frame, as k9s draws it.
+    if (cells.length === 1) lines.push(...cells)
+    else if (cells.every((cell) => HEADING.test(cell))) header = cells.map((cell) => cell.toLowerCase())
     else if (cells.length === header.length) {
       const row = new Map(header.map((name, at) => [name, cells[at] ?? '']))
       // Skip continuation rows, which hold the rest of a wrapped cell.

@@ -61,7 +61,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'quota-full': () => [
       'writes were refused because the database had reached its quota',
-      'The limit is --quota-backend-bytes. Writes resume after you compact, defragment and disarm the NOSPACE alarm.',
+      'The limit is --quota-backend-bytes. Save a snapshot first. Writes resume after you raise the limit (or compact and defragment), then disarm the NOSPACE alarm.',
     ],
     'disk-full': ({ member }) => [
       `${member} could not write because its disk was full`,

@@ -42,7 +42,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'quota-full': () => [
       '数据库达到配额，写入被拒绝',
-      '上限由 --quota-backend-bytes 决定。压缩、碎片整理并解除 NOSPACE 告警之后，写入才会恢复。',
+      '上限由 --quota-backend-bytes 决定。先保存快照。调高上限（或者压缩并整理碎片），再解除 NOSPACE 告警之后，写入才会恢复。',
     ],
     'disk-full': ({ member }) => [
       `${member} 的磁盘已满，无法写入`,
