@@ -65,6 +65,15 @@ test('a pasted excerpt from one member is diagnosed, and fits a phone', async ({
   await expect(page.getByLabel('Or paste what you have')).toHaveValue('')
 })
 
+test('a log with an error that needs repair also gets its recovery steps', async ({ page, site }) => {
+  await page.goto(`${site}#page=inspect`)
+  await chooseFiles(page, {
+    'etcd.log': readFixture('excerpts/power-cut-database-older-than-snapshot/input.log'),
+  })
+  await expect(page.getByRole('article', { name: 'Diagnosis' })).toContainText('damaged')
+  await expect(page.getByRole('region', { name: 'How to recover' })).toContainText('etcdctl member remove')
+})
+
 test('binary garbage gets one sentence, and a long read shows progress and can be canceled', async ({
   page,
   site,

@@ -6,6 +6,7 @@ export const texts = {
   evidence: 'Evidence',
   source: (p: { file: string; line: number }) => (p.file === '' ? `line ${p.line}` : `${p.file}:${p.line}`),
   next: 'What to fetch next',
+  recover: 'How to recover',
 
   strip: 'Who led when',
   range: 'Time range',

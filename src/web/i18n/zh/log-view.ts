@@ -5,6 +5,7 @@ export const texts: typeof en = {
   evidence: '证据',
   source: (p) => (p.file === '' ? `第 ${p.line} 行` : `${p.file}:${p.line}`),
   next: '接下来要收集什么',
+  recover: '如何恢复',
 
   strip: '领导者时间线',
   range: '时间范围',

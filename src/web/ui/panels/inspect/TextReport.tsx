@@ -20,6 +20,7 @@ import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
 import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import controls from '../../kit/controls.module.css'
 import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
+import { useLogViewTexts } from './log-view-texts.ts'
 import { ServerLogDiagnosis } from './ServerLogDiagnosis.tsx'
 import { StoryLink } from './StoryLink.tsx'
 import panel from './InspectPanel.module.css'
@@ -47,7 +48,13 @@ export function TextReport({
     (knownErrors.length > 0 &&
       logs.lines <= MAX_EXPLAINED_LINES &&
       ['none', 'unknown'].includes(logs.diagnosis.cause))
-  if (!explainsLines) return <ServerLogDiagnosis report={logs}>{cluster}</ServerLogDiagnosis>
+  if (!explainsLines)
+    return (
+      <ServerLogDiagnosis report={logs}>
+        {diagnosis !== null && <RepairAdvice diagnosis={diagnosis} />}
+        {cluster}
+      </ServerLogDiagnosis>
+    )
   return (
     <>
       {cluster}
@@ -55,6 +62,27 @@ export function TextReport({
         <KnownErrorSection key={knownError.id} knownError={knownError} context={adviceContextOf(diagnosis)} />
       ))}
     </>
+  )
+}
+
+/** Shows the recovery steps for the errors in a log that need repair, such as a torn WAL record or a full quota. */
+function RepairAdvice({ diagnosis }: { readonly diagnosis: PastedTextDiagnosis }) {
+  const t = useT('diagnosis')
+  const texts = useLogViewTexts()
+  const repairs = diagnosis.knownErrors
+    .map(({ id }) => ({ id, steps: adviceForKnownError(id, adviceContextOf(diagnosis)) }))
+    .filter(({ steps }) => steps.length > 0)
+  if (repairs.length === 0) return null
+  return (
+    <section aria-label={texts.recover}>
+      <h3>{texts.recover}</h3>
+      {repairs.map(({ id, steps }) => (
+        <div key={id}>
+          <p>{t(`says-${id}`)}</p>
+          <AdviceSteps steps={steps} />
+        </div>
+      ))}
+    </section>
   )
 }
 

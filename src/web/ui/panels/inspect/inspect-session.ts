@@ -143,7 +143,9 @@ export class InspectSession {
         this.updateDocument(id, { content: { kind: 'reading', fraction: progress.fraction } })
         continue
       }
-      const reading = diagnosePastedText(progress.text)
+      // A long log's text is not returned, but its evidence still names the errors that need repair.
+      const evidence = progress.report?.evidence.map(({ text }) => text) ?? []
+      const reading = diagnosePastedText(progress.text || evidence.join('\n'))
       if (!reading.ok && progress.report === null) return err({ kind: reading.error, reason: '' })
       return ok({ kind: 'text', logs: progress.report, reading: reading.ok ? reading.value : null })
     }
