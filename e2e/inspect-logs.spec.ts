@@ -68,10 +68,10 @@ test('a pasted excerpt from one member is diagnosed, and fits a phone', async ({
 test('a log with an error that needs repair also gets its recovery steps', async ({ page, site }) => {
   await page.goto(`${site}#page=inspect`)
   await chooseFiles(page, {
-    'etcd.log': readFixture('excerpts/power-cut-database-older-than-snapshot/input.log'),
+    'etcd.log': readFixture('excerpts/wal-cut-short-copied-from-k9s/input.log'),
   })
   await expect(page.getByRole('article', { name: 'Diagnosis' })).toContainText('damaged')
-  await expect(page.getByRole('region', { name: 'How to recover' })).toContainText('etcdctl member remove')
+  await expect(page.getByRole('region', { name: 'How to recover' })).toContainText('WAL')
 })
 
 test('binary garbage gets one sentence, and a long read shows progress and can be canceled', async ({

@@ -40,7 +40,7 @@ export function LeaderStrip({ report }: { readonly report: ServerLogReport }) {
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [showsAll, setShowsAll] = useState(false)
   const ranges = findStripRanges(report)
-  if (ranges === null || report.terms.length + report.marks.length === 0) return null
+  if (ranges === null || (report.terms.length === 0 && report.marks.length < 2)) return null
   const range = showsAll ? ranges.whole : (ranges.incident ?? ranges.whole)
   return (
     <section className={styles.strip} aria-label={texts.strip}>

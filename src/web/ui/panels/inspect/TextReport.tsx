@@ -20,6 +20,7 @@ import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
 import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import controls from '../../kit/controls.module.css'
 import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
+import { hasCause } from './inspect-session.ts'
 import { useLogViewTexts } from './log-view-texts.ts'
 import { ServerLogDiagnosis } from './ServerLogDiagnosis.tsx'
 import { StoryLink } from './StoryLink.tsx'
@@ -44,10 +45,7 @@ export function TextReport({
   const knownErrors = diagnosis?.knownErrors ?? []
   const cluster = diagnosis !== null && <ClusterSummary diagnosis={diagnosis} />
   const explainsLines =
-    logs === null ||
-    (knownErrors.length > 0 &&
-      logs.lines <= MAX_EXPLAINED_LINES &&
-      ['none', 'unknown'].includes(logs.diagnosis.cause))
+    logs === null || (knownErrors.length > 0 && logs.lines <= MAX_EXPLAINED_LINES && !hasCause(logs))
   if (!explainsLines)
     return (
       <ServerLogDiagnosis report={logs}>

@@ -143,11 +143,12 @@ export class InspectSession {
         this.updateDocument(id, { content: { kind: 'reading', fraction: progress.fraction } })
         continue
       }
-      // A long log's text is not returned, but its evidence still names the errors that need repair.
-      const evidence = progress.report?.evidence.map(({ text }) => text) ?? []
-      const reading = diagnosePastedText(progress.text || evidence.join('\n'))
-      if (!reading.ok && progress.report === null) return err({ kind: reading.error, reason: '' })
-      return ok({ kind: 'text', logs: progress.report, reading: reading.ok ? reading.value : null })
+      // The evidence names the errors that need repair, even if the text is wrapped or too long to be returned.
+      const { report, text } = progress
+      const evidence = report !== null && hasCause(report) ? report.evidence.map((line) => line.text) : []
+      const reading = diagnosePastedText([text, ...evidence].join('\n'))
+      if (!reading.ok && report === null) return err({ kind: reading.error, reason: '' })
+      return ok({ kind: 'text', logs: report, reading: reading.ok ? reading.value : null })
     }
   }
 
@@ -308,6 +309,11 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   } catch {
     return null
   }
+}
+
+/** Returns whether server logs show what went wrong. */
+export function hasCause({ diagnosis: { cause } }: ServerLogReport): boolean {
+  return cause !== 'none' && cause !== 'unknown'
 }
 
 async function readDataDirs(
