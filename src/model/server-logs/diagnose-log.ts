@@ -7,6 +7,8 @@ const MAX_EVIDENCE = 6
 const NEAR_MS = 10_000
 /** A stall of this many ms exceeds the default election timeout. */
 const STALL_MS = 1000
+/** Trouble that ended this many ms before a failure began does not explain it. */
+const UNRELATED_MS = 3_600_000
 
 interface Finding {
   readonly cause: LogCause
@@ -82,10 +84,32 @@ function findStatedCause(history: LogHistory): Finding | null {
     'quota-full',
     'peer-certificate',
   ] as const) {
-    const events = history.all(kind).slice(0, 3)
-    if (events.length > 0) return { cause: kind === 'peer-certificate' ? 'certificates' : kind, events }
+    const events = history.all(kind)
+    const last = events.at(-1)
+    if (last === undefined || isStrayConnection(history, events)) continue
+    // A member that cannot start logs nothing more, so its silence is not a recovery.
+    const isStillDown =
+      !['quota-full', 'peer-certificate', 'other-cluster'].includes(kind) &&
+      !history.between(last.until, Infinity, 'ready').some(({ member }) => member === last.member)
+    if (isStillDown || !failedLater(history, last))
+      return { cause: kind === 'peer-certificate' ? 'certificates' : kind, events: events.slice(0, 3) }
   }
   return null
+}
+
+/** Returns whether an outage or a fatal error began long after an event, which therefore must not hide it. */
+function failedLater(history: LogHistory, { until }: LogEvent): boolean {
+  const later = until + UNRELATED_MS
+  return (
+    history.all('fatal').some(({ at }) => at > later) ||
+    history.leaderless.some((period) => period.at > later && isOutage(history, period))
+  )
+}
+
+/** Returns whether the events are a single rejected connection to a working cluster, such as a port scan causes. */
+function isStrayConnection(history: LogHistory, [first, second]: readonly LogEvent[]): boolean {
+  const isSingle = first?.count === 1 && second === undefined
+  return isSingle && first.text.startsWith('rejected connection') && history.all('ready', 'leader').length > 0
 }
 
 function findHastyRestart(history: LogHistory): Finding | null {
@@ -267,7 +291,7 @@ function findStall(history: LogHistory, needsElection: boolean): Finding | null 
       'lost-leader',
       'leader',
     )
-    if (needsElection && elections.length === 0) continue
+    if (needsElection && (elections.length === 0 || failedLater(history, stall))) continue
     const same = stalls.filter(({ kind, member }) => kind === stall.kind && member === stall.member)
     if (stall.kind === 'late-heartbeat')
       return {
@@ -377,14 +401,17 @@ function findSymptoms(history: LogHistory): Finding | null {
       .find(({ member }) => member === ready.member)
     return start === undefined ? [] : [{ from: start.at, to: ready.at }]
   })
+  const transfers = history.all('transfer').map(({ at, until }) => ({ from: at, to: until + STALL_MS }))
+  const expected = [...startups, ...transfers]
   const symptoms = [
     ...history.all('lost-leader', 'stepped-down', 'higher-term-reply'),
     ...history.all('leader').filter(({ text }) => text.includes('changed leader')),
     ...history.leaderless.flatMap(({ end, events }) => (end === null ? events : [])),
     ...history.all('peer-down', 'unreachable', 'timeout', 'late-heartbeat', 'slow-request', 'vote-ignored'),
-  ].filter(({ at, until }) => !startups.some(({ from, to }) => at >= from && until <= to))
+  ].filter(({ at, until }) => !expected.some(({ from, to }) => at >= from && until <= to))
   const certificates = history.all('certificate').slice(0, 3)
-  if (certificates.length > 0 && !symptoms.some(({ kind }) => kind === 'lost-leader' || kind === 'leader'))
+  const hasElection = symptoms.some(({ kind }) => kind === 'lost-leader' || kind === 'leader')
+  if (certificates.length > 0 && !hasElection && !isStrayConnection(history, certificates))
     return { cause: 'certificates', events: certificates }
   return symptoms.length === 0 ? null : { cause: 'unknown', events: symptoms }
 }

@@ -176,11 +176,13 @@ export function parseTimestamp(
 }
 
 const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 }
+const YEAR_MS = 365 * 24 * 3_600_000
 
-/** Parses a Go duration such as `1m2.5s` into ms. Units below a millisecond count as zero. */
+/** Parses a Go duration such as `1m2.5s` into ms, up to a year. Units below a millisecond count as zero. */
 export function parseGoDuration(text: string): number {
-  return [...text.matchAll(/([\d.]+)(ms|h|m|s)/g)].reduce(
+  const ms = [...text.slice(0, 32).matchAll(/([\d.]+)(ms|h|m|s)/g)].reduce(
     (sum, [, n, unit = '']) => sum + (Number(n) || 0) * (UNIT_MS[unit] ?? 0),
     0,
   )
+  return Math.min(ms, YEAR_MS)
 }

@@ -8,7 +8,7 @@ const MESSAGES = [
   // First, because in 3.4 and older these messages quote the user's keys.
   [
     'quota-full',
-    /^(?:failed to apply request|apply request took|request ).*(?:etcdserver: no space|database space exceeded)/,
+    /^(?:failed to apply request|apply request took|request ).*(?:result "error:|err is |request: |too long: )etcdserver: (?:no space|mvcc: database space exceeded)/,
   ],
   [
     'slow-request',
@@ -32,6 +32,7 @@ const MESSAGES = [
     'higher-term-reply',
     /\b(?<self>ID) \[term: (?<base>\d+)\] received a Msg(?:App|Heartbeat)Resp message with higher term from (?<peer>ID) \[term: (?<term>\d+)/,
   ],
+  ['transfer', /\b(?<self>ID) \[term \d+\] (?:received MsgTimeoutNow|starts to transfer leadership)/],
   ['stepped-down', /\b(?<self>ID) stepped down to follower since quorum is not active/],
   [
     'routine',
@@ -47,7 +48,7 @@ const MESSAGES = [
   ['other-cluster', /cluster ID mismatch/i],
   [
     'files-damaged',
-    /crc mismatch|max entry size limit exceeded|wal: (?:file|snapshot) not found|wal: slice bounds|(?:read wal|read WAL|open WAL).*(?:EOF|repair|proto)|failed to recover v3 backend|recovering backend from snapshot error|database file .* (?:is missing|does not match with snapshot)|freepages: failed|invalid database|checksum error|page \d+ already freed|invalid (?:freelist )?page|Page expected to be/,
+    /crc mismatch(?<!snap: crc mismatch)|max entry size limit exceeded|wal: (?:file|snapshot) not found|wal: slice bounds|(?:read wal|read WAL|open WAL).*(?:EOF|repair|proto)|failed to recover v3 backend|recovering backend from snapshot error|database file .* (?:is missing|does not match with snapshot)|freepages: failed|(?:invalid database|checksum error)(?! \w)|page \d+ already freed|invalid (?:freelist )?page|Page expected to be/,
   ],
   [
     'peer-certificate',
@@ -62,6 +63,7 @@ const MESSAGES = [
   ['defrag-end', /^finished defragment/],
   ['defrag', /^(?:starting (?:to )?defragment|defragmenting)/],
   ['stop', /^received signal; shutting down|received \w+ signal, shutting down/],
+  ['closed', /^closed etcd server/],
   ['boot', /^starting an etcd server|^etcd Version: /],
   ['start', /^starting etcd server|^starting server\.\.\. /],
   ['routine', /^(?:re)?starting member (?<self>ID) in cluster/],

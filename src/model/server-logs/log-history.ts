@@ -89,7 +89,7 @@ export class LogHistory {
           alive = null
           isStopping = false
           hasStart = true
-        } else if (event.kind === 'stop') {
+        } else if (event.kind === 'stop' || event.kind === 'closed') {
           alive = null
           isStopping = true
         } else if (!isStopping && ['leader', 'ready', 'campaign'].includes(event.kind)) alive = event

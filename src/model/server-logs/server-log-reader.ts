@@ -39,6 +39,8 @@ const ROUND_MS = 400
 const STATE_CHANGES: ReadonlySet<LogEventKind> = new Set(['leader', 'boot', 'start', 'stop', 'defrag-end'])
 const NEVER_MERGED: ReadonlySet<LogEventKind> = new Set([
   ...STATE_CHANGES,
+  'closed',
+  'transfer',
   'lost-leader',
   'peer-up',
   'peer-down',

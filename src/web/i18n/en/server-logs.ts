@@ -81,7 +81,7 @@ export const serverLogTexts: ServerLogTexts = {
     ],
     'process-died': ({ member, seconds }) => [
       `${member} went down without logging a shutdown${seconds === null ? '' : `, and started again ${seconds} s later`}`,
-      'Unless lines are missing here, the process was killed or its host went down. The kernel log shows an out-of-memory kill.',
+      'Unless lines are missing here, the process was killed or its host went down. Check the kernel log for an out-of-memory kill.',
     ],
     'cut-off': ({ member, seconds }) => [
       `${member} was cut off from its peers${lasting(seconds)}`,
