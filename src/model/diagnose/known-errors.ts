@@ -19,7 +19,7 @@ const INSPECT_LOG = 'journalctl -u etcd --since -10m'
 export const KNOWN_ERRORS = {
   corrupt: {
     pattern:
-      /corrupt cluster|alarm:CORRUPT|Alarm(\(s\):)? CORRUPT|found data inconsistency|checkInitialHashKV|hash values? mismatch/,
+      /corrupt cluster|alarm:CORRUPT|alarm=CORRUPT|Alarm(\(s\):)? CORRUPT|found data inconsistency|checkInitialHashKV|hash values? mismatch/,
     scene: 'data-inconsistency',
     nextCommands: ['etcdctl alarm list'],
   },
@@ -42,7 +42,8 @@ export const KNOWN_ERRORS = {
     nextCommands: [MEMBERS],
   },
   unreadable: {
-    pattern: /unmarshal should never fail/,
+    // Any other reason comes from an older protobuf library, and so from damaged data.
+    pattern: /unmarshal should never fail(?! \(proto:.(?!cannot parse))/,
     scene: 'skipping-a-release',
     nextCommands: ['etcd --version'],
   },
@@ -182,7 +183,7 @@ export const KNOWN_ERRORS = {
   },
   'peer-lost': {
     pattern:
-      /lost (the )?TCP streaming connection|peer .*became inactive|failed to reach the peer URL|prober detected unhealthy status|health check for peer [\da-f]+ could not connect|dropped internal Raft message since sending buffer is full|etcdMembersDown|etcdMemberCommunicationSlow/,
+      /lost (the )?TCP streaming connection|peer .{0,40}became inactive|failed to reach the peer URL|prober detected unhealthy status|health check for peer [\da-f]+ could not connect|dropped internal Raft message since sending buffer is full|etcdMembersDown|etcdMemberCommunicationSlow/,
     scene: 'partial-partition',
     nextCommands: ['etcdctl endpoint health --cluster', STATUS],
   },
@@ -382,11 +383,14 @@ export const KNOWN_ERROR_IDS = Object.keys(KNOWN_ERRORS) as readonly KnownErrorI
 const PATTERNS = KNOWN_ERROR_IDS.map((id) => ({ id, pattern: new RegExp(KNOWN_ERRORS[id].pattern, 'i') }))
 /** All patterns combined, to skip the many log lines that match none of them with a single test. */
 const ANY = new RegExp(PATTERNS.map(({ pattern }) => pattern.source).join('|'), 'i')
+/** Only this many characters of a line are matched, which bounds the time that a hostile line can take. */
+const MAX_MATCHED_LENGTH = 8192
 const MIN_COVERAGE = 0.55
 
 /** Returns the most urgent known error that matches a line, or null if none does. */
 export function matchKnownError(line: string): KnownErrorId | null {
-  return ANY.test(line) ? (PATTERNS.find(({ pattern }) => pattern.test(line))?.id ?? null) : null
+  const head = line.slice(0, MAX_MATCHED_LENGTH)
+  return ANY.test(head) ? (PATTERNS.find(({ pattern }) => pattern.test(head))?.id ?? null) : null
 }
 
 /**

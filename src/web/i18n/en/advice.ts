@@ -16,7 +16,7 @@ const steps: Readonly<Record<RemedyId, string>> = {
   'keep-only-member':
     'If the cluster has only one member, never remove it: it has the only copy of the data. To grow the cluster, add a learner.',
   'copy-data-dir':
-    'Before you change a member, stop it and copy its data directory to a disk with enough room. Leave the others running.',
+    'Before you change a member, stop it and copy its data directory to a disk with enough room. Leave the others running. If stopping it would cost the cluster its majority, save a snapshot from a healthy member first.',
   'save-snapshot':
     'Back up first: save a snapshot. If a member is already stopped, copy its data directory too.',
   'start-fixed-release':
@@ -31,7 +31,7 @@ const steps: Readonly<Record<RemedyId, string>> = {
   disarm: 'Once the db is below its quota, disarm the alarm.',
   'remove-member': 'Only if a member is permanently lost and the others form a majority: remove it.',
   'replace-member':
-    'Only if the other members are healthy and form a majority without it: remove this member, add it back, and start it on an empty data directory with --initial-cluster-state=existing.',
+    'Only if the other members are healthy and form a majority without it: remove this member, add it back, and start it on an empty data directory with --initial-cluster-state=existing. In a two-member cluster, both must be running for the removal.',
   rejoin:
     'If the other members form a healthy majority, add this one as a new member. Start it on an empty data directory with --initial-cluster-state=existing.',
   'force-new-cluster':

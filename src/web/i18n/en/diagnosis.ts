@@ -10,7 +10,8 @@ const knownErrorAdvice: Readonly<Record<KnownErrorId, string>> = {
   'no-space': 'The db is at or near its quota, where writes are rejected.',
   'out-of-range':
     'This member’s log is shorter than it once was: its disk was wiped, damaged or restored from an old copy.',
-  unreadable: '3.7.0 to 3.7.3 cannot read an entry that 3.5 wrote. The data is intact: start 3.7.4 or newer.',
+  unreadable:
+    '3.7.0 to 3.7.3 cannot read an entry that 3.5 wrote. The data is intact: start 3.7.4 or newer. On any other release, this panic suggests damaged data.',
   downgrade:
     'This etcd is older than its data. Start the release that wrote the data, or follow the etcdctl downgrade procedure.',
   'torn-record':

@@ -13,7 +13,8 @@ export const adviceTexts: AdviceTexts = {
     'free-disk': '如果磁盘已满，先腾出空间，但不要删除数据目录里的任何文件。',
     'start-others': '如果宕机成员的磁盘还在，先把它们启动起来。这不会丢数据，成功了就不必往下做。',
     'keep-only-member': '如果集群只有一个成员，千万不要移除它：数据只有这一份。要扩容，先添加学习者。',
-    'copy-data-dir': '改动一个成员之前，先停止它，把数据目录复制到空间充足的磁盘上。其他成员保持运行。',
+    'copy-data-dir':
+      '改动一个成员之前，先停止它，把数据目录复制到空间充足的磁盘上。其他成员保持运行。如果停止它会让剩下的成员不再过半，先从正常的成员保存一个快照。',
     'save-snapshot': '先备份：保存一个快照。如果有成员已经停止，也复制它的数据目录。',
     'start-fixed-release':
       '用已修复的补丁版本在同一个数据目录上启动。已确认的写入不会丢失，单成员集群也一样。',
@@ -26,7 +27,7 @@ export const adviceTexts: AdviceTexts = {
     disarm: 'db 低于配额之后，解除告警。',
     'remove-member': '仅当某个成员永久丢失，且其余成员过半时：移除它。',
     'replace-member':
-      '仅当其他成员都正常，且不算它也过半时：移除这个成员，重新添加，再用空数据目录和 --initial-cluster-state=existing 启动。',
+      '仅当其他成员都正常，且不算它也过半时：移除这个成员，重新添加，再用空数据目录和 --initial-cluster-state=existing 启动。如果集群只有两个成员，移除时两个都必须在运行。',
     rejoin:
       '如果其他成员正常且过半，把它作为新成员添加，再用空数据目录和 --initial-cluster-state=existing 启动。',
     'force-new-cluster':
