@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest'
 
 import type { ServerLogReport } from '../src/model/server-logs/log-report.ts'
 import { ServerLogReader } from '../src/model/server-logs/server-log-reader.ts'
+import { inspectCommand } from '../src/node/cli/inspect.ts'
 import { inspectTextCommand } from '../src/node/cli/inspect-text.ts'
 import { describeLogReport } from '../src/web/i18n/describe-log-report.ts'
 import { serverLogTexts as en } from '../src/web/i18n/en/server-logs.ts'
@@ -162,14 +163,89 @@ test('a key that looks like an error is not a cause', () => {
   expect(read(line).diagnosis.cause).toBe('unknown')
 })
 
-test('binary garbage gets one sentence', () => {
+/** Returns a line in etcd's JSON format, logged `seconds` into the log. */
+const zap = (seconds: number, msg: string, fields: object = {}): string =>
+  `${JSON.stringify({ level: 'warn', ts: 1.7e9 + seconds, caller: 'etcdserver/server.go:1', msg, ...fields })}\n`
+const startAt = (seconds: number): string =>
+  zap(seconds, 'starting etcd server', { 'local-member-id': 'a1' }) +
+  zap(seconds + 1, 'raft.node: a1 elected leader b2 at term 2') +
+  zap(seconds + 1, 'published local member to cluster through raft')
+const DAY = 86_400
+const OUTAGE = [0, 2, 4].map((s) => zap(DAY + s, 'a1 is starting a new election at term 2')).join('')
+const BAD_CERTIFICATE = { error: 'remote error: tls: bad certificate' }
+const DAMAGE = zap(60, 'failed to read WAL', { level: 'fatal', error: 'walpb: crc mismatch' })
+
+test.each([
+  ['one rejected client', 'none', zap(60, 'rejected connection', BAD_CERTIFICATE)],
+  ['one rejected peer', 'none', zap(60, 'rejected connection on peer endpoint', BAD_CERTIFICATE)],
+  ['repeated rejections', 'certificates', zap(60, 'rejected connection', BAD_CERTIFICATE).repeat(2)],
+  ['another program’s panic', 'none', 'app-1  | panic: invalid database url\n'],
+  ['bbolt’s panic', 'files-damaged', 'panic: invalid database\n'],
+  ['a skipped snapshot file', 'none', 'host etcd[1]: corrupted snapshot file 1.snap: crc mismatch\n'],
+  [
+    'a key about quotas',
+    'unknown',
+    zap(60, 'request "database space exceeded" took too long (1s) to execute'),
+  ],
+  ['a shutdown without a signal', 'none', zap(60, 'closed etcd server') + startAt(70)],
+  [
+    'a leadership transfer',
+    'none',
+    zap(DAY, 'a1 [term 2] received MsgTimeoutNow from b2') +
+      zap(DAY, 'raft.node: a1 lost leader b2 at term 3') +
+      zap(DAY, 'raft.node: a1 elected leader a1 at term 3'),
+  ],
+  ['an old alarm, then an outage', 'no-quorum', zap(60, 'alarm raised', { alarm: 'NOSPACE' }) + OUTAGE],
+  ['repaired damage, then an outage', 'no-quorum', DAMAGE + startAt(600) + OUTAGE],
+  ['unrepaired damage, then an outage', 'files-damaged', DAMAGE + OUTAGE],
+  [
+    'an old stall, then a panic',
+    'unknown',
+    zap(3, 'slow fdatasync', { took: '1.1s' }) + zap(DAY, 'failed to apply', { level: 'panic' }),
+  ],
+])('a healthy log with %s has the cause %s', (_, cause, lines) => {
+  expect(read(startAt(0), lines).diagnosis.cause).toBe(cause)
+})
+
+/** Runs the command line on a file with the given content. */
+function inspectFile(content: string | Uint8Array): { code: number; output: string; path: string } {
   const dir = mkdtempSync(join(tmpdir(), 'etcdscope-'))
-  const path = join(dir, 'garbage')
-  writeFileSync(
-    path,
-    Uint8Array.from({ length: 9000 }, (_, i) => (i * 7919) % 251),
+  const path = join(dir, 'input')
+  writeFileSync(path, content)
+  let output = ''
+  const write = (text: string): void => void (output += text)
+  const code = inspectCommand(
+    { positional: [], flags: new Map([['text', [path]]]) },
+    { out: write, err: write },
   )
-  const result = inspect([path], false)
   rmSync(dir, { recursive: true })
+  return { code, output, path }
+}
+
+test('binary garbage gets one sentence', () => {
+  const { path, ...result } = inspectFile(Uint8Array.from({ length: 9000 }, (_, i) => (i * 7919) % 251))
   expect(result).toEqual({ code: 1, output: `etcdscope: ${path} is not a text file.\n` })
+})
+
+test('a file cannot send escape sequences to the terminal', () => {
+  const { output } = inspectFile('Error: etcdserver: no leader \u001B]52;c;aGk=\u0007')
+  expect(output).toContain(String.raw`no leader \u001b]52;c;aGk=\u0007`)
+})
+
+test('an absurd duration is still reported', () => {
+  const line = zap(60, 'leader failed to send out heartbeat on time', { took: '9999999999999h' })
+  expect(inspectFile(line).code).toBe(0)
+})
+
+test('a log too long to be kept whole gets its repair steps, and a short one counts its error once', () => {
+  const panic = zap(DAY, 'tocommit(9) is out of range [lastIndex(0)]', { level: 'panic' })
+  expect(inspectFile(zap(60, 'compact tree index').repeat(30_000) + panic).output).toContain('member remove')
+  expect(inspectFile(startAt(0) + panic).output).not.toContain('2 times')
+})
+
+test('only the panic of 3.7’s known bug is said to leave the data intact', () => {
+  const outputFor = (reason: string): string =>
+    inspectFile(`panic: unmarshal should never fail (proto: ${reason})`).output
+  expect(outputFor('cannot parse invalid wire-format data')).toContain('intact')
+  expect(outputFor('wrong wireType = 2 for field Index')).not.toContain('intact')
 })

@@ -3,7 +3,8 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { parseMetricSample, membersFromMetrics } from './metric-samples.ts'
 import type { PastedTextDiagnosis, DiagnosedMember, KnownErrorMatch } from './diagnosis.ts'
 import { type EtcdctlRow, splitEtcdctlOutput } from './split-etcdctl-output.ts'
-import { withoutLogSymptoms } from '../server-logs/without-log-symptoms.ts'
+import type { ServerLogReport } from '../server-logs/log-report.ts'
+import { listErrorsToRepair, withoutLogSymptoms } from '../server-logs/without-log-symptoms.ts'
 import { KNOWN_ERROR_IDS, type KnownErrorId, matchKnownError } from './known-errors.ts'
 
 /** Maximum input length. Server logs of any size go to `ServerLogReader` instead. */
@@ -16,8 +17,12 @@ export type DiagnosisError = 'unknown' | 'cut' | 'tooLong'
 /**
  * Diagnoses pasted text: any mix of `endpoint status`, `endpoint health` and `member list` output, metrics, errors
  * and alert names. Of a server log, it reads only the errors that need repair; `ServerLogReader` diagnoses the rest.
+ * Its report, `logs`, supplies those errors when the log is wrapped or too long to be in `text`.
  */
-export function diagnosePastedText(text: string): Result<PastedTextDiagnosis, DiagnosisError> {
+export function diagnosePastedText(
+  text: string,
+  logs: ServerLogReport | null = null,
+): Result<PastedTextDiagnosis, DiagnosisError> {
   if (text.length > MAX_TEXT_LENGTH) return err('tooLong')
   const builder = new DiagnosisBuilder()
   const { rows, documents, lines } = splitEtcdctlOutput(withoutLogSymptoms(text))
@@ -28,6 +33,8 @@ export function diagnosePastedText(text: string): Result<PastedTextDiagnosis, Di
   for (const member of membersFromMetrics(samples)) builder.member(member)
   if (samples.some(({ name, value }) => name === 'etcd_server_has_leader' && value === 0))
     builder.line('etcdserver: no leader (etcd_server_has_leader 0)')
+  for (const line of logs === null ? [] : listErrorsToRepair(logs))
+    if (!builder.knownErrors.some(({ id }) => id === matchKnownError(line))) builder.line(line)
   const { members, knownErrors } = builder
   const isTruncated = documents.length === 0 && /^\s*[[{]/m.test(text)
   if (members.length === 0 && knownErrors.length === 0) return err(isTruncated ? 'cut' : 'unknown')

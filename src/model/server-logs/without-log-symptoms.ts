@@ -1,5 +1,6 @@
 import { parseLogEntry, parseTimestamp, unescapeEntry, UNKNOWN_YEAR } from './log-entry.ts'
 import { type LogEventKind, recognizeMessage } from './log-event.ts'
+import type { ServerLogReport } from './log-report.ts'
 
 const NEEDS_REPAIR: ReadonlySet<LogEventKind | undefined> = new Set([
   'fatal',
@@ -25,4 +26,13 @@ export function withoutLogSymptoms(text: string): string {
     )
   })
   return entries > 1 ? kept.join('\n') : text
+}
+
+/** Returns the lines of a report's evidence that are errors in need of repair. */
+export function listErrorsToRepair({ evidence }: ServerLogReport): readonly string[] {
+  const entry = { fields: '', isFatal: true, prefix: '', isEtcd: true }
+  // Every line of evidence has a known message or was fatal.
+  return evidence
+    .map(({ text }) => text)
+    .filter((message) => NEEDS_REPAIR.has(recognizeMessage({ ...entry, message })?.kind))
 }

@@ -41,7 +41,7 @@ export function inspectTextCommand(paths: readonly string[], json: boolean, io: 
       if (!progress.ok) return fail(progress.error)
       if (progress.value.state !== 'done') continue
       const { report, text } = progress.value
-      const pasted = diagnosePastedText(text)
+      const pasted = diagnosePastedText(text, report)
       if (!pasted.ok && report === null) return fail(t(pasted.error))
       const found = pasted.ok ? pasted.value : { members: [], knownErrors: [] }
       if (json) {

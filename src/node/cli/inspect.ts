@@ -12,14 +12,15 @@ import { planAndTestRecovery } from '../../worker/inspect/recovery.ts'
 import { dataDirName, readDataFiles } from './data-files.ts'
 import { formatInspectReport } from './inspect-report.ts'
 import { inspectTextCommand } from './inspect-text.ts'
-import { usageError, type CommandIo } from './io.ts'
+import { usageError, withoutControlCharacters, type CommandIo } from './io.ts'
 import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
 
 /**
  * Runs `etcdscope inspect`: reports what data dirs contain and whether etcd would boot from them. Files are read in
  * slices, not loaded whole.
  */
-export function inspectCommand(args: ParsedArgs, io: CommandIo): number {
+export function inspectCommand(args: ParsedArgs, terminal: CommandIo): number {
+  const io = withoutControlCharacters(terminal)
   const paths = args.positional
   const text = getFlag(args, 'text') ?? (paths[0] === '-' ? '-' : null)
   if (text !== null) return inspectTextCommand([...new Set([text, ...paths])], args.flags.has('json'), io)

@@ -20,7 +20,6 @@ import { KNOWN_ERRORS } from '../../../../model/diagnose/known-errors.ts'
 import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import controls from '../../kit/controls.module.css'
 import { type QuorumBarVoter, QuorumBar } from '../../kit/QuorumBar.tsx'
-import { hasCause } from './inspect-session.ts'
 import { useLogViewTexts } from './log-view-texts.ts'
 import { ServerLogDiagnosis } from './ServerLogDiagnosis.tsx'
 import { StoryLink } from './StoryLink.tsx'
@@ -184,4 +183,9 @@ function KnownErrorSection({
       <AdviceSteps steps={adviceForKnownError(id, context)} />
     </section>
   )
+}
+
+/** Returns whether server logs show what went wrong. */
+function hasCause({ diagnosis: { cause } }: ServerLogReport): boolean {
+  return cause !== 'none' && cause !== 'unknown'
 }

@@ -143,10 +143,8 @@ export class InspectSession {
         this.updateDocument(id, { content: { kind: 'reading', fraction: progress.fraction } })
         continue
       }
-      // The evidence names the errors that need repair, even if the text is wrapped or too long to be returned.
       const { report, text } = progress
-      const evidence = report !== null && hasCause(report) ? report.evidence.map((line) => line.text) : []
-      const reading = diagnosePastedText([text, ...evidence].join('\n'))
+      const reading = diagnosePastedText(text, report)
       if (!reading.ok && report === null) return err({ kind: reading.error, reason: '' })
       return ok({ kind: 'text', logs: report, reading: reading.ok ? reading.value : null })
     }
@@ -309,11 +307,6 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   } catch {
     return null
   }
-}
-
-/** Returns whether server logs show what went wrong. */
-export function hasCause({ diagnosis: { cause } }: ServerLogReport): boolean {
-  return cause !== 'none' && cause !== 'unknown'
 }
 
 async function readDataDirs(
