@@ -33,7 +33,11 @@ export function Dialog({
       aria-label={label}
       onClose={onClose}
       onClick={onClick}
-      onKeyDown={onKeyDown}
+      onKeyDown={(event) => {
+        // Otherwise the page's shortcuts would act behind the dialog, and take the Escape that closes it.
+        event.stopPropagation()
+        onKeyDown?.(event)
+      }}
     >
       {children}
     </dialog>
