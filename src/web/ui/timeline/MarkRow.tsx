@@ -41,7 +41,7 @@ export const TimelineMarkRow = memo(function TimelineMarkRow(props: RowProps) {
   const { top, height } = layout.marks
   const middle = top + height / 2
   const bottom = layout.lanes.top + layout.lanes.pitch * layout.lanes.count
-  const marks = placed.map(({ mark, x, count, label }) => (
+  const marks = placed.map(({ mark, x, count, label }, i) => (
     <g key={`${mark.id}:${mark.kind}`} className={styles.dated} data-at={mark.at}>
       <path d={`M${x.toFixed(1)} ${top + height}V${bottom.toFixed(1)}`} className={styles.markLine} />
       <g transform={`translate(${x.toFixed(1)} ${middle})`}>
@@ -56,11 +56,13 @@ export const TimelineMarkRow = memo(function TimelineMarkRow(props: RowProps) {
           {label}
         </text>
       )}
-      {label === null && count > 2 && (
-        <text x={x + 6} y={middle + 4} className={styles.markText}>
-          {count}
-        </text>
-      )}
+      {label === null &&
+        count > 2 &&
+        x + 6 + timelineLabelWidth(String(count)) <= (placed[i + 1]?.x ?? Infinity) && (
+          <text x={x + 6} y={middle + 4} className={styles.markText}>
+            {count}
+          </text>
+        )}
     </g>
   ))
   return <g ref={row}>{marks}</g>
