@@ -27,11 +27,13 @@ export async function findSvgExportProblems(page: Page): Promise<readonly string
 async function downloadSvg(page: Page): Promise<string> {
   await page.getByRole('button', { name: /^(More|更多)$/ }).click()
   await page.getByRole('menuitem', { name: /^(Export|导出)…$/ }).click()
+  await page.getByRole('checkbox', { name: /^(Use the picture on screen|使用当前画面)$/ }).check()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'SVG' }).click(),
   ])
   expect(download.suggestedFilename()).toMatch(/\.svg$/)
   await page.keyboard.press('Escape')
+  await expect(page.locator('dialog[open]')).toHaveCount(0)
   return readFile(await download.path(), 'utf8')
 }

@@ -36,8 +36,8 @@ export function HeaderMenu({
   const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
-  const isReady = useApp(({ status }) => status.kind === 'ready')
-  const isExporting = useExportRequested() && isClusterShown && isReady
+  const isLoaded = useApp(({ status }) => ['ready', 'halted', 'failed'].includes(status.kind))
+  const isExporting = useExportRequested() && isClusterShown && isLoaded
   const openExport = (): void => {
     close()
     setExportRequested(true)

@@ -157,9 +157,12 @@ function useStill(from: number | null, at: number | null): { still: Still | null
       return { slide, stem: from === null ? formatFileStem(view, at) : formatFileStem(view, from, at) }
     }
     const update = async (): Promise<void> => {
-      if (!isStale) setResult({ key, still: await draw().catch(() => null) })
+      const still = isStale ? null : await draw().catch(() => null)
+      if (!isStale) setResult({ key, still })
     }
-    queue.current = queue.current.then(update)
+    // Capturing the screen needs no worker, so it does not wait for one.
+    if (at === null) void update()
+    else queue.current = queue.current.then(update)
     return () => {
       isStale = true
     }
