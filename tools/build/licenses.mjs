@@ -13,12 +13,18 @@ const packages = execFileSync('npm', ['ls', '--omit=dev', '--all', '--parseable'
   .split('\n')
   .filter((folder) => relative(root, folder) !== '' && existsSync(folder))
 
-const texts = [...new Set(packages)].sort().map((folder) => {
+const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
+/** Each license's terms are printed once, below the packages that use them and their copyright lines. */
+const packagesByTerms = new Map()
+for (const folder of [...new Set(packages)].sort()) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
   const file = readdirSync(folder).find((entry) => /^(licen[cs]e|copying)/i.test(entry))
   const text = file === undefined ? `Licence: ${license}` : readFileSync(join(folder, file), 'utf8').trim()
-  return `${name} ${version}\n\n${text}`
-})
+  const terms = text.replaceAll(COPYRIGHT_LINE, '')
+  const heading = `${name} ${version}\n${(text.match(COPYRIGHT_LINE) ?? []).join('')}`
+  packagesByTerms.set(terms, [...(packagesByTerms.get(terms) ?? []), heading])
+}
+const texts = [...packagesByTerms].map(([terms, headings]) => [...headings, terms.trim()].join('\n'))
 const own = ['NOTICE', 'LICENSE'].map((file) => readFileSync(join(root, file), 'utf8').trim()).join('\n\n')
 writeFileSync(join(root, 'dist/licences.txt'), [own, ...texts].join(`\n\n${'-'.repeat(80)}\n\n`) + '\n')
-console.log(`licences: of ${texts.length} packages`)
+console.log(`licences: of ${new Set(packages).size} packages`)
