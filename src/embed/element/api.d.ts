@@ -179,7 +179,7 @@ export interface EtcdScopeAttributes {
   until?: string | number
   /** Shows a running cluster that the reader can write to and break, instead of a story. */
   playground?: boolean | ''
-  /** What the playground shows. The default is `cluster`. */
+  /** The playground's view. The default is `cluster`. */
   view?: 'cluster' | 'wal' | 'revisions' | 'inside'
   /** URL of a Markdown file with your own story. */
   src?: string

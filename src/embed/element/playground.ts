@@ -1,6 +1,6 @@
 import type { EtcdScopeAttributes } from './api.d.ts'
 
-/** What an embedded playground shows: the whole cluster, or the inside of one member, whole or by half. */
+/** The view of an embedded playground: the cluster, or one member's cutaway, in full or only its WAL or revisions. */
 export type PlaygroundView = NonNullable<EtcdScopeAttributes['view']>
 
 export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'wal', 'revisions', 'inside']

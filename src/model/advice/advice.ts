@@ -10,7 +10,7 @@ import {
 } from '../releases/release-name.ts'
 import { REMEDIES, type RemedyId, RISKS } from './remedies.ts'
 
-/** What is known about the cluster that advice is for. Null means unknown, and the advice then covers every case. */
+/** Known facts about the cluster being advised. Null means unknown, and the advice then covers every case. */
 export interface AdviceContext {
   /** A minor version stands for any of its patches. */
   readonly release: ReleaseName | null

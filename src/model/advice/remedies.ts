@@ -1,6 +1,6 @@
 import type { BugName } from '../releases/release-behavior.ts'
 
-/** What a step can cost the operator, least destructive first. Every level after `backup` needs a backup before it. */
+/** The risk levels of a step, least destructive first. Every level after `backup` needs a backup before it. */
 export const RISKS = [
   'none',
   'backup',

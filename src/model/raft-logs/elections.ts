@@ -18,7 +18,7 @@ export interface PredictedVote {
   readonly voter: string
   readonly isGranted: boolean
   /**
-   * What decides: the candidate votes for itself, the voter is already in a later term, the last terms differ, or else
+   * The deciding factor: the candidate votes for itself, the voter is already in a later term, the last terms differ, or else
    * the lengths, which may be equal.
    */
   readonly decidedBy: 'self' | 'current-term' | 'last-term' | 'length'

@@ -75,7 +75,7 @@ export interface ConfiguredMember {
 
 export const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024
 
-/** What etcd reports as its quota if that is disabled, as `quotaBytes` 0 does. DIFF(etcd): it repeats any negative value. */
+/** The reported quota when `quotaBytes` 0 disables it. DIFF(etcd): it repeats any negative value. */
 export const DISABLED_QUOTA = -1
 
 export const ENDPOINT_MODES = ['running', 'all'] as const

@@ -9,7 +9,7 @@ import type { Recording } from './recording.ts'
 export interface EmbeddedPlayground {
   readonly recording: Recording
   readonly at: Pos
-  /** What the stage shows, in the form of a story's `show` line. */
+  /** The stage's content, in the form of a story's `show` line. */
   readonly sideView: StorySideViewSpec
 }
 

@@ -23,7 +23,7 @@ export interface ServerLogReport {
   readonly lines: number
 }
 
-/** What went wrong. `none` means that the lines show no failure, and `unknown` that they cannot tell. */
+/** The diagnosed cause. `none` means that the lines show no failure, and `unknown` that they cannot tell. */
 export type LogCause =
   | 'slow-disk'
   | 'process-frozen'

@@ -1,6 +1,6 @@
 import type { LogCause, LogWrapper, ServerLogReport } from './log-report.ts'
 
-/** What to collect next. */
+/** Further diagnostics to collect. */
 export type FetchTarget =
   | 'logs'
   | 'previous'

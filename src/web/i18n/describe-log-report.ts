@@ -6,7 +6,7 @@ import type { ServerLogTexts } from './en/server-logs.ts'
 export interface FormattedLogReport {
   /** The diagnosis in one sentence, with its time. */
   readonly summary: string
-  /** What the diagnosis means and what it leaves open. */
+  /** An explanation of the diagnosis and its limits. */
   readonly details: string
   readonly fetchNext: readonly { readonly why: string; readonly command: string }[]
   /** The ID of the story that explains the cause. */

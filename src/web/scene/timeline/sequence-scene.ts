@@ -28,7 +28,7 @@ import { crossPath, flightLine, flightStyle, isReply } from './space-time.ts'
 export interface SequenceArrow {
   readonly flight: Flight
   readonly line: Line
-  /** What the line ends in. `clipped` means that it leaves the view. */
+  /** The line's end marker. `clipped` means that it leaves the view. */
   readonly end: 'traveling' | 'arrived' | 'lost' | 'clipped'
 }
 

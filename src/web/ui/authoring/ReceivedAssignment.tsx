@@ -24,6 +24,7 @@ import { RichText } from '../kit/RichText.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useTermsExercise } from '../kit/use-side-view.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { NameField } from '../kit/NameField.tsx'
 import { TermsFigure, TermsTable } from '../panels/subject/TermsFigure.tsx'
 import {
   urlWithHash,
@@ -293,12 +294,9 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
       note={isCopied ? t('sendHow') : ''}
       links={
         <>
-          <input
+          <NameField
             ref={field}
             className={styles.field}
-            aria-label={t('yourName')}
-            placeholder={t('yourName')}
-            autoComplete="name"
             maxLength={MAX_STUDENT_NAME_LENGTH}
             value={name}
             onChange={({ target }) => setName(target.value)}

@@ -7,6 +7,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { EMBEDDABLE_PANEL_IDS } from '../../session/store/panels.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
+import dialogStyles from '../kit/Dialog.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { SegmentedField, DialogField, LabeledCheckbox } from './DialogFields.tsx'
 import { EmbedCodeBox } from './EmbedCodeBox.tsx'
@@ -42,7 +43,7 @@ export function EmbedDialog({
   const { site, storyLabel, laterSteps, picture, isPrebuilt } = content
   return (
     <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
-      <header className={styles.head}>
+      <header className={dialogStyles.head}>
         <h2>{t('title')}</h2>
         <button className={controls.quiet} type="button" aria-label={t('close')} onClick={onClose}>
           <X size={18} aria-hidden />

@@ -5,7 +5,7 @@ import type { EmbeddablePanelId } from '../../session/store/panels.ts'
 
 /** The options chosen in the embed dialog. */
 export interface EmbedOptions {
-  /** What to embed. Without an open story, `story` means `moment`. */
+  /** The subject of the embed. Without an open story, `story` means `moment`. */
   readonly subject: 'story' | 'moment' | 'playground'
   /** The 1-based step at which a story ends as a clip, or null for the whole story. */
   readonly until: number | null

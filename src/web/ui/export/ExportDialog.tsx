@@ -6,6 +6,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
+import dialogStyles from '../kit/Dialog.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { formatSeconds, useExportTexts } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
@@ -42,7 +43,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end))
   return (
     <Dialog label={texts.title} className={styles.dialog} onClose={onClose}>
-      <div className={styles.head}>
+      <div className={dialogStyles.head}>
         <h2>{texts.title}</h2>
         <button type="button" className={controls.quiet} aria-label={t('stage.close')} onClick={onClose}>
           <X size={18} aria-hidden />

@@ -9,6 +9,7 @@ import { CopyLinkButton, storyPageUrl, urlWithHash } from '../authoring/EditorFr
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { useRetainedState } from '../kit/use-retained-state.ts'
+import { NameField } from '../kit/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import { useLogTableTexts } from './log-table-texts.ts'
 import styles from './LogTablePage.module.css'
@@ -57,11 +58,8 @@ export function ExerciseDialog({
       ))}
       {kind !== 'question' && (
         <>
-          <input
+          <NameField
             className={styles.nameField}
-            aria-label={authoring('yourName')}
-            placeholder={authoring('yourName')}
-            autoComplete="name"
             maxLength={MAX_AUTHOR_NAME_LENGTH}
             value={author}
             onChange={({ target }) => setAuthor(target.value)}

@@ -16,7 +16,7 @@ import {
   type TableEdit,
 } from './table-edits.ts'
 
-/** What the answers say about an entry. */
+/** An entry's status according to the answers. */
 export type EntryMark = 'safe' | 'lost' | 'compared' | 'violation'
 
 const MOVES: Readonly<Record<string, readonly [rows: number, columns: number]>> = {

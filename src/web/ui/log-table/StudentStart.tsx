@@ -3,10 +3,10 @@ import { useState, type SyntheticEvent } from 'react'
 import { buildLogExercise, studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
-import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { readBrowserStorage, writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import controls from '../kit/controls.module.css'
+import { NameField } from '../kit/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import { useLogTableTexts } from './log-table-texts.ts'
 import styles from './LogTablePage.module.css'
@@ -14,7 +14,6 @@ import styles from './LogTablePage.module.css'
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
 export function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {
   const t = useLogTableTexts()
-  const authoring = useT('authoring')
   const session = useSession()
   const [student, setStudent] = useState(() => readBrowserStorage('name') ?? '')
   const start = (event: SyntheticEvent): void => {
@@ -29,11 +28,8 @@ export function StudentStart({ classSeed, author }: { readonly classSeed: number
     <form className={`${styles.page} ${styles.student}`} onSubmit={start}>
       <h2>{t.exerciseTitle}</h2>
       <p>{t.classIntro}</p>
-      <input
+      <NameField
         className={styles.nameField}
-        aria-label={authoring('yourName')}
-        placeholder={authoring('yourName')}
-        autoComplete="name"
         maxLength={MAX_STUDENT_NAME_LENGTH}
         value={student}
         onChange={({ target }) => setStudent(target.value)}
