@@ -4,7 +4,7 @@ import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'
 import { posAtEndOfInstant } from '../src/model/position.ts'
-import type { RecordedInput, Recording } from '../src/model/recording/recording.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from '../src/model/recording/recording.ts'
 
 /** One benchmark measurement. `min` and `max` are the optional lower and upper limits for `value`. */
 export interface BenchResult {
@@ -64,7 +64,7 @@ function seek(): readonly BenchResult[] {
     inputs.push({ pos: posAtEndOfInstant(at * SECOND), input: { kind: 'crash', member } })
     inputs.push({ pos: posAtEndOfInstant((at + 10) * SECOND), input: { kind: 'restart', member } })
   }
-  const recording: Recording = { version: 1, seed: 1, config, inputs }
+  const recording: Recording = { version: RECORDING_VERSION, seed: 1, config, inputs }
   const player = RecordingPlayer.start(recording)
   const replaySeconds = timed(() => player.runTo(posAtEndOfInstant(600 * SECOND)))
   let worst = 0

@@ -1,6 +1,6 @@
 import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
-import type { Recording } from '../src/model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import { playStoryOrThrow } from '../tests/play-story.ts'
 import { INPUT_DEVICE_DRIVERS } from './user-actions.ts'
 import { expect, test } from './site.ts'
@@ -9,7 +9,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** A recording in which n5 is partitioned from the other members for three seconds. */
 const PARTITIONED_RUN: Recording = {
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 7,
   config: { ...defaultClusterConfig(5), release: '3.7.1', preVote: false },
   inputs: [

@@ -8,6 +8,7 @@ import { createInternalRaftRequest, createPutRequest } from '../src/model/pb/etc
 import { computeClusterId } from '../src/model/pb/membership.ts'
 import type { Entry } from '../src/model/pb/raftpb.ts'
 import { defaultClusterConfig } from '../src/model/recording/config.ts'
+import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import type { DataDirMember } from '../src/model/data-dirs/data-dirs.ts'
 import { encodeDataDirs } from '../src/model/data-dirs/encode-data-dirs.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
@@ -59,7 +60,7 @@ function buildRecording(): unknown {
   const request = { verb: 'put', key: 'k', value: '1' } as const
   const put = { kind: 'client', client: 'you', request, to: ['n1'] } as const
   const inputs = [{ pos: { at: 4_000_000, seq: 0 }, input: put }]
-  return recordingToJson({ version: 1, seed: 7, config: run, inputs })
+  return recordingToJson({ version: RECORDING_VERSION, seed: 7, config: run, inputs })
 }
 
 function leaseRenewalEntry(index: number, term: number): Entry {

@@ -1,4 +1,5 @@
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
+import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import { getLongLogRecording } from './long-log.ts'
 
@@ -61,7 +62,7 @@ const STALE_LOG_LINES = [
 
 /** Without pre-vote, each of 38 campaigns raises the term by one. */
 const TERM_40_RECORDING = encodeRecording({
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 7,
   config: { ...defaultAppClusterConfig(5), preVote: false },
   inputs: Array.from({ length: 38 }, (_, i) => ({

@@ -19,7 +19,7 @@ import { validateDataDirs } from '../src/model/data-dirs/parse-data-dirs.ts'
 import { posAtEndOfInstant, START_POS } from '../src/model/position.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'
-import type { Recording } from '../src/model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { expectPictureToMatchFiles } from './support/inside-truth.ts'
@@ -62,7 +62,7 @@ function configOf(files: readonly DataDirFile[], alone: number | null = null): C
 /** Builds a recording and round-trips it through JSON. */
 function recordingOf(config: ClusterConfig): Recording {
   const saved: unknown = JSON.parse(
-    JSON.stringify(recordingToJson({ version: 1, seed: 3, config, inputs: [] })),
+    JSON.stringify(recordingToJson({ version: RECORDING_VERSION, seed: 3, config, inputs: [] })),
   )
   const recording = parseRecording(saved)
   if (!recording.ok) throw new Error(recording.error)

@@ -4,6 +4,7 @@ import { createPublicApi } from '../src/web/api/js-api.ts'
 import { createSession } from '../src/web/session/create-session.ts'
 import type { Session } from '../src/web/session/session.ts'
 import { defaultClusterConfig } from '../src/model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { LANGS } from '../src/base/lang.ts'
 import { describeInvariant } from '../src/web/i18n/captions/invariants.ts'
@@ -20,8 +21,8 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
-const recording = {
-  version: 1 as const,
+const recording: Recording = {
+  version: RECORDING_VERSION,
   seed: 7,
   config: { ...defaultClusterConfig(5), workload: 1 },
   inputs: [],

@@ -206,24 +206,27 @@ test('one member that changes its address keeps working, and two that do reach o
   expect(outputOf(run, 'put a').map((output) => output === 'OK\n')).toEqual([true, true, false])
 })
 
-test('leader-of-two-removes-itself: on 3.5 the other member is stuck, says why, and a restart does not help', () => {
-  const script = readFileSync(new URL('leader-of-two-removes-itself.lab', FIXTURES_DIR), 'utf8')
-  const run = playLabScript(script.replace('release=3.6', 'release=3.5'))
-  expect(outputOf(run, 'put color green')).toEqual([expect.stringContaining('Error')])
-  expect(run.sim.member('n1').status).toBe('down')
-  const world = buildWorldFromSim(run.sim, {
-    violations: [],
-    checkers: null,
-    outcomes: new WriteOutcomeIndex(),
-  })
-  expect(getIdleClusterStatus(world)).toMatchObject({
-    state: 'outdated-list',
-    member: 'n2',
-    voters: 2,
-    quorum: 2,
-  })
-  expect(summarizeQuorum(world).sets).toEqual([{ up: 1, voters: 2, quorum: 2 }])
-})
+test.each(['3.5', '3.6'])(
+  'leader-of-two-removes-itself: on %s the other member is stuck, says why, and a restart does not help',
+  (release) => {
+    const script = readFileSync(new URL('leader-of-two-removes-itself.lab', FIXTURES_DIR), 'utf8')
+    const run = playLabScript(script.replace('release=3.6', `release=${release}`))
+    expect(outputOf(run, 'put color green')).toEqual([expect.stringContaining('Error')])
+    expect(run.sim.member('n1').status).toBe('down')
+    const world = buildWorldFromSim(run.sim, {
+      violations: [],
+      checkers: null,
+      outcomes: new WriteOutcomeIndex(),
+    })
+    expect(getIdleClusterStatus(world)).toMatchObject({
+      state: 'outdated-list',
+      member: 'n2',
+      voters: 2,
+      quorum: 2,
+    })
+    expect(summarizeQuorum(world).sets).toEqual([{ up: 1, voters: 2, quorum: 2 }])
+  },
+)
 
 test('late-append: the older, shorter append truncates nothing', () => {
   const { sim } = playReport('late-append')

@@ -13,7 +13,7 @@ import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
-import type { Recording } from '../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
 import { handleGuideRequest } from './guide/handle-guide-request.ts'
 import { handleInspectRequest, validateDataDirs } from './inspect/inspect-chunk.ts'
@@ -124,7 +124,7 @@ function loaded(recording: Recording, at: Pos | null = null): TestHost {
   return worker
 }
 
-const quiet: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
+const quiet: Recording = { version: RECORDING_VERSION, seed: 3, config: defaultClusterConfig(3), inputs: [] }
 const seconds = (n: number): Pos => posAtEndOfInstant(n * 1_000_000)
 
 test('a loaded run shows its initial state and elects a leader when played', () => {

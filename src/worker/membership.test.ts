@@ -7,7 +7,7 @@ import type { Flight, MemberView } from '../model/protocol/view/world.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { posAtEndOfInstant } from '../model/position.ts'
-import type { Recording } from '../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
@@ -37,7 +37,7 @@ beforeAll(() => {
   })
   const run = new SeekableRun(
     {
-      version: 1,
+      version: RECORDING_VERSION,
       seed: 1,
       config: CONFIG,
       inputs: [
@@ -70,7 +70,7 @@ beforeAll(() => {
 
 function firstLeader(): { names: readonly string[]; id: (name: string) => string; leader: string } {
   const run = new SeekableRun(
-    { version: 1, seed: 1, config: CONFIG, inputs: [] } satisfies Recording,
+    { version: RECORDING_VERSION, seed: 1, config: CONFIG, inputs: [] } satisfies Recording,
     INVARIANT_CHECKERS,
   )
   run.moveTo(posAtEndOfInstant(7_000_000))

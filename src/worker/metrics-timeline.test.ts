@@ -3,13 +3,13 @@ import { expect, it } from 'vitest'
 import { firingAlerts } from '../model/metrics/alerts.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import { posAtEndOfInstant, type SimMicros } from '../model/position.ts'
-import type { Recording } from '../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { RunMetricsHistory } from './metrics-timeline.ts'
 
 const SECOND: SimMicros = 1_000_000
 const HEALTHY: Recording = {
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 2,
   config: { ...defaultClusterConfig(3), workload: 2 },
   inputs: [],

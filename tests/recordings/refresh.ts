@@ -11,7 +11,8 @@ import { GOLDEN_RECORDINGS_FILE, playAndHashRecording, readGoldenRecordings } fr
  * `src/model/recording/recording.ts` first. It refuses otherwise.
  *
  * `--draw` regenerates the recordings, for a version with new kinds of inputs. `--same-runs` is for a change to the
- * hash function only: explain in the commit how you know that the runs are the same.
+ * hash function only: explain in the commit how you know that the runs are the same. `--unreleased` is for
+ * further changes under a version that was raised after the last release.
  */
 const [flag] = process.argv.slice(2)
 const before = readGoldenRecordings()
@@ -20,9 +21,9 @@ const now = (flag === '--draw' ? generateGoldenRecordings() : before.map(({ reco
 )
 const changed = now.filter(({ hash }, i) => hash !== before[i]?.hash).length
 const raised = before.every(({ recording }) => recording.version < RECORDING_VERSION)
-if (changed > 0 && !raised && flag !== '--same-runs') {
+if (changed > 0 && !raised && flag !== '--same-runs' && flag !== '--unreleased') {
   console.error(
-    `${changed} recordings have a different hash, but are already at version ${RECORDING_VERSION}:` +
+    `${changed} recordings have a different hash, but are already at version ${RECORDING_VERSION}: ` +
       'raise RECORDING_VERSION in src/model/recording/recording.ts, or fix the regression.',
   )
   process.exitCode = 1

@@ -4,7 +4,7 @@ import { defaultClusterConfig, type ClusterConfig } from '../../src/model/record
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Input, Name } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
 import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
 import {
@@ -28,7 +28,7 @@ export function createTestRecording(
   changes: Partial<ClusterConfig> = {},
 ): Recording {
   return {
-    version: 1,
+    version: RECORDING_VERSION,
     seed,
     config: { ...defaultClusterConfig(members, changes.release), ...changes },
     inputs,

@@ -17,7 +17,7 @@ import { applyConfChangeV2, handleInvalidConfChange } from './membership/joint.t
 import { fatalErrorForEntry } from './membership/incompatible-entry.ts'
 import { onLeaderNoOpApplied } from './leadership.ts'
 import { buildMemberChangeResponse, rejectMemberChange } from './membership/member-requests.ts'
-import { onMembershipChanged } from './membership/members-changed.ts'
+import { onMembershipChanged, scheduleStopAfterRemoval } from './membership/members-changed.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 import { isAlarmListEntry, classifyEntryPayload, memberIdFromV2Path } from './payload.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
@@ -43,14 +43,16 @@ export function applyEntry(server: ServerState, entry: Entry, host: ServerHost):
   const isNew = entry.index > consistentIndex
   if (isNew) server.consistentIndex = entry.index
   // If the membership was loaded from the backend, it already reflects this replayed conf change.
-  // DIFF(etcd): a member that replays its own removal stops a second later. Here it runs until a peer rejects it.
   if (
     !isNew &&
     entry.type !== 'EntryNormal' &&
     server.options.etcd.members === 'backend' &&
     !isLostPromotion(server, entry)
-  )
+  ) {
+    // etcd still stops a member that replays a conf change after its own removal.
+    if (server.membership.isRemoved(server.options.id)) scheduleStopAfterRemoval(host)
     return
+  }
   const { rev } = server.kv
   const kind =
     entry.type === 'EntryNormal'

@@ -7,7 +7,7 @@ import { SlowMotionEpisodeBuilder } from './episodes.ts'
 import type { Input } from '../input/input.ts'
 import { buildPlaybackPacing } from './pacing.ts'
 import { posAtEndOfInstant, START_POS, type SimMicros } from '../position.ts'
-import type { Recording } from '../recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../recording/recording.ts'
 
 const SECOND = 1_000_000
 
@@ -17,7 +17,7 @@ function recordingOf(
 ): Recording {
   const config = { ...defaultClusterConfig(3), ...more }
   return {
-    version: 1,
+    version: RECORDING_VERSION,
     seed: 2,
     config,
     inputs: inputs.map(([at, input]) => ({ pos: posAtEndOfInstant(at), input })),

@@ -5,14 +5,14 @@ import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from './
 import { buildPlaybackPacing, type PlaybackPacing } from './pacing.ts'
 import { PLAYBACK_SPEED_SLEW_LIMIT } from './pace-slew.ts'
 import { posAtEndOfInstant, START_POS, type SimMicros } from '../position.ts'
-import type { Recording } from '../recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../recording/recording.ts'
 
 const SECOND = 1_000_000
 const MS = 1000
 
 function recordingWith(...actedAt: SimMicros[]): Recording {
   const inputs = actedAt.map((at) => ({ pos: posAtEndOfInstant(at), input: { kind: 'heal' } as const }))
-  return { version: 1, seed: 1, config: defaultClusterConfig(5), inputs }
+  return { version: RECORDING_VERSION, seed: 1, config: defaultClusterConfig(5), inputs }
 }
 
 let ids = 0

@@ -8,7 +8,7 @@ import { decodeRecording } from './decode-recording.ts'
 import { encodeRecording } from './encode-recording.ts'
 import { recordingToJson } from './recording-json.ts'
 import { parseClusterConfig, parseRecording } from './recording-parse.ts'
-import type { Recording } from './recording.ts'
+import { RECORDING_VERSION, type Recording } from './recording.ts'
 
 const EVERY_INPUT: readonly Input[] = [
   { kind: 'start', member: 'n1' },
@@ -44,7 +44,7 @@ const EVERY_INPUT: readonly Input[] = [
 ]
 
 const FULL: Recording = {
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 7,
   config: { ...defaultClusterConfig(3), rulesOff: ['no-op', 'persist-vote'] },
   inputs: EVERY_INPUT.map((input, i) => ({
@@ -77,7 +77,13 @@ test('a recording round-trips through a link', () => {
 const bad: readonly (readonly [string, unknown, string])[] = [
   ['nothing', null, 'no version'],
   ['a number', 5, 'no version'],
-  ['an older version', { version: 0 }, 'version 0'],
+  ['a version that never existed', { version: 0 }, 'version 0'],
+  [
+    'the next version',
+    { ...FULL, version: RECORDING_VERSION + 1 },
+    `only plays versions 1 to ${RECORDING_VERSION}`,
+  ],
+  ['a fractional version', { ...FULL, version: 1.5 }, 'recording.version'],
   ['a later version', { ...FULL, version: 99 }, 'version 99'],
   ['a huge sparse list', { ...FULL, inputs: new Array(2 ** 32 - 1) }, 'recording.inputs has more than'],
   ['a missing field', changed((copy) => delete copy.seed), 'recording.seed is missing'],
@@ -135,6 +141,10 @@ const bad: readonly (readonly [string, unknown, string])[] = [
   ],
 ]
 
+test('a recording of version 1 still opens, as one of the current version', () => {
+  expect(parseRecording({ ...FULL, version: 1 })).toEqual({ ok: true, value: FULL })
+})
+
 test.each(bad)(
   'rejects %s with a one-sentence error that names the problem',
   (_what, value, expectedError) => {
@@ -184,7 +194,7 @@ test('inputs may refer to an added member only after it is added', () => {
   }
   const start = { kind: 'start', member: 'n4' }
   const recorded = (...inputs: readonly unknown[]): unknown => ({
-    version: 1,
+    version: RECORDING_VERSION,
     seed: 1,
     config: defaultClusterConfig(3),
     inputs: inputs.map((input, i) => ({ pos: `${i + 1}s`, input })),

@@ -1,4 +1,4 @@
-import { lazy, literal, optional, unknown } from 'valibot'
+import { lazy, optional, unknown } from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import { CLIENT_NAME_SCHEMA } from '../input/input-fields.ts'
@@ -35,7 +35,7 @@ const POS_OBJECT = objectSchema({
 const pos = lazy((value) => (typeof value === 'string' ? POS_TEXT : POS_OBJECT))
 
 const RECORDING_SCHEMA = objectSchema({
-  version: literal(RECORDING_VERSION),
+  version: integerSchema(1, RECORDING_VERSION),
   seed: integerSchema(0),
   config: CLUSTER_CONFIG_SCHEMA,
   // Each input is validated later, against the members that exist by then.
@@ -56,13 +56,14 @@ const RECORDING_SCHEMA = objectSchema({
 
 /**
  * Validates a recording from an untrusted source. On failure, returns one sentence that names the bad field. Positions may be objects or
- * strings (`"12.480017s+3"`).
+ * strings (`"12.480017s+3"`). A recording of an earlier version is returned as one of the current version.
  */
 export function parseRecording(value: unknown): Result<Recording> {
   const version =
     typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined
   if (version === undefined) return err('This is not a recording: it has no version.')
-  if (version !== RECORDING_VERSION) return err(versionError(version))
+  if (typeof version !== 'number' || version < 1 || version > RECORDING_VERSION)
+    return err(versionError(version))
   const invalid = (problem: string): Result<never> => err(`This recording is invalid: ${problem}.`)
   const shape = validateWithSchema(RECORDING_SCHEMA, value, 'recording')
   if (!shape.ok) return invalid(shape.error)
@@ -78,7 +79,7 @@ export function parseRecording(value: unknown): Result<Recording> {
     members = [...new Set([...members, ...memberNamesAddedByInput(input.value, members)])]
     inputs.push({ pos: entry.pos, input: input.value })
   }
-  return ok({ ...shape.value, inputs })
+  return ok({ ...shape.value, version: RECORDING_VERSION, inputs })
 }
 
 /** Validates a cluster configuration from an untrusted source. */
@@ -96,5 +97,5 @@ function versionError(version: unknown): string {
     typeof version === 'number' || typeof version === 'string'
       ? `version ${String(version).slice(0, 20)}`
       : 'an invalid version'
-  return `This recording has ${named}, but this etcdscope only plays version ${RECORDING_VERSION}.`
+  return `This recording has ${named}, but this etcdscope only plays versions 1 to ${RECORDING_VERSION}.`
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { applySettingChange, type ComparisonSettingChange } from '../../model/recording/setting-change.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import type { RunComparisonResult } from '../../model/claims/run-comparison.ts'
 import { RunComparison } from './compare-runs.ts'
 
@@ -19,7 +19,7 @@ const PARTITION: readonly RecordedInput[] = [
 
 function runOf(inputs: readonly RecordedInput[]): Recording {
   return {
-    version: 1,
+    version: RECORDING_VERSION,
     seed: 7,
     config: { ...defaultClusterConfig(5), preVote: false, release: '3.7.4' },
     inputs,

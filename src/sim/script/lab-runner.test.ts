@@ -5,7 +5,7 @@ import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { parseLabScript } from '../../model/script/lab-script.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import { Simulation } from '../cluster/simulation.ts'
@@ -24,7 +24,7 @@ function run(
   return {
     runner,
     results: runner.results(),
-    recording: { version: 1, seed, config, inputs: runner.inputs },
+    recording: { version: RECORDING_VERSION, seed, config, inputs: runner.inputs },
   }
 }
 

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../session/store/share-state.ts'
 import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash, formatUrlHash } from './url-state.ts'
 
 const recording: Recording = {
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 7,
   config: defaultClusterConfig(3),
   inputs: [{ pos: { at: 2_000_017, seq: 3 }, input: { kind: 'crash', member: 'n2' } }],

@@ -5,7 +5,7 @@ import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import {
   createInProcessWorker,
   spawnInProcessWorker,
@@ -265,7 +265,7 @@ test('two actions in quick succession are both recorded', async () => {
 test('loading an invalid recording shows an error and keeps the current run', async () => {
   const session = await started({ at: seconds(2) })
   const hash = session.traceHash()
-  await session.load({ version: 1, seed: 'soup' }, null)
+  await session.load({ version: RECORDING_VERSION, seed: 'soup' }, null)
   expect(session.store.getState().notice?.tone).toBe('error')
   expect(session.store.getState().status.kind).toBe('ready')
   expect(session.traceHash()).toBe(hash)
@@ -330,7 +330,7 @@ test('scrubbing beyond the loaded frames ends at the last requested position', a
 })
 
 const split: Recording = {
-  version: 1,
+  version: RECORDING_VERSION,
   seed: 2,
   config: { ...defaultClusterConfig(3), rulesOff: ['majority-quorum'] },
   inputs: [{ pos: { at: 500_000, seq: 0 }, input: { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] } }],
@@ -361,7 +361,12 @@ test('seekLandmark jumps to the next invariant violation', async () => {
 })
 
 test('viewMs and atViewMs are inverses', async () => {
-  const quiet: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
+  const quiet: Recording = {
+    version: RECORDING_VERSION,
+    seed: 3,
+    config: defaultClusterConfig(3),
+    inputs: [],
+  }
   const session = await started({ recording: quiet, at: seconds(2) })
   await settled()
   for (const at of [0, 400_000, 1_050_000, 1_900_000]) {

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { applySettingChange } from '../../model/recording/setting-change.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
 import { selectPlaybackMode } from './machines/modes.ts'
@@ -13,7 +13,12 @@ afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
-const RECORDING: Recording = { version: 1, seed: 7, config: defaultClusterConfig(5), inputs: [] }
+const RECORDING: Recording = {
+  version: RECORDING_VERSION,
+  seed: 7,
+  config: defaultClusterConfig(5),
+  inputs: [],
+}
 
 function started(recording: Recording, mainSession?: Session): Session {
   const session = createSession({

@@ -13,7 +13,7 @@ import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
-import type { Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { WorkerHost } from '../host.ts'
 import * as line from '../run-line.ts'
 import { handleGuideRequest } from '../guide/handle-guide-request.ts'
@@ -98,7 +98,7 @@ function formatLines({ lines }: ConsoleView): readonly string[] {
   })
 }
 
-const RUN: Recording = { version: 1, seed: 3, config: defaultClusterConfig(3), inputs: [] }
+const RUN: Recording = { version: RECORDING_VERSION, seed: 3, config: defaultClusterConfig(3), inputs: [] }
 const seconds = (n: number): Pos => posAtEndOfInstant(Math.round(n * 1_000_000))
 const atLeader = (): Promise<Page> => Page.open(RUN, seconds(4))
 
@@ -339,7 +339,7 @@ test('typing later lines never changes the output of earlier ones', async () => 
   const config = { ...defaultClusterConfig(3), release: '3.7.4' } as const
   for (const seed of fuzzSeeds(8)) {
     const rng = Rng.fromSeed(seed)
-    const page = await Page.open({ version: 1, seed, config, inputs: [] }, seconds(6))
+    const page = await Page.open({ version: RECORDING_VERSION, seed, config, inputs: [] }, seconds(6))
     let at = 6
     for (let i = 0; i < 6; i++) {
       await page.type(rng.pick(ANY_LINES), seconds(at))

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { WhyCardRuleId } from '../../../src/model/claims/why-card.ts'
 import { defaultClusterConfig } from '../../../src/model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/recording.ts'
 import { parseLabScript } from '../../../src/model/script/lab-script.ts'
 import type { TraceEventData } from '../../../src/model/events/trace.ts'
 import { LabScriptRunner } from '../../../src/sim/script/lab-runner.ts'
@@ -257,7 +258,7 @@ test('each cited rule is refuted by an event that violates it, and by no event o
   if (!lines.ok) throw new Error(lines.error)
   const runner = new LabScriptRunner(Simulation.create(1, config))
   runner.runScript(lines.value)
-  const recording = { version: 1 as const, seed: 1, config, inputs: runner.inputs }
+  const recording: Recording = { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }
   const witness = new ClaimEvidenceRecorder(RecordingPlayer.start(recording).sim)
   const refuted: string[] = []
   RecordingPlayer.start(recording).runTo({ ...runner.pos, seq: Infinity }, (sim) =>

@@ -24,8 +24,11 @@ export function onMembershipChanged(
     if (change.id !== self) writeServerLogLines(host, peerChangeLogLines(change.kind, change.id))
   }
   host.onConfigApplied(index, changes, server.confState)
-  if (!changes.some(({ kind, id }) => kind === 'removed' && id === self)) return
-  // A removed member stops a moment later, so that its pending messages are still sent.
+  if (changes.some(({ kind, id }) => kind === 'removed' && id === self)) scheduleStopAfterRemoval(host)
+}
+
+/** Stops a member that has applied its own removal. It waits a moment, so that its pending messages are still sent. */
+export function scheduleStopAfterRemoval(host: ServerHost): void {
   host.clearTimer('stop')
   host.setTimer(host.now + STOP_AFTER_MICROS, 'stop')
 }

@@ -4,7 +4,7 @@ import type { RunResetMessage } from '../../../model/protocol/messages.ts'
 import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import type { RunState } from './app-state.ts'
 import { createInitialAppState } from './initial-state.ts'
 import { MAX_ABANDONED_BRANCHES, updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
@@ -15,7 +15,7 @@ function crashes(...at: readonly number[]): Recording {
     pos: { at: time, seq: 3 },
     input: { kind: 'crash', member: 'n1' } as const,
   }))
-  return { version: 1, seed: 1, config: defaultClusterConfig(3), inputs }
+  return { version: RECORDING_VERSION, seed: 1, config: defaultClusterConfig(3), inputs }
 }
 
 function run(recording: Recording, seenTo: number, change: Partial<RunState> = {}): RunState {

@@ -5,13 +5,18 @@ import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/mes
 import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { AppState } from './app-state.ts'
 import { createInitialAppState } from './initial-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from './reducers.ts'
 
-const recording: Recording = { version: 1, seed: 1, config: defaultClusterConfig(3), inputs: [] }
+const recording: Recording = {
+  version: RECORDING_VERSION,
+  seed: 1,
+  config: defaultClusterConfig(3),
+  inputs: [],
+}
 
 function memberView(name: string, term: number): MemberView {
   return {

@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest'
 import { createSession } from '../../session/create-session.ts'
 import type { Session } from '../../session/session.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import { spawnInProcessWorker } from '../../../../tests/support/in-process-worker.ts'
 import { seekToViolationCause } from './ViolationActions.tsx'
 
@@ -15,7 +15,7 @@ afterEach(() => {
 test('seeks from an invariant violation back to where the disabled safety rule first changed the run', async () => {
   const config = { ...defaultClusterConfig(3), preVote: false, rulesOff: ['majority-quorum'] as const }
   const recording: Recording = {
-    version: 1,
+    version: RECORDING_VERSION,
     seed: 1,
     config,
     inputs: [

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { spawnInProcessWorker } from '../../../../../tests/support/in-process-worker.ts'
 import { defaultAppClusterConfig } from '../../../../model/recording/config.ts'
+import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import { listDrawnItems } from '../../../scene/mark.ts'
 import { buildStageScene } from '../../../scene/stage-scene.ts'
@@ -25,7 +26,12 @@ afterEach(() => session.dispose())
 
 /** Starts playing a write, and waits until the worker has simulated past it. */
 async function playWrite(): Promise<void> {
-  const recording = { version: 1, seed: 12, config: defaultAppClusterConfig(5), inputs: [] } as const
+  const recording = {
+    version: RECORDING_VERSION,
+    seed: 12,
+    config: defaultAppClusterConfig(5),
+    inputs: [],
+  } as const
   session = createSession({
     spawn: spawnInProcessWorker,
     recording,
