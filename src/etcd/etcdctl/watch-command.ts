@@ -74,7 +74,8 @@ function* watchInteractive(cmd: EtcdctlInvocation): CommandCoroutine {
     if (event.kind === 'item') printWatchResponse(cmd, event.response, watching, event.stream)
     if (event.kind === 'end') printStreamEnd(cmd, event.error)
     if (event.kind !== 'line') continue
-    if (event.text === null) {
+    // etcdctl discards a last line that has no newline.
+    if (event.text === null || !event.text.endsWith('\n')) {
       const word = valueForRelease({ '3.4': 'Error', '3.5': 'error' }, cmd.shell.release)
       throw new ExitError(EXIT_INVALID_INPUT, `${word} reading watch request line: EOF`)
     }
@@ -92,6 +93,7 @@ function* watchInteractive(cmd: EtcdctlInvocation): CommandCoroutine {
 
 /**
  * Requests a progress notification and prints it for every open watch. The server sends none while a watch is unsynced.
+ * DIFF(etcd): etcdctl does not wait for the response, so it usually exits first if its input ends here.
  */
 function* requestProgress(
   cmd: EtcdctlInvocation,

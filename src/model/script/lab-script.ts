@@ -212,17 +212,21 @@ function etcdctl(
   const last = tokens.at(-1)
   const background = last?.kind === 'operator' && last.text === '&'
   const argv = [...how.flags]
-  for (const token of background ? tokens.slice(0, -1) : tokens) {
-    if (token.kind === 'operator') {
-      return err(
-        token.text === '|'
-          ? 'a pipe takes only printf or echo: quote any other "|"'
-          : '"&" is allowed only at the end of a line',
-      )
+  const rest = tokens.slice(0, background ? -1 : undefined)
+  let { stdin } = how
+  for (let token = rest.shift(); token !== undefined; token = rest.shift()) {
+    if (token.kind === 'word') argv.push(token.word)
+    else if (token.text === '|') return err('a pipe takes only printf or echo: quote any other "|"')
+    else if (token.text === '&') return err('"&" is allowed only at the end of a line')
+    else if (token.text === '<<') return err("a here-document is not supported: use printf '…' | etcdctl …")
+    else if (token.text === '</dev/null') stdin = ['']
+    else {
+      const text = rest.shift()
+      if (text?.kind !== 'word') return err("usage: etcdctl … <<< '…'")
+      stdin = withLease([...text.word, '\n'])
     }
-    argv.push(token.word)
   }
-  return ok({ kind: 'etcdctl', tool: how.tool, client: how.client, argv, stdin: how.stdin, background })
+  return ok({ kind: 'etcdctl', tool: how.tool, client: how.client, argv, stdin, background })
 }
 
 /** Parses `printf '…' | etcdctl …` or `echo … | etcdctl …`, the only pipes that lab script supports. */

@@ -9,12 +9,15 @@ export type LabShellWord = readonly (string | { readonly idOf: Name })[]
 
 export type LabToken =
   | { readonly kind: 'word'; readonly word: LabShellWord }
-  | { readonly kind: 'operator'; readonly text: '|' | '&' }
+  | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '<<' | '</dev/null' }
+
+/** The redirections of stdin. Any other `<` is text, as in the placeholder `<ID>`. */
+const STDIN_REDIRECTION = /^(?:<<<?|< *\/dev\/null(?![^\s|&]))/
 
 /**
  * Tokenizes a line like a POSIX shell, with `$name` as the only expansion. Single quotes are literal, double quotes
  * interpret only `\` and `$`, a backslash escapes the next character, and `#` at the start of a word begins a comment.
- * Unquoted `|` and `&` are separate tokens.
+ * Unquoted `|` and `&` are separate tokens, and so is a redirection of stdin at the start of a word.
  */
 export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
   const tokens: LabToken[] = []
@@ -35,6 +38,7 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
     const next = line.charAt(i + 1)
     const member =
       c === '$' && quote !== "'" ? /^[A-Za-z][A-Za-z0-9_]*/.exec(line.slice(i + 1))?.[0] : undefined
+    const redirection = c === '<' && parts === null ? STDIN_REDIRECTION.exec(line.slice(i))?.[0] : undefined
     if (c === quote) quote = null
     else if (quote === "'") add(c)
     else if (c === '\\' && quote === '"') {
@@ -58,6 +62,10 @@ export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
     else if (c === '|' || c === '&') {
       end()
       tokens.push({ kind: 'operator', text: c })
+    } else if (redirection !== undefined) {
+      const text = redirection === '<<<' || redirection === '<<' ? redirection : '</dev/null'
+      tokens.push({ kind: 'operator', text })
+      i += redirection.length - 1
     } else add(c)
   }
   if (quote !== null) return err(`a ${quote} is not closed`)

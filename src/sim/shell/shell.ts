@@ -207,7 +207,7 @@ export class Shell {
   }
 
   private read(path: string): string {
-    const text = this.state.files.get(path)
+    const text = path === '/dev/null' ? '' : this.state.files.get(path)
     if (text === undefined) throw new UnsupportedShellError(path)
     return text
   }

@@ -166,6 +166,15 @@ test('put reads its value from the terminal until Ctrl-D', async () => {
   expect(await page.shown()).toEqual(['put a → <one\n>OK\n0', 'get a --print-value-only → one\n\n0'])
 })
 
+test('watch -i reports the end of its input, from Ctrl-D or a redirection', async () => {
+  const page = await atLeader()
+  await page.type('watch -i')
+  await page.type('\u0004', seconds(5))
+  await page.type('watch -i </dev/null', seconds(6))
+  const ending = 'Error: error reading watch request line: EOF\n3'
+  expect(await page.shown()).toEqual([`watch -i → ${ending}`, `watch -i </dev/null → ${ending}`])
+})
+
 test('a watch runs until Ctrl-C, and later lines wait for it', async () => {
   const page = await atLeader()
   await page.type('watch a')
