@@ -226,7 +226,12 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     for (const scene of ['leader-election', 'two-leaders', 'write-path']) {
       const poster = readFileSync(`${root}dist/guide/en/${scene}-1.svg`, 'utf8')
       const [wideLayout = ''] = poster.split('<g id="n"')
-      const drawn = [...wideLayout.matchAll(/ fill="(#\w{6})"/g)].map(([, color = '']) => color)
+      const [lightTheme = ''] = poster.split('@media')
+      const used = [...wideLayout.matchAll(/ class="([^"]*)"/g)].flatMap(([, names = '']) => names.split(' '))
+      const drawn = [...lightTheme.matchAll(/\.(\w+)\{fill:(#\w{6})\}/g)]
+        .filter(([, name = '']) => used.includes(name))
+        .map(([, , color = '']) => color)
+      expect(drawn).not.toEqual([])
       expect([...new Set(drawn)].filter((color) => !printed.has(color))).toEqual([])
     }
   })

@@ -10,7 +10,7 @@ import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { CaptionHighlights } from '../../scene/highlights.ts'
 import type { Mark, ColorToken } from '../../scene/mark.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
-import { marksToSvg, marksToSvgElements, MONO_FONTS } from '../../scene/to-svg-string.ts'
+import { marksToSvg, marksToSvgElements } from '../../scene/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
@@ -100,10 +100,11 @@ export function serializePoster(
       palettes.light,
       true,
     )
-  const body = compactElements(
-    `<g id="w">${serialize(wide)}</g>\n<g id="n" display="none">${serialize(narrow)}</g>`,
+  const { body, classes } = extractClasses(
+    compactElements(`<g id="w">${serialize(wide)}</g><g id="n" display="none">${serialize(narrow)}</g>`),
   )
-  const css = `.m{font-family:${MONO_FONTS}}${darkThemeCss([...wide, ...narrow], palettes)}${narrowLayoutCss()}`
+  const rules = [...classes].map(([declaration, name]) => `.${name}{${declaration}}`).join('')
+  const css = rules + darkThemeCss([...wide, ...narrow], classes, palettes) + narrowLayoutCss()
   const metadata = { title: alt, desc: sentence }
   const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(
     '</svg>',
@@ -112,7 +113,7 @@ export function serializePoster(
   return { ...POSTER_SIZE, svg, src: svgToDataUrl(svg), alt, sentence }
 }
 
-/** Shortens serialized marks by a third, because the package has hundreds of posters. Repeated outlines are defined once. */
+/** Shortens serialized marks, because the package has hundreds of posters. Repeated outlines are defined once. */
 function compactElements(elements: string): string {
   const counts = rollup(
     elements.match(/ d="[^"]{30,}"/g) ?? [],
@@ -126,19 +127,45 @@ function compactElements(elements: string): string {
       repeated.includes(outline) ? `<use${paint} href="#p${repeated.indexOf(outline)}"` : path,
     )
     .replaceAll(/(<(?:text|use)[^>]*) transform="translate\((\S+) ([^)]+)\)"/g, '$1 x="$2" y="$3"')
-    .replaceAll(`font-family="${MONO_FONTS}"`, 'class="m"')
+    .replaceAll('translate(0 0) ', '')
+    .replaceAll('>\n<', '><')
     .replaceAll(/ font-weight="4\d\d"/g, '')
   return `<defs>${definitions}</defs>\n${body}`
 }
 
-function darkThemeCss(marks: readonly Mark[], { light, dark }: ThemePalettes): string {
-  const rule = (property: string, token: ColorToken | null): string =>
-    token === null ? '' : `[${property}="${light(token)}"]{${property}:${dark(token)}}`
+const STYLE_ATTRIBUTE = / (fill|stroke[\w-]*|font-\w+|text-anchor|paint-order)="([^"]*)"/g
+
+/** Replaces style attributes with classes. `classes` maps each declaration, such as `fill:none`, to its class name. */
+function extractClasses(elements: string): { body: string; classes: ReadonlyMap<string, string> } {
+  const classes = new Map<string, string>()
+  const body = elements.replaceAll(/<(?:path|use|text) [^>]*/g, (tag) => {
+    const names = [...tag.matchAll(STYLE_ATTRIBUTE)].map(([, property, value]) => {
+      const declaration = `${property}:${value}${property === 'font-size' ? 'px' : ''}`
+      const i = classes.size
+      const name = classes.get(declaration) ?? String.fromCharCode(97 + (i % 26)) + (Math.floor(i / 26) || '')
+      classes.set(declaration, name)
+      return name
+    })
+    const plain = tag.replaceAll(STYLE_ATTRIBUTE, '')
+    return names.length === 0 ? tag : plain.replace(/^<\w+/, `$& class="${names.join(' ')}"`)
+  })
+  return { body, classes }
+}
+
+function darkThemeCss(
+  marks: readonly Mark[],
+  classes: ReadonlyMap<string, string>,
+  { light, dark }: ThemePalettes,
+): string {
+  const rule = (property: string, token: ColorToken | null): string => {
+    const name = token && classes.get(`${property}:${light(token)}`)
+    return name ? `.${name}{${property}:${dark(token)}}` : ''
+  }
   const rules = marks.flatMap((mark) => [
     rule('fill', mark.fill),
     rule('stroke', mark.kind === 'shape' ? mark.stroke : mark.halo),
   ])
-  return `@media(prefers-color-scheme:dark){${[...new Set([rule('fill', 'bg0'), ...rules])].sort().join('')}}`
+  return `@media(prefers-color-scheme:dark){rect{fill:${dark('bg0')}}${[...new Set(rules)].sort().join('')}}`
 }
 
 /** In a tall box, the view box is centered and the area above and below it stays visible, so the narrow layout can use it. */
