@@ -90,7 +90,10 @@ export function findRequestIndex(requests: readonly SimRequest[], request: numbe
   return requests[low]?.request === request ? low : -1
 }
 
-/** Returns a copy of the client with the request added or replaced, evicting old finished requests. */
+/**
+ * Returns a copy of the client with the request added or replaced, evicting old finished requests. A user request that
+ * has just finished is kept however old it is, because its command has yet to read the response.
+ */
 export function clientWithRequest(client: SimClient, request: SimRequest): SimClient {
   const index = findRequestIndex(client.requests, request.request)
   const requests = client.requests.slice()
@@ -101,6 +104,7 @@ export function clientWithRequest(client: SimClient, request: SimRequest): SimCl
   const userRequests = requests
     .filter(({ byUser, state }) => byUser && state !== 'waiting')
     .slice(-USER_REQUESTS_KEPT)
+  if (request.byUser) userRequests.push(request)
   return {
     ...client,
     requests: requests.filter(

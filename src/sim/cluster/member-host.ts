@@ -33,11 +33,12 @@ import {
   listensOnAdvertisedUrl,
   onConfChangeApplied,
   canReach,
+  isLinkUp,
 } from './members.ts'
 import { sendRaftMessage, sendClientMessage } from './network.ts'
 import { exitWithFatalError } from './process-exit.ts'
 import { createMemberNameResolver, raftEventToTrace } from './raft-trace.ts'
-import { findWaitingClient } from './requests.ts'
+import { findWaitingClient, isLeaseRequest } from './requests.ts'
 import { scheduleTornWriteIfArmed } from './torn-write.ts'
 import { summarizeEntry, findTracedEntrySummaries } from './summarize-entry.ts'
 import { startWorkload } from './workload-schedule.ts'
@@ -264,8 +265,11 @@ class MemberHost implements ServerHost {
   forward(request: number, to: Id64): boolean {
     const { cluster, member } = this
     const leader = cluster.memberById(to)
-    if (leader === undefined || !canReach(cluster, member, leader)) return false
-    if (!listensOnAdvertisedUrl(member, leader)) return false
+    if (leader === undefined || !listensOnAdvertisedUrl(member, leader)) return false
+    // A paused leader's kernel still accepts the connection, so the request waits there until it times out.
+    const isAccepted =
+      leader.status === 'paused' && isLeaseRequest(cluster, request) && isLinkUp(cluster, member, leader)
+    if (!isAccepted && !canReach(cluster, member, leader)) return false
     sendClientMessage(cluster, member.name, leader.name, request, null)
     return true
   }

@@ -61,10 +61,14 @@ export function hasPeerReadTimeout({ config }: SimClusterState, { release }: Sim
   return !getReleaseBehavior(release ?? config.release).has('no-peer-read-timeout')
 }
 
+/** Returns true if the link between two members is up in both directions. */
+export function isLinkUp({ links }: SimClusterState, one: SimMember, other: SimMember): boolean {
+  return !links.isCut(one.name, other.name) && !links.isCut(other.name, one.name)
+}
+
 /** Returns true if both members are running and the link between them is up in both directions. */
-export function canReach({ links }: SimClusterState, one: SimMember, other: SimMember): boolean {
-  const isLinkUp = !links.isCut(one.name, other.name) && !links.isCut(other.name, one.name)
-  return one.status === 'running' && other.status === 'running' && isLinkUp
+export function canReach(cluster: SimClusterState, one: SimMember, other: SimMember): boolean {
+  return one.status === 'running' && other.status === 'running' && isLinkUp(cluster, one, other)
 }
 
 /** Returns the running member that listens on a peer URL, if `from` can reach it in both directions. */

@@ -16,6 +16,7 @@ import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
 import { exitWithFatalError } from './process-exit.ts'
 import { createMemberNameResolver } from './raft-trace.ts'
+import { findClientRequest } from './requests.ts'
 import type { SimTask } from './task.ts'
 import { registerCluster, adoptIdsFromFlags, adoptIdsFromWal } from './cluster-identity.ts'
 
@@ -148,9 +149,30 @@ export function resumeProcess(cluster: SimClusterState, member: SimMember): void
   // handles them.
   const isProposal = (task: SimTask): boolean =>
     task.kind === 'arrive' && cluster.flights.get(task.flight)?.type === 'MsgProp'
-  for (const task of deferredTasks) if (!isProposal(task)) cluster.reschedule(task, cluster.at)
-  for (const task of deferredTasks) if (isProposal(task)) cluster.reschedule(task, cluster.at)
+  const early = pickEarlyQueries(cluster, member, deferredTasks)
+  const rank = (task: SimTask): number => (early.includes(task) ? 0 : isProposal(task) ? 2 : 1)
+  for (const task of deferredTasks.toSorted((a, b) => rank(a) - rank(b))) cluster.reschedule(task, cluster.at)
   scheduleTick(cluster, member)
+}
+
+/**
+ * Returns the queued client requests that a resumed leader answers before it reads its peers' messages. TimeToLive and
+ * Status need no quorum, so in etcd they race with the news of a new leader. If they win, they report the old term, and
+ * a TTL that kept running during the pause and may be negative. They win on even seeds, so that the next seed
+ * always shows the other outcome.
+ */
+function pickEarlyQueries(
+  cluster: SimClusterState,
+  member: SimMember,
+  tasks: readonly SimTask[],
+): readonly SimTask[] {
+  if (member.server?.isLeader !== true || cluster.seed % 2 !== 0) return []
+  return tasks.filter((task) => {
+    const flight = task.kind === 'arrive' ? cluster.flights.get(task.flight) : undefined
+    if (flight?.type !== 'ClientRequest' || cluster.find(flight.from) !== undefined) return false
+    const opened = findClientRequest(cluster, flight.request)?.opened
+    return opened?.state === 'waiting' && ['lease-timetolive', 'status'].includes(opened.what.verb)
+  })
 }
 
 export function scheduleTick(cluster: SimClusterState, member: SimMember): void {

@@ -86,6 +86,10 @@ export function findClientRequest(
   return null
 }
 
+export function isLeaseRequest(cluster: SimClusterState, request: number): boolean {
+  return findClientRequest(cluster, request)?.opened.what.verb.startsWith('lease-') === true
+}
+
 /** Cancels a request's pending timeout, keep-alive and reconnect tasks. */
 export function cancelRequestTasks(cluster: SimClusterState, request: number): void {
   cluster.queue.retain(

@@ -9,8 +9,12 @@ import {
   tickServer,
   handleServerTimer,
 } from '../../etcd/server/server.ts'
+import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
+import { errorResponse } from '../../etcd/server/server-host.ts'
 import { getDataDirs } from '../../model/data-dirs/data-dirs.ts'
+import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import type { SimClusterState } from './cluster.ts'
+import type { SimFlight } from './flight.ts'
 import { dropOtherClusterMessage, isFromOtherCluster, rejectRemovedMember } from './peer-dial.ts'
 import { withMemberServer } from './member-host.ts'
 import type { SimMember } from './member.ts'
@@ -18,7 +22,7 @@ import { acknowledgeSnapshot, dropFlight } from './network.ts'
 import { stopProcess } from './process-exit.ts'
 import { startProcess } from './process-lifecycle.ts'
 import { requestWithResumeRevision, retryRequestAfterDisconnect } from './reconnect.ts'
-import { findClientRequest } from './requests.ts'
+import { findClientRequest, isLeaseRequest } from './requests.ts'
 import { deferIfClientStalled } from './stalled-clients.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
 import type { SimTask } from './task.ts'
@@ -79,7 +83,10 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
   if (member !== undefined && (member.status === 'down' || member.incarnation !== flight.incarnation)) {
     return dropFlight(cluster, id, 'down')
   }
-  if (member?.status === 'paused') return defer(member, task)
+  if (member?.status === 'paused') {
+    if (type === 'ClientRequest') scheduleLeaseForwardTimeout(cluster, flight)
+    return defer(member, task)
+  }
   if (
     member?.isDraining === true &&
     message === null &&
@@ -121,18 +128,40 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
   })
 }
 
+/**
+ * Times out a lease request that a member has forwarded to a paused leader. etcd's client then repeats it, and it goes
+ * to the new leader. Only a single keep-alive fails.
+ */
+function scheduleLeaseForwardTimeout(
+  cluster: SimClusterState,
+  { id, from, request, sentAt }: SimFlight,
+): void {
+  const forwarder = cluster.find(from)
+  if (forwarder === undefined || !isLeaseRequest(cluster, request)) return
+  const due = Math.max(
+    cluster.at,
+    sentAt + forwarder.clock.toSimDuration(serverRequestTimeout(cluster.config)),
+  )
+  cluster.schedule(due, cluster.cause, { kind: 'relay-lost', request, member: from, flight: id })
+}
+
 /** Forwards a lost request again, to the current leader. */
 function retryRelay(
   cluster: SimClusterState,
   member: SimMember,
   task: Extract<SimTask, { kind: 'relay-lost' }>,
 ): void {
+  if (task.flight !== undefined && !cluster.flights.has(task.flight)) return
   if (member.status === 'paused') return defer(member, task)
   const open = findClientRequest(cluster, task.request)
   if (open?.opened.state !== 'waiting') return
   const { what, token } = open.opened
   const incoming = { request: task.request, what, via: null, token }
-  withMemberServer(cluster, member, (server, host) => handleClientRequest(server, incoming, host))
+  const fails = task.flight !== undefined && what.verb === 'lease-keep-alive' && what.once
+  withMemberServer(cluster, member, (server, host) => {
+    if (fails) host.respond(task.request, errorResponse(RPC_ERRORS.timeout))
+    else handleClientRequest(server, incoming, host)
+  })
 }
 
 function diskDone(cluster: SimClusterState, member: SimMember, task: SimTask): void {

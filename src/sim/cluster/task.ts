@@ -27,7 +27,8 @@ export type SimTaskPayload =
   /** A client notices that its connection broke, or retries connecting. */
   | { readonly kind: 'client-reconnect'; readonly request: number }
   /** A member notices that a request it forwarded was lost. */
-  | { readonly kind: 'relay-lost'; readonly request: number; readonly member: Name }
+  /** With `flight`, the request is lost only if that message has still not been received. */
+  | { readonly kind: 'relay-lost'; readonly request: number; readonly member: Name; readonly flight?: number }
   | { readonly kind: 'server-timer'; readonly member: Name; readonly timer: ServerTimerKind }
   /** The sender of a snapshot learns whether it arrived. `peer` is the receiver's ID. */
   | { readonly kind: 'snap-report'; readonly member: Name; readonly peer: Id64; readonly arrived: boolean }

@@ -267,3 +267,80 @@ etcdctl get a -w fields`)
   expect(results.map(({ stderr }) => stderr).join('')).toBe('')
   expect(out.at(-1)).toContain('"Version" : 1\n')
 })
+
+describe('a paused leader', () => {
+  const N1 = '--endpoints=127.0.0.1:2379'
+  const N2 = '--endpoints=127.0.0.1:22379'
+  /** Returns the output of the first line that contains `text`, in a run where n1 leads when `script` begins. */
+  const play = (script: string, seed = 1): ((text: string) => string) => {
+    const { results, violations } = playLabScript(`wait until healthy\ntransfer n1\nwait 1s\n${script}`, seed)
+    expect(violations).toEqual([])
+    return (text) => {
+      const result = results.find(({ line }) => line.includes(text))
+      return `${result?.stdout}${result?.stderr}`
+    }
+  }
+
+  test('answers waiting queries as a follower on odd seeds, and from its old state on even ones', () => {
+    const outcomes = [1, 2].map((seed) => {
+      const outputOf = play(
+        `etcdctl lease grant 5
+pause n1
+wait 4s
+etcdctl lease timetolive $lease ${N1} &
+etcdctl endpoint status --command-timeout=30s ${N1} &
+wait 14500ms
+resume n1
+wait 3s`,
+        seed,
+      )
+      const ttl = /remaining\(.*\)|already expired/.exec(outputOf('timetolive'))?.[0]
+      return `${ttl}, leader: ${/true|false/.exec(outputOf('endpoint status'))?.[0]}`
+    })
+    expect(outcomes).toEqual(['already expired, leader: false', 'remaining(-13s), leader: true'])
+  })
+
+  // Measured on 3.4.23, 3.5.37, 3.6.17 and 3.7.4.
+  test('holds a forwarded request for seven seconds; then a query is retried, and a single keep-alive fails', () => {
+    const outputOf = play(`etcdctl lease grant 100
+pause n1
+etcdctl lease timetolive $lease ${N2} &
+etcdctl lease keep-alive $lease --once ${N2} &
+wait 8s`)
+    expect(outputOf('timetolive')).toMatch(/remaining\(9[45]s\)/)
+    expect(outputOf('keep-alive')).toBe('Error: etcdserver: request timed out\n')
+  })
+
+  test.each([
+    [15, 'yes\n'],
+    [6, ''],
+  ])('holds a forwarded renewal for seven seconds, so a TTL of %i s leaves the value %j', (ttl, value) => {
+    const outputOf = play(`etcdctl lease grant ${ttl}
+etcdctl put mine yes --lease=$lease
+as c2 etcdctl lease keep-alive $lease ${N2} &
+wait ${(ttl * 1000) / 3 - 200}ms
+pause n1
+wait 30s
+etcdctl get mine --print-value-only ${N2}`)
+    expect(outputOf('get mine')).toBe(value)
+  })
+
+  test('does not report the full TTL for a forwarded request once it has stepped down', () => {
+    const outputOf = play(`etcdctl lease grant 60
+latency n2 -> n1 5s
+pause n1
+etcdctl lease timetolive $lease ${N2} &
+wait 4s
+resume n1
+wait 10s`)
+    expect(outputOf('timetolive')).toMatch(/remaining\(5[5-8]s\)/)
+  })
+
+  test('has its late response printed, however many commands the client has run since', () => {
+    const outputOf = play(`pause n1
+etcdctl get late -w fields --consistency=s --command-timeout=30s ${N1} &
+${`etcdctl get a --consistency=s ${N2}\n`.repeat(8)}resume n1
+wait 1s`)
+    expect(outputOf('get late')).toContain('"Count" : 0')
+  })
+})

@@ -30,7 +30,10 @@ export function serveLeaseKeepAlive(
   host.respond(incoming.request, okResponse(server, { kind: 'lease-keep-alive', header, id, ttl }, last))
 }
 
-/** Serves LeaseTimeToLive on the leader, or on the member it was forwarded to. Other members forward it. */
+/**
+ * Serves LeaseTimeToLive on the leader, or on the member it was forwarded to. Other members forward it. It does not
+ * confirm leadership, so a stalled leader reports its own expiry time, even if that has passed.
+ */
 export function serveLeaseTimeToLive(
   server: ServerState,
   incoming: ServerRequest,
@@ -42,6 +45,8 @@ export function serveLeaseTimeToLive(
     return forwardToLeader(server, incoming, host)
   if (mayHaveUnappliedGrant(server, id)) return forwardToLeader(server, incoming, host)
   const lease = server.api.lessor.lookup(id)
+  // Only the primary lessor has expiry times. Any other fails the request, which is then retried (etcd's `Demoted`).
+  if (lease?.expiry === null) return forwardToLeader(server, incoming, host)
   const response: ApiResponse = {
     kind: 'lease-timetolive',
     header: headerFor(server, incoming, host),
