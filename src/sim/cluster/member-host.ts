@@ -260,8 +260,8 @@ class MemberHost implements ServerHost {
     cluster.machineNames = new Map(cluster.machineNames).set(id, machine)
   }
 
-  // DIFF(etcd): a member forwards a promotion over HTTP and relays the response; here the leader responds to the client
-  // directly.
+  // DIFF(etcd): a member forwards a promotion or a lease request over HTTP and relays the response. Here the leader
+  // responds to the client directly, so a slow link back to the forwarder does not delay a keep-alive.
   forward(request: number, to: Id64): boolean {
     const { cluster, member } = this
     const leader = cluster.memberById(to)
