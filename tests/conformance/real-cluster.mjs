@@ -11,6 +11,7 @@ import { idToHex } from '../../src/base/id64.ts'
 import { computeInitialMemberId } from '../../src/model/pb/membership.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
 import { spawnTracked } from './child-processes.mjs'
+import { realEtcdBinary } from './programs.ts'
 import { StraceSlowDisk } from './real-disk.mjs'
 import { TcpFaultProxyNetwork } from './real-network.mjs'
 import { createEtcdEnv } from './real-server.mjs'
@@ -35,6 +36,7 @@ export class RealCluster {
   #members = new Map()
   #open = []
   #died = new Set()
+  #proxiedPorts = new Set()
   /** @type {string[]} */
   #flags = []
   #lease = '0'
@@ -178,8 +180,9 @@ export class RealCluster {
       disk: null,
       paused: false,
       isRemoved: false,
-      // A member that is added again under the same name keeps its proxy.
-      isOpen: this.#members.get(name)?.isOpen ?? false,
+      peerPort: port + 1,
+      flags: {},
+      build: this.#build,
     })
   }
 
@@ -189,25 +192,27 @@ export class RealCluster {
 
   async #start(name, forceNewCluster = false) {
     const member = this.#members.get(name)
-    const { port, client, peer, joins } = member
-    if (!member.isOpen) await this.#network.open(name, this.#host, port + 1, port + 1 + PROXY_PORT_OFFSET)
-    member.isOpen = true
+    const { peerPort, client, peer, joins } = member
+    if (!this.#proxiedPorts.has(peerPort))
+      await this.#network.open(name, this.#host, peerPort, peerPort + PROXY_PORT_OFFSET)
+    this.#proxiedPorts.add(peerPort)
     const known = [...this.#members.values()].filter((one) => (joins ? !one.isRemoved : !one.joins))
     const flags = {
       name,
       'data-dir': name,
       'listen-client-urls': client,
       'advertise-client-urls': client,
-      'listen-peer-urls': `http://${this.#host}:${port + 1 + PROXY_PORT_OFFSET}`,
+      'listen-peer-urls': `http://${this.#host}:${peerPort + PROXY_PORT_OFFSET}`,
       'initial-advertise-peer-urls': peer,
       'initial-cluster': known.map((one) => `${one.name}=${one.peer}`).join(),
       'initial-cluster-state': joins ? 'existing' : 'new',
       logger: 'zap',
+      ...member.flags,
     }
     const argv = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
     argv.push(...this.#flags)
     if (forceNewCluster) argv.push('--force-new-cluster')
-    member.child = spawnTracked(join(this.#build.dir, 'etcd'), argv, {
+    member.child = spawnTracked(join(member.build.dir, 'etcd'), argv, {
       cwd: this.#dir,
       env: createEtcdEnv(this.#build),
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -220,8 +225,8 @@ export class RealCluster {
   }
 
   /** Waits until a starting member serves its peers or exits, so that a slow start does not use up the script's next `wait`. */
-  async #untilServing({ child, port }) {
-    const url = `http://${this.#host}:${port + 1 + PROXY_PORT_OFFSET}/version`
+  async #untilServing({ child, peerPort }) {
+    const url = `http://${this.#host}:${peerPort + PROXY_PORT_OFFSET}/version`
     const deadline = Date.now() + COMMAND_TIMEOUT_MS
     while (child.exitCode === null && child.signalCode === null && Date.now() < deadline) {
       const response = await fetch(url, { signal: AbortSignal.timeout(1000) }).catch(() => null)
@@ -249,6 +254,8 @@ export class RealCluster {
     switch (action.kind) {
       case 'etcdctl':
         return this.#ask(text, action)
+      case 'etcd':
+        return void (await this.#launch(action.argv))
       case 'wait':
         return void (await sleep(action.micros / 1000))
       case 'wait-until':
@@ -258,6 +265,22 @@ export class RealCluster {
       default:
         throw new Error(`a real cluster cannot play: ${text}`)
     }
+  }
+
+  /** Runs an `etcd` line whose flags are written as `--flag=value`. Its peer URLs only move the member's proxy. */
+  async #launch(argv) {
+    const {
+      name,
+      'listen-peer-urls': url,
+      'force-new-cluster': force,
+      ...flags
+    } = Object.fromEntries(argv.map((word) => /^--([^=]+)=(.*)$/.exec(word.join(''))?.slice(1) ?? []))
+    const member = this.#members.get(name)
+    delete flags['initial-advertise-peer-urls']
+    member.flags = flags
+    if (url !== undefined) member.peerPort = Number(new URL(url).port)
+    await this.#start(name, force === 'true')
+    await this.#untilServing(member)
   }
 
   async #input(input) {
@@ -270,6 +293,11 @@ export class RealCluster {
       case 'start':
       case 'restart':
         await this.#start(input.member, input.forceNewCluster)
+        return this.#untilServing(member)
+      case 'upgrade':
+        member.build = await realEtcdBinary(input.release).get()
+        await this.#end(input.member, 'SIGTERM')
+        await this.#start(input.member)
         return this.#untilServing(member)
       case 'pause':
         member.paused = true

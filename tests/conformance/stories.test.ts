@@ -2,6 +2,7 @@ import { test } from 'vitest'
 
 import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
 import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
+import { randomAddressScript } from './random-address-story.mjs'
 import { randomFaultScript } from './random-story.mjs'
 import { randomLeaderStallScript } from './random-stall-story.mjs'
 import { installBinaryOrSkip } from './install.ts'
@@ -13,7 +14,7 @@ const CASES = CONFORMANCE_ETCD_RELEASES.flatMap((release, index) =>
     { length: 2 * FUZZ_SCALE },
     (_, i) => FIRST_FUZZ_SEED + i * CONFORMANCE_ETCD_RELEASES.length + index,
   )
-    .flatMap((seed) => [randomFaultScript(seed), randomLeaderStallScript(seed)])
+    .flatMap((seed) => [randomFaultScript(seed), randomLeaderStallScript(seed), randomAddressScript(seed)])
     .map((story) => [release, story.name, story, simulateStory(story, release)] as const),
 )
 

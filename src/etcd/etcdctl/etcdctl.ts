@@ -37,7 +37,7 @@ const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec 
   help,
 })
 
-/** etcdctl's global flags. The TLS, JWT and discovery flags are accepted but ignored. */
+/** etcdctl's global flags. The TLS and keepalive flags are accepted but ignored. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {
     ...stringFlag(

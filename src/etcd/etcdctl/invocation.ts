@@ -16,6 +16,7 @@ import {
   EXIT_BAD_ARGS,
   EXIT_BAD_CONNECTION,
   EXIT_BAD_FEATURE,
+  EXIT_ERROR,
   ExitError,
   UNLIMITED_COMMAND_TIMEOUT,
   type RpcCall,
@@ -81,7 +82,7 @@ export class EtcdctlInvocation {
       return stringFlag
     throw new ExitError(
       EXIT_BAD_FEATURE,
-      stringFlag === 'protobuf' ? 'protobuf is not there yet' : 'unsupported output format',
+      stringFlag === 'protobuf' ? 'protobuf output is not simulated' : 'unsupported output format',
     )
   }
 
@@ -89,6 +90,10 @@ export class EtcdctlInvocation {
    * Exits with an error if the output format is invalid or there are no endpoints, as etcdctl does before any request.
    */
   checkClientConfig(): void {
+    for (const [flag, reason] of Object.entries(UNSUPPORTED_CLIENT_FLAGS)) {
+      if (!['', '0'].includes(this.flags.get(flag) ?? ''))
+        throw new ExitError(EXIT_ERROR, `--${flag} is not simulated: ${reason}`)
+    }
     if (this.format !== 'simple' && this.endpoints.length > 0) return
     if (this.endpoints.length === 0) {
       throw new ExitError(EXIT_BAD_CONNECTION, 'etcdclient: no available endpoints')
@@ -167,6 +172,13 @@ export class EtcdctlInvocation {
   badArgs(message: string): never {
     throw new ExitError(EXIT_BAD_ARGS, message)
   }
+}
+
+/** etcdctl's global flags that would change the outcome of a request, with the reason that each is rejected. */
+const UNSUPPORTED_CLIENT_FLAGS = {
+  'auth-jwt-token': 'members issue only simple tokens',
+  'discovery-srv': 'there is no DNS, so use --endpoints',
+  'max-recv-bytes': 'clients accept responses of any size',
 }
 
 export function unwrapRpcReply(reply: RpcReply): ApiResponse {

@@ -40,7 +40,7 @@ export function* runCliTool(tool: CliTool, argv: readonly string[], shell: Comma
     return 0
   }
   if (spec.run === undefined || !parsed.ok) {
-    shell.err(`Error: ${tool.name} ${fullCommandName(spec)} is not there yet\n`)
+    shell.err(`Error: ${tool.name} ${fullCommandName(spec)} is not simulated\n`)
     return EXIT_ERROR
   }
   const invocation = new EtcdctlInvocation(parsed.args, parsed.argsLenAtDash, parsed.flags, shell)

@@ -1,5 +1,11 @@
+import { parseGoDuration } from '../../base/go-duration.ts'
 import { goQuote } from '../../base/go-quote.ts'
-import { isServerFlag, FLAG_PARSE_ERROR, parseServerFlag } from '../../model/recording/server-settings.ts'
+import {
+  FLAG_PARSE_ERROR,
+  parseFeatureGates,
+  parseGoBool,
+  stripExperimentalPrefix,
+} from '../../model/recording/server-settings.ts'
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import {
   getReleaseBehavior,
@@ -7,10 +13,11 @@ import {
   type ByRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
+import { parseGoInt } from './go-int.ts'
 import { validateFeatureGates } from './unsupported-flags.ts'
 import { validatePeerUrls } from './peer-urls.ts'
 import { validateFlagValue } from './pflag.ts'
-import { serverFlagType } from './server-flags.ts'
+import { isObsoleteServerFlag, serverFlagType } from './server-flags.ts'
 
 /** The message and exit code of an etcd process that exits while parsing its flags, before it reads its disk. */
 export interface ServerFlagParseExit {
@@ -24,7 +31,7 @@ export type ParsedServerFlags =
 
 /**
  * Parses the arguments of `etcd …` like Go's flag package, and merges in the ETCD_ environment variables. A variable
- * that duplicates a flag is a fatal error.
+ * that duplicates a flag is a fatal error. Integers are returned in decimal.
  */
 export function parseServerFlags(
   argv: readonly string[],
@@ -46,7 +53,7 @@ export function parseServerFlags(
     if (flagType === null) return usageError(`flag provided but not defined: -${name}`)
     const value = given ?? (flagType === 'truth' ? 'true' : argv[++i])
     if (value === undefined) return usageError(`flag needs an argument: -${name}`)
-    const problem = validateServerFlagValue(name, value, flagType)
+    const problem = validateServerFlagValue(name, value, flagType, release)
     if (problem !== null) {
       return usageError(
         flagType === 'truth'
@@ -54,10 +61,10 @@ export function parseServerFlags(
           : `invalid value ${goQuote(value)} for flag -${name}: ${problem}`,
       )
     }
-    flags.set(name, value)
+    setFlag(flags, name, value)
   }
   // DIFF(etcd): real etcd also prints build information.
-  if (flags.get('version') === 'true')
+  if (parseGoBool(flags.get('version') ?? '') === true)
     return { ok: false, text: `etcd Version: ${getReleaseBehavior(release).version}`, exit: 0 }
   for (const [variable, value] of variables) {
     const name = variable.toLowerCase().replaceAll('_', '-')
@@ -66,13 +73,54 @@ export function parseServerFlags(
     if (flagType === null) continue
     if (flags.has(name))
       return { ok: false, text: valueForRelease(SHADOWED, release)(`ETCD_${variable}`), exit: 1 }
-    const problem = validateServerFlagValue(name, value, flagType)
+    if (value === '') continue
+    const problem = validateServerFlagValue(name, value, flagType, release)
     if (problem !== null)
       return verifyError(`invalid value ${goQuote(value)} for ETCD_${variable}: ${problem}`)
-    flags.set(name, value)
+    setFlag(flags, name, value)
   }
-  const timingError = validateTimeouts(flags)
-  return timingError === null ? { ok: true, flags } : verifyError(timingError)
+  flags.delete('version')
+  const problem = validateRenamedFlags(flags) ?? validateBindUrls(flags) ?? validateTimeouts(flags)
+  return problem === null ? { ok: true, flags } : verifyError(problem)
+}
+
+/** The simulated integer flags, by name without `experimental-`. Only the quota is signed. */
+const INTEGER_FLAG =
+  /^(heartbeat-interval|election-timeout|quota-backend-bytes|max-(request-bytes|snapshots|txn-ops|wals)|snapshot-(count|catchup-entries))$/
+
+function parseIntegerFlag(name: string, value: string): ReturnType<typeof parseGoInt> | null {
+  if (!INTEGER_FLAG.test(stripExperimentalPrefix(name))) return null
+  return parseGoInt(value, 0, name === 'quota-backend-bytes' ? 'ParseInt' : 'ParseUint')
+}
+
+/** Stores a valid value. A repeated flag replaces the earlier one, except that feature gates accumulate. */
+function setFlag(flags: Map<string, string>, name: string, value: string): void {
+  const integer = parseIntegerFlag(name, value)
+  const earlier = name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},` : ''
+  flags.set(name, typeof integer === 'bigint' ? String(integer) : earlier + value)
+}
+
+/** Returns etcd 3.6's error if a flag is given under both its experimental and its new name, or null. */
+function validateRenamedFlags(flags: ReadonlyMap<string, string>): string | null {
+  const old = flags.get('experimental-initial-corrupt-check')
+  const gate = parseFeatureGates(flags.get('feature-gates') ?? '').get('InitialCorruptCheck')
+  if (old !== undefined && gate !== undefined) {
+    const gates = `--feature-gates=InitialCorruptCheck=${String(gate)}`
+    return `cannot specify both flags: --experimental-initial-corrupt-check=${String(parseGoBool(old))} and ${gates} at the same time, please just use ${gates}`
+  }
+  const name = [...flags.keys()].find((one) => flags.has(`experimental-${one}`))
+  if (name === undefined) return null
+  return name === 'warning-unary-request-duration'
+    ? `both --experimental-${name} and --${name} flags are set. Use only --${name}`
+    : `cannot set --experimental-${name} and --${name} at the same time, please use --${name} only`
+}
+
+/** Returns etcd's error for a listen URL whose host is a name other than `localhost`, or null. */
+function validateBindUrls(flags: ReadonlyMap<string, string>): string | null {
+  const named = ['listen-peer-urls', 'listen-client-urls']
+    .flatMap((flag) => flags.get(flag)?.split(',') ?? [])
+    .find((url) => /^https?:\/\/(?!(localhost|\d+(\.\d+){3}|\[.*\]):)/.test(url))
+  return named === undefined ? null : `expected IP in URL for binding (${named})`
 }
 
 const IS_SHADOWED =
@@ -106,19 +154,23 @@ const INVALID_FLAG_MESSAGE: ByRelease<(word: string) => string> = {
 const STATES = ['new', 'existing']
 
 /** Validates the value of a flag that affects startup, returning an error or null. Other flags accept any value. */
-function validateServerFlagValue(name: string, value: string, flagType: 'value' | 'truth'): string | null {
+function validateServerFlagValue(
+  name: string,
+  value: string,
+  flagType: 'value' | 'truth',
+  release: ReleaseName,
+): string | null {
+  if (isObsoleteServerFlag(name)) return null
   if (flagType === 'truth')
     return validateFlagValue({ name, type: 'truth', help: '' }, value) === null ? null : 'parse error'
   if (name === 'initial-cluster-state') return STATES.includes(value) ? null : 'invalid value'
-  if (name === 'feature-gates') return validateFeatureGates(value)
-  if (isServerFlag(name)) {
-    const setting = parseServerFlag(name, value)
-    return setting.ok || setting.error !== FLAG_PARSE_ERROR ? null : FLAG_PARSE_ERROR
-  }
-  if (name === 'heartbeat-interval' || name === 'election-timeout')
-    return /^\d{1,18}$/.test(value) ? null : FLAG_PARSE_ERROR
-  if (name === 'quota-backend-bytes') return /^-?\d{1,18}$/.test(value) ? null : 'parse error'
+  if (name === 'feature-gates') return validateFeatureGates(value, release)
+  if (name.endsWith('corrupt-check-time'))
+    return typeof parseGoDuration(value) === 'number' ? null : FLAG_PARSE_ERROR
+  const integer = parseIntegerFlag(name, value)
+  if (integer !== null && typeof integer !== 'bigint')
+    return integer.error.endsWith('out of range') ? 'value out of range' : FLAG_PARSE_ERROR
   if (/^(initial-advertise-peer|advertise-client|listen-(peer|client))-urls$/.test(name))
-    return validatePeerUrls(value.split(','))
+    return value === '' ? null : validatePeerUrls(value.split(','))
   return null
 }

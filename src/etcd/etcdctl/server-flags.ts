@@ -1,4 +1,12 @@
-import { isInVersionRange, type MinorVersion, type ReleaseName } from '../../model/releases/releases.ts'
+import {
+  compareReleases,
+  defaultPatchRelease,
+  isInVersionRange,
+  minorVersionOf,
+  resolveRelease,
+  type MinorVersion,
+  type ReleaseName,
+} from '../../model/releases/releases.ts'
 
 /**
  * The etcd server's flags, grouped by the first and last release that has them. A trailing `?` marks a boolean flag.
@@ -86,7 +94,30 @@ const FLAGS: readonly (readonly [since: MinorVersion, until: MinorVersion, names
   ],
 ]
 
-/** Returns the names of all server flags in a release. */
+/** Flags of etcd 0.4 and of Go's test runner, which every release still accepts and ignores. */
+const OBSOLETE_FLAGS =
+  `cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer
+  max-retry-attempts peer-election-timeout peer-heartbeat-interval retry-interval snapshot test.coverprofile
+  test.outputdir v vv`.split(/\s+/)
+
+export function isObsoleteServerFlag(name: string): boolean {
+  return OBSOLETE_FLAGS.includes(name)
+}
+
+/** Matches the flags that 3.5.2 and 3.5.3 lack and the newest 3.5 has. */
+const BACKPORTED_TO_3_5 =
+  /^experimental-(compact-hash|compaction-sleep|snapshot-catchup|stop-grpc|.*sampling)|^tls-|http-urls|streams$/
+
+/** Returns whether a flag was added in some 3.5 patch and this release is a 3.5 that may be older than that. */
+export function mayPredateServerFlag(name: string, release: ReleaseName): boolean {
+  return (
+    minorVersionOf(release) === '3.5' &&
+    resolveRelease(release) !== defaultPatchRelease('3.5') &&
+    BACKPORTED_TO_3_5.test(name)
+  )
+}
+
+/** Returns the names of all server flags in a release's newest patch, except the obsolete ones. */
 export function listServerFlags(release: ReleaseName): readonly string[] {
   return FLAGS.filter(([since, until]) => isInVersionRange({ since, until }, release)).flatMap(
     ([, , names]) => names.split(/\s+/).flatMap((name) => (name === '' ? [] : [name.replace('?', '')])),
@@ -95,6 +126,9 @@ export function listServerFlags(release: ReleaseName): readonly string[] {
 
 /** Returns whether a server flag takes a value or is boolean, or null if the release has no such flag. */
 export function serverFlagType(name: string, release: ReleaseName): 'value' | 'truth' | null {
+  if (isObsoleteServerFlag(name)) return 'truth'
+  if (mayPredateServerFlag(name, release) && compareReleases(resolveRelease(release), '3.5.3') <= 0)
+    return null
   for (const [since, until, names] of FLAGS) {
     if (!isInVersionRange({ since, until }, release)) continue
     const words = names.split(/\s+/)

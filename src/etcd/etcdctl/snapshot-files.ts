@@ -183,7 +183,7 @@ export function runSnapshotRestore(cmd: EtcdctlInvocation): number {
   }
   const walDir = cmd.stringFlag('wal-dir')
   if (walDir !== '' && cmd.shell.files.exists(walDir)) fail(`wal-dir ${goQuote(walDir)} exists`)
-  if (walDir !== '') fail('--wal-dir does nothing here: in a lab the log lies in the data dir')
+  if (walDir !== '') fail('--wal-dir is not simulated: the WAL is always in the data directory')
   const token = cmd.flags.get('initial-cluster-token') ?? 'etcd-cluster'
   const plan = { path, dir, name, cluster, token, bump, skipHashCheck: cmd.boolFlag('skip-hash-check') }
   const error = cmd.shell.files.restore(plan)

@@ -3,28 +3,32 @@ import {
   stripExperimentalPrefix,
   parseGoBool,
 } from '../../model/recording/server-settings.ts'
-import { getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
-import { serverFlagType } from './server-flags.ts'
+import {
+  valueForRelease,
+  type ByRelease,
+  type EtcdRelease,
+  type ReleaseName,
+} from '../../model/releases/releases.ts'
+import { isObsoleteServerFlag, serverFlagType } from './server-flags.ts'
 
 /**
  * Validates `etcd` server flags for features that are not simulated. Such a flag may be set to its default; any other
- * value is rejected with a message that it has no effect.
+ * value is rejected as not simulated. docs/flags-and-procedures.md lists them all.
  */
 
 /** Accepted values for each unsimulated flag. A flag that is not listed must be empty, or `false` if it is boolean. */
 const DEFAULT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'auth-token': ['simple'],
   'auth-token-ttl': ['300'],
-  'backend-batch-interval': ['100ms'],
+  'backend-batch-interval': ['0', '0s', '100ms'],
   'backend-batch-limit': ['0', '10000'],
-  'backend-bbolt-freelist-type': ['map', 'array'],
   'bcrypt-cost': ['10'],
+  'bootstrap-defrag-threshold-megabytes': ['0'],
   'compact-hash-check-time': ['1m'],
   'compaction-batch-limit': ['1000'],
   'compaction-sleep-interval': ['10ms'],
   cors: ['*'],
   'discovery-dial-timeout': ['2s'],
-  'discovery-fallback': ['exit', 'proxy'],
   'discovery-insecure-transport': ['true'],
   'discovery-keepalive-time': ['2s'],
   'discovery-keepalive-timeout': ['6s'],
@@ -41,6 +45,10 @@ const DEFAULT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'initial-election-tick-advance': ['true'],
   'log-format': ['json'],
   'log-level': ['info'],
+  'log-output': ['default', 'stderr', 'stdout'],
+  'log-rotation-config-json': [
+    '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
+  ],
   'log-outputs': ['default', 'stderr', 'stdout'],
   'max-concurrent-streams': ['4294967295'],
   'max-learners': ['1'],
@@ -56,26 +64,49 @@ const DEFAULT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'self-signed-cert-validity': ['1'],
   'tls-min-version': ['TLS1.2'],
   'txn-mode-write-with-shared-buffer': ['true'],
-  'v2-deprecation': ['not-yet', 'write-only'],
   'warning-apply-duration': ['100ms'],
   'warning-unary-request-duration': ['300ms'],
   'watch-progress-notify-interval': ['10m'],
 }
 
-/** Explanations of why commonly requested flags have no effect, by flag name pattern. */
+/** Accepted values that differ between releases. */
+const DEFAULTS_BY_RELEASE: Readonly<Record<string, ByRelease<readonly string[]>>> = {
+  'backend-bbolt-freelist-type': { '3.4': ['array'], '3.5': ['map'] },
+  'discovery-fallback': { '3.4': ['exit', 'proxy'], '3.6': ['exit'] },
+  logger: { '3.4': ['capnslog'], '3.5': ['zap'] },
+  'v2-deprecation': { '3.4': ['not-yet'], '3.6': ['write-only'] },
+}
+
+/** What the simulator lacks for each flag, by name without `experimental-`. The first match applies. */
 const REASONS: readonly (readonly [is: RegExp, reason: string])[] = [
-  [/^discovery/, 'a lab has no discovery service, and --initial-cluster names the members'],
-  [/tls|cert|key-file|crl|trusted-ca|cipher/, 'connections in a lab are not encrypted'],
-  [/^config-file$/, 'a lab has no such file, and takes its lines as flags'],
-  [/^wal-dir$/, 'in a lab the log lies in the data dir'],
-  [/^max-learners$/, 'in a lab one learner is the most'],
+  [/^discovery/, 'there is no discovery service or DNS, so use --initial-cluster'],
+  [/tls|cert|key-file|crl|trusted-ca|cipher|san-verification/, 'there is no TLS'],
+  [/^config-file$/, 'there are no configuration files, so pass the settings as flags'],
+  [/^wal-dir$/, 'the WAL is always in the data directory'],
+  [/^max-learners$/, 'the limit is always one learner'],
   [
     /^(heartbeat-interval|election-timeout)$/,
-    'all members of a lab have one, which a line like `set electionMs=1000` says at its start',
+    'all members share one value, so start the script with set heartbeatMs=100 or set electionMs=1000',
   ],
-  [/^compact-hash-check/, 'in a lab --corrupt-check-time compares the members'],
-  [/log|^debug$|metrics|pprof|tracing/, 'a lab shows each member’s log and numbers by itself'],
+  [/^compact-hash-check/, 'hashes are not compared after a compaction, but --corrupt-check-time works'],
+  [/lease-checkpoint/, 'leases have no checkpoints, so a new leader always renews them'],
+  [/^(auth-token|bcrypt)/, 'tokens and password hashes always use the defaults'],
+  [/v2|^proxy/, 'there is no v2 API or proxy'],
+  [/defrag/, 'defragmentation runs only on request, and gRPC stays up meanwhile'],
+  [/^(backend|compaction|memory|txn-mode)-/, 'the storage backend always uses the defaults'],
+  [/^(initial-election|raft-|downgrade-check|watch-progress)/, 'this timer always has its default'],
+  [/^(grpc|socket)-|^cors$|whitelist|streams|gateway|http-urls/, 'sockets and HTTP options are not modeled'],
+  [
+    /log|^debug$|metrics|pprof|tracing|^warning/,
+    'logs and metrics are fixed, and there is no profiling or tracing',
+  ],
 ]
+
+/** Returns why a flag is not simulated, as a clause. */
+export function unsupportedFlagReason(flag: string): string {
+  const name = stripExperimentalPrefix(flag)
+  return REASONS.find(([pattern]) => pattern.test(name))?.[1] ?? 'its effect is not modeled'
+}
 
 /** Feature gates that are enabled by default. The next list has those that are disabled by default. */
 const ENABLED_GATES = ['AllBeta', 'TxnModeWriteWithSharedBuffer', 'FastLeaseKeepAlive']
@@ -84,19 +115,22 @@ const DISABLED_GATES = [
   ...['PriorityRequest', 'SetMemberLocalAddr', 'StopGRPCServiceOnDefrag'],
 ]
 
+const GATES_SINCE_3_7 = ['FastLeaseKeepAlive', 'PriorityRequest']
+
 /**
  * Validates `--feature-gates`. Returns etcd's error for an unknown gate or a non-boolean value, or null if all are
  * valid.
  */
-export function validateFeatureGates(value: string): string | null {
+export function validateFeatureGates(value: string, release: ReleaseName): string | null {
   for (const pair of value.split(',').filter((one) => one !== '')) {
     const [gate = '', state] = pair.split('=').map((part) => part.trim())
     if (state === undefined) return `missing bool value for ${gate}`
     if (parseGoBool(state) === null)
       return `invalid value of ${gate}=${state}, err: strconv.ParseBool: parsing "${state}": invalid syntax`
   }
+  const missing = valueForRelease({ '3.4': GATES_SINCE_3_7, '3.7': [] }, release)
   const unknown = [...parseFeatureGates(value).keys()].find(
-    (gate) => ![...ENABLED_GATES, ...DISABLED_GATES].includes(gate),
+    (gate) => ![...ENABLED_GATES, ...DISABLED_GATES].includes(gate) || missing.includes(gate),
   )
   return unknown === undefined ? null : `unrecognized feature gate: ${unknown}`
 }
@@ -111,25 +145,28 @@ export function unsupportedFlagError(
   release: EtcdRelease,
   times: { readonly heartbeatMs: number; readonly electionMs: number },
 ): string | null {
+  if (isObsoleteServerFlag(flag)) return null
   const name = stripExperimentalPrefix(flag)
   const isDefault =
     serverFlagType(flag, release) === 'truth'
       ? parseGoBool(value) === (DEFAULT_VALUES[name]?.[0] === 'true')
-      : value === '' || defaultValuesOf(name, release, times).includes(value)
-  if (isDefault) return null
-  const reason = REASONS.find(([pattern]) => pattern.test(name))?.[1] ?? 'nothing in a lab changes by it'
-  return `--${flag} does nothing here: ${reason}`
+      : acceptedFlagValues(flag, release, times).includes(value)
+  return isDefault ? null : `--${flag} is not simulated: ${unsupportedFlagReason(flag)}`
 }
 
-function defaultValuesOf(
-  name: string,
+/** Returns the values of an unsimulated, non-boolean flag that leave etcd's behavior as it is. */
+export function acceptedFlagValues(
+  flag: string,
   release: EtcdRelease,
   times: { readonly heartbeatMs: number; readonly electionMs: number },
 ): readonly string[] {
+  const name = stripExperimentalPrefix(flag)
   if (name === 'heartbeat-interval') return [String(times.heartbeatMs)]
   if (name === 'election-timeout') return [String(times.electionMs)]
-  if (name === 'logger') return getReleaseBehavior(release).logs === 'plain' ? ['capnslog'] : ['zap']
-  return DEFAULT_VALUES[name] ?? []
+  // etcd reads an empty list as one empty item.
+  if (/^(cipher-suites|discovery-endpoints)$|-allowed-/.test(name)) return []
+  const byRelease = DEFAULTS_BY_RELEASE[name]
+  return byRelease === undefined ? (DEFAULT_VALUES[name] ?? ['']) : valueForRelease(byRelease, release)
 }
 
 /**
@@ -139,7 +176,7 @@ function defaultValuesOf(
 export function unsupportedFeatureGateError(value: string): string | null {
   for (const [gate, state] of parseFeatureGates(value)) {
     if (gate === 'InitialCorruptCheck' || ENABLED_GATES.includes(gate) === state) continue
-    return `--feature-gates=${gate}=${String(state)} does nothing here: nothing in a lab changes by it`
+    return `--feature-gates=${gate}=${String(state)} is not simulated: only InitialCorruptCheck can be changed`
   }
   return null
 }

@@ -104,7 +104,7 @@ export const SIM_INPUT_SPECS = {
       member: memberFieldSpec('n4'),
       /** The --name flag, if it differs from the machine name. */
       name: optionalFieldSpec(textFieldSpec(256)),
-      /** The --initial-advertise-peer-urls flag, if it differs from the entry in --initial-cluster. */
+      /** The --initial-advertise-peer-urls flag, if it was given or differs from the entry in --initial-cluster. */
       peerURLs: optionalFieldSpec(textFieldSpec(1024)),
       /** The --initial-cluster flag; `token` is --initial-cluster-token. */
       cluster: textFieldSpec(4096),

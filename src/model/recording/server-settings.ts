@@ -2,8 +2,9 @@ import { parseGoDuration } from '../../base/go-duration.ts'
 import { goQuote } from '../../base/go-quote.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
+import { getMinorVersionBehavior, type EtcdRelease } from '../releases/releases.ts'
 import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
-import type { ClusterConfig } from './config.ts'
+import { configWithRelease, type ClusterConfig } from './config.ts'
 
 /** The effective configuration of one server: the cluster's config, overridden by the server's own flags. */
 export interface ServerConfig extends ClusterConfig {
@@ -69,12 +70,15 @@ const FLAG_PARSERS: Readonly<Record<string, FlagParser>> = {
       : ok({ autoCompactionMode: mode })
   },
   'auto-compaction-retention': (value) => {
-    const read = parseAutoCompaction('periodic', value)
+    // The mode is another flag, so accept any count of revisions.
+    const read = parseAutoCompaction(/^\d+$/.test(value) ? 'revision' : 'periodic', value)
     return read.ok ? ok({ autoCompactionRetention: value }) : err(`discovery failed: ${read.error}`)
   },
   'corrupt-check-time': durationFlag('checkMicros'),
-  'feature-gates': (value) =>
-    ok({ checksAtStart: parseFeatureGates(value).get('InitialCorruptCheck') === true }),
+  'feature-gates': (value) => {
+    const state = parseFeatureGates(value).get('InitialCorruptCheck')
+    return ok(state === undefined ? {} : { checksAtStart: state === true })
+  },
   'initial-corrupt-check': booleanFlag('checksAtStart'),
   'max-request-bytes': integerFlag('maxRequestBytes'),
   'max-snapshots': integerFlag('maxSnapshots'),
@@ -82,7 +86,7 @@ const FLAG_PARSERS: Readonly<Record<string, FlagParser>> = {
   'max-wals': integerFlag('maxWals'),
   'pre-vote': booleanFlag('preVote'),
   'snapshot-catchup-entries': integerFlag('snapshotCatchUpEntries', 5000),
-  'snapshot-count': integerFlag('snapshotCount', 100_000),
+  'snapshot-count': integerFlag('snapshotCount'),
   'strict-reconfig-check': booleanFlag('strictReconfigCheck'),
   'unsafe-no-fsync': booleanFlag('skipsFsync'),
 }
@@ -96,12 +100,19 @@ export function parseServerFlag(flag: string, value: string): Result<Partial<Ser
   return FLAG_PARSERS[stripExperimentalPrefix(flag)]?.(value) ?? err('no setting')
 }
 
-export function resolveServerConfig(config: ClusterConfig, flags: ServerFlags): ServerConfig {
+/** Returns a server's configuration. With a `release` of its own, it has that release's defaults, such as pre-vote. */
+export function resolveServerConfig(
+  config: ClusterConfig,
+  flags: ServerFlags,
+  release: EtcdRelease | null,
+): ServerConfig {
   const overrides = Object.entries(flags).map(([flag, value]) => parseServerFlag(flag, value))
-  return overrides.reduce<ServerConfig>((all, one) => (one.ok ? { ...all, ...one.value } : all), {
+  const own = overrides.reduce<ServerConfig>((all, one) => (one.ok ? { ...all, ...one.value } : all), {
     ...SERVER_DEFAULTS,
-    ...config,
+    ...(release === null ? config : configWithRelease(config, release)),
   })
+  const { defaults } = getMinorVersionBehavior(own.release)
+  return { ...own, snapshotCount: own.snapshotCount || defaults.snapshotCount }
 }
 
 /** Parses a boolean like Go's `ParseBool`. Returns null for invalid input. */

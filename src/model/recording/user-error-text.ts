@@ -54,7 +54,7 @@ export function formatUserError(r: UserError): string {
     case 'no-copy':
       return `there is no copy "${r.copy}"`
     case 'foreign-copy':
-      return `the copy "${r.copy}" belongs to ${r.member}`
+      return `the copy "${r.copy}" belongs to ${r.member}, and moving a data directory to another machine is not simulated`
     case 'no-link':
       return `${r.member} has no link to itself`
     case 'cut-already':

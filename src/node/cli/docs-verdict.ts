@@ -46,7 +46,7 @@ export function compareDocumentedOutput({
   )
   const isUnsupported =
     pieces.some((piece) => piece.to === 'note' && ['lacks', 'endless'].includes(piece.note.kind)) ||
-    answered.some((line) => line.includes('not there yet'))
+    answered.some((line) => line.includes('is not simulated'))
   if (isUnsupported || /--help| -h\b| help\b/.test(command))
     return { verdict: 'unchecked', printed, answered }
   const misuse = /etcd[cu]tl/.test(command) ? answered.find((line) => USAGE_ERROR.test(line)) : undefined

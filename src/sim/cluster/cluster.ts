@@ -218,7 +218,8 @@ export class SimClusterState {
       machine.identity = identity
       machine.priorIncarnations = machine.incarnation
       machine.listenPeerUrls = []
-      machine.hasMoved = false
+      machine.hasOwnPeerUrls = false
+      machine.updatedPeerUrls = null
       this.indexMembers()
       return machine
     }

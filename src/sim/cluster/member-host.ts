@@ -236,6 +236,7 @@ class MemberHost implements ServerHost {
     return (member.server?.membership.members ?? []).flatMap(({ id }) => {
       const peer = cluster.memberById(id)
       if (peer === undefined || peer === member || !canReach(cluster, member, peer)) return []
+      if (!listensOnAdvertisedUrl(member, peer)) return []
       const result = peer.server === null ? '' : buildHashKvResponse(peer.server, revision)
       if (typeof result === 'string' || result.kind !== 'hash-kv') return []
       const { hash, compactRevision, header } = result

@@ -61,8 +61,12 @@ export class SimMember {
   membershipStatus: MembershipStatus = 'voter'
   /** Peer URLs that the process listens on, as given at startup. */
   listenPeerUrls: readonly string[] = []
-  /** Whether its flags gave it other peer URLs than it had before. Plain restarts then keep those. */
-  hasMoved = false
+  /** Whether an `etcd` line set its peer URLs on existing data. Restarts then keep those, whatever the member list says. */
+  hasOwnPeerUrls = false
+  /** The peer URLs of a `member update` since its last start, or null. */
+  updatedPeerUrls: readonly string[] | null = null
+  /** When a `member update` last replaced a URL that it listened on, or -1. Streams opened earlier stay open. */
+  peerUrlReplacedAt: SimMicros = -1
   /** True if the power will fail in the middle of the next fsync. */
   tearNextSync = false
   /** The member's own --quota-backend-bytes, or null to use the cluster's. */

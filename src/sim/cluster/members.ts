@@ -16,7 +16,8 @@ import type { SimMember } from './member.ts'
  */
 export function connectedSince(cluster: SimClusterState, one: SimMember, other: SimMember): SimMicros | null {
   const { links } = cluster
-  if (haveLostEachOthersAddress(one, other)) return null
+  // Every failed dial marks the peer inactive, even while the peer's own streams carry messages.
+  if (hasLostAddress(one, other)) return null
   if (!hasPeerReadTimeout(cluster, one)) {
     if (one.status === 'down' || other.status === 'down') return null
     const started = bothRunningSince(one, other)
@@ -100,16 +101,23 @@ export function listensOnAdvertisedUrl(from: SimMember, to: SimMember): boolean 
 }
 
 /**
- * Returns whether two members have no connection at all, because neither listens where the other dials. One right address
- * is enough: that side's messages go by HTTP requests, and the other's over the stream that it opens. Changing the member
+ * Returns whether `from` has no stream to `to` and cannot dial one, because `to` listens elsewhere. Changing the member
  * list alone does not close streams that are open.
  */
-export function haveLostEachOthersAddress(one: SimMember, other: SimMember): boolean {
+function hasLostAddress(from: SimMember, to: SimMember): boolean {
   return (
-    (one.hasMoved || other.hasMoved) &&
-    !listensOnAdvertisedUrl(one, other) &&
-    !listensOnAdvertisedUrl(other, one)
+    (from.hasOwnPeerUrls || to.hasOwnPeerUrls) &&
+    !listensOnAdvertisedUrl(from, to) &&
+    to.peerUrlReplacedAt <= Math.max(from.startedAt, to.startedAt)
   )
+}
+
+/**
+ * Returns whether two members have no connection at all, because neither listens where the other dials. One right address
+ * is enough: that side's messages go by HTTP requests, and the other's over the stream that it opens.
+ */
+export function haveLostEachOthersAddress(one: SimMember, other: SimMember): boolean {
+  return hasLostAddress(one, other) && hasLostAddress(other, one)
 }
 
 /**
@@ -155,6 +163,14 @@ function applyMemberChange(
   const { index, id, kind } = change
   const machines = cluster.members.length
   const subject = cluster.memberById(id) ?? addMachine(cluster, by, change)
+  if (kind === 'updated') {
+    subject.updatedPeerUrls = by.server?.membership.member(id)?.peerURLs ?? null
+    // The other members have not applied the update yet, so they still have the old URLs.
+    if (
+      cluster.members.some((one) => one !== by && one.server !== null && listensOnAdvertisedUrl(one, subject))
+    )
+      subject.peerUrlReplacedAt = cluster.at
+  }
   subject.membershipStatus =
     kind === 'removed' ? 'removed' : state.learners.includes(id) ? 'learner' : 'voter'
   cluster.emit({

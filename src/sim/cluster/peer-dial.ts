@@ -10,7 +10,7 @@ import {
 import type { SimClusterState } from './cluster.ts'
 import { withMemberServer } from './member-host.ts'
 import type { SimMember } from './member.ts'
-import { canReach } from './members.ts'
+import { canReach, haveLostEachOthersAddress } from './members.ts'
 import { dropFlight } from './network.ts'
 
 /**
@@ -32,6 +32,7 @@ export function dialAllPeers(cluster: SimClusterState): void {
 function dial(cluster: SimClusterState, caller: SimMember, peer: SimMember): void {
   if (caller === peer || peer.server?.membership.isRemoved(caller.id) !== true) return
   if (caller.server?.membership.member(peer.id) === undefined || !canReach(cluster, caller, peer)) return
+  if (haveLostEachOthersAddress(caller, peer)) return
   rejectRemovedMember(cluster, peer, caller, cluster.at + cluster.links.latencyMicros(caller.name, peer.name))
 }
 

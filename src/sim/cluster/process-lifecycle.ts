@@ -3,6 +3,7 @@ import type { Member } from '../../model/pb/membership.ts'
 import type { Name } from '../../model/input/input.ts'
 import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
+import { serverFlagType } from '../../etcd/etcdctl/server-flags.ts'
 import { bootstrapEntries } from '../../etcd/server/initial-members.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
@@ -23,6 +24,11 @@ import { registerCluster, adoptIdsFromFlags, adoptIdsFromWal } from './cluster-i
 /** Starts a member's process. It bootstraps if the disk has no WAL, and otherwise recovers from the WAL. */
 export function startProcess(cluster: SimClusterState, member: SimMember, forceNewCluster = false): void {
   assert(member.status === 'down', 'only a member that is down can start')
+  const release = member.release ?? cluster.config.release
+  // A member keeps its flags across an upgrade, and the new release may have dropped one.
+  const unknown = Object.keys(member.flags).find((flag) => serverFlagType(flag, release) === null)
+  if (unknown !== undefined)
+    return exitWithFatalError(cluster, member, `flag provided but not defined: -${unknown}`)
   const restart = hasWal(member.disk)
   // A newly added member, even on a reused machine, has no durable state to lose yet.
   if (!restart && member.incarnation === member.priorIncarnations) member.diskTampered = false
@@ -35,7 +41,8 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
   member.startedAt = cluster.at
   member.lastPause = null
   member.diskState = null
-  if (!member.hasMoved) member.listenPeerUrls = listenUrlsFor(cluster, member)
+  if (!member.hasOwnPeerUrls) member.listenPeerUrls = listenUrlsFor(cluster, member)
+  member.updatedPeerUrls = null
   const rng = cluster.rngs.root.fork(`raft/${name}/${member.incarnation}`)
   const options = {
     id,
@@ -46,8 +53,8 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     joinsExisting,
     bootstrapped: isMemberBootstrapped(cluster, member),
     forceNewCluster,
-    etcd: getReleaseBehavior(member.release ?? cluster.config.release),
-    config: resolveServerConfig(cluster.config, member.flags),
+    etcd: getReleaseBehavior(release),
+    config: resolveServerConfig(cluster.config, member.flags, member.release),
     quotaBytes: member.quotaBytes ?? cluster.config.quotaBytes,
     rng,
   }
@@ -108,13 +115,16 @@ function exitAsRemoved(cluster: SimClusterState, member: SimMember): void {
 }
 
 /**
- * Returns the peer URLs to listen on: those in the leader's member list, or else the member's previous or initial ones.
+ * Returns the peer URLs to listen on: those in the leader's member list, or else the member's updated, previous or
+ * initial ones.
  */
 function listenUrlsFor(cluster: SimClusterState, member: SimMember): readonly string[] {
   const leader = cluster.members.find(({ server }) => server?.isLeader === true)
   const advertised = leader?.server?.membership.member(member.id)?.peerURLs
   const first = cluster.config.initialCluster.find(({ name }) => name === member.name)?.peerURLs ?? []
-  return advertised ?? (member.listenPeerUrls.length > 0 ? member.listenPeerUrls : first)
+  return (
+    advertised ?? member.updatedPeerUrls ?? (member.listenPeerUrls.length > 0 ? member.listenPeerUrls : first)
+  )
 }
 
 /**

@@ -1,6 +1,9 @@
+import { parseGoDuration } from '../../base/go-duration.ts'
+import { mayPredateServerFlag } from '../../etcd/etcdctl/server-flags.ts'
 import { unsupportedFeatureGateError, unsupportedFlagError } from '../../etcd/etcdctl/unsupported-flags.ts'
 import type { FlagValues } from '../../etcd/etcdctl/pflag.ts'
 import type { ServerFlagParseExit } from '../../etcd/etcdctl/server-command.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
 import { isServerFlag, type ServerFlags, parseServerFlag } from '../../model/recording/server-settings.ts'
 import { valueForRelease, type ByRelease, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMember } from '../cluster/member.ts'
@@ -19,25 +22,29 @@ const IDENTITY_FLAGS = [
   ...['advertise-client-urls', 'listen-client-urls', 'listen-peer-urls'],
 ]
 
+/** Returns whether the simulator models a flag, as opposed to accepting only its default. */
+export function isSimulatedServerFlag(flag: string): boolean {
+  return IDENTITY_FLAGS.includes(flag) || isServerFlag(flag)
+}
+
 /**
- * Extracts the server settings from etcd's flags, rejecting flags that have no effect in the simulator. `peerURLs` are
- * the machine's default advertised URLs.
+ * Extracts the server settings from etcd's flags, rejecting flags and values that are not simulated. `peerURLs` are the
+ * machine's default advertised URLs.
  */
 export function extractServerFlags(
   { config }: Simulation,
-  { release }: SimMember,
+  member: SimMember,
   flags: FlagValues,
   peerURLs: readonly string[],
 ): ServerFlagsResult {
+  const release = member.release ?? config.release
   const own: Record<string, string> = {}
   for (const [flag, value] of flags) {
-    if (IDENTITY_FLAGS.includes(flag)) continue
-    const why =
-      flag === 'feature-gates'
-        ? unsupportedFeatureGateError(value)
-        : isServerFlag(flag)
-          ? null
-          : unsupportedFlagError(flag, value, release ?? config.release, config)
+    if (mayPredateServerFlag(flag, release))
+      return { does: 'refused', why: `--${flag} is not simulated on ${release}: early 3.5 patches lack it` }
+    const why = isSimulatedServerFlag(flag)
+      ? unsupportedValueError(flag, value, config)
+      : unsupportedFlagError(flag, value, release, config)
     if (why !== null) return { does: 'refused', why }
     if (!isServerFlag(flag)) continue
     const setting = parseServerFlag(flag, value)
@@ -45,11 +52,56 @@ export function extractServerFlags(
     own[flag] = value
   }
   return (
-    validateListenUrls(
-      new Map([['initial-advertise-peer-urls', peerURLs.join(',')], ...flags]),
-      release ?? config.release,
-    ) ?? { does: 'tells', flags: own }
+    validateListenUrls(new Map([['initial-advertise-peer-urls', peerURLs.join(',')], ...flags]), release) ?? {
+      does: 'tells',
+      flags: own,
+    }
   )
+}
+
+const MAX_QUOTA_BYTES = 1_000_000_000_000
+/** A member publishes its name and URLs with a request of its own, which this limit leaves room for. */
+const MIN_REQUEST_BYTES = 256
+
+/** Returns an error for a value of a simulated flag that etcd accepts and the simulator does not model, or null. */
+function unsupportedValueError(flag: string, value: string, config: ClusterConfig): string | null {
+  const refuseIf = (condition: boolean, reason: string): string | null =>
+    condition ? `--${flag}=${value} is not simulated: ${reason}` : null
+  if (flag === 'feature-gates') return unsupportedFeatureGateError(value)
+  if (value === '' && /-urls$|^auto-|^data-dir$/.test(flag))
+    return refuseIf(true, 'give a value or omit the flag')
+  if (flag.endsWith('-urls')) {
+    // Members from an imported data directory may have HTTPS URLs, and are assumed to have their certificates.
+    const known = config.initialCluster.flatMap(({ peerURLs, clientURLs }) => [...peerURLs, ...clientURLs])
+    const schemes = ['http://', ...known].map(schemeOf)
+    return (
+      refuseIf(
+        value.split(',').some((url) => !schemes.includes(schemeOf(url))),
+        'there is no TLS, and there are no Unix sockets',
+      ) ?? refuseIf(/\/\/:|:0*(,|$)/.test(value), 'every URL needs a host and a port')
+    )
+  }
+  if (flag === 'quota-backend-bytes') return refuseIf(Number(value) > MAX_QUOTA_BYTES, 'the limit is 1 TB')
+  if (flag === 'max-request-bytes' && Number(value) < MIN_REQUEST_BYTES)
+    return refuseIf(true, `below ${MIN_REQUEST_BYTES} bytes, a member may be unable to publish its own URLs`)
+  if (flag.endsWith('corrupt-check-time')) {
+    const micros = Number(parseGoDuration(value))
+    return refuseIf(micros !== 0 && micros < 100_000, 'use 0, or at least 100ms')
+  }
+  const isValidInEtcd =
+    /^\d{1,20}$/.test(value) ||
+    (flag === 'auto-compaction-retention' && typeof parseGoDuration(value) === 'number')
+  return refuseIf(
+    isValidInEtcd &&
+      isServerFlag(flag) &&
+      flag !== 'auto-compaction-mode' &&
+      !parseServerFlag(flag, value).ok,
+    'the value is outside the range that the simulator supports',
+  )
+}
+
+function schemeOf(url: string): string {
+  return url.split(':')[0] ?? ''
 }
 
 const MISSING_ADVERTISE_URLS: ByRelease<string> = {
@@ -58,27 +110,41 @@ const MISSING_ADVERTISE_URLS: ByRelease<string> = {
   '3.5': '--advertise-client-urls is required when --listen-client-urls is set explicitly',
 }
 
-/** Checks that a member listens on the ports it advertises, which the simulator requires. Returns null if so. */
+/** Checks that a member listens exactly where it advertises, which the simulator requires. Returns null if so. */
 function validateListenUrls(flags: FlagValues, release: EtcdRelease): ServerFlagsResult | null {
-  const ports = (flag: string): readonly string[] | undefined =>
-    flags
-      .get(flag)
-      ?.split(',')
-      .filter((url) => url !== '')
-      .map((url) => /:(\d+)\/?$/.exec(url)?.[1] ?? url)
   if (flags.has('listen-client-urls') && !flags.has('advertise-client-urls'))
     return { does: 'dies', text: valueForRelease(MISSING_ADVERTISE_URLS, release), exit: 1 }
   for (const [listenFlag, advertiseFlag] of [
     ['listen-client-urls', 'advertise-client-urls'],
     ['listen-peer-urls', 'initial-advertise-peer-urls'],
   ] as const) {
-    const [own, advertised] = [ports(listenFlag), ports(advertiseFlag)]
-    if (own === undefined || advertised === undefined || advertised.every((port) => own.includes(port)))
+    const [own, advertised] = [splitUrls(flags.get(listenFlag)), splitUrls(flags.get(advertiseFlag))]
+    if (own.length === 0 || advertised.length === 0) continue
+    // A machine with an address of its own may also listen on loopback, which nobody else can reach.
+    const isLocalOnly = (url: string): boolean => isLoopback(url) && !advertised.some(isLoopback)
+    if (
+      advertised.every((url) => own.some((listen) => serves(listen, url))) &&
+      own.every((listen) => isLocalOnly(listen) || advertised.some((url) => serves(listen, url)))
+    )
       continue
     return {
       does: 'refused',
-      why: `--${listenFlag} needs the ports of --${advertiseFlag}: the member is unreachable on other ports`,
+      why: `a --${listenFlag} that differs from --${advertiseFlag} is not simulated: a member is reachable exactly where it advertises, so give both the same URLs`,
     }
   }
   return null
+}
+
+function splitUrls(list = ''): readonly string[] {
+  return list.split(',').flatMap((url) => (url === '' ? [] : url.replace('//localhost:', '//127.0.0.1:')))
+}
+
+function isLoopback(url: string): boolean {
+  return url.includes('//127.0.0.1:')
+}
+
+/** Returns whether a listener accepts connections to `url`. A wildcard address serves every host on its port. */
+function serves(listen: string, url: string): boolean {
+  const withoutHost = (one: string): string => one.replace(/\/\/.*:/, '')
+  return /\/\/(0\.0\.0\.0|\[::\]):/.test(listen) ? withoutHost(listen) === withoutHost(url) : listen === url
 }

@@ -14,8 +14,14 @@ import type { Simulation } from '../cluster/simulation.ts'
 import { EtcdctlJobRunner, EXIT_CTRL_C, type RequestSendRecord, type TerminalChunk } from './etcdctl-jobs.ts'
 import { validateSnapshotFile } from './client-files.ts'
 import { labActionToInputs, isRejectedAsRedundant, resolveMemberRef } from './lab-inputs.ts'
-import { snapshotRestoreArgv, planServerStart, firstStartCommandLine } from './server-start.ts'
-import { startupErrorHint } from './start-hints.ts'
+import {
+  snapshotRestoreArgv,
+  planRestart,
+  planServerStart,
+  firstStartCommandLine,
+  type ServerStartOutcome,
+} from './server-start.ts'
+import { startupErrorHint, updatedAddressNote } from './start-hints.ts'
 import { hasEntry, isWaitConditionMet } from './wait-goals.ts'
 
 export const MAX_LAB_WAIT_MICROS: SimMicros = 60_000_000
@@ -195,8 +201,12 @@ export class LabLineExecutor {
       case 'interrupt':
         for (const open of this.jobs.jobIdsOf(action.client)) this.interrupt(open)
         return this.end(lineId)
-      default:
-        return this.applyAll(labActionToInputs(action, this.sim), lineId)
+      default: {
+        const inputs = labActionToInputs(action, this.sim)
+        const [first] = inputs.ok ? inputs.value : []
+        if (first?.kind === 'restart') return this.startServer(planRestart(this.sim, first), lineId)
+        return this.applyAll(inputs, lineId)
+      }
     }
   }
 
@@ -209,6 +219,7 @@ export class LabLineExecutor {
       first?.kind === 'start' && this.sim.validate(first) === null
         ? firstStartCommandLine(this.sim, first.member)
         : null
+    const addressNote = first === undefined ? '' : updatedAddressNote(this.sim, first)
     for (const input of inputs.value) {
       const error = this.sim.validate(input)
       if (error !== null) {
@@ -222,7 +233,7 @@ export class LabLineExecutor {
       this.settle()
     }
     const last = inputs.value.at(-1)
-    const stdout = command === null ? '' : `${command}\n`
+    const stdout = (command === null ? '' : `${command}\n`) + addressNote
     if (last?.kind === 'stop') {
       const { member } = last
       return this.waitUntil(lineId, `stop ${member}`, () => this.sim.member(member).status === 'down')
@@ -300,7 +311,10 @@ export class LabLineExecutor {
   ): void {
     const argv = this.resolveWords(words)
     if (!argv.ok) return this.reject(lineId, argv.error)
-    const start = planServerStart(this.sim, client ?? SCRIPT_CLIENT_NAME, argv.value, variables)
+    this.startServer(planServerStart(this.sim, client ?? SCRIPT_CLIENT_NAME, argv.value, variables), lineId)
+  }
+
+  private startServer(start: ServerStartOutcome, lineId: number): void {
     if (start.does === 'refused') return this.reject(lineId, start.why)
     if (start.does === 'starts') return this.applyAll(ok([start.input]), lineId)
     if (start.exit === 0) return this.end(lineId, { stdout: `${start.text}\n` })

@@ -61,6 +61,6 @@ export function defaultMachineFlags(sim: Simulation, member: SimMember, name: st
     members: parseInitialCluster(formatInitialCluster(members)),
     token: flags?.token ?? sim.config.token,
     joins,
-    peerURLs: own?.peerURLs ?? member.listenPeerUrls,
+    peerURLs: (member.hasOwnPeerUrls ? undefined : own?.peerURLs) ?? member.listenPeerUrls,
   }
 }

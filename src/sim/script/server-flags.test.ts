@@ -72,7 +72,7 @@ const FLAG_CASES: Readonly<Record<string, FlagCase>> = {
   },
   'listen-peer-urls': {
     line: '--name=n1 --initial-advertise-peer-urls=http://127.0.0.1:2380 --listen-peer-urls=http://127.0.0.1:1',
-    shows: /needs the ports/,
+    shows: /is not simulated: a member is reachable exactly/,
   },
   'force-new-cluster': {
     members: 2,
@@ -121,7 +121,7 @@ etcdctl member add n3 --peer-urls=http://127.0.0.1:32380`,
     shows: /has been compacted/,
   },
   'max-request-bytes': {
-    line: '--name=n1 --max-request-bytes=100',
+    line: '--name=n1 --max-request-bytes=256',
     after: PUTS,
     shows: /request is too large/,
   },
@@ -202,7 +202,7 @@ it.each(Object.entries(FLAG_CASES))('--%s has its documented effect', (flag, fla
   expect(observe({ ...flagCase, line: without.trim() })).not.toMatch(flagCase.shows)
 })
 
-it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as having no effect', (release) => {
+it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as not simulated', (release) => {
   const sim = Simulation.create(1, { ...defaultClusterConfig(1, release), autoStart: false })
   const present = (flag: string): string => flag.replace('experimental-', '')
   const others = listServerFlags(release).filter(
@@ -220,7 +220,7 @@ it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as having no ef
       const started = start(flag, value)
       return started.does === 'refused' ? [started.why.split(':')[0]] : []
     })
-    expect(errors).toEqual([`--${flag} does nothing here`])
+    expect(errors).toEqual([`--${flag} is not simulated`])
   }
 })
 
@@ -248,8 +248,8 @@ etcdctl put b 1`)
 
 it.each([
   ['--election-timeout=false', /parse error/],
-  ['--enable-pprof=T', /does nothing here/],
-  ['--listen-peer-urls=http://127.0.0.1:9999', /the member is unreachable/],
+  ['--enable-pprof=T', /is not simulated/],
+  ['--listen-peer-urls=http://127.0.0.1:9999', /is not simulated: a member is reachable exactly/],
   ['--feature-gates=InitialCorruptCheck=yes', /invalid value of InitialCorruptCheck=yes/],
 ])('%s does not start a member', (flag, expected) => {
   expect(playLabScript(`set release=3.7\nset autoStart=false\netcd --name n1 ${flag}`).out.at(-1)).toMatch(
@@ -287,4 +287,107 @@ restart n1
 wait until leader
 etcdctl get b`)
   expect([out[5], out.at(-1)]).toEqual(['OK\n', 'b\n2\n'])
+})
+
+const lastOutput = (release: ReleaseName, script: string): string | undefined =>
+  playLabScript(`set release=${release}\nwait until healthy\nstop n1\n${script}`).out.at(-1)
+
+const NEW_HOST = 'http://10.0.0.1:2380'
+
+it.each<[ReleaseName, string]>([
+  [
+    '3.7',
+    `etcd --name n1 --listen-peer-urls http://127.0.0.1:2380 --initial-advertise-peer-urls ${NEW_HOST}`,
+  ],
+  ['3.7', `etcd --name n1 --listen-peer-urls ${ADDRESS},http://127.0.0.1:2380`],
+  ['3.7', 'etcd --name n1 --initial-advertise-peer-urls https://127.0.0.1:2380'],
+  ['3.7', 'etcd --name n1 --advertise-client-urls unix://etcd:1'],
+  ['3.7', 'etcd --name n1 --advertise-client-urls='],
+  ['3.7', 'etcd --name n1 --feature-gates=LeaseCheckpoint=true --feature-gates=InitialCorruptCheck=true'],
+  ['3.7', 'etcd --name n1 --max-learners='],
+  ['3.7', 'etcd --name n1 --cipher-suites='],
+  ['3.7', 'etcd --name n1 --discovery-fallback=proxy'],
+  ['3.7', 'etcd --name n1 --max-request-bytes=0'],
+  ['3.7', 'etcd --name n1 --snapshot-count=100000000000'],
+  ['3.7', 'etcd --name n1 --quota-backend-bytes=2000000000000'],
+  ['3.7', 'etcd --name n1 --auto-compaction-retention=0s'],
+  ['3.7', 'etcd --name n1 --corrupt-check-time=1ns'],
+  ['3.7', 'ETCD_MAX_LEARNERS=2 etcd --name n1'],
+  ['3.7', 'ETCD_CONFIG_FILE=etcd.yaml etcd --name n1'],
+  ['3.7', 'ETCD_VERIFY=all etcd --name n1'],
+  ['3.7', 'etcd grpc-proxy start'],
+  ['3.7', 'etcd --help'],
+  ['3.7', 'restart n1 --feature-gates LeaseCheckpoint=true'],
+  ['3.5.9', 'etcd --name n1 --experimental-snapshot-catchup-entries=5'],
+  ['3.7', 'etcdctl get a --discovery-srv=example.com'],
+  ['3.7', 'etcdctl make-mirror 127.0.0.1:1'],
+  ['3.7', 'copy-dir n2 as A\nrestore-dir n1 A'],
+])('etcd %s: %j is rejected as not simulated', (release, script) => {
+  expect(lastOutput(release, script)).toContain('is not simulated')
+})
+
+it.each([
+  'etcd --name n1 --listen-peer-urls http://0.0.0.0:2380',
+  'etcd --name n1 --listen-client-urls http://10.0.0.1:2379,http://localhost:2379 --advertise-client-urls http://10.0.0.1:2379',
+  'etcd --name n1 --auto-compaction-mode=revision --auto-compaction-retention=100000',
+  'etcd --name n1 --quota-backend-bytes=0x8000_0000 --snapshot -v=2',
+  'etcd --name n1 --initial-cluster=n1=nonsense',
+  'ETCD_SNAPSHOT_COUNT= ETCD_UNKNOWN=1 etcd --name n1',
+])('%s starts the member', (line) => {
+  expect(lastOutput('3.7', `${line}\nwait until healthy\netcdctl put a 1 --endpoints=127.0.0.1:22379`)).toBe(
+    'OK\n',
+  )
+  expect(lastOutput('3.7', line)).toBe('')
+})
+
+it.each<[ReleaseName, string, string]>([
+  ['3.4', 'restart n1 --corrupt-check-time 3s', 'flag provided but not defined: -corrupt-check-time'],
+  ['3.5.3', 'etcd --name n1 --tls-min-version=TLS1.2', 'flag provided but not defined: -tls-min-version'],
+  [
+    '3.6',
+    'restart n1 --experimental-corrupt-check-time 3s\nupgrade n1 3.7',
+    'n1: flag provided but not defined: -experimental-corrupt-check-time',
+  ],
+  ['3.7', 'etcd --name n1 --advertise-client-urls http://127.0.0.1:22379', 'address already in use'],
+])('etcd %s exits for %j', (release, script, error) => {
+  expect(lastOutput(release, script)).toContain(error)
+})
+
+it('a member has the defaults of the release it runs, and an etcd line resets the flags that it omits', () => {
+  const optionsAfter = (release: ReleaseName, script: string) =>
+    playLabScript(`set release=${release}\nwait until healthy\n${script}`).sim.member('n1').server?.options
+  expect(optionsAfter('3.4', 'upgrade n1 3.5')?.config.preVote).toBe(true)
+  expect(optionsAfter('3.5', 'upgrade n1 3.6')?.config.snapshotCount).toBe(10_000)
+  expect(
+    optionsAfter(
+      '3.6',
+      'stop n1\netcd --name n1 --quota-backend-bytes=9\nstop n1\netcd --name n1 --snapshot-count=0',
+    ),
+  ).toMatchObject({ quotaBytes: 2 ** 31, config: { snapshotCount: 10_000 } })
+})
+
+it('after member update, restart says that it changes the address, and an etcd line can keep the old one', () => {
+  const names = ['n1', 'n2', 'n3']
+  const urlOf = (name: string, port: number): string =>
+    `http://127.0.0.1:${name === 'n1' ? '' : name[1]}${port}`
+  const play = (start: (name: string) => string) =>
+    playLabScript(
+      [
+        'wait until healthy',
+        ...names.map((name) => `etcdctl member update $${name} --peer-urls=${urlOf(name, 2480)}`),
+        'wait 1s',
+        ...names.map((name) => `crash ${name}`),
+        ...names.map(start),
+        'wait 5s',
+        'etcdctl put a 1',
+      ].join('\n'),
+    ).out
+  const restarted = play((name) => `restart ${name}`)
+  expect([restarted.at(-3), restarted.at(-1)]).toEqual([
+    expect.stringContaining('n3 now listens on http://127.0.0.1:32480'),
+    'OK\n',
+  ])
+  expect(play((name) => `etcd --name ${name} --listen-peer-urls ${urlOf(name, 2380)}`).at(-1)).toContain(
+    'context deadline exceeded',
+  )
 })

@@ -9,7 +9,7 @@ import {
   formatInitialCluster,
   type InitialMember,
 } from '../../model/recording/initial-cluster.ts'
-import type { Input, Name } from '../../model/input/input.ts'
+import type { Input, Name, SimInputOfKind } from '../../model/input/input.ts'
 import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
@@ -38,6 +38,8 @@ export function planServerStart(
   argv: readonly string[],
   variables: ReadonlyMap<string, string>,
 ): ServerStartOutcome {
+  const unsupported = unsupportedInvocationError(argv, variables)
+  if (unsupported !== null) return { does: 'refused', why: unsupported }
   // The machine may run a different release than the cluster started with, and so accept different flags.
   const releases = new Set([sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])])
   const readings = [...releases].map((release) => parseServerFlags(argv, variables, release))
@@ -67,20 +69,32 @@ export function planServerStart(
     const [address = ''] = (member.listenPeerUrls[0] ?? '').split('//').slice(1)
     return exitWith(`discovery failed: listen tcp ${address}: bind: address already in use`)
   }
-  const bad = validatePeerUrls(members.flatMap(({ peerURLs }) => peerURLs))
+  const clientURLs = flags.get('advertise-client-urls')
+  const taken = sim.members.flatMap((one) => (one.status === 'down' ? [] : one.identity.clientURLs))
+  const inUse = clientURLs?.split(',').find((url) => taken.includes(url))
+  if (inUse !== undefined)
+    return exitWith(
+      `discovery failed: listen tcp ${inUse.replace(/^\w+:\/\//, '')}: bind: address already in use`,
+    )
+  const dir = dataDirFlag(flags)
+  // etcd reads --initial-cluster only if it has no WAL.
+  const keepsWal = hasWal(member.disk) && (dir === undefined || dir === member.dataDir)
+  const bad = keepsWal ? null : validatePeerUrls(members.flatMap(({ peerURLs }) => peerURLs))
   if (bad !== null) return exitWith(`discovery failed: error setting up initial cluster: ${bad}`)
   const state = flags.get('initial-cluster-state')
   const joins = state === undefined ? given === undefined && own.joins : state === 'existing'
-  const dir = dataDirFlag(flags)
   const quota = flags.get('quota-backend-bytes')
-  const clientURLs = flags.get('advertise-client-urls')
+  const setsPeerUrls =
+    flags.has('listen-peer-urls') ||
+    flags.has('initial-advertise-peer-urls') ||
+    describeUrlMismatch(advertised, listed ?? []) !== null
   return {
     does: 'starts',
     input: {
       kind: 'launch',
       member: member.name,
       ...(name !== member.name && { name }),
-      ...(describeUrlMismatch(advertised, listed ?? []) !== null && { peerURLs: advertised.join(',') }),
+      ...(setsPeerUrls && { peerURLs: advertised.join(',') }),
       cluster: formatInitialCluster(members),
       token: flags.get('initial-cluster-token') ?? own.token,
       ...(joins && { joins }),
@@ -88,9 +102,35 @@ export function planServerStart(
       ...(dir !== undefined && dir !== member.dataDir && { dir, client }),
       ...(Object.keys(settings.flags).length > 0 && { flags: settings.flags }),
       ...(quota !== undefined && { quotaBytes: Math.max(0, Number(quota) || DEFAULT_QUOTA_BYTES) }),
-      ...(isFlagTrue(flags, 'force-new-cluster') && hasWal(member.disk) && { forceNewCluster: true }),
+      ...(isFlagTrue(flags, 'force-new-cluster') && { forceNewCluster: true }),
     },
   }
+}
+
+/** Checks the flags of a line such as `restart n1 --snapshot-count 5` like those of an `etcd` line. */
+export function planRestart(sim: Simulation, input: SimInputOfKind<'restart'>): ServerStartOutcome {
+  if (input.flags === undefined) return { does: 'starts', input }
+  const member = sim.member(input.member)
+  const release = member.release ?? sim.config.release
+  const argv = Object.entries(input.flags).map(([flag, value]) => `--${flag}=${value}`)
+  const line = parseServerFlags(argv, new Map(), release)
+  if (!line.ok) return { ...line, does: 'dies' }
+  const settings = extractServerFlags(sim, member, line.flags, [])
+  return settings.does === 'tells' ? { does: 'starts', input: { ...input, flags: settings.flags } } : settings
+}
+
+/** Returns an error if the line runs something other than a plain server, or null. */
+function unsupportedInvocationError(
+  argv: readonly string[],
+  variables: ReadonlyMap<string, string>,
+): string | null {
+  if (argv[0] === 'gateway' || argv[0] === 'grpc-proxy')
+    return `etcd ${argv[0]} is not simulated: clients connect directly to the members`
+  if (argv.some((word) => /^--?h(elp)?$/.test(word)))
+    return 'etcd --help is not simulated: docs/flags-and-procedures.md lists the flags'
+  if ((variables.get('VERIFY') ?? '') !== '')
+    return 'ETCD_VERIFY is not simulated: members do not run etcd’s internal assertions'
+  return null
 }
 
 const DEFAULT_NAME = 'default'

@@ -46,7 +46,8 @@ export class WalViewBuilder {
       })
     }
     this.scans = scans
-    const { walSegmentBytes, maxWals } = server?.options.config ?? resolveServerConfig(sim.config, flags)
+    const { walSegmentBytes, maxWals } =
+      server?.options.config ?? resolveServerConfig(sim.config, flags, null)
     return {
       segments,
       olderSegments: all.length - segments.length,

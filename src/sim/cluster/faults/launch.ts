@@ -29,11 +29,11 @@ export const launchMemberHandler: SimInputHandler<SimInputOfKind<'launch'>> = {
   },
   apply(cluster, input) {
     const member = cluster.member(input.member)
-    const { clientURLs, dir, client, quotaBytes, forceNewCluster } = input
+    const { clientURLs, dir, client, quotaBytes } = input
     const { name: etcdName = member.name } = input
     if (dir !== undefined) switchDataDir(cluster, member, dir, client ?? null)
     if (clientURLs !== undefined) cluster.updateIdentity(member, { clientURLs: clientURLs.split(',') })
-    if (quotaBytes !== undefined) member.quotaBytes = quotaBytes
+    member.quotaBytes = quotaBytes ?? null
     member.flags = input.flags ?? {}
     const initialMembers = parseInitialCluster(input.cluster)
     const own =
@@ -50,7 +50,8 @@ export const launchMemberHandler: SimInputHandler<SimInputOfKind<'launch'>> = {
       )
     }
     const { listenPeerUrls: before } = member
-    member.hasMoved ||= hasWal(member.disk) && before.length > 0 && !own.some((url) => before.includes(url))
+    const moves = before.length > 0 && !own.some((url) => before.includes(url))
+    member.hasOwnPeerUrls ||= hasWal(member.disk) && (moves || input.peerURLs !== undefined)
     member.listenPeerUrls = own
     if (!hasWal(member.disk)) {
       const joins = input.joins === true
@@ -66,7 +67,9 @@ export const launchMemberHandler: SimInputHandler<SimInputOfKind<'launch'>> = {
       }
     }
     if (etcdName !== member.identity.etcdName) cluster.updateIdentity(member, { etcdName })
-    cluster.tampered ||= forceNewCluster === true
+    // The flag applies to the data dir that the process opens, and only if that has a WAL.
+    const forceNewCluster = input.forceNewCluster === true && hasWal(member.disk)
+    cluster.tampered ||= forceNewCluster
     startProcess(cluster, member, forceNewCluster)
   },
 }

@@ -58,7 +58,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'no-copy':
       return `没有副本“${r.copy}”。`
     case 'foreign-copy':
-      return `副本“${r.copy}”是 ${r.member} 的。`
+      return `副本“${r.copy}”属于 ${r.member}，把数据目录移到另一台机器上的操作未模拟。`
     case 'no-link':
       return `${r.member} 和自己之间没有链路。`
     case 'cut-already':
