@@ -52,7 +52,8 @@ export function randomAddressScript(seed) {
       ),
     (name, address) => update(name, address),
     (name, address) => [...update(name, address), ...move([name], address)],
-    (name, address) => [...move([name], address), ...update(name, address)],
+    // A member that could not reach the leader serves clients only after it has retried publishing its URLs.
+    (name, address) => [...move([name], address), ...update(name, address), 'wait 7s'],
   ]
   const script = ['wait until healthy', 'etcdctl put a red']
   for (let i = 0; i < 3 && dialable().length > 0; i++)
