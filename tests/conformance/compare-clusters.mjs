@@ -159,6 +159,8 @@ function describeLeadership(stdout, metrics) {
 function summarizeOutcome({ line, stdout, stderr, exit, metrics }) {
   const kind = OUTCOME_PATTERN.exec(`${stdout}${stderr}`)?.[0]
   if (exit === 0 && /etcdctl get /.test(line)) return stdout.trim().replaceAll('\n', ' ') || 'nothing'
+  // A real restore logs the member list, which `OUTCOME_PATTERN` would match.
+  if (exit === 0 && /snapshot restore/.test(line)) return 'ok'
   if (exit === 0 && /endpoint status/.test(line)) return describeLeadership(stdout, metrics)
   if (exit === 0 && /lease timetolive/.test(line)) return /already expired/.test(stdout) ? 'gone' : 'there'
   if (/lease keep-alive/.test(line) && stdout !== '')

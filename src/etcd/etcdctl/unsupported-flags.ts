@@ -45,7 +45,6 @@ const DEFAULT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'initial-election-tick-advance': ['true'],
   'log-format': ['json'],
   'log-level': ['info'],
-  'log-output': ['default', 'stderr', 'stdout'],
   'log-rotation-config-json': [
     '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
   ],
@@ -164,7 +163,7 @@ export function acceptedFlagValues(
   if (name === 'heartbeat-interval') return [String(times.heartbeatMs)]
   if (name === 'election-timeout') return [String(times.electionMs)]
   // etcd reads an empty list as one empty item.
-  if (/^(cipher-suites|discovery-endpoints)$|-allowed-/.test(name)) return []
+  if (/^(cipher-suites|discovery-endpoints|log-output)$|-allowed-/.test(name)) return []
   const byRelease = DEFAULTS_BY_RELEASE[name]
   return byRelease === undefined ? (DEFAULT_VALUES[name] ?? ['']) : valueForRelease(byRelease, release)
 }
