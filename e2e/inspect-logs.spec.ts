@@ -74,6 +74,18 @@ test('a log with an error that needs repair also gets its recovery steps', async
   await expect(page.getByRole('region', { name: 'How to recover' })).toContainText('WAL')
 })
 
+test('the recovery steps name the known bugs of the release in the log', async ({ page, site }) => {
+  await page.goto(`${site}#page=inspect`)
+  const lines = [
+    'I | etcdmain: etcd Version: 3.5.5',
+    'C | etcdserver: read wal error (wal: max entry size limit exceeded, recBytes: 634)',
+  ]
+  await chooseFiles(page, { 'etcd.log': Buffer.from(lines.join('\n')) })
+  await expect(page.getByRole('region', { name: 'How to recover' })).toContainText(
+    /Known bug in 3\.5\.\d+ to 3\.5\.\d+ \(/,
+  )
+})
+
 test('binary garbage gets one sentence, and a long read shows progress and can be canceled', async ({
   page,
   site,

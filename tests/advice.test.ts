@@ -102,6 +102,22 @@ test('3.4 restores with etcdctl, because it has no etcdutl', () => {
   expect(steps[1]?.commands[0]).toMatch(/^etcdctl snapshot restore/)
 })
 
+test('a two-member cluster resyncs its damaged member before anything that needs a majority or loses writes', () => {
+  const stepsFor = (voters: number | null) => idsOf(adviceForKnownError('bad-db', { release: null, voters }))
+  expect(stepsFor(2)).toEqual([
+    'check-db-access',
+    'copy-data-dir',
+    'resync-member',
+    'replace-member',
+    'force-new-cluster',
+  ])
+  expect([null, 1, 3].map((voters) => stepsFor(voters).includes('resync-member'))).toEqual([
+    true,
+    false,
+    false,
+  ])
+})
+
 test('each step has its own text in every language', () => {
   const languages = import.meta.glob<AdviceTexts>('../src/web/i18n/*/advice.ts', {
     eager: true,

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import type { ServerLogReport } from '../src/model/server-logs/log-report.ts'
 import { ServerLogReader } from '../src/model/server-logs/server-log-reader.ts'
+import { withoutLogSymptoms } from '../src/model/server-logs/without-log-symptoms.ts'
 import { inspectCommand } from '../src/node/cli/inspect.ts'
 import { inspectTextCommand } from '../src/node/cli/inspect-text.ts'
 import { describeLogReport } from '../src/web/i18n/describe-log-report.ts'
@@ -160,7 +161,7 @@ test.each(Object.entries(SHORT_LOGS))('finds %s in interleaved logs of the old f
 test('a key that looks like an error is not a cause', () => {
   const line =
     '2024-02-13 11:50:37.707581 W | etcdserver: read-only range request "key:x509: no space left on device" took too long (1s) to execute'
-  expect(read(line).diagnosis.cause).toBe('unknown')
+  expect(read(line).diagnosis.cause).toBe('none')
 })
 
 /** Returns a line in etcd's JSON format, logged `seconds` into the log. */
@@ -174,19 +175,77 @@ const DAY = 86_400
 const OUTAGE = [0, 2, 4].map((s) => zap(DAY + s, 'a1 is starting a new election at term 2')).join('')
 const BAD_CERTIFICATE = { error: 'remote error: tls: bad certificate' }
 const DAMAGE = zap(60, 'failed to read WAL', { level: 'fatal', error: 'walpb: crc mismatch' })
+const slowRequest = (took: string): string => zap(60, 'apply request took too long', { took })
+const ELECTION = zap(DAY, 'a1 is starting a new election at term 9')
+const IGNORED = zap(
+  DAY - 3,
+  'a1 [logterm: 2, index: 9, vote: a1] ignored MsgVote from c3 [logterm: 2, index: 7]',
+)
+const HIGHER_TERM = zap(DAY, 'a1 [term: 2] received a MsgAppResp message with higher term from c3 [term: 4]')
 
 test.each([
+  ['one slow request', 'none', slowRequest('1.2s')],
+  ['a few short slow requests', 'none', slowRequest('150ms').repeat(3)],
+  ['a burst of slow requests', 'unknown', slowRequest('150ms').repeat(10)],
+  ['two requests of seconds', 'unknown', slowRequest('1.2s').repeat(2)],
+  ['one very slow request', 'unknown', slowRequest('9s')],
+  ['a slow request of unknown length', 'unknown', zap(60, 'apply request took too long')],
+  ['clock drift', 'unknown', zap(60, 'prober found high clock drift')],
+  ['an unfamiliar error', 'unknown', zap(60, 'something new', { level: 'error' })],
+  ['an unfamiliar failure', 'unknown', zap(60, 'failed to do something new')],
+  ['a watcher that left', 'none', zap(60, 'failed to receive watch request from gRPC stream')],
+  [
+    'a client’s timeout',
+    'unknown',
+    zap(60, 'retrying of unary invoker failed', { error: 'code = DeadlineExceeded' }),
+  ],
+  ['a Go crash', 'unknown', 'fatal error: fault\n'],
+  [
+    'another program’s panic in the journal',
+    'none',
+    'host etcd[1]: saved snapshot\nhost app[2]: panic: oops\n',
+  ],
+  ['an OOM kill', 'process-died', 'host kernel: Out of memory: Killed process 7 (etcd) total-vm:9kB\n'],
+  [
+    'a kill that systemd saw',
+    'process-died',
+    'systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL\n',
+  ],
+  [
+    'a failed health check',
+    'quota-full',
+    zap(60, 'serving /health false due to an alarm', { alarm: 'alarm:NOSPACE' }),
+  ],
+  [
+    'a commit index beyond the WAL',
+    'files-damaged',
+    zap(60, 'a1 state.commit 9 is out of range [0, 0]', { level: 'panic' }),
+  ],
+  [
+    'only the end of a defragmentation',
+    'defragmenting',
+    zap(60, 'finished defragmenting directory', { took: '8s' }),
+  ],
+  ['one unfinished election', 'unknown', ELECTION],
+  [
+    'one election after a time without a leader',
+    'no-quorum',
+    zap(DAY - 2, 'serving /health false; no leader') + ELECTION,
+  ],
+  [
+    'one election after many failed ones',
+    'no-quorum',
+    zap(DAY, 'a1 [logterm: 2, index: 9] sent MsgVote request to b2 at term 9'),
+  ],
+  ['a small jump in term', 'unknown', HIGHER_TERM],
+  ['a small jump in term after ignored votes', 'disruptive-member', IGNORED + HIGHER_TERM],
   ['one rejected client', 'none', zap(60, 'rejected connection', BAD_CERTIFICATE)],
   ['one rejected peer', 'none', zap(60, 'rejected connection on peer endpoint', BAD_CERTIFICATE)],
   ['repeated rejections', 'certificates', zap(60, 'rejected connection', BAD_CERTIFICATE).repeat(2)],
   ['another program’s panic', 'none', 'app-1  | panic: invalid database url\n'],
   ['bbolt’s panic', 'files-damaged', 'panic: invalid database\n'],
   ['a skipped snapshot file', 'none', 'host etcd[1]: corrupted snapshot file 1.snap: crc mismatch\n'],
-  [
-    'a key about quotas',
-    'unknown',
-    zap(60, 'request "database space exceeded" took too long (1s) to execute'),
-  ],
+  ['a key about quotas', 'none', zap(60, 'request "database space exceeded" took too long (1s) to execute')],
   ['a shutdown without a signal', 'none', zap(60, 'closed etcd server') + startAt(70)],
   [
     'a leadership transfer',
@@ -205,6 +264,56 @@ test.each([
   ],
 ])('a healthy log with %s has the cause %s', (_, cause, lines) => {
   expect(read(startAt(0), lines).diagnosis.cause).toBe(cause)
+})
+
+test.each([
+  ['slow-disk', 'slow fdatasync took 2s'],
+  [
+    'slow-disk',
+    '2024-02-13 10:00:00.000000 [logger.go:1] W | wal: sync duration of 2s, expected less than 1s',
+  ],
+  ['certificates', 'W | rafthttp: health check for peer b2 could not connect: x509: certificate has expired'],
+  ['stopped-from-outside', '{"severity":"info","message":"received signal; shutting down"}'],
+  ['disk-full', 'save: write /data/member/wal/0.wal: no space left on device'],
+])('finds %s in a line whose header was rewritten', (cause, line) => {
+  expect(read(line).diagnosis.cause).toBe(cause)
+})
+
+test('a client’s log is not a server log', () => {
+  expect(() =>
+    read(zap(1, 'retrying of unary invoker failed', { caller: 'v3/retry.go:1', error: 'DeadlineExceeded' })),
+  ).toThrow('no server log')
+})
+
+test('the errors in an application’s log are still explained', () => {
+  const line = '{"level":"error","msg":"failed to save","error":"etcdserver: request is too large"}\n'
+  expect(withoutLogSymptoms(line + line)).toBe(line + line)
+})
+
+/** Returns the length of the longest text that any regular expression is run on. */
+function longestRegexInput(run: () => unknown): number {
+  const exec = vi.spyOn(RegExp.prototype, 'exec')
+  try {
+    run()
+    return exec.mock.calls.reduce((longest, [text]) => Math.max(longest, text.length), 0)
+  } finally {
+    exec.mockRestore()
+  }
+}
+
+test('patterns see only the head of a huge line, because some take quadratic time', () => {
+  const padding = 'x'.repeat(300_000)
+  const lines = [
+    zap(1, `peer ${padding} x509: too late to count`),
+    `host etcd[1]: peer ${padding} x509: too late to count\n`,
+  ]
+  for (const line of lines) {
+    expect(read(line).diagnosis.cause).toBe('none')
+    expect(longestRegexInput(() => read(line))).toBeLessThanOrEqual(65_536)
+    expect(longestRegexInput(() => withoutLogSymptoms(line))).toBe(8192)
+  }
+  const cutOff = (length: number): string => `host etcd[1]: peer ${'x'.repeat(length)} x509: expired`
+  expect([8000, 8200].map((length) => read(cutOff(length)).diagnosis.cause)).toEqual(['certificates', 'none'])
 })
 
 /** Runs the command line on a file with the given content. */
@@ -241,6 +350,22 @@ test('a log too long to be kept whole gets its repair steps, and a short one cou
   const panic = zap(DAY, 'tocommit(9) is out of range [lastIndex(0)]', { level: 'panic' })
   expect(inspectFile(zap(60, 'compact tree index').repeat(30_000) + panic).output).toContain('member remove')
   expect(inspectFile(startAt(0) + panic).output).not.toContain('2 times')
+})
+
+test('advice mentions only the known bugs of the release in the log', () => {
+  const outputFor = (error: string, ...versions: string[]): string =>
+    inspectFile(
+      versions.map((version) => zap(1, 'starting an etcd server', { 'etcd-version': version })).join('') +
+        zap(2, 'failed to start', { level: 'fatal', error }),
+    ).output
+  const corrupt = 'etcdserver: corrupt cluster'
+  expect(outputFor(corrupt, '3.5.2')).toContain('#13766')
+  expect(outputFor(corrupt, '3.5.37')).not.toContain('#13766')
+  // The damage may date from before an upgrade.
+  expect(outputFor(corrupt, '3.5.2', '3.5.37')).toContain('#13766')
+  const torn = 'wal: max entry size limit exceeded, recBytes: 634'
+  expect(outputFor(torn, '3.5.5')).toMatch(/Known bug in 3\.5\.\d+ to 3\.5\.\d+ \(/)
+  expect(outputFor(torn, '3.5.37')).toContain('Start a fixed patch release')
 })
 
 test('only the panic of 3.7’s known bug is said to leave the data intact', () => {

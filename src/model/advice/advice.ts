@@ -48,9 +48,10 @@ export function buildAdvice(choices: readonly RemedyChoice[], context: AdviceCon
   const alternatives: RemedyId[] = []
   for (const choice of choices) {
     const id = typeof choice === 'string' ? choice : choice.id
-    const { hazards = [], ifOnlyMember } = REMEDIES[id]
+    const { hazards = [], ifOnlyMember, ifTwoMembers } = REMEDIES[id]
     const bugs = findKnownBugs(typeof choice === 'string' ? hazards : choice.bugs, release)
     if (typeof choice !== 'string' && bugs === null) continue
+    if (ifTwoMembers !== undefined && (voters ?? 2) === 2) chosen.set(ifTwoMembers, null)
     if (ifOnlyMember !== undefined && (voters ?? 1) === 1) alternatives.push(ifOnlyMember)
     if (ifOnlyMember === undefined || voters !== 1) chosen.set(id, bugs)
   }

@@ -40,15 +40,15 @@ const PROVES_RELEASE: readonly KnownErrorId[] = ['torn-record', 'unreadable']
 
 /** Returns the steps that fix a known error, or none if its `nextCommands` are all there is to do. */
 export function adviceForKnownError(id: KnownErrorId, context: AdviceContext): readonly AdviceStep[] {
-  return buildAdvice(
-    ERROR_REMEDIES[id] ?? [],
-    PROVES_RELEASE.includes(id) ? { ...context, release: null } : context,
-  )
+  const choices = ERROR_REMEDIES[id] ?? []
+  const steps = buildAdvice(choices, context)
+  const isContradicted = PROVES_RELEASE.includes(id) && steps.every(({ bugs }) => bugs === null)
+  return isContradicted ? buildAdvice(choices, { ...context, release: null }) : steps
 }
 
-/** Returns the release that all members report, and the cluster size if the text has a member list. */
-export function adviceContextOf({ members }: PastedTextDiagnosis): AdviceContext {
-  const [version, other] = new Set(members.flatMap((member) => member.version ?? []))
+/** Returns the release that all members and logs report, and the cluster size if the text has a member list. */
+export function adviceContextOf({ members, loggedVersions }: PastedTextDiagnosis): AdviceContext {
+  const [version, other] = new Set([...members.flatMap((member) => member.version ?? []), ...loggedVersions])
   const release = version === undefined || other !== undefined ? null : parseRelease(version)
   const isListed = members.some(({ peerUrls }) => peerUrls.length > 0)
   return {

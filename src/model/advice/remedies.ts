@@ -21,6 +21,8 @@ interface Remedy {
   readonly isOnline?: true
   /** Set if the step needs other members: the step that takes its place in a single-member cluster. */
   readonly ifOnlyMember?: RemedyId
+  /** A less destructive step for a two-member cluster, which has no majority while one member is down. */
+  readonly ifTwoMembers?: RemedyId
   /** Known bugs that this step can trigger. */
   readonly hazards?: readonly BugName[]
 }
@@ -61,12 +63,20 @@ const TABLE = {
     commands: [REMOVE],
     ifOnlyMember: 'keep-only-member',
   },
-  'replace-member': { risk: 'discards-member', commands: [REMOVE, ADD], ifOnlyMember: 'restore-backup' },
+  // The other member steps down without a majority, and so forgets how much of the log this one had.
+  'resync-member': { risk: 'discards-member', commands: [] },
+  'replace-member': {
+    risk: 'discards-member',
+    commands: [REMOVE, ADD],
+    ifOnlyMember: 'restore-backup',
+    ifTwoMembers: 'resync-member',
+  },
   rejoin: { risk: 'discards-member', commands: [ADD], ifOnlyMember: 'restore-backup' },
   'force-new-cluster': {
     risk: 'discards-writes',
     commands: ['etcd --name NAME --data-dir DIR --force-new-cluster'],
     ifOnlyMember: 'restore-backup',
+    ifTwoMembers: 'resync-member',
     hazards: ['force-new-cluster-drops-applied', 'force-new-cluster-keeps-learners'],
   },
   'restore-db': {

@@ -38,7 +38,7 @@ export function diagnosePastedText(
   const { members, knownErrors } = builder
   const isTruncated = documents.length === 0 && /^\s*[[{]/m.test(text)
   if (members.length === 0 && knownErrors.length === 0) return err(isTruncated ? 'cut' : 'unknown')
-  return ok({ members, knownErrors })
+  return ok({ members, knownErrors, loggedVersions: logs?.versions ?? [] })
 }
 
 const UNKNOWN: DiagnosedMember = {

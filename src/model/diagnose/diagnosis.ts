@@ -38,6 +38,8 @@ export interface PastedTextDiagnosis {
   readonly members: readonly DiagnosedMember[]
   /** The known errors found, most urgent first. */
   readonly knownErrors: readonly KnownErrorMatch[]
+  /** The patch releases that server logs name. */
+  readonly loggedVersions: readonly string[]
 }
 
 /** The cluster's health, derived from the reported members alone. */

@@ -155,21 +155,29 @@ function isOutage(history: LogHistory, period: LeaderlessPeriod): boolean {
   const steppedDown = events.some(({ kind }) => kind === 'stepped-down')
   if (end !== null && before?.kind === 'start') return until - at >= 60_000
   if (end !== null) return (rounds >= 3 || steppedDown) && until - at >= 4000
-  if (rounds >= 2 || steppedDown) return true
+  if (rounds >= 2 || steppedDown || termsAhead(period) >= 3) return true
+  // An excerpt may show only one election, and that the member was already without a leader before it.
+  if (history.between(at - NEAR_MS, at - 1, 'no-leader').some(own)) return true
   const lost = history.between(at - NEAR_MS, until + NEAR_MS, 'unreachable', 'peer-down').filter(own)
   return new Set(lost.map(({ peer }) => peer)).size >= (termsAhead(period) >= 2 ? 1 : 2)
 }
 
 function findDisruptiveMember(history: LogHistory): Finding | null {
   // Only a member that campaigned alone answers its leader from several terms ahead.
-  const reply = history.all('higher-term-reply').find(({ term, base, at, member }) => {
+  const reply = history.all('higher-term-reply').find(({ term, base, at, member, peer }) => {
     const ownOutage = history.leaderless.some(
       (one) => one.member === member && one.at < at - STALL_MS && one.until >= at,
     )
     const wasAway = history
       .between(at - NEAR_MS, at + STALL_MS, 'late-heartbeat', 'slow-fsync')
       .some((one) => one.member === member && one.took >= STALL_MS)
-    return (term ?? 0) - (base ?? 0) >= 3 && !ownOutage && !wasAway
+    // A smaller gap is enough if this member ignored the peer's elections well before, and no disk explains them.
+    const wasIgnored =
+      history
+        .between(at - NEAR_MS, at - STALL_MS, 'vote-ignored')
+        .some((one) => one.member === member && one.peer === peer) &&
+      history.between(at - NEAR_MS, at + NEAR_MS, 'slow-fsync').length === 0
+    return (term ?? 0) - (base ?? 0) >= (wasIgnored ? 2 : 3) && !ownOutage && !wasAway
   })
   if (reply !== undefined) {
     const campaign = history
@@ -340,7 +348,8 @@ function findUnexplainedFailure(history: LogHistory): Finding | null {
 
 function findDeath(history: LogHistory): Finding | null {
   const death = history.downtimes.find(({ proof }) => proof.kind !== 'stop')
-  if (death === undefined) return null
+  const [killed] = history.all('killed')
+  if (death === undefined) return killed === undefined ? null : { cause: 'process-died', events: [killed] }
   const { member, at, proof, restart } = death
   // The time is unknown if no peer saw the member go.
   if (proof.kind !== 'peer-down') return { cause: 'process-died', events: [restart, proof], member, at: 0 }
@@ -374,6 +383,14 @@ function findDefragmentation(history: LogHistory): Finding | null {
   for (const slow of history.all('slow-request', 'timeout', 'late-heartbeat', 'defrag-end')) {
     const start =
       slow.kind === 'defrag-end' && slow.took < STALL_MS ? undefined : defragmentationAt(history, slow)
+    // The end of a defragmentation says how long it took, even if the excerpt lacks its start.
+    if (start === undefined && slow.kind === 'defrag-end' && slow.took >= STALL_MS)
+      return {
+        cause: 'defragmenting',
+        events: [slow],
+        at: slow.at && slow.at - slow.took,
+        duration: slow.took,
+      }
     if (start === undefined) continue
     const end = history.all('defrag-end').find(({ at, member }) => at >= start.at && member === start.member)
     const waiting = history.between(start.at, (end ?? slow).at + STALL_MS, 'slow-request', 'timeout')
@@ -392,6 +409,19 @@ function findSignal(history: LogHistory): Finding | null {
   return { cause: 'stopped-from-outside', events: [stop.proof, stop.restart] }
 }
 
+/**
+ * Returns the slow requests, unless they are as few and as short as those of a healthy cluster. One whose duration was
+ * cut off could be of any length.
+ */
+function findUnusualSlowRequests(history: LogHistory): readonly LogEvent[] {
+  const slow = history.all('slow-request')
+  const count = slow.reduce((sum, one) => sum + one.count, 0)
+  const longest = Math.max(0, ...slow.map(({ took }) => took || Infinity))
+  const isUnusual =
+    longest >= 5000 || (count > 1 && longest >= STALL_MS) || slow.some((one) => one.count >= 10)
+  return isUnusual ? slow : []
+}
+
 /** Reports trouble whose cause the lines do not show. */
 function findSymptoms(history: LogHistory): Finding | null {
   // Peers are unreachable, and requests wait, while a cluster starts.
@@ -407,7 +437,9 @@ function findSymptoms(history: LogHistory): Finding | null {
     ...history.all('lost-leader', 'stepped-down', 'higher-term-reply'),
     ...history.all('leader').filter(({ text }) => text.includes('changed leader')),
     ...history.leaderless.flatMap(({ end, events }) => (end === null ? events : [])),
-    ...history.all('peer-down', 'unreachable', 'timeout', 'late-heartbeat', 'slow-request', 'vote-ignored'),
+    ...history.all('peer-down', 'unreachable', 'timeout', 'late-heartbeat', 'vote-ignored'),
+    ...findUnusualSlowRequests(history),
+    ...history.all('no-leader', 'trouble', 'client-timeout'),
   ].filter(({ at, until }) => !expected.some(({ from, to }) => at >= from && until <= to))
   const certificates = history.all('certificate').slice(0, 3)
   const hasElection = symptoms.some(({ kind }) => kind === 'lost-leader' || kind === 'leader')

@@ -6,8 +6,8 @@ export interface LogEntry {
   readonly message: string
   /** The JSON text that holds the entry's fields. Empty in the text format of 3.4 and older. */
   readonly fields: string
-  /** Null if the format has no levels. */
-  readonly isFatal: boolean | null
+  /** `other` stands for warnings and below. Null if the format has no levels. */
+  readonly level: 'fatal' | 'error' | 'other' | null
   /** The wrapper's text before the entry. */
   readonly prefix: string
   /** False if only a known message can show that etcd wrote the entry. */
@@ -26,12 +26,17 @@ export function findEntryStarts(line: string): readonly number[] {
   return starts
 }
 
-const CAPNSLOG = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ ([CEWNID]) \| (?:([\w/]+): )?/
-const RAFT_LOG = /(?:raft)?\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (?:INFO|WARN|ERROR): /
+const CAPNSLOG =
+  /(?:^|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ (?:\[\w+\.go:\d+\] )?)([CEWNID]) \| (?:([\w/]+): )?/
+const RAFT_LOG = /(?:raft ?)?\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (?:INFO|WARN|ERROR): /
 const ZAP_CONSOLE = /\d{4}-\d\d-\d\dT\S+\s+(debug|info|warn|error|panic|fatal)\s+(?:\S+\s+)?(\S+\.go:\d+)\s+/i
-const SYSLOG = /(?:^|\s)etcd(?:\[\d+\])?: /
+const SYSLOG = /(?:^|\s)etcd[23]?(?:\[\d+\])?: /
 const UNFORMATTED =
-  /\bpanic: |raft\.node: |\b[\da-f]{12,16} (?=became |is starting a new election|\[(?:log)?term: |stepped down|received Msg)/
+  /\bpanic: |\bfatal error: |raft\.node: |\b[\da-f]{12,16} (?=became |is starting a new election|\[(?:log)?term: |stepped down|received Msg)/
+/** Matches the start of a message by or about an etcd server, for lines without etcd's own header. */
+const SERVER_MESSAGE =
+  /slow fdatasync|sync duration of \d|(?:leader )?failed to send out heartbeat on time|apply request took too long|rejected connection (?:from|on) |health check for peer |prober (?:detected|found) |received signal; shutting down|request (?:sent was ignored|cluster ID mismatch)|failed to allocate space when|write \S{1,200}\/member\/wal\/|etcd\.service: [Mm]ain process exited|Killed process \d+ \(etcd\)|(?<=\b(?:etcdmain|rafthttp): )\w/
+const GO_CRASH = /^(?:panic|fatal error): /
 const ETCD_PACKAGE =
   /^(?:[\w.@/-]*\/)?(?:etcdserver|etcdmain|embed|raft|rafthttp|wal|mvcc|backend|membership|snap|v3rpc|v3compactor|osutil|traceutil|fileutil|etcdhttp|lease|bbolt)\b/
 
@@ -54,7 +59,7 @@ export function unescapeEntry(text: string): string {
   return plain
 }
 
-/** Finds etcd's entry in a line. Returns null if there is none, or if an etcd client wrote it. */
+/** Finds etcd's entry in a line. Returns null if there is none, or if an etcd client wrote it about anything but a timeout. */
 export function parseLogEntry(line: string): LogEntry | null {
   if (line.includes('"msg":')) {
     const start = Math.max(0, line.lastIndexOf('{"level":'))
@@ -66,9 +71,9 @@ export function parseLogEntry(line: string): LogEntry | null {
   }
   const capnslog = CAPNSLOG.exec(line)
   if (capnslog !== null)
-    return textEntry(line, capnslog, capnslog[1] === 'C', ETCD_PACKAGE.test(capnslog[2] ?? ''))
+    return textEntry(line, capnslog, parseLevel(capnslog[1] ?? null), ETCD_PACKAGE.test(capnslog[2] ?? ''))
   const raft = RAFT_LOG.exec(line)
-  if (raft !== null) return textEntry(line, raft, false, raft[0].startsWith('raft'))
+  if (raft !== null) return textEntry(line, raft, 'other', raft[0].startsWith('raft'))
   const zap = ZAP_CONSOLE.exec(line)
   if (zap !== null) {
     const rest = line.slice(zap.index + zap[0].length)
@@ -85,31 +90,38 @@ export function parseLogEntry(line: string): LogEntry | null {
   const syslog = SYSLOG.exec(line)
   if (syslog !== null) {
     const entry = textEntry(line, syslog, null, true)
-    return { ...entry, prefix: line.slice(0, syslog.index + syslog[0].length) }
+    const level = GO_CRASH.test(entry.message) ? 'fatal' : null
+    return { ...entry, level, prefix: line.slice(0, syslog.index + syslog[0].length) }
   }
-  const start = line.search(UNFORMATTED)
+  const known = line.search(SERVER_MESSAGE)
+  const start = known < 0 ? line.search(UNFORMATTED) : known
   if (start < 0) return null
   const message = line.slice(start)
   return {
     message,
     fields: '',
-    isFatal: message.startsWith('panic'),
+    level: GO_CRASH.test(message) ? 'fatal' : null,
     prefix: line.slice(0, start),
-    isEtcd: false,
+    isEtcd: known >= 0,
   }
+}
+
+function parseLevel(name: string | null): LogEntry['level'] {
+  if (name === null) return null
+  return ['C', 'fatal', 'panic'].includes(name) ? 'fatal' : ['E', 'error'].includes(name) ? 'error' : 'other'
 }
 
 function textEntry(
   line: string,
   header: RegExpExecArray,
-  isFatal: boolean | null,
+  level: LogEntry['level'],
   isEtcd: boolean,
 ): LogEntry {
   const message = line
     .slice(header.index + header[0].length)
     .replace(/\\n",.*/, '')
     .trim()
-  return { message, fields: '', isFatal, prefix: line.slice(0, header.index), isEtcd }
+  return { message, fields: '', level, prefix: line.slice(0, header.index), isEtcd }
 }
 
 function zapEntry(
@@ -119,12 +131,13 @@ function zapEntry(
   caller: string | null,
   prefix: string,
 ): LogEntry | null {
-  if (text.startsWith('retrying of unary invoker')) return null
   const error = readField(fields, 'error')
+  if (text.startsWith('retrying of unary invoker') && error?.includes('DeadlineExceeded') !== true)
+    return null
   return {
     message: error === null ? text : `${text}: ${error}`,
     fields,
-    isFatal: level === null ? null : level === 'fatal' || level === 'panic',
+    level: parseLevel(level),
     prefix,
     isEtcd: ETCD_PACKAGE.test(caller ?? '') || fields.includes('"local-member-id"'),
   }

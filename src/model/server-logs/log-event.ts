@@ -5,14 +5,15 @@ import { type LogEntry, parseGoDuration } from './log-entry.ts'
  * member ID. The groups are `self` (the member that logs), `peer`, `term`, `base` (an earlier term) and `took`.
  */
 const MESSAGES = [
-  // First, because in 3.4 and older these messages quote the user's keys.
+  ['client-timeout', /^retrying of unary invoker/],
+  // Early, because in 3.4 and older these messages quote the user's keys.
   [
     'quota-full',
     /^(?:failed to apply request|apply request took|request ).*(?:result "error:|err is |request: |too long: )etcdserver: (?:no space|mvcc: database space exceeded)/,
   ],
   [
     'slow-request',
-    /^apply request took too long|took too long \(.*\) to execute|^apply entries took too long/,
+    /^apply request took too long|(?:^apply entries took too long \[|took too long \((?=[^)]{0,32}\) to execute))(?<took>[\w.]*)/,
   ],
   [
     'leader',
@@ -34,6 +35,7 @@ const MESSAGES = [
   ],
   ['transfer', /\b(?<self>ID) \[term \d+\] (?:received MsgTimeoutNow|starts to transfer leadership)/],
   ['stepped-down', /\b(?<self>ID) stepped down to follower since quorum is not active/],
+  ['trouble', /\b(?<self>ID) (?:\[term: \d+\] ignored a Msg\w+ message with lower term|no leader at term)/],
   [
     'routine',
     /^(?<self>ID) (?:became follower|received Msg|\[(?:log)?term: |switched to configuration|as single-node)/,
@@ -48,7 +50,7 @@ const MESSAGES = [
   ['other-cluster', /cluster ID mismatch/i],
   [
     'files-damaged',
-    /crc mismatch(?<!snap: crc mismatch)|max entry size limit exceeded|wal: (?:file|snapshot) not found|wal: slice bounds|(?:read wal|read WAL|open WAL).*(?:EOF|repair|proto)|failed to recover v3 backend|recovering backend from snapshot error|database file .* (?:is missing|does not match with snapshot)|freepages: failed|(?:invalid database|checksum error)(?! \w)|page \d+ already freed|invalid (?:freelist )?page|Page expected to be/,
+    /crc mismatch(?<!snap: crc mismatch)|max entry size limit exceeded|wal: (?:file|snapshot) not found|wal: slice bounds|(?:read wal|read WAL|open WAL).*(?:EOF|repair|proto)|failed to recover v3 backend|recovering backend from snapshot error|database file .* (?:is missing|does not match with snapshot)|freepages: failed|(?:invalid database|checksum error)(?! \w)|page \d+ already freed|invalid (?:freelist )?page|Page expected to be|state\.commit \d+ is out of range/,
   ],
   [
     'peer-certificate',
@@ -63,6 +65,7 @@ const MESSAGES = [
   ['defrag-end', /^finished defragment/],
   ['defrag', /^(?:starting (?:to )?defragment|defragmenting)/],
   ['stop', /^received signal; shutting down|received \w+ signal, shutting down/],
+  ['killed', /^etcd\.service: [Mm]ain process exited, code=killed, status=9|^Killed process/],
   ['closed', /^closed etcd server/],
   ['boot', /^starting an etcd server|^etcd Version: /],
   ['start', /^starting etcd server|^starting server\.\.\. /],
@@ -78,8 +81,22 @@ const MESSAGES = [
   ['upgraded', /^updated (?:the )?cluster version/],
   ['fatal', /alarm CORRUPT raised|found data inconsistency|found different hash|etcdserver: corrupt cluster/],
   [
+    'no-leader',
+    /^(?:failed to publish local member|publish error).*timed out|\/health (?:false|error); no leader/,
+  ],
+  [
     'timeout',
     /etcdserver: (?:request timed out|no leader|leader changed)|ReadIndex response took too long|timed out waiting for read index|sending buffer is full/,
+  ],
+  // Healthy members log these, although they read like failures.
+  [
+    'routine',
+    /notify systemd|Type=notify|^setting up serving from embedded etcd failed|^failed to (?:update storage version|(?:receive|send) (?:watch|lease)|apply request|revoke|register grpc)|^cannot detect storage schema/,
+  ],
+  // Any other failure has no known cause, but the log must not be called healthy.
+  [
+    'trouble',
+    /^(?:failed to|cannot|lost (?:the )?TCP|db file is flocked|rejected (?:the )?stream|serving \/health false|\/health error)|clock difference against peer|prober found high clock drift|main process exited(?!.*status=0)/i,
   ],
 ] as const
 
@@ -90,6 +107,8 @@ const PATTERNS = MESSAGES.map(([kind, { source, flags }]) => ({
   pattern: new RegExp(source.replace(/(?<!cluster )ID/g, '[\\da-f]{1,16}'), flags),
 }))
 
+const ALARM = /^(?:alarm raised|serving \/health false due to an alarm|\/health error.*alarm)/i
+const NO_FACTS = { self: null, peer: null, term: null, base: null, took: 0 }
 const TOOK = /"(?:took|exceeded-duration)": ?"([^"]*)"/
 /** Matches a quota below 100 MB. */
 const SMALL_QUOTA = /"quota-size-bytes": ?\d{1,8}[,}]/
@@ -150,11 +169,16 @@ export interface LogEvent {
 }
 
 /** Returns what an entry says, or null if it has no bearing on a diagnosis. */
-export function recognizeMessage({ message, fields, isFatal }: LogEntry): LogMessage | null {
+export function recognizeMessage({ message, fields, level }: LogEntry): LogMessage | null {
+  if (ALARM.test(message)) {
+    const kind = (message + fields).includes('NOSPACE') ? 'quota-full' : 'fatal'
+    return { ...NO_FACTS, kind }
+  }
   for (const { kind, pattern } of PATTERNS.slice(firstMatch(message))) {
     const match = pattern.exec(message)
     // etcd skips or repairs some damaged files, and then only warns.
-    if (match === null || (kind === 'files-damaged' && isFatal === false)) continue
+    if (match === null || (kind === 'files-damaged' && level !== 'fatal' && level !== null)) continue
+    if ((kind === 'trouble' || kind === 'routine') && level === 'fatal') continue
     if (kind === 'quota' && !SMALL_QUOTA.test(fields)) return null
     const { self = null, peer, term, base, took } = match.groups ?? {}
     return {
@@ -166,10 +190,8 @@ export function recognizeMessage({ message, fields, isFatal }: LogEntry): LogMes
       took: parseGoDuration(took ?? TOOK.exec(fields)?.[1] ?? ''),
     }
   }
-  const isAlarm = message.startsWith('alarm raised')
-  if (isFatal !== true && !isAlarm) return null
-  const kind = isAlarm && fields.includes('NOSPACE') ? 'quota-full' : 'fatal'
-  return { kind, self: null, peer: null, term: null, base: null, took: 0 }
+  if (level !== 'fatal' && level !== 'error') return null
+  return { ...NO_FACTS, kind: level === 'error' ? 'trouble' : 'fatal' }
 }
 
 /** Returns the member ID in a field, or null if it is missing or cut off. */

@@ -171,6 +171,9 @@ const WARNINGS: readonly LogEventKind[] = [
   'peer-certificate',
   'certificate',
   'fatal',
+  'trouble',
+  'no-leader',
+  'killed',
 ]
 const MAX_WARNING_MARKS = 2000
 

@@ -19,6 +19,8 @@ export interface ServerLogReport {
   readonly wrapper: LogWrapper
   /** The newest minor release that a line names, such as `3.5`. */
   readonly release: string | null
+  /** The patch releases that the members say they run, such as `3.5.21`. */
+  readonly versions: readonly string[]
   /** The number of lines that etcd wrote. */
   readonly lines: number
 }

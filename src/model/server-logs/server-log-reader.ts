@@ -49,6 +49,7 @@ const NEVER_MERGED: ReadonlySet<LogEventKind> = new Set([
 /** Messages that other programs print too. */
 const GENERIC: ReadonlySet<LogEventKind> = new Set([
   'fatal',
+  'trouble',
   'disk-full',
   'certificate',
   'peer-certificate',
@@ -85,6 +86,7 @@ export class ServerLogReader {
   private readonly terms = new Map<number, TermSighting>()
   private wrapper: LogWrapper = 'plain'
   private minor = 0
+  private readonly versions = new Set<string>()
   private lines = 0
   private from = Infinity
   private to = 0
@@ -124,6 +126,7 @@ export class ServerLogReader {
       hasTimeZone: this.hasTimeZone,
       wrapper: this.wrapper,
       release: this.minor === 0 ? null : `3.${this.minor}`,
+      versions: [...this.versions],
       lines: this.lines,
     }
   }
@@ -202,9 +205,13 @@ export class ServerLogReader {
     const entry = parseLogEntry(text)
     if (entry === null) return
     const message = recognizeMessage(entry)
-    if (!entry.isEtcd && (message === null || GENERIC.has(message.kind))) return
-    this.lines++
+    if (!entry.isEtcd && message === null) return
     const { wrapper, origin } = parseWrapper(entry.prefix)
+    // A Go crash has no header. It is etcd's if it follows etcd's lines, except in a journal, which all programs share.
+    const isOwnCrash =
+      entry.level === 'fatal' && entry.fields === '' && wrapper !== 'journald' && this.streams.has(origin)
+    if (!entry.isEtcd && message !== null && GENERIC.has(message.kind) && !isOwnCrash) return
+    if (message?.kind !== 'client-timeout') this.lines++
     if (this.wrapper === 'plain') this.wrapper = wrapper
     const time = this.readTime(entry, text)
     const stream = this.streamOf(origin, time)
@@ -224,10 +231,12 @@ export class ServerLogReader {
       if (name !== undefined) writer.name = detach(name)
     }
     const version =
-      /(?:"(?:etcd|local-server)-version": ?"|etcd Version: |\[version: |initial cluster version to )(3\.(\d\d?)(?:\.\d+)?)/.exec(
+      /(?:"(?:etcd|local-server|local-member-server)-version": ?"|etcd Version: |\[version: |initial cluster version to )(3\.(\d\d?)(\.\d{1,3})?)/.exec(
         text,
       )
     this.minor = Math.max(this.minor, Number(version?.[2] ?? 0))
+    if (version?.[3] !== undefined && this.versions.size < MAX_MEMBERS)
+      this.versions.add(detach(version[1] ?? ''))
     if (message === null || message.kind === 'routine') return
 
     const peer = this.addMember(message.peer)?.id ?? null

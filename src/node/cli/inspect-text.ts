@@ -43,7 +43,7 @@ export function inspectTextCommand(paths: readonly string[], json: boolean, io: 
       const { report, text } = progress.value
       const pasted = diagnosePastedText(text, report)
       if (!pasted.ok && report === null) return fail(t(pasted.error))
-      const found = pasted.ok ? pasted.value : { members: [], knownErrors: [] }
+      const found = pasted.ok ? pasted.value : { members: [], knownErrors: [], loggedVersions: [] }
       if (json) {
         const diagnosis = report === null ? undefined : logReportToJson(report)
         io.out(`${JSON.stringify({ diagnosis, ...diagnosisToJson(found) }, null, 2)}\n`)

@@ -30,12 +30,14 @@ const steps: Readonly<Record<RemedyId, string>> = {
     'Compact to the current revision, which discards all history, then defragment. A member serves no requests while it defragments, so a single-member cluster is unavailable.',
   disarm: 'Once the db is below its quota, disarm the alarm.',
   'remove-member': 'Only if a member is permanently lost and the others form a majority: remove it.',
+  'resync-member':
+    'Only if there are two voting members and one is intact: keep that one running. The other cannot be removed while it is down, and need not be. Stop it, wait until the intact one reports no leader, and start it on an empty data directory with --initial-cluster-state=existing and both members in --initial-cluster.',
   'replace-member':
-    'Only if the other members are healthy and form a majority without it: remove this member, add it back, and start it on an empty data directory with --initial-cluster-state=existing. In a two-member cluster, both must be running for the removal.',
+    'Only if the other members are healthy and form a majority without it: remove this member, add it back, and start it on an empty data directory with --initial-cluster-state=existing.',
   rejoin:
     'If the other members form a healthy majority, add this one as a new member. Start it on an empty data directory with --initial-cluster-state=existing.',
   'force-new-cluster':
-    'Only if a majority is permanently lost: stop all members, and start the intact one with the newest log as a new cluster. Writes that it never received are lost. Then remove the flag.',
+    'Only if a majority is permanently lost: stop all members, and start the intact one with the newest log as a new cluster. Writes that it never received are lost. Then remove the flag, and add the other members back one at a time.',
   'restore-db':
     'If it is the only member, or no member is intact, do not remove it. Rebuild the cluster from its db, if that is newer than your backup. Writes that had not reached the db are lost.',
   'restore-backup':
