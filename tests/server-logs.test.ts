@@ -193,6 +193,7 @@ test.each([
   ['clock drift', 'unknown', zap(60, 'prober found high clock drift')],
   ['an unfamiliar error', 'unknown', zap(60, 'something new', { level: 'error' })],
   ['an unfamiliar failure', 'unknown', zap(60, 'failed to do something new')],
+  ['no default route', 'none', zap(60, 'failed to detect default host')],
   ['a watcher that left', 'none', zap(60, 'failed to receive watch request from gRPC stream')],
   [
     'a client’s timeout',

@@ -82,7 +82,7 @@ const MESSAGES = [
   ['fatal', /alarm CORRUPT raised|found data inconsistency|found different hash|etcdserver: corrupt cluster/],
   [
     'no-leader',
-    /^(?:failed to publish local member|publish error).*timed out|\/health (?:false|error); no leader/,
+    /^(?:failed to publish local member|publish error).*(?:timed out|deadline exceeded)|\/health (?:false|error); no leader/,
   ],
   [
     'timeout',
@@ -91,7 +91,7 @@ const MESSAGES = [
   // Healthy members log these, although they read like failures.
   [
     'routine',
-    /notify systemd|Type=notify|^setting up serving from embedded etcd failed|^failed to (?:update storage version|(?:receive|send) (?:watch|lease)|apply request|revoke|register grpc)|^cannot detect storage schema/,
+    /notify systemd|Type=notify|^setting up serving from embedded etcd failed|^failed to (?:update storage version|(?:receive|send) (?:watch|lease)|apply request|revoke|register grpc|detect default host|find (?:remote peer|member))|detect (?:storage )?schema version/,
   ],
   // Any other failure has no known cause, but the log must not be called healthy.
   [

@@ -142,7 +142,8 @@ function extractClasses(elements: string): { body: string; classes: ReadonlyMap<
     const names = [...tag.matchAll(STYLE_ATTRIBUTE)].map(([, property, value]) => {
       const declaration = `${property}:${value}${property === 'font-size' ? 'px' : ''}`
       const i = classes.size
-      const name = classes.get(declaration) ?? String.fromCharCode(97 + (i % 26)) + (Math.floor(i / 26) || '')
+      const name =
+        classes.get(declaration) ?? `${String.fromCharCode(97 + (i % 26))}${Math.floor(i / 26) || ''}`
       classes.set(declaration, name)
       return name
     })
