@@ -57,9 +57,13 @@ test('a scene gets a page and a poster per step in both languages, with no unfil
 test('every color in a poster has a dark theme override', () => {
   const svg = fileAt('guide/en/two-replicas-1.svg')
   const [, rules = ''] = /<style>(.*)<\/style>/.exec(svg) ?? []
-  const used = new Set(svg.replace(rules, '').match(/(?:fill|stroke)="#\w+"/g))
-  expect(used.size).toBeGreaterThan(5)
-  expect([...used].filter((color) => !rules.includes(`[${color}]`))).toEqual([])
+  const [light = '', dark = ''] = rules.split('@media(prefers-color-scheme:dark)')
+  const used = light.match(/\.\w+\{(?:fill|stroke):#/g) ?? []
+  expect(used.length).toBeGreaterThan(5)
+  expect(used.filter((rule) => !dark.includes(rule))).toEqual([])
+  // Only the background has its color as an attribute.
+  expect(svg.match(/<\w+(?=[^>]* (?:fill|stroke)="#)/g)).toEqual(['<rect'])
+  expect(dark).toContain('rect{fill:#')
 })
 
 test('page names are unique, and every link between pages resolves', () => {
