@@ -40,7 +40,9 @@ test.each(RECREATING_STORIES)(
       const run = new SeekableRun(recording, [], false)
       run.moveTo(moments.at(-1)!)
       // Add the entries twice, as happens after a seek.
-      const all = LogEntryStore.EMPTY.with(run.history.entries.all).with(run.history.entries.all)
+      const all = LogEntryStore.EMPTY.with(run.history.entries.listFor(run.sim)).with(
+        run.history.entries.listFor(run.sim),
+      )
       const player = RecordingPlayer.start(recording)
       for (const pos of moments) {
         player.runTo(pos)

@@ -47,24 +47,27 @@ function findEventPosition(run: SeekableRun, from: Pos, n: number, matches: Even
 function findBefore(sim: Simulation, from: Pos, n: number, matches: EventPredicate): Pos | null {
   let left = n
   let last: Pos = from
-  for (let id = sim.trace.length - 1; id >= sim.trace.firstRetainedId; id--) {
-    const event = sim.trace.at(id)
-    if (comparePos(event, last) >= 0 || !matches(event)) continue
+  const found = sim.trace.findLast((event) => {
+    if (comparePos(event, last) >= 0 || !matches(event)) return false
     last = { at: event.at, seq: event.seq }
-    if (--left === 0) return last
-  }
-  return null
+    return --left === 0
+  })
+  return found === null ? null : last
+}
+
+function searchEnd(run: SeekableRun, from: Pos): SimMicros {
+  return Math.min(from.at + EVENT_SEARCH_HORIZON_MICROS, run.memoryFullAt ?? Infinity)
 }
 
 function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredicate): Pos | null {
   let left = n
   let last: Pos = from
   let traced = run.sim.trace.length
-  const end = from.at + EVENT_SEARCH_HORIZON_MICROS
-  for (let at = from.at; at < end; at += CHUNK) {
+  for (let at = from.at; at < searchEnd(run, from); at += CHUNK) {
     run.advance(posAtEndOfInstant(at))
-    for (; traced < run.sim.trace.length; traced++) {
-      const event = run.sim.trace.at(traced)
+    const events = run.sim.trace.since(traced)
+    traced = run.sim.trace.length
+    for (const event of events) {
       if (comparePos(event, last) <= 0 || !matches(event)) continue
       last = { at: event.at, seq: event.seq }
       if (--left === 0) return last
@@ -76,7 +79,7 @@ function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredica
 /** Returns the position of the next or previous invariant violation, or null. */
 function findViolationPosition(run: SeekableRun, from: Pos, direction: 'next' | 'previous'): Pos | null {
   if (direction === 'next') {
-    for (let at = from.at; at < from.at + EVENT_SEARCH_HORIZON_MICROS; at += 10 * CHUNK) {
+    for (let at = from.at; at < searchEnd(run, from); at += 10 * CHUNK) {
       run.moveTo(posAtEndOfInstant(at))
       const next = run.violations.find(({ pos }) => comparePos(pos, from) > 0)
       if (next !== undefined) return next.pos

@@ -1,19 +1,22 @@
 import type { Simulation } from '../sim/cluster/simulation.ts'
 import type { SimFrame, SimFrameBatch } from '../model/protocol/messages.ts'
-import type { EventLogEntry } from '../model/protocol/view/event-log.ts'
-import type { Flight, World } from '../model/protocol/view/world.ts'
+import { belongsInEventLog, type EventLogEntry } from '../model/protocol/view/event-log.ts'
+import type { PacingSegment } from '../model/pacing/episode.ts'
+import type { EntryView, Flight, World } from '../model/protocol/view/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import type { Name } from '../model/input/input.ts'
 import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 import { violationsToTraceEvents } from './views/violation-events.ts'
-import { belongsInEventLog } from './views/event-log.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './views/flight.ts'
 import { isEmptyWorldPatch, diffWorlds, buildWorldFromSim } from './views/world.ts'
 import { reuseIfEqual } from './views/reuse-if-equal.ts'
 import type { StorageStep } from '../model/protocol/view/storage.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
+
+/** The number of events that a frame of many steps carries. The page shows no more than the last ones anyway. */
+const MAX_BATCHED_EVENTS = 500
 
 /**
  * Converts a run's steps into frames for the page: state patches plus events. Starts from a window and never emits a
@@ -26,7 +29,10 @@ export class SimFrameBuilder {
   private marks: number
   private entries: number
   private segments: number
+  /** The open pacing segment, as last sent to the page. */
+  private openSegment: PacingSegment | undefined
   private frames: SimFrame[] = []
+  private replayedEntries: EntryView[] = []
   private eventLog: EventLogEntry[] = []
   private storageSteps: StorageStep[] = []
   private readonly flights = new Map<number, Flight>()
@@ -49,10 +55,9 @@ export class SimFrameBuilder {
     this.writtenPos = run.sim.pos
     this.traced = run.sim.trace.length
     this.marks = run.history.marks.length
-    this.entries = run.history.entries.all.length
+    this.entries = run.history.entries.count
     this.segments = run.closedSegments
-    for (const flight of run.sim.flights.values())
-      this.live.set(flight.id, buildActiveFlightView(run.sim, flight))
+    for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
   }
 
   get writtenTo(): Pos {
@@ -70,14 +75,19 @@ export class SimFrameBuilder {
     const happened = sim.trace.since(this.traced)
     this.writtenPos = sim.pos
     this.traced = sim.trace.length
-    this.trackFlights(sim, happened, grain > 0)
-    for (const event of happened) if (belongsInEventLog(event)) this.eventLog.push(event)
-    const touched = this.touchedBy(sim, happened)
     const { run } = this
+    const events =
+      grain > 0
+        ? happened.filter(isInEventLog).slice(-MAX_BATCHED_EVENTS)
+        : happened.filter(({ kind }) => kind !== 'log-line')
+    this.trackFlights(sim, happened, grain > 0 ? (events[0]?.id ?? 0) : null)
+    for (const event of happened) {
+      if (belongsInEventLog(event)) this.eventLog.push(event)
+      else if (event.kind === 'appended') this.replayedEntries.push(...run.history.entries.evictedFrom(event))
+    }
+    const touched = this.touchedBy(sim, happened)
     const world = buildWorldFromSim(sim, run.analysisAt(sim.pos), this.world, (name) => touched.has(name))
     const patch = diffWorlds(this.world, world)
-    const events =
-      grain > 0 ? happened.filter(isInEventLog) : happened.filter(({ kind }) => kind !== 'log-line')
     const violations = this.newViolationEvents(sim, happened)
     const step = this.storage?.observe(sim, happened) ?? null
     if (step !== null) this.storageSteps.push(step)
@@ -95,26 +105,30 @@ export class SimFrameBuilder {
   /** Returns everything not yet sent to the page, and clears the buffers. */
   flush(simulatedTo: SimMicros): SimFrameBatch {
     const { history } = this.run
-    const segments = this.run.segmentsFor(this.storage?.member ?? null)
+    const segments = this.run.segmentsFor(this.storage?.member ?? null, this.segments)
+    const open = reuseIfEqual(this.openSegment, segments.at(-1))
     const report: SimFrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
       frames: this.frames,
       flights: [...this.flights.values()],
-      entries: history.entries.all.slice(this.entries),
+      entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
       marks: history.marks.slice(this.marks),
       eventLog: this.eventLog,
-      segments: segments.slice(this.segments),
+      segments: segments.length === 1 && open === this.openSegment ? [] : segments,
       storage: this.storageSteps,
       simulatedTo,
+      memoryFullAt: this.run.memoryFullAt,
     }
     this.storageSteps = []
     this.frames = []
+    this.replayedEntries = []
+    this.openSegment = open
     this.eventLog = []
     this.flights.clear()
     this.marks = Math.max(this.marks, history.marks.length)
-    this.entries = Math.max(this.entries, history.entries.all.length)
-    this.segments = segments.length - 1
+    this.entries = Math.max(this.entries, history.entries.count)
+    this.segments += segments.length - 1
     return report
   }
 
@@ -137,18 +151,22 @@ export class SimFrameBuilder {
     return touched
   }
 
-  /** Records messages that were sent, ended or rescheduled by an input. Fast playback omits heartbeats. */
-  private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarse: boolean): void {
+  /**
+   * Records messages that were sent, ended or rescheduled by an input. Fast playback omits heartbeats, and new messages
+   * before the trace ID `coarseFrom`.
+   */
+  private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarseFrom: number | null): void {
     for (const event of happened) {
-      if (coarse && !isInEventLog(event)) continue
+      if (coarseFrom !== null && !isInEventLog(event)) continue
       if (event.kind === 'sent') {
         const flight = sim.flights.get(event.msg)
-        if (flight !== undefined) this.recordFlight(buildActiveFlightView(sim, flight))
+        if (flight !== undefined) this.recordFlight(buildActiveFlightView(flight))
       } else if (event.kind === 'received' || event.kind === 'dropped') {
+        if (event.id < (coarseFrom ?? 0) && !this.live.has(event.msg)) continue
         this.recordFlight(buildEndedFlightView(sim, event, this.live.get(event.msg)?.delayed ?? false))
         this.live.delete(event.msg)
       } else if (event.kind === 'input') {
-        for (const flight of sim.flights.values()) this.recordFlight(buildActiveFlightView(sim, flight))
+        for (const flight of sim.flights.values()) this.recordFlight(buildActiveFlightView(flight))
       }
     }
   }

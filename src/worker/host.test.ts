@@ -97,7 +97,10 @@ class TestHost {
 
   watch(until: number, grain = 0): void {
     this.host.handleMessage({ kind: 'watch', playhead: START_POS, until, grain })
-    for (let go = this.waiting.shift(); go !== undefined; go = this.waiting.shift()) go()
+    for (let go = this.waiting.shift(); go !== undefined; go = this.waiting.shift()) {
+      go()
+      if (this.reports.at(-1)?.kind === 'frames') this.host.handleMessage({ kind: 'ack' })
+    }
   }
 
   get window(): RunResetMessage {

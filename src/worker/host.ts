@@ -18,7 +18,7 @@ import type { UserError } from '../model/recording/user-error.ts'
 import { appendInputs, findFollowUps, truncateRunAt } from './branching.ts'
 import type * as planner from './plan/planner.ts'
 import { UndoHistory } from './undo-history.ts'
-import { SeekableRun } from './seekable-run.ts'
+import { SeekableRun, type RunLimits } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
 import type { handleGuideRequest } from './guide/handle-guide-request.ts'
 import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
@@ -31,8 +31,12 @@ import type { StorageRecorder } from './views/storage-steps.ts'
 
 /** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
 const STEPS_PER_SLICE = 400
+/** How much longer a slice is during fast playback, where the cost of each batch would otherwise dominate. */
+const COARSE_SLICE_FACTOR = 3
 /** Size of the first slice, kept small so that playback starts quickly. */
 const FIRST_SLICE_STEPS = 40
+/** The number of frame batches that the page may have left unacknowledged before the worker waits for it. */
+const MAX_UNACKNOWLEDGED_BATCHES = 4
 /** How far the run must be simulated beyond a time for the pacing at that time to be final. */
 const PACING_HORIZON: SimMicros = 1_000_000
 
@@ -43,6 +47,7 @@ export interface WorkerHostOptions {
   readonly chunks: { readonly [Kind in keyof LazyWorkerChunks]: () => Promise<LazyWorkerChunks[Kind]> }
   /** Chunks that are already loaded. */
   readonly preloaded?: Partial<LazyWorkerChunks>
+  readonly limits?: RunLimits
 }
 
 /** The worker's lazily loaded chunks. Each loads with the first message that needs it. */
@@ -65,7 +70,7 @@ export interface LazyWorkerChunks {
   readonly dirs: typeof validateDataDirs
 }
 
-type RequestMessage = Exclude<WorkerRequest, { readonly kind: 'watch' }>
+type RequestMessage = Extract<WorkerRequest, { readonly request: number }>
 type ReturnMessage = Extract<WorkerRequest, { readonly kind: 'return' }>
 type PlanMessage = Extract<WorkerRequest, { readonly kind: 'plan' }>
 type LineMessage = Extract<WorkerRequest, { readonly kind: 'line' }>
@@ -90,6 +95,7 @@ export class WorkerHost {
   private epoch = 0
   private windowPos: Pos = { at: 0, seq: 0 }
   private running = false
+  private unacknowledged = 0
   private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
   private chunks: Partial<LazyWorkerChunks>
@@ -107,7 +113,7 @@ export class WorkerHost {
 
   handleMessage(message: WorkerRequest): void {
     if (this.queued !== null) this.queued.push(message)
-    else if (message.kind !== 'watch' && this.needsChunk(message)) void this.loadChunkThenHandle(message)
+    else if ('request' in message && this.needsChunk(message)) void this.loadChunkThenHandle(message)
     else this.guarded(() => this.dispatch(message))
   }
 
@@ -154,8 +160,9 @@ export class WorkerHost {
   }
 
   private dispatch(message: WorkerRequest): void {
-    if (message.kind === 'watch') {
-      this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
+    if (!('request' in message)) {
+      if (message.kind === 'ack') this.unacknowledged--
+      else this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
       this.keepRunning()
       return
     }
@@ -168,9 +175,7 @@ export class WorkerHost {
     )
   }
 
-  private handleRequest(
-    message: Exclude<WorkerRequest, { readonly kind: 'watch' }>,
-  ): Result<WorkerResponse, UserError> {
+  private handleRequest(message: RequestMessage): Result<WorkerResponse, UserError> {
     if (message.kind === 'load') return this.load(message)
     if (message.kind === 'inspect') {
       const view = defined(this.chunks.inspect, 'inspect is loaded')(message.query)
@@ -182,6 +187,8 @@ export class WorkerHost {
     }
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
+    const isAction = message.kind === 'act' || message.kind === 'plan' || message.kind === 'line'
+    if (isAction && message.at.at >= (run.memoryFullAt ?? Infinity)) return err({ why: 'memory-full' })
     switch (message.kind) {
       case 'seek':
         return this.seek(run, message.to)
@@ -203,11 +210,6 @@ export class WorkerHost {
         return this.redo(run, undoHistory)
       case 'return':
         return this.return(run, undoHistory, message)
-      case 'entries': {
-        const { from, to } = message
-        const entries = run.history.entries.all.filter(({ index }) => index >= from && index < to)
-        return ok({ kind: 'entries', entries })
-      }
       case 'panel': {
         if (message.at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
         const lookUp = defined(this.chunks.panel, 'the panel chunk is loaded')
@@ -217,8 +219,6 @@ export class WorkerHost {
         })
         return view.ok ? ok({ kind: 'panel', view: view.value }) : view
       }
-      case 'events':
-        return ok({ kind: 'events', events: run.sim.trace.range(message.from, message.to) })
       default:
         return assertNever(message)
     }
@@ -237,7 +237,7 @@ export class WorkerHost {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'words', text })
-    const run = new SeekableRun(recording, this.chunks.checkers ?? [])
+    const run = new SeekableRun(recording, this.chunks.checkers ?? [], true, this.options.limits)
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
     if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)
@@ -266,7 +266,7 @@ export class WorkerHost {
       run.moveTo(target.kind === 'pos' ? here : target.from)
       return resolved
     }
-    run.moveTo(resolved.value)
+    run.moveWithinMemory(resolved.value)
     return this.postWindow('seek')
   }
 
@@ -394,7 +394,7 @@ export class WorkerHost {
    * Re-simulates up to `reach` and then moves to `pos`, so that a run the user returns to has its known timeline again.
    */
   private restoreReach(run: SeekableRun, reach: SimMicros, pos: Pos): void {
-    run.moveTo(posAtEndOfInstant(Math.min(reach, MAX_RUN_MICROS)))
+    run.moveWithinMemory(posAtEndOfInstant(Math.min(reach, MAX_RUN_MICROS)))
     run.moveTo(pos)
   }
 
@@ -414,7 +414,7 @@ export class WorkerHost {
   }
 
   private keepRunning(): void {
-    if (this.running) return
+    if (this.running || this.readAhead === null || this.unacknowledged >= MAX_UNACKNOWLEDGED_BATCHES) return
     this.running = true
     this.options.defer(() => this.guarded(() => this.slice()))
   }
@@ -424,23 +424,25 @@ export class WorkerHost {
     this.running = false
     const { run, frames, readAhead } = this
     if (run === null || frames === null || readAhead === null) return
-    const limit = this.sliceSteps
+    const limit = this.sliceSteps * (readAhead.grain > 0 ? COARSE_SLICE_FACTOR : 1)
     this.sliceSteps = STEPS_PER_SLICE
     // After a failed search, the run may be behind the frames already sent.
     let steps = 0
+    const end = (): SimMicros => Math.min(readAhead.until, run.memoryFullAt ?? Infinity)
     while (steps < limit) {
       const next = run.sim.nextAt()
       const input = run.recording.inputs[run.player.inputsDone]
       const due = Math.min(next ?? Infinity, input?.pos.at ?? Infinity)
-      if (due > readAhead.until) break
+      if (due > end()) break
       run.advance(posAtEndOfInstant(due), (sim) => {
         steps++
         frames.writeChanges(sim, readAhead.grain)
       })
     }
     const done = steps < limit
-    if (done) run.advance(posAtEndOfInstant(readAhead.until))
-    this.options.post(frames.flush(done ? readAhead.until : run.sim.pos.at))
+    if (done) run.advance(posAtEndOfInstant(end()))
+    this.unacknowledged++
+    this.options.post(frames.flush(done ? end() : run.sim.pos.at))
     if (done) this.readAhead = null
     else this.keepRunning()
   }

@@ -6,6 +6,12 @@ import type { PacingSegment } from '../model/pacing/episode.ts'
 import type { WriteOutcome } from '../model/claims/claim.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
+import { thinOut } from '../base/thin-out.ts'
+import type { TraceEvent } from '../model/events/trace.ts'
+import { MetricsScraper } from '../model/metrics/metrics-scraper.ts'
+import type { TraceRetention } from '../sim/cluster/keyframes.ts'
+import { estimateMemoryBytes } from '../sim/cluster/memory-estimate.ts'
+import { TraceFold } from './trace-fold.ts'
 import { RunHistory } from './views/history.ts'
 import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
@@ -20,8 +26,26 @@ const CHECKPOINT_EVERY: SimMicros = 5 * SECOND
 const MAX_QUERY_JUMP: SimMicros = 2 * SECOND
 /** Time without an action after which a cluster that can settle is assumed to have settled. */
 export const CLUSTER_SETTLE_MICROS: SimMicros = 10 * SECOND
-/** Above this many checkpoints, every second old one is discarded. */
-const MAX_CHECKPOINTS = 64
+/** The number of analyzer checkpoints: the latest ones, and older ones that are spread over the run. */
+const RECENT_CHECKPOINTS = 4
+const MAX_CHECKPOINTS = 12
+/** Trace events between two updates of the memory estimate. */
+const MEMORY_CHECK_EVENTS = 4096
+/** The bytes that the whole-run indexes of `RunHistory` hold per log entry. */
+const HISTORY_BYTES_PER_ENTRY = 150
+
+/** The memory limits of a run (docs/decisions/bounded-memory.md). */
+export interface RunLimits extends TraceRetention {
+  /** The estimated size of the cluster's own data at which the run ends. */
+  readonly clusterBytes: number
+}
+
+export const RUN_LIMITS: RunLimits = {
+  events: 200_000,
+  history: 15 * SECOND,
+  keyframeBytes: 150_000_000,
+  clusterBytes: 500_000_000,
+}
 
 export interface FoundViolation {
   readonly pos: Pos
@@ -38,6 +62,10 @@ export interface FoundViolation {
 export class SeekableRun {
   player: RecordingPlayer
   readonly history = new RunHistory()
+  /** The Prometheus scrapes of the run. Brought up to date before the events that they need are evicted. */
+  readonly metrics: TraceFold<MetricsScraper>
+  /** The time at which the cluster's data reached `RunLimits.clusterBytes`, or null. The run must not go on from there. */
+  memoryFullAt: SimMicros | null = null
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private found: FoundViolation[] = []
@@ -54,8 +82,10 @@ export class SeekableRun {
     recording: Recording,
     invariants: readonly InvariantDefinition[],
     private readonly paced = true,
+    private readonly limits = RUN_LIMITS,
   ) {
-    this.player = RecordingPlayer.start(recording)
+    this.player = RecordingPlayer.start(recording, limits)
+    this.metrics = new TraceFold(this, new MetricsScraper(recording.config))
     this.analyzer = RunAnalyzer.start(recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
   }
@@ -67,7 +97,7 @@ export class SeekableRun {
     this.checkpoints = [this.analyzer.clone()]
     this.found = []
     this.prefixes = [[]]
-    RecordingPlayer.start(this.recording).runTo(pos, (sim) => this.checkInvariants(sim))
+    RecordingPlayer.start(this.recording, this.limits).runTo(pos, (sim) => this.checkInvariants(sim))
   }
 
   get sim(): Simulation {
@@ -93,11 +123,13 @@ export class SeekableRun {
     return this.segmentsFor(null)
   }
 
-  /** Returns the pacing segments for the inside of a member, or with null for the cluster. The last is open-ended. */
-  segmentsFor(inside: Name | null): readonly PacingSegment[] {
-    const from = this.closed.at(-1)?.to ?? START_POS
-    const open = buildPacingSegment(this.analyzer.episodes, from, null, this.analyzer.pos.at)
-    return [...this.closed, open].map((segment) => adaptSegmentToView(segment, inside))
+  /**
+   * Returns the pacing segments after the first `skip`, for the inside of a member or with null for the cluster. The
+   * last is open-ended.
+   */
+  segmentsFor(inside: Name | null, skip = 0): readonly PacingSegment[] {
+    const open = buildPacingSegment(this.analyzer.episodes, this.closed.at(-1)?.to ?? START_POS, null)
+    return [...this.closed.slice(skip), open].map((segment) => adaptSegmentToView(segment, inside))
   }
 
   get closedSegments(): number {
@@ -128,7 +160,9 @@ export class SeekableRun {
     if (this.ahead !== null && this.ahead.until >= until) return this.ahead.outcomes
     const outcomes = this.history.outcomes.clone()
     let { traced } = this.analyzer
-    this.player.clone().runTo(posAtEndOfInstant(until), ({ trace }) => {
+    const player = this.player.clone()
+    player.seek(this.reach)
+    player.runTo(posAtEndOfInstant(until), ({ trace }) => {
       for (const event of trace.since(traced)) outcomes.observe(event)
       traced = Math.max(traced, trace.length)
     })
@@ -176,6 +210,13 @@ export class SeekableRun {
     this.advance(pos)
   }
 
+  /** Like `moveTo`, but stops where the run's memory is full if that comes first. */
+  moveWithinMemory(pos: Pos): void {
+    for (let at = this.reach.at + SECOND; at < pos.at && this.memoryFullAt === null; at += SECOND)
+      this.moveTo(posAtEndOfInstant(at))
+    this.moveTo(pos.at > (this.memoryFullAt ?? Infinity) ? posAtEndOfInstant(this.memoryFullAt ?? 0) : pos)
+  }
+
   /**
    * Switches to `recording`, which must match the current one up to `pos`. Leaves the simulation at `pos`, before any
    * input that `recording` has there.
@@ -206,6 +247,24 @@ export class SeekableRun {
     return this.queryPlayer.sim
   }
 
+  /** Calls `each` with the events after `from`, up to and including `to`. Replays the run if they were evicted. */
+  forEachEvent(from: Pos, to: Pos, each: (event: TraceEvent) => void): void {
+    const { trace, pos } = this.sim
+    const oldest = trace.firstRetainedId === 0 ? START_POS : trace.get(trace.firstRetainedId)
+    if (comparePos(pos, to) >= 0 && oldest !== undefined && comparePos(oldest, from) <= 0) {
+      const before = trace.findLast((event) => comparePos(event, from) <= 0, trace.firstRetainedId)
+      for (let id = (before?.id ?? -1) + 1; id < trace.length && comparePos(trace.at(id), to) <= 0; id++)
+        each(trace.at(id))
+      return
+    }
+    const player = this.player.clone()
+    player.seek(from)
+    let traced = player.sim.trace.length
+    player.runTo(to, (sim) => {
+      for (; traced < sim.trace.length; traced++) each(sim.trace.at(traced))
+    })
+  }
+
   /** Returns true if the input at `pos` comes before the next scheduled step. */
   private comesNext(pos: Pos): boolean {
     const due = this.sim.nextAt()
@@ -216,8 +275,20 @@ export class SeekableRun {
 
   private observeStep(sim: Simulation): void {
     if (comparePos(sim.pos, this.analyzer.pos) <= 0) return
-    for (const event of sim.trace.since(this.analyzer.traced)) this.history.observe(event, sim)
+    const { traced } = this.analyzer
+    for (const event of sim.trace.since(traced)) this.history.observe(event, sim)
     this.checkInvariants(sim)
+    const hasCrossed = (interval: number): boolean =>
+      Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
+    if (hasCrossed(this.limits.events / 2)) {
+      this.metrics.at(sim.pos)
+      // It would otherwise hold on to keyframes that were pruned.
+      this.queryPlayer = null
+    }
+    if (hasCrossed(MEMORY_CHECK_EVENTS)) {
+      const bytes = estimateMemoryBytes(sim) + this.history.entries.count * HISTORY_BYTES_PER_ENTRY
+      if (bytes >= this.limits.clusterBytes) this.memoryFullAt ??= sim.pos.at
+    }
   }
 
   private checkInvariants(sim: Simulation): void {
@@ -233,9 +304,9 @@ export class SeekableRun {
 
   private checkpoint(): void {
     this.checkpoints.push(this.analyzer.clone())
-    if (this.checkpoints.length > MAX_CHECKPOINTS) {
-      this.checkpoints = this.checkpoints.filter((_, i) => i === 0 || i % 2 === 1 || i > MAX_CHECKPOINTS / 2)
-    }
+    const { length } = this.checkpoints
+    const isOld = (_: RunAnalyzer, i: number): boolean => i < length - RECENT_CHECKPOINTS
+    this.checkpoints = thinOut(this.checkpoints, length - MAX_CHECKPOINTS, ({ traced }) => traced, isOld)
   }
 
   /**
@@ -252,7 +323,7 @@ export class SeekableRun {
       for (const event of ahead.trace.since(traced)) episodes.observe(event)
       traced = ahead.trace.length
     }
-    this.closed.push(buildPacingSegment(episodes, from, to, until))
+    this.closed.push(buildPacingSegment(episodes, from, to))
   }
 
   private forgetAfter(pos: Pos): void {
@@ -265,6 +336,7 @@ export class SeekableRun {
     const last = this.checkpoints.at(-1) as RunAnalyzer
     this.analyzer = last.clone()
     this.history.truncateFrom(last.traced)
+    if (last.pos.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
     this.closed = this.closed.filter(({ to }) => to !== null && comparePos(to, last.pos) < 0)
     this.found = this.found.filter((found) => comparePos(found.pos, last.pos) <= 0)
     this.prefixes.length = this.found.length + 1

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../model/events/trace.ts'
 import type { UndoHistory } from './undo-history.ts'
 import type { SeekableRun } from './seekable-run.ts'
 import { violationsToTraceEvents } from './views/violation-events.ts'
-import { eventLogUpTo } from './views/event-log.ts'
+import { belongsInEventLog, trimEventLog } from '../model/protocol/view/event-log.ts'
 import { buildRecentFlightViews } from './views/flight.ts'
 import { buildWorldFromSim } from './views/world.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
@@ -36,10 +36,10 @@ export function buildRunResetMessage(
     eventCount: sim.trace.length,
     world: buildWorldFromSim(sim, run.analysisAt(sim.pos)),
     flights: buildRecentFlightViews(sim),
-    entries: [...history.entries.all],
+    entries: history.entries.listFor(sim),
     recent: recentOf(run),
     marks: [...history.marks],
-    eventLog: eventLogUpTo(history.eventLog, sim.pos),
+    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
     segments: run.segmentsFor(storage?.member ?? null),
     storage: storage?.recent ?? [],
   }

@@ -24,6 +24,7 @@ export interface PastEvents {
   readonly firstRetainedId: number
   readonly length: number
   at(id: number): TraceEvent
+  findLast(matches: (event: TraceEvent) => boolean, from?: number): TraceEvent | null
 }
 
 /** Creates a why-card. Related facts and tallies are optional, and null facts are dropped. */
@@ -44,13 +45,10 @@ export function findLastEvent<K extends TraceEventKind>(
   past: PastEvents,
   kind: K,
   predicate: (event: TraceEventOf<K>) => boolean,
-  from = past.firstRetainedId,
+  from = 0,
 ): TraceEventOf<K> | null {
-  for (let id = past.length - 1; id >= Math.max(from, past.firstRetainedId); id--) {
-    const event = past.at(id)
-    if (event.kind === kind && predicate(event as TraceEventOf<K>)) return event as TraceEventOf<K>
-  }
-  return null
+  const matches = (event: TraceEvent): boolean => event.kind === kind && predicate(event as TraceEventOf<K>)
+  return past.findLast(matches, from) as TraceEventOf<K> | null
 }
 
 /** Returns the other events emitted in the same simulation step as the given one. */

@@ -40,9 +40,12 @@ export class WriteOutcomeIndex {
         return
       case 'committed':
         return this.commit(event)
-      case 'applied':
-        if (event.index > (this.revisions.at(-1)?.index ?? 0)) this.revisions.push(event)
+      case 'applied': {
+        const { id, at, index, term, revision } = event
+        if (index > (this.revisions.at(-1)?.index ?? 0))
+          this.revisions.push({ id, at, index, term, revision })
         return
+      }
       default:
         return
     }

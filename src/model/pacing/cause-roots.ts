@@ -1,6 +1,8 @@
 import type { TraceEvent } from '../events/trace.ts'
 
 const CHUNK = 4096
+/** The number of chunks kept. An event whose cause is older has that cause as its root. */
+const MAX_CHUNKS = 32
 
 /**
  * Maps each event to the root of its causal chain. A chain starts at a timer, a client request, a user action or a
@@ -21,7 +23,7 @@ export class EventRootCauseIndex {
   observe(event: TraceEvent): number {
     const root = event.cause < 0 || beginsChain(event) ? event.id : this.rootOf(event.cause)
     const offset = event.id % CHUNK
-    if (offset === 0) this.chunks.push(new Int32Array(CHUNK))
+    if (offset === 0 && this.chunks.push(new Int32Array(CHUNK)) > MAX_CHUNKS) this.chunks.shift()
     const chunk = this.chunks.at(-1)
     if (chunk !== undefined) chunk[offset] = root
     this.length = event.id + 1
@@ -29,7 +31,8 @@ export class EventRootCauseIndex {
   }
 
   rootOf(id: number): number {
-    return id < this.length ? (this.chunks[Math.floor(id / CHUNK)]?.[id % CHUNK] ?? id) : id
+    const evicted = Math.ceil(this.length / CHUNK) - this.chunks.length
+    return id < this.length ? (this.chunks[Math.floor(id / CHUNK) - evicted]?.[id % CHUNK] ?? id) : id
   }
 
   clone(): EventRootCauseIndex {

@@ -3,13 +3,18 @@ import type { SlowMotionEpisode, SlowMotionEpisodeKind } from './episode.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
+import { RepeatLimit } from './repeat-limit.ts'
+
+/** The index of an episode that was left out. */
+const OMITTED = -1
 
 /** A list of episodes ordered by first event. Episodes are immutable, so clones can share them. */
 export class SlowMotionEpisodeList {
   private list: SlowMotionEpisode[] = []
   private electionSeen = false
+  repeats = new RepeatLimit()
 
-  /** Starts an episode at `event` and returns its index, for use with `close`. */
+  /** Starts an episode at `event` and returns its index, for use with `close`. Leaves out endless repeats. */
   open(
     kind: SlowMotionEpisodeKind,
     event: TraceEvent,
@@ -20,6 +25,7 @@ export class SlowMotionEpisodeList {
       burstGap = null,
     }: { readonly byUser?: boolean; readonly burstGap?: SimMicros | null } = {},
   ): number {
+    if (!byUser && !this.repeats.admit(kind)) return OMITTED
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
     this.list.push({
@@ -37,6 +43,7 @@ export class SlowMotionEpisodeList {
   }
 
   close(index: number, at: SimMicros, { failed = false }: { readonly failed?: boolean } = {}): void {
+    if (index === OMITTED) return
     const episode = this.list[index]
     assert(episode !== undefined && at >= episode.start, 'an episode ends after its start')
     this.list[index] = { ...episode, end: at, ...(failed && { failed }) }
@@ -50,6 +57,7 @@ export class SlowMotionEpisodeList {
     const copy = new SlowMotionEpisodeList()
     copy.list = [...this.list]
     copy.electionSeen = this.electionSeen
+    copy.repeats = this.repeats.clone()
     return copy
   }
 }

@@ -51,6 +51,4 @@ export interface PacingSegment {
   readonly keyEvents: readonly KeyEvent[]
   /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
-  /** The time up to which this segment's run has been simulated. */
-  readonly simulatedTo: SimMicros
 }

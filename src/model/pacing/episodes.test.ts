@@ -66,7 +66,6 @@ test('the first election takes 4 to 8 seconds of playback', () => {
       episodes: builder.episodes(),
       keyEvents: builder.keyEvents(),
       leaderIntervals: builder.leaderIntervals(),
-      simulatedTo: 6 * SECOND,
     }
     const pacing = buildPlaybackPacing([segment], recording, 1)
     const [election] = kinds('election')

@@ -59,6 +59,7 @@ export class SlowMotionEpisodeBuilder {
       this.list.close(index, until)
       this.writes.delete(request)
     }
+    if (event.kind === 'input') this.list.repeats.reset()
     this.leaderTracker.observe(event)
     this.latestPut = trackLatestPut(this.latestPut, event)
     const burstGap = this.burstGapAt(event)

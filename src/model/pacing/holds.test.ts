@@ -23,7 +23,6 @@ function pace(
     episodes,
     keyEvents: tracker.keyEvents(),
     leaderIntervals: [{ from: 0, to: null }],
-    simulatedTo: 100 * SECOND,
   }
   return buildPlaybackPacing([segment], DEFAULT_RECORDING, 1, true)
 }

@@ -2,6 +2,7 @@ import { getCaptionPriority } from '../events/event-display.ts'
 import type { CaptionPriority } from '../events/event-spec.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../input/input.ts'
+import { RepeatLimit } from './repeat-limit.ts'
 import { StorageKeyEventTracker, type StorageTiming } from './storage-key-events.ts'
 
 /** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
@@ -76,10 +77,12 @@ export class KeyEventTracker {
   /** The members that have rejected an append because their log is empty, until they catch up. */
   private newcomers = new Set<Name>()
   private storage = new StorageKeyEventTracker()
+  private storageRepeats = new RepeatLimit()
 
   observe(event: TraceEvent): void {
     const stored = this.storage.observe(event, this.userRequests)
-    if (stored !== null) {
+    if (event.kind === 'input') this.storageRepeats.reset()
+    if (stored !== null && (stored.request !== undefined || this.storageRepeats.admit(event.kind))) {
       const { holdMs, ...inside } = stored
       this.found.push({ event, holdMs, readMs: 0, inside })
     }
@@ -113,6 +116,7 @@ export class KeyEventTracker {
     copy.campaigns = new Map(this.campaigns)
     copy.newcomers = new Set(this.newcomers)
     copy.storage = this.storage.clone()
+    copy.storageRepeats = this.storageRepeats.clone()
     return copy
   }
 

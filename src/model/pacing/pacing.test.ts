@@ -33,7 +33,6 @@ function segment(episodes: readonly SlowMotionEpisode[], more: Partial<PacingSeg
     episodes,
     keyEvents: [],
     leaderIntervals: [{ from: 0, to: null }],
-    simulatedTo: 100 * SECOND,
     ...more,
   }
 }
@@ -184,11 +183,7 @@ test('simulating further does not change pacing more than a second before the pr
     const leaderIntervals = BUSY.leaderIntervals
       .filter(({ from }) => from <= simulatedTo)
       .map(({ from, to }) => ({ from, to: to !== null && to <= simulatedTo ? to : null }))
-    const part = buildPlaybackPacing(
-      [{ ...BUSY, episodes: known, leaderIntervals, simulatedTo }],
-      recordingWith(),
-      1,
-    )
+    const part = buildPlaybackPacing([{ ...BUSY, episodes: known, leaderIntervals }], recordingWith(), 1)
     const stable = simulatedTo - 1.1 * SECOND
     for (let at = 0; at < stable; at += 91 * MS) expect(part.viewMs(at)).toBe(whole.viewMs(at))
   }

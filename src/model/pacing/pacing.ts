@@ -39,7 +39,7 @@ const LOOK_AHEAD: SimMicros = 1_000_000
 
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
- * changes anything more than 1 s before `simulatedTo`. `tempo` (¼ to 4) is the playback controls' speed multiplier.
+ * changes anything more than 1 s before the simulated time. `tempo` (¼ to 4) is the playback controls' speed multiplier.
  * With `hasHolds`, playback also holds at key events, and plays bursts of writes briskly.
  */
 export function buildPlaybackPacing(

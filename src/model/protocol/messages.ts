@@ -28,7 +28,7 @@ import type { Name } from '../name.ts'
  * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
  * stale cache.
  */
-export const WORKER_PROTOCOL_VERSION = 1
+export const WORKER_PROTOCOL_VERSION = 2
 
 /**
  * A message from the page to the worker. The page assigns `request` numbers, and each gets exactly one `done` or
@@ -65,6 +65,8 @@ export type WorkerRequest =
    * `grain` is 0.
    */
   | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }
+  /** Confirms that the page has handled a frame batch. The worker waits if too many are unconfirmed. */
+  | { readonly kind: 'ack' }
   /** Seeks to a target. The worker replies with a new `window` at that position. */
   | { readonly kind: 'seek'; readonly request: number; readonly to: SeekTarget; readonly grain: SimMicros }
   /** Applies a user action at `at`. Later inputs stay in the old branch, and a new `window` follows. */
@@ -105,15 +107,12 @@ export type WorkerRequest =
       readonly at: Pos
       readonly seenTo: SimMicros
     }
-  | { readonly kind: 'entries'; readonly request: number; readonly from: number; readonly to: number }
   /** A panel's query about the run at position `at`. It does not move the playhead. */
   | { readonly kind: 'panel'; readonly request: number; readonly at: Pos; readonly query: PanelQuery }
   /** A query about files that the user opened. It goes to a dedicated worker and needs no run. */
   | { readonly kind: 'inspect'; readonly request: number; readonly query: InspectQuery }
   /** A query that plays guide content, such as a story. It needs no run and leaves the displayed one unchanged. */
   | { readonly kind: 'guide'; readonly request: number; readonly query: GuideWorkerQuery }
-  /** Fetches the trace events with IDs in [from, to), for the event log. */
-  | { readonly kind: 'events'; readonly request: number; readonly from: number; readonly to: number }
 
 /** An undo point: the position of a user action, and how many inputs and typed lines the recording had at that time. */
 export interface UndoPoint {
@@ -166,8 +165,6 @@ export type WorkerResponse =
       readonly seenAt: Pos
     }
   | { readonly kind: 'plan'; readonly outcome: PlanOutcome }
-  | { readonly kind: 'entries'; readonly entries: readonly EntryView[] }
-  | { readonly kind: 'events'; readonly events: readonly TraceEvent[] }
   | { readonly kind: 'panel'; readonly view: PanelResponse }
   | { readonly kind: 'inspect'; readonly view: InspectResponse }
   | { readonly kind: 'guide'; readonly view: AnyGuideResponse }
@@ -221,6 +218,8 @@ export interface SimFrameBatch {
   readonly segments: readonly PacingSegment[]
   readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
+  /** The time at which the run ends because the cluster's data has reached the memory limit, or null. */
+  readonly memoryFullAt: SimMicros | null
 }
 
 /**

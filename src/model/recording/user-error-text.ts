@@ -122,6 +122,8 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'too-costly': 'That moment takes more computation to reach than a link is allowed.',
   'too-late': 'That moment is more than an hour into the run.',
   'run-ends': 'The run stops here, at the limit of one virtual hour. Rewind, or reload to start over.',
+  'memory-full':
+    'The run stops here because the cluster holds as much data as this tab can. You can still rewind it or save it with Share.',
   'not-loaded': 'Part of the app could not be loaded; try again.',
   'nothing-undone': 'Nothing to redo.',
   'nothing-to-undo': 'Nothing to undo.',

@@ -93,6 +93,7 @@ type PlainWorkerErrorCode =
   | 'too-late'
   | 'too-costly'
   | 'run-ends'
+  | 'memory-full'
   | 'not-loaded'
   | 'nothing-undone'
   | 'nothing-to-undo'

@@ -2,6 +2,7 @@ import { assert, defined } from '../../base/assert.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
+import { pruneKeyframes, hasEnoughHistory, type Keyframe, type TraceRetention } from './keyframes.ts'
 import { Simulation } from './simulation.ts'
 
 /** Maximum number of steps between keyframes. */
@@ -10,11 +11,6 @@ const KEYFRAME_STEPS = 2048
 const KEYFRAME_EVENTS = 32_768
 /** Inputs that force a keyframe, because reading a member's whole disk is slow to replay. */
 const READS_DISK: ReadonlySet<Input['kind']> = new Set(['restart', 'start'])
-
-interface Keyframe {
-  readonly sim: Simulation
-  readonly inputsDone: number
-}
 
 /**
  * Plays a recording, running each input right after the step at its position. Seeks using keyframes: immutable clones
@@ -27,11 +23,13 @@ export class RecordingPlayer {
     private done: number,
     /** Keyframes in position order. The first is the initial state. */
     private keyframes: readonly Keyframe[],
+    private readonly retention: TraceRetention | null,
   ) {}
 
-  static start(recording: Recording): RecordingPlayer {
+  /** With a `retention`, memory is bounded: the player evicts old events and keyframes, and replays them when needed. */
+  static start(recording: Recording, retention: TraceRetention | null = null): RecordingPlayer {
     const sim = Simulation.create(recording.seed, recording.config)
-    return new RecordingPlayer(recording, sim.clone(), 0, [{ sim, inputsDone: 0 }])
+    return new RecordingPlayer(recording, sim.clone(), 0, [{ sim, inputsDone: 0 }], retention)
   }
 
   /** The simulation at the current position. Step it only through the player, so that inputs run at their positions. */
@@ -81,18 +79,22 @@ export class RecordingPlayer {
       const input = this.step()
       this.maybeSaveKeyframe(input !== null && READS_DISK.has(input.kind))
       each?.(this.current)
+      if (this.retention !== null)
+        this.keyframes = pruneKeyframes(this.keyframes, this.current, this.retention)
     }
     this.current.advanceTo(to.at)
   }
 
   /** Moves to `pos`, forward or backward. */
   seek(pos: Pos): void {
-    const ahead = comparePos(this.current.pos, pos) <= 0
-    let nearestKeyframe = this.nearestKeyframe(pos)
-    if (ahead && comparePos(nearestKeyframe.sim.pos, this.current.pos) <= 0)
-      nearestKeyframe = { sim: this.current, inputsDone: this.done }
-    else this.current = nearestKeyframe.sim.clone()
-    this.done = nearestKeyframe.inputsDone
+    let index = this.keyframeIndexAt(pos)
+    while (index > 0 && !this.canReach(this.keyframeAt(index).sim, pos)) index--
+    const { sim, inputsDone } = this.keyframeAt(index)
+    const here = this.current.pos
+    if (comparePos(here, pos) > 0 || comparePos(sim.pos, here) > 0 || !this.canReach(this.current, pos)) {
+      this.current = sim.clone()
+      this.done = inputsDone
+    }
     this.runTo(pos)
   }
 
@@ -117,13 +119,30 @@ export class RecordingPlayer {
     const start = isUsable(here)
       ? here
       : defined(usable[0], 'the start is common to all recordings of a seed')
-    const player = new RecordingPlayer(recording, start.sim.clone(), start.inputsDone, usable)
+    const player = new RecordingPlayer(recording, start.sim.clone(), start.inputsDone, usable, this.retention)
     player.seek(at)
     return player
   }
 
   clone(): RecordingPlayer {
-    return new RecordingPlayer(this.recording, this.current.clone(), this.done, this.keyframes)
+    return new RecordingPlayer(
+      this.recording,
+      this.current.clone(),
+      this.done,
+      this.keyframes,
+      this.retention,
+    )
+  }
+
+  /** Returns a clone that holds no past states, for a caller that only plays forward. */
+  withoutKeyframes(): RecordingPlayer {
+    return new RecordingPlayer(
+      this.recording,
+      this.current.clone(),
+      this.done,
+      this.keyframes.slice(0, 1),
+      this.retention,
+    )
   }
 
   private dueInput(): RecordedInput | null {
@@ -142,24 +161,39 @@ export class RecordingPlayer {
 
   /** Saves a keyframe if one is due. `force` saves one regardless of the interval, unless this step already has one. */
   private maybeSaveKeyframe(force: boolean): void {
-    const last = defined(this.keyframes.at(-1), 'the start is a keyframe')
+    const index = this.keyframeIndexAt(this.current.pos)
+    const last = this.keyframeAt(index)
     const steps = this.current.steps - last.sim.steps
     const isDue =
       steps >= KEYFRAME_STEPS || this.current.trace.length - last.sim.trace.length >= KEYFRAME_EVENTS
     if (force ? steps <= 0 : !isDue) return
     assert(comparePos(last.sim.pos, this.current.pos) < 0, 'keyframes are in position order')
-    this.keyframes = [...this.keyframes, { sim: this.current.clone(), inputsDone: this.done }]
+    this.keyframes = this.keyframes.toSpliced(index + 1, 0, {
+      sim: this.current.clone(),
+      inputsDone: this.done,
+    })
   }
 
-  private nearestKeyframe(pos: Pos): Keyframe {
+  private canReach(from: Simulation, pos: Pos): boolean {
+    return this.retention === null || hasEnoughHistory(from, pos, this.retention)
+  }
+
+  private keyframeAt(index: number): Keyframe {
+    return defined(this.keyframes[index], 'the start is a keyframe')
+  }
+
+  /** Returns the index of the last keyframe at or before `pos`. */
+  private keyframeIndexAt(pos: Pos): number {
+    if (comparePos(this.keyframeAt(this.keyframes.length - 1).sim.pos, pos) <= 0)
+      return this.keyframes.length - 1
     let low = 0
     let high = this.keyframes.length - 1
     while (low < high) {
       const middle = (low + high + 1) >> 1
-      if (comparePos((this.keyframes[middle] as Keyframe).sim.pos, pos) <= 0) low = middle
+      if (comparePos(this.keyframeAt(middle).sim.pos, pos) <= 0) low = middle
       else high = middle - 1
     }
-    return this.keyframes[low] as Keyframe
+    return low
   }
 }
 

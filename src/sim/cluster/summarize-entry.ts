@@ -30,11 +30,10 @@ function findEntryRequest({ members, trace, cause }: SimClusterState, { data, ty
     const pending = server?.pending.get(id)
     if (pending !== undefined) return pending.kind === 'client' ? pending.request : 0
   }
-  const received = cause < trace.firstRetainedId ? null : trace.at(cause)
-  if (received?.kind !== 'received' || received.type !== 'MsgProp' || received.sent < trace.firstRetainedId)
-    return 0
-  const sent = trace.at(received.sent)
-  return sent.kind === 'sent' ? sent.request : 0
+  const received = trace.get(cause)
+  if (received?.kind !== 'received' || received.type !== 'MsgProp') return 0
+  const sent = trace.get(received.sent)
+  return sent?.kind === 'sent' ? sent.request : 0
 }
 
 /**

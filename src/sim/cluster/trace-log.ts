@@ -1,16 +1,22 @@
 import { defined } from '../../base/assert.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
+import { archiveEvents } from './trace-archive.ts'
 
 const CHUNK_SIZE = 1024
 
+/** The archive of everything up to and including a chunk, so that clones which evict the same chunks share the work. */
+const ARCHIVES = new WeakMap<readonly TraceEvent[], ReadonlyMap<number, TraceEvent>>()
+
 /**
  * Append-only log of a run's trace events, stored in chunks. Clones share full chunks and copy only the last one.
- * Invariant: the event at index `i` has `id === i`.
+ * Invariant: the event at index `i` has `id === i`. Old events can be evicted, except for a bounded archive of those
+ * that are still looked up much later (`archiveEvents`).
  */
 export class TraceLog {
   private full: (readonly TraceEvent[])[] = []
   private tail: TraceEvent[] = []
   private dropped = 0
+  private archive: ReadonlyMap<number, TraceEvent> = new Map()
 
   /** Total number of events, including evicted ones. Also the next event's ID. */
   get length(): number {
@@ -30,10 +36,31 @@ export class TraceLog {
     }
   }
 
+  /** Returns an event that is retained or archived. Throws otherwise. */
   at(id: number): TraceEvent {
+    return defined(this.get(id), `trace event ${id} is retained`)
+  }
+
+  /** Returns an event, or undefined if it was evicted or has not happened. */
+  get(id: number): TraceEvent | undefined {
     const chunk = Math.floor(id / CHUNK_SIZE) - this.dropped
-    const events = chunk === this.full.length ? this.tail : this.full[chunk]
-    return defined(events?.[id % CHUNK_SIZE], `trace event ${id} is retained`)
+    if (chunk < 0) return this.archive.get(id)
+    return (chunk === this.full.length ? this.tail : this.full[chunk])?.[id % CHUNK_SIZE]
+  }
+
+  /** Returns the latest retained or archived event that matches, stopping at ID `from`. Null if there is none. */
+  findLast(matches: (event: TraceEvent) => boolean, from = 0): TraceEvent | null {
+    for (let id = this.length - 1; id >= Math.max(from, this.firstRetainedId); id--) {
+      const event = this.at(id)
+      if (matches(event)) return event
+    }
+    if (from >= this.firstRetainedId) return null
+    return [...this.archive.values()].findLast((event) => event.id >= from && matches(event)) ?? null
+  }
+
+  /** Returns the archived and retained events that match, in order. */
+  filter<E extends TraceEvent>(matches: (event: TraceEvent) => event is E): E[] {
+    return [[...this.archive.values()], ...this.full, this.tail].flatMap((events) => events.filter(matches))
   }
 
   /** Returns the retained events from `id` on. */
@@ -49,10 +76,13 @@ export class TraceLog {
     return out
   }
 
-  /** Evicts whole chunks before `id`, to bound memory in long runs that never look back. */
+  /** Evicts whole chunks before `id`, to bound memory in long runs. */
   dropBefore(id: number): void {
     const chunks = Math.min(Math.floor(id / CHUNK_SIZE) - this.dropped, this.full.length)
     if (chunks <= 0) return
+    const last = defined(this.full[chunks - 1], 'a chunk is evicted')
+    this.archive = ARCHIVES.get(last) ?? archiveEvents(this.archive, this.full.slice(0, chunks))
+    ARCHIVES.set(last, this.archive)
     this.full = this.full.slice(chunks)
     this.dropped += chunks
   }
@@ -62,6 +92,7 @@ export class TraceLog {
     copy.full = this.full.slice()
     copy.tail = this.tail.slice()
     copy.dropped = this.dropped
+    copy.archive = this.archive
     return copy
   }
 }

@@ -62,6 +62,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'no-run': { why: 'no-run' },
   'too-late': { why: 'too-late' },
   'too-costly': { why: 'too-costly' },
+  'memory-full': { why: 'memory-full' },
   'run-ends': { why: 'run-ends' },
   'not-loaded': { why: 'not-loaded' },
   'nothing-undone': { why: 'nothing-undone' },

@@ -46,9 +46,9 @@ export function createSession(options: SessionOptions): Session {
     store,
     modes,
     client,
-    () => {
+    (why) => {
       modes.send({ type: 'PAUSE' })
-      notices.showError({ why: 'run-ends' })
+      notices.showError({ why })
     },
     mainSession === undefined ? null : playheadSourceOf(mainSession),
     catchUp,

@@ -99,6 +99,7 @@ export class SimWorkerClient {
         return
       case 'window':
       case 'frames':
+        if (report.kind === 'frames') this.worker?.postMessage({ kind: 'ack' } satisfies WorkerRequest)
         this.listener.onFrames(report)
         return
       case 'done':

@@ -41,6 +41,7 @@ function toneOf({ why }: UserError): Notice['tone'] {
     case 'at-start':
     case 'nothing-more':
     case 'run-ends':
+    case 'memory-full':
     case 'nothing-undone':
     case 'nothing-to-undo':
     case 'replay-mismatch':

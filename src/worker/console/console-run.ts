@@ -10,6 +10,9 @@ import { deepEqual } from '../../base/deep-equal.ts'
 
 const NOT_IN_RUN = 'the line does not continue in this run'
 
+/** The trace events kept while a command runs, which may be for the rest of the run. */
+const KEPT_EVENTS = 16_384
+
 /**
  * A terminal on its own copy of the simulation, for one period of the run in which the terminal is active. It first
  * replays a recording, matching its commands' requests to the recorded inputs. After `goLive` it creates new inputs.
@@ -80,6 +83,8 @@ export class TerminalSimulation {
       } else if (this.live) this.sim.step()
       else this.player.step()
       this.terminal.settle()
+      const { trace } = this.sim
+      if (trace.length - trace.firstRetainedId > 2 * KEPT_EVENTS) trace.dropBefore(trace.length - KEPT_EVENTS)
     }
   }
 

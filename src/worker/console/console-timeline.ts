@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts'
+import { assert, defined } from '../../base/assert.ts'
 import { MAX_LAB_WAIT_MICROS } from '../../sim/script/lab-line-executor.ts'
 import type { TerminalLine } from '../../sim/script/terminal.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
@@ -32,17 +32,19 @@ export interface ConsoleContinueResult {
 
 /** A period of the run during which the terminal was active. */
 interface ActivePeriod {
-  readonly run: TerminalSimulation
+  /** Null once the period is over, to release the simulation. */
+  run: TerminalSimulation | null
   /** Number of the period's first line. */
   readonly first: number
   /** Range of the period's entries in the recording's typed lines. */
   readonly typedFrom: number
   typedTo: number
-  /** Position up to which the period has been simulated. If `isAtEndOfLastStory`, it ends there. */
+  /** Position up to which the period has been simulated. If it is over, it ends there. */
   reached: Pos
-  isOver: boolean
   lines: readonly TerminalLine[]
 }
+
+type OpenPeriod = ActivePeriod & { readonly run: TerminalSimulation }
 
 /**
  * The contents of the user's terminal over one run, computed lazily from the recording. Only periods with running
@@ -122,9 +124,9 @@ export class ConsoleTranscript {
     return last === undefined ? 0 : last.first + last.lines.length
   }
 
-  private open(): ActivePeriod | null {
+  private open(): OpenPeriod | null {
     const last = this.periods.at(-1)
-    return last === undefined || last.isOver ? null : last
+    return last === undefined || last.run === null ? null : (last as OpenPeriod)
   }
 
   /** Switches to another recording and discards the periods in which it differs. */
@@ -162,8 +164,8 @@ export class ConsoleTranscript {
     }
   }
 
-  private begin(at: Pos, index: number): ActivePeriod {
-    const player = this.run.player.fork(this.recording, at)
+  private begin(at: Pos, index: number): OpenPeriod {
+    const player = this.run.player.fork(this.recording, at).withoutKeyframes()
     assert(comparePos(player.sim.pos, at) <= 0, 'a period begins at a typed line')
     const first = this.count
     const run = new TerminalSimulation(player, first, index)
@@ -173,23 +175,23 @@ export class ConsoleTranscript {
       typedFrom: index,
       typedTo: index,
       reached: run.pos,
-      isOver: false,
       lines: [],
     }
     this.periods.push(period)
     return period
   }
 
-  private typeIn(period: ActivePeriod, typed: TypedTerminalLine): void {
+  private typeIn(period: OpenPeriod, typed: TypedTerminalLine): void {
     period.run.type(typed)
     period.typedTo++
     this.syncPeriod(period)
   }
 
   private syncPeriod(period: ActivePeriod): void {
-    period.lines = period.run.lines
-    period.reached = period.run.pos
-    period.isOver = period.run.isIdle()
+    const run = defined(period.run, 'the period is open')
+    period.lines = run.lines
+    period.reached = run.pos
+    if (run.isIdle()) period.run = null
   }
 }
 

@@ -46,7 +46,7 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
       stills.set(step, {
         world,
         flights: buildRecentFlightViews(sim),
-        entries: [...entries.all],
+        entries: entries.listFor(sim),
         at: pos.at,
         events,
         ...(opened !== null &&

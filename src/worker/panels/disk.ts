@@ -125,15 +125,13 @@ function recordCardOf(member: SimMember, segment: ScannedWalSegment, offset: num
 
 /** Returns the fatal error that ended a member's last process, or null if it ended otherwise. */
 function lastFatalExit(sim: Simulation, { name, startedAt }: SimMember): DiskFilesView['fatalError'] {
-  const { trace } = sim
-  for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
-    const event = trace.at(id)
-    if (event.at < startedAt) return null
-    if (event.kind === 'crashed' && event.member === name) return null
-    if (event.kind === 'stopped' && event.member === name)
-      return event.why === 'fatal' ? { text: event.text, event: id } : null
-  }
-  return null
+  const exit = sim.trace.findLast(
+    (event) =>
+      event.at < startedAt ||
+      ((event.kind === 'crashed' || event.kind === 'stopped') && event.member === name),
+  )
+  const isFatal = exit?.kind === 'stopped' && exit.at >= startedAt && exit.why === 'fatal'
+  return isFatal ? { text: exit.text, event: exit.id } : null
 }
 
 const HEAD_BYTES = 96

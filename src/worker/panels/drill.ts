@@ -1,34 +1,59 @@
-import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
 import type { DrillSymptoms } from '../../model/protocol/view/drill.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { SimMicros } from '../../model/position.ts'
+import type { SeekableRun } from '../seekable-run.ts'
+import { TraceFold } from '../trace-fold.ts'
 import { RepeatedLogLineGrouper } from './folded-lines.ts'
+import type { RunWithPosition } from './run-at-moment.ts'
 
 const MAX_LOG_LINES = 60
 
+const FOLDS = new WeakMap<SeekableRun, TraceFold<SymptomTracker>>()
+
 /** Builds the drill panel's view: the state of the background client's writes and the recent server log lines. */
-export function buildDrillSymptoms(sim: Simulation): DrillSymptoms {
-  const { trace } = sim
-  const waiting = new Map<number, SimMicros>()
-  let [failed, unanswered] = [0, 0]
-  let since: SimMicros | null = null
-  let took: SimMicros | null = null
-  const logs = new RepeatedLogLineGrouper()
-  for (let id = trace.firstRetainedId; id < trace.length; id++) {
-    const event = trace.at(id)
-    if (event.kind === 'log-line') logs.add(event)
-    if (event.kind !== 'client-sent' && event.kind !== 'client-done') continue
-    if (event.client !== WORKLOAD_CLIENT_NAME) continue
-    if (event.kind === 'client-sent') waiting.set(event.request, event.at)
-    else {
-      const isOk = event.status === 'ok'
-      if (isOk) took = event.at - (waiting.get(event.request) ?? event.at)
-      waiting.delete(event.request)
-      since = isOk ? null : (since ?? event.at)
-      failed = isOk ? 0 : failed + 1
-      unanswered += isOk ? 0 : 1
+export function buildDrillSymptoms({ run, at }: RunWithPosition): DrillSymptoms {
+  const fold = FOLDS.get(run) ?? new TraceFold(run, new SymptomTracker())
+  FOLDS.set(run, fold)
+  const { waiting, writes, logs } = fold.at(at)
+  return { ...writes, waiting: [...waiting.values()], logs: logs.last(MAX_LOG_LINES) }
+}
+
+class SymptomTracker {
+  constructor(
+    /** The start times of the pending writes, by request. */
+    readonly waiting = new Map<number, SimMicros>(),
+    public writes: Omit<DrillSymptoms, 'waiting' | 'logs'> = {
+      failed: 0,
+      unanswered: 0,
+      since: null,
+      took: null,
+    },
+    readonly logs = new RepeatedLogLineGrouper(),
+  ) {}
+
+  observe(event: TraceEvent): void {
+    if (event.kind === 'log-line') this.logs.add(event)
+    if (event.kind !== 'client-sent' && event.kind !== 'client-done') return
+    if (event.client !== WORKLOAD_CLIENT_NAME) return
+    if (event.kind === 'client-sent') {
+      this.waiting.set(event.request, event.at)
+      return
     }
+    const { failed, unanswered, since, took } = this.writes
+    this.writes =
+      event.status === 'ok'
+        ? {
+            failed: 0,
+            unanswered,
+            since: null,
+            took: event.at - (this.waiting.get(event.request) ?? event.at),
+          }
+        : { failed: failed + 1, unanswered: unanswered + 1, since: since ?? event.at, took }
+    this.waiting.delete(event.request)
   }
-  const open = [...waiting.values()]
-  return { waiting: open, failed, since, took, unanswered, logs: logs.last(MAX_LOG_LINES) }
+
+  clone(): SymptomTracker {
+    return new SymptomTracker(new Map(this.waiting), this.writes, this.logs.clone())
+  }
 }

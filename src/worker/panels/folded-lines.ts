@@ -3,7 +3,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 
 /** Collects server log lines, merging a member's repeated lines that differ only in their numbers. */
 export class RepeatedLogLineGrouper {
-  private readonly lines = new Map<string, GroupedLogLine>()
+  constructor(private readonly lines = new Map<string, GroupedLogLine>()) {}
 
   add({ member, text, at }: Pick<TraceEventOf<'log-line'>, 'member' | 'text' | 'at'>): void {
     const key = `${member} ${text.replace(/\d+/g, '#')}`
@@ -15,5 +15,9 @@ export class RepeatedLogLineGrouper {
   /** Returns the last `count` lines, ordered by their latest occurrence. */
   last(count: number): readonly GroupedLogLine[] {
     return [...this.lines.values()].slice(-count)
+  }
+
+  clone(): RepeatedLogLineGrouper {
+    return new RepeatedLogLineGrouper(new Map(this.lines))
   }
 }

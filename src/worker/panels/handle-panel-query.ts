@@ -82,7 +82,7 @@ export function handlePanelQuery(
     case 'sequence':
       return ok({ about: 'sequence', sequence: buildSequenceData(sim, query, run?.at.at) })
     case 'drill':
-      return ok({ about: 'drill', drill: buildDrillSymptoms(sim) })
+      return run === null ? err({ why: 'no-run' }) : ok({ about: 'drill', drill: buildDrillSymptoms(run) })
     case 'why':
       return run === null
         ? err({ why: 'no-run' })

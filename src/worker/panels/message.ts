@@ -11,7 +11,7 @@ import {
 import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { summarizeEntry } from '../../sim/cluster/summarize-entry.ts'
-import type { TraceLog } from '../../sim/cluster/trace-log.ts'
+import { findLastEvent } from '../../model/explain/explain-context.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import { classifyReaction, findEvent } from './message-reaction.ts'
 
@@ -37,10 +37,10 @@ export function buildMessageDetails(run: SeekableRun, sim: Simulation, id: numbe
   }
   const isAhead = id > sim.cluster.messages
   const { trace } = isAhead ? run.peek(run.reach) : sim
-  const end = findLastEvent(
-    trace,
-    (event): event is EndEvent | TraceEventOf<'sent'> => 'msg' in event && event.msg === id,
-  )
+  const end = trace.findLast((event) => 'msg' in event && event.msg === id) as
+    | EndEvent
+    | TraceEventOf<'sent'>
+    | null
   if (end === null) return null
   if (end.kind !== 'sent' && !isAhead) {
     const details = endedMessages.get(end) ?? describeEnded(run, sim, end)
@@ -97,13 +97,7 @@ function describeFlight(
   const hasEntries = message?.type === 'MsgApp' || message?.type === 'MsgProp'
   const snapshot = message?.snapshot?.metadata
   const asked =
-    message === null
-      ? findLastEvent(
-          sim.trace,
-          (event): event is TraceEventOf<'client-sent'> =>
-            event.kind === 'client-sent' && event.request === request,
-        )
-      : null
+    message === null ? findLastEvent(sim.trace, 'client-sent', (event) => event.request === request) : null
   return {
     sent,
     entries: hasEntries
@@ -128,15 +122,4 @@ function toReceiverState(sim: Simulation, status: RaftStatus, sender: Id64 | und
     match: progress?.match ?? null,
     next: progress?.next ?? null,
   }
-}
-
-function findLastEvent<E extends TraceEvent>(
-  trace: TraceLog,
-  matches: (event: TraceEvent) => event is E,
-): E | null {
-  for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
-    const event = trace.at(id)
-    if (matches(event)) return event
-  }
-  return null
 }

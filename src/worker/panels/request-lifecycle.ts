@@ -18,35 +18,16 @@ export function buildRequestLifecycle(
   const to = comparePos(at, posAtEndOfInstant(until)) > 0 ? at : posAtEndOfInstant(until)
   const line = ConsoleTranscript.of(run).linesUpTo(to)[number]
   if (line === undefined || line.requests.length === 0) return []
-  const { sim } = run
-  const { trace } = comparePos(sim.pos, to) >= 0 ? sim : run.simAt(to)
   const wanted = line.requests.slice(0, MAX_REQUESTS)
   const trackers = new Map(wanted.map((request) => [request, new RequestTracker(request)]))
-  const end = line.endedAt
-  for (let id = firstAt(trace, line.startedAt ?? line.typedAt); id < trace.length; id++) {
-    const event = trace.at(id)
-    if (comparePos(event, to) > 0) break
+  const end = line.endedAt !== null && comparePos(line.endedAt, to) < 0 ? line.endedAt : to
+  run.forEachEvent({ at: (line.startedAt ?? line.typedAt).at, seq: 0 }, end, (event) => {
     for (const tracker of trackers.values()) tracker.observe(event)
-    if (end !== null && comparePos(event, end) > 0) break
-  }
+  })
   return [...trackers.values()]
     .flatMap(({ steps }) => steps)
     .sort((a, b) => comparePos(a.pos, b.pos) || STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage))
     .slice(0, MAX_STEPS)
-}
-
-/** Binary-searches for the first trace event at or after a position. */
-function firstAt(
-  trace: { readonly length: number; readonly firstRetainedId: number; at(id: number): TraceEvent },
-  pos: TraceEvent | { readonly at: SimMicros; readonly seq: number },
-): number {
-  let [low, high] = [trace.firstRetainedId, trace.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (comparePos(trace.at(middle), pos) < 0) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 /** Follows one request through the trace by the events it caused. */

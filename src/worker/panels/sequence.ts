@@ -23,9 +23,9 @@ export function buildSequenceData(
   const isShown = (sent: SentEvent): boolean => hasHeartbeats || !isHeartbeat(sim, sent)
   const flights = [...sim.flights.values()]
     .filter(({ sent }) => isShown(sent))
-    .map((one) => buildActiveFlightView(sim, one))
+    .map((one) => buildActiveFlightView(one))
   const events: SequenceEvent[] = []
-  let from = since
+  let from = trace.firstRetainedId === 0 ? since : Math.max(since, trace.get(trace.firstRetainedId)?.at ?? to)
   let effect: TraceEvent | null = null
   for (let id = trace.length - 1; id >= trace.firstRetainedId; id--) {
     const event = trace.at(id)

@@ -25,7 +25,7 @@ export function buildWhyCardResponse(
   query: WhyCardQuery,
 ): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code'> {
   const { trace } = sim
-  const event = 'event' in query && query.event < trace.length ? trace.at(query.event) : null
+  const event = 'event' in query ? (trace.get(query.event) ?? null) : null
   const subject = event === null ? null : findEventToExplain(event, trace)
   if (subject !== null && subject !== event)
     return buildWhyCardResponse({ run, at: sim.pos }, run.simAt(subject), { about: 'why', event: subject.id })

@@ -1,20 +1,56 @@
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
+import { storedEntries } from '../../sim/cluster/checkers/stored-log.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { EntryView } from '../../model/protocol/view/world.ts'
 import { isSameEntry, type EntrySummary } from '../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
+/** The number of newest entries that are kept even if no log holds them, and the growth after which others are evicted. */
+const RECENT_ENTRIES = 2000
+
 /**
  * The log entries of a run, as sent to the page. The trace describes each entry once, when a leader creates it, and
  * index and term identify it from then on. That fails if a term had two leaders or a cluster was recreated, so such
- * conflicting entries are sent again whenever one enters a log.
+ * conflicting entries are sent again whenever one enters a log. Entries that have left every log are evicted.
  */
 export class LogEntryCatalog {
-  /** All entries, in order of the trace event that reported them. */
-  readonly all: EntryView[] = []
+  /** The entries not yet evicted, in order of the trace event that reported them. */
+  private all: EntryView[] = []
+  private evicted = 0
+  private evictAt = 2 * RECENT_ENTRIES
   /** The distinct entries reported for each `index:term`. */
   private readonly variants = new Map<string, EntryView[]>()
   private conflicts = 0
+
+  /** The number of entries reported so far, including evicted ones. */
+  get count(): number {
+    return this.evicted + this.all.length
+  }
+
+  /** Returns the entries reported after the first `count`. */
+  since(count: number): readonly EntryView[] {
+    return this.all.slice(Math.max(0, count - this.evicted))
+  }
+
+  /** Returns the entries that the page needs to show `sim`. Evicted ones that its logs still hold are decoded again. */
+  listFor(sim: Simulation): readonly EntryView[] {
+    if (this.evicted === 0) return [...this.all]
+    const restored = new Map<string, EntryView>()
+    for (const member of sim.members)
+      for (const entry of storedEntries(member, 1)) {
+        const key = keyOf(entry)
+        if (this.has(entry) || restored.has(key)) continue
+        restored.set(key, { ...summarizeEntryPayload(entry, (id) => sim.nameOf(id)), member: member.name })
+      }
+    return [...restored.values(), ...this.all]
+  }
+
+  /** Returns the evicted entries among those that a replayed event appends. */
+  evictedFrom(event: TraceEvent): readonly EntryView[] {
+    if (this.evicted === 0 || event.kind !== 'appended') return []
+    const { entries, member, id } = event
+    return entries.filter((one) => !this.has(one)).map((one) => ({ ...one, member, eventId: id }))
+  }
 
   /** Records an event's entries. `sim` is the state after the event's step. */
   observe(event: TraceEvent, sim: Simulation): void {
@@ -32,6 +68,7 @@ export class LogEntryCatalog {
       if (variants.length > 0) this.conflicts++
       this.variants.set(keyOf(facts), [...variants, entry])
     }
+    if (this.all.length >= this.evictAt) this.evict(sim)
   }
 
   /** Discards the entries reported by events from `id` on. */
@@ -47,6 +84,26 @@ export class LogEntryCatalog {
       variants.pop()
       if (variants.length > 0) this.conflicts--
     }
+  }
+
+  private has(entry: Pick<EntrySummary, 'index' | 'term'>): boolean {
+    return (this.variants.get(keyOf(entry))?.length ?? 0) > 0
+  }
+
+  private evict({ members }: Simulation): void {
+    const logs = members.map((member) => storedEntries(member, 1))
+    const isHeld = ({ index }: EntryView): boolean =>
+      logs.some((log) => (log[0]?.index ?? Infinity) <= index && index <= (log.at(-1)?.index ?? 0))
+    const recentFrom = this.all.length - RECENT_ENTRIES
+    const kept = this.all.filter((entry, i) => {
+      const key = keyOf(entry)
+      if (i >= recentFrom || isHeld(entry) || (this.variants.get(key)?.length ?? 0) > 1) return true
+      this.variants.delete(key)
+      return false
+    })
+    this.evicted += this.all.length - kept.length
+    this.all = kept
+    this.evictAt = kept.length + Math.max(RECENT_ENTRIES, kept.length / 4)
   }
 
   /**

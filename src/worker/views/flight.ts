@@ -12,10 +12,10 @@ const LINGER = 1_000_000
 type Drop = { readonly at: SimMicros; readonly why: MessageDropReason } | null
 
 /** Builds the view of an in-flight message, with its currently scheduled arrival or drop. */
-export function buildActiveFlightView(sim: Simulation, flight: SimFlight): Flight {
+export function buildActiveFlightView(flight: SimFlight): Flight {
   const died: Drop =
     flight.diesAt < 0 ? null : { at: flight.diesAt, why: defined(flight.why, 'a dying message has a reason') }
-  return flightOf(sentEvent(sim, flight.sentId), flight.arrivesAt, died, flight.delayed)
+  return flightOf(flight.sent, flight.arrivesAt, died, flight.delayed)
 }
 
 /** Builds the view of the flight that a `received` or `dropped` event ended. */
@@ -40,7 +40,7 @@ export function buildRecentFlightViews(sim: Simulation): readonly Flight[] {
     if (event.kind === 'received' || event.kind === 'dropped')
       out.push(buildEndedFlightView(sim, event, false))
   }
-  for (const flight of sim.flights.values()) out.push(buildActiveFlightView(sim, flight))
+  for (const flight of sim.flights.values()) out.push(buildActiveFlightView(flight))
   return out.sort((a, b) => a.id - b.id)
 }
 

@@ -1,12 +1,10 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
-import type { EventLogEntry } from '../../model/protocol/view/event-log.ts'
 import type { TimelineMark } from '../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../model/input/input.ts'
 import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
-import { belongsInEventLog } from './event-log.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
 
 type Lane = Extract<TimelineMark, { readonly kind: 'lane' }>
@@ -14,6 +12,10 @@ type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 
 /** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
+
+/** Beyond this log index, background commits get a mark only if it would be apart from the last one on the timeline. */
+const MAX_INDEX_WITH_EVERY_MARK = 2000
+const TIMELINE_RESOLUTION = 500
 
 /** Identifies the log entry that created an MVCC revision. */
 export interface RevisionSourceEntry {
@@ -25,13 +27,12 @@ export interface RevisionSourceEntry {
 }
 
 /**
- * Whole-run data for the page, collected once from the events in order: timeline marks, entry texts and the event log.
+ * Whole-run data for the page, collected once from the events in order: timeline marks, entry texts and write outcomes.
  * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
 export class RunHistory {
   readonly marks: TimelineMark[] = []
   readonly entries = new LogEntryCatalog()
-  readonly eventLog: EventLogEntry[] = []
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
@@ -44,7 +45,6 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    if (belongsInEventLog(event)) this.eventLog.push(event)
     if (hasTimelineMarker(event)) this.mark(event, { kind: 'news', event })
     switch (event.kind) {
       case 'started':
@@ -91,7 +91,6 @@ export class RunHistory {
     this.outcomes.truncateFrom(id)
     while ((this.marks.at(-1)?.id ?? -1) >= id) this.marks.pop()
     this.entries.truncateFrom(id)
-    while ((this.eventLog.at(-1)?.id ?? -1) >= id) this.eventLog.pop()
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
     for (const mark of this.marks) if (mark.kind === 'lane') this.lanes.set(mark.member, mark)
@@ -114,6 +113,10 @@ export class RunHistory {
     let byUser = false
     for (let index = event.from; index <= event.to; index++)
       byUser = this.userWriteIndexes.has(index) || byUser
+    if (!byUser && event.to > MAX_INDEX_WITH_EVERY_MARK) {
+      const last = this.marks.findLast(({ kind }) => kind === 'commit')
+      if (event.at - (last?.at ?? 0) < event.at / TIMELINE_RESOLUTION) return
+    }
     this.mark(event, { kind: 'commit', member: event.member, index: event.to, byUser })
   }
 

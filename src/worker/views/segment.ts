@@ -1,6 +1,6 @@
 import type { PacingSegment } from '../../model/pacing/episode.ts'
 import type { SlowMotionEpisodeBuilder } from '../../model/pacing/episodes.ts'
-import type { Pos, SimMicros } from '../../model/position.ts'
+import type { Pos } from '../../model/position.ts'
 import { selectKeyEvents } from '../../model/pacing/key-events.ts'
 import type { Name } from '../../model/name.ts'
 
@@ -11,7 +11,6 @@ export function buildPacingSegment(
   episodes: SlowMotionEpisodeBuilder,
   from: Pos,
   to: Pos | null,
-  simulatedTo: SimMicros,
 ): PacingSegment {
   const since = from.at - 2 * SECOND
   return {
@@ -20,7 +19,6 @@ export function buildPacingSegment(
     episodes: episodes.episodes().filter(({ start, end }) => (end ?? start + SECOND) >= since),
     keyEvents: episodes.keyEvents().filter(({ event }) => event.at >= from.at),
     leaderIntervals: episodes.leaderIntervals().filter((period) => (period.to ?? Infinity) >= since),
-    simulatedTo,
   }
 }
 

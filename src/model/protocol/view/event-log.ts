@@ -1,3 +1,4 @@
+import { isKeyRequest } from '../../input/client-request.ts'
 import type { Name } from '../../name.ts'
 import type { TraceEvent } from '../../events/trace.ts'
 
@@ -8,6 +9,19 @@ export type EventLogEntry = Extract<
   TraceEvent,
   { readonly kind: 'log-line' | 'member-refused' | 'client-sent' | 'client-done' }
 >
+
+export function belongsInEventLog(event: TraceEvent): event is EventLogEntry {
+  switch (event.kind) {
+    case 'log-line':
+    case 'member-refused':
+      return true
+    case 'client-sent':
+    case 'client-done':
+      return !isKeyRequest(event.what)
+    default:
+      return false
+  }
+}
 
 /** The number of log lines kept per member, and of all other events combined. */
 const MAX_PER_SOURCE = 600

@@ -45,3 +45,9 @@ export function createViolation(
   const { members, index = 0, term = 0, detail } = facts
   return { claim, at: event.at, event: event.id, members, index, term, detail }
 }
+
+/**
+ * The number of entries or revisions that a checker remembers. A member further behind gets a snapshot or is checked on
+ * later ones.
+ */
+export const CHECKED_HISTORY = 5000

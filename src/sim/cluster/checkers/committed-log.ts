@@ -3,27 +3,32 @@ import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
 import { isCoveredBySnapshot, storedEntryTerm } from './stored-log.ts'
 
-/** The term of each entry that a leader was observed to commit, by index, up to `lastIndex`. */
+/** Consecutive entries from index `from` on that have the same term and were committed in the same term. */
+interface CommittedRun {
+  readonly from: number
+  readonly term: number
+  /** Term of the leader that first committed them. Higher than `term` if an earlier leader appended them. */
+  readonly committedIn: number
+}
+
+/** The term of each entry that a leader was observed to commit, by index, up to `lastIndex`. Run-length encoded. */
 export class CommittedLog {
-  private terms: number[] = [0]
-  /**
-   * Term of the leader that first committed each entry. Higher than the entry's term if an earlier leader appended it.
-   */
-  private commitTerms: number[] = [0]
+  private runs: readonly CommittedRun[] = []
+  private last = 0
 
   /** Highest index observed to be committed. */
   get lastIndex(): number {
-    return this.terms.length - 1
+    return this.last
   }
 
   /** Returns the term of a committed entry, or 0 if it is not known yet. */
   term(index: number): number {
-    return this.terms[index] ?? 0
+    return this.runAt(index)?.term ?? 0
   }
 
   /** Returns the term in which an entry was committed, or 0 if it is not known. */
   committedIn(index: number): number {
-    return this.commitTerms[index] ?? 0
+    return this.runAt(index)?.committedIn ?? 0
   }
 
   /**
@@ -32,28 +37,53 @@ export class CommittedLog {
    * or 0.
    */
   record(event: TraceEvent, sim: Simulation, compacted?: (member: Name, index: number) => number): void {
-    if (event.kind === 'applied' && this.terms[event.index] === 0) this.terms[event.index] = event.term
+    if (event.kind === 'applied') this.fillInTerm(event.index, event.term)
     if (event.kind !== 'committed' || !event.leads) return
     const member = sim.member(event.member)
-    for (let index = this.terms.length; index <= event.to; index++) {
+    for (let index = this.last + 1; index <= event.to; index++) {
       // A leader can commit an entry that its followers have stored before it is on its own disk.
       const term = member.server?.node.term(index) ?? storedEntryTerm(member, index)
       if (term === 0 && !isCoveredBySnapshot(member, index)) return
-      this.terms.push(term || (compacted?.(event.member, index) ?? 0))
-      this.commitTerms.push(event.term)
+      const run = {
+        from: index,
+        term: term || (compacted?.(event.member, index) ?? 0),
+        committedIn: event.term,
+      }
+      if (!isContinuation(run, this.runs.at(-1))) this.runs = [...this.runs, run]
+      this.last = index
     }
   }
 
   /** Discards entries from `index` on, after data loss on disk has let the cluster commit different ones. */
   truncateFrom(index: number): void {
-    this.terms.length = Math.min(this.terms.length, index)
-    this.commitTerms.length = this.terms.length
+    this.last = Math.min(this.last, index - 1)
+    this.runs = this.runs.filter(({ from }) => from < index)
   }
 
   clone(): CommittedLog {
     const copy = new CommittedLog()
-    copy.terms = this.terms.slice()
-    copy.commitTerms = this.commitTerms.slice()
+    copy.runs = this.runs
+    copy.last = this.last
     return copy
   }
+
+  private runAt(index: number): CommittedRun | undefined {
+    return index > this.last ? undefined : this.runs.findLast(({ from }) => from <= index)
+  }
+
+  private fillInTerm(index: number, term: number): void {
+    const run = this.runAt(index)
+    if (run?.term !== 0) return
+    const after = this.runAt(index + 1)
+    this.runs = [
+      ...this.runs.filter(({ from }) => from < index),
+      { ...run, from: index, term },
+      ...(after === undefined ? [] : [{ ...after, from: index + 1 }]),
+      ...this.runs.filter(({ from }) => from > index + 1),
+    ].filter((one, i, all) => !isContinuation(one, all[i - 1]))
+  }
+}
+
+function isContinuation(run: CommittedRun, before: CommittedRun | undefined): boolean {
+  return run.term === before?.term && run.committedIn === before.committedIn
 }

@@ -2,6 +2,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Simulation } from '../simulation.ts'
 import {
+  CHECKED_HISTORY,
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
@@ -45,6 +46,7 @@ function checker(applied: Map<number, EntryId>, acknowledged: EntryId): Invarian
         if (event.kind === 'applied') {
           const { revision, index, term } = event
           if (index < (applied.get(revision)?.index ?? Infinity)) applied.set(revision, { index, term })
+          applied.delete(revision - CHECKED_HISTORY)
         } else if (event.kind === 'client-done' && event.status === 'ok' && isWrite(event.what)) {
           const written = applied.get(event.revision) ?? NO_ENTRY
           if (written.index > highest.index) highest = written

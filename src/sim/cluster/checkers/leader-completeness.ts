@@ -31,7 +31,7 @@ function checker(log: CommittedLog): InvariantChecker<ObservedKind> {
         if (event.kind !== 'role' || event.to !== 'leader') continue
         const member = sim.member(event.member)
         if (member.server === null) continue
-        for (let index = 1; index <= log.lastIndex; index++) {
+        for (let index = member.server.node.storage.firstIndex(); index <= log.lastIndex; index++) {
           const term = log.term(index)
           if (term === 0 || log.committedIn(index) >= event.term || hasStoredEntry(member, index, term))
             continue

@@ -1,6 +1,7 @@
 import type { Name } from '../../../model/input/input.ts'
 import type { Simulation } from '../simulation.ts'
 import {
+  CHECKED_HISTORY,
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
@@ -24,13 +25,14 @@ export const logMatchingChecker: InvariantDefinition = {
 }
 
 interface SeenEntry {
+  readonly term: number
   readonly before: number
   readonly data: Uint8Array | null
   readonly by: Name
 }
 
 function checker(
-  seen: Map<string, SeenEntry>,
+  seen: Map<number, readonly SeenEntry[]>,
   checkedUpTo: Map<Name, number>,
 ): InvariantChecker<ObservedKind> {
   return {
@@ -57,7 +59,7 @@ function checker(
 function findMismatches(
   name: Name,
   sim: Simulation,
-  seen: Map<string, SeenEntry>,
+  seen: Map<number, readonly SeenEntry[]>,
   checkedUpTo: Map<Name, number>,
 ): { other: Name; index: number; term: number }[] {
   const member = sim.member(name)
@@ -66,11 +68,13 @@ function findMismatches(
   let before = -1
   for (const { index, term, data } of storedEntries(member, from)) {
     if (before >= 0 || index === 1) {
-      const key = `${index}/${term}`
-      const known = seen.get(key)
+      const atIndex = seen.get(index) ?? []
+      const known = atIndex.find((one) => one.term === term)
       const previous = Math.max(before, 0)
-      if (known === undefined) seen.set(key, { before: previous, data, by: name })
-      else if (known.before !== previous || !sameData(known.data, data))
+      if (known === undefined) {
+        seen.set(index, [...atIndex, { term, before: previous, data, by: name }])
+        seen.delete(index - CHECKED_HISTORY)
+      } else if (known.before !== previous || !sameData(known.data, data))
         wrong.push({ other: known.by, index, term })
     }
     before = term

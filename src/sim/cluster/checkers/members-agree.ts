@@ -5,6 +5,7 @@ import type { ServerState } from '../../../etcd/server/server-state.ts'
 import type { KvStore } from '../../../etcd/mvcc/kv-store.ts'
 import type { Simulation } from '../simulation.ts'
 import {
+  CHECKED_HISTORY,
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
@@ -28,12 +29,6 @@ export const membersAgreeChecker: InvariantDefinition = {
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
-
-/**
- * Number of revisions retained for comparison. A member further behind gets a snapshot or is checked on later
- * revisions.
- */
-const KEPT_REVISIONS = 5000
 
 interface FirstApplied {
   readonly by: Name
@@ -63,7 +58,7 @@ function checker(
         const first = firsts.get(revision)
         if (first === undefined) {
           firsts.set(revision, { by: member, change })
-          firsts.delete(revision - KEPT_REVISIONS)
+          firsts.delete(revision - CHECKED_HISTORY)
         } else if (!isSame(first.change, change)) {
           const detail = `revision ${revision} is not the same on ${first.by} and on ${member}`
           found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))

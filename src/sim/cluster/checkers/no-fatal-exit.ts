@@ -49,6 +49,6 @@ function checker(): InvariantChecker<ObservedKind> {
 
 /** Returns true if the exit was caused by the user launching the member with flags that do not match the cluster. */
 function isCausedByFlags({ cause }: TraceEvent, { trace }: Simulation): boolean {
-  const by = cause < 0 ? null : trace.at(cause)
+  const by = trace.get(cause)
   return by?.kind === 'input' && by.input.kind === 'launch'
 }

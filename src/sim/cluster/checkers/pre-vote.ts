@@ -104,8 +104,7 @@ function isLeaderMessage(type: string): boolean {
 
 /** Returns the term of a message, given the trace ID of its `sent` event, or 0 if that event was evicted. */
 function messageTerm(id: number, sim: Simulation): number {
-  if (id < sim.trace.firstRetainedId) return 0
-  const sent = sim.trace.at(id)
+  const sent = sim.trace.get(id)
   return sent?.kind === 'sent' ? sent.term : 0
 }
 

@@ -1,5 +1,6 @@
 import type { Name } from '../../../model/input/input.ts'
 import {
+  CHECKED_HISTORY,
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
@@ -18,7 +19,7 @@ export const stateMachineSafetyChecker: InvariantDefinition = {
   name: NAME,
   claim: 'no two members apply different entries at the same index',
   eventKinds: EVENT_KINDS,
-  create: () => checker([]),
+  create: () => checker(new Map()),
 }
 
 interface Applied {
@@ -27,22 +28,24 @@ interface Applied {
   readonly by: Name
 }
 
-function checker(applied: (Applied | undefined)[]): InvariantChecker<ObservedKind> {
+function checker(applied: Map<number, Applied>): InvariantChecker<ObservedKind> {
   return {
     observe(events) {
       const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'applied') {
           const { index, term, revision, member } = event
-          const first = applied[index]
-          if (first === undefined) applied[index] = { term, revision, by: member }
-          else if (first.term !== term || first.revision !== revision) {
+          const first = applied.get(index)
+          if (first === undefined) {
+            applied.set(index, { term, revision, by: member })
+            applied.delete(index - CHECKED_HISTORY)
+          } else if (first.term !== term || first.revision !== revision) {
             const detail = `at index ${index} ${first.by} applied an entry of term ${first.term} (revision ${first.revision}), ${member} one of term ${term} (revision ${revision})`
             found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
           }
         } else if (event.kind === 'snapshot-restored') {
           const { consistentIndex: index, term, revision, member } = event
-          const first = applied[index]
+          const first = applied.get(index)
           if (first === undefined || first.revision === revision) continue
           const detail = `at index ${index} ${first.by} was at revision ${first.revision}, the snapshot that ${member} restored is at revision ${revision}`
           found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
@@ -50,6 +53,6 @@ function checker(applied: (Applied | undefined)[]): InvariantChecker<ObservedKin
       }
       return found
     },
-    clone: () => checker(applied.slice()),
+    clone: () => checker(new Map(applied)),
   }
 }

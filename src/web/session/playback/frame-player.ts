@@ -53,13 +53,14 @@ export class FramePlayer {
   private ignoresViolations = false
   private isNarrated = false
   private restedAt: SimMicros | null = null
+  private memoryFullAt: SimMicros | null = null
 
   constructor(
     private readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
     client: SimWorkerClient,
-    /** Called when the playhead reaches the maximum run length. */
-    private readonly onRunEnd: () => void,
+    /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
+    private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
     private readonly mainPlayhead: MainRunPlayhead | null = null,
     /** Called when the main playhead is outside the frames loaded for this run. */
     private readonly onOutOfRange: (at: SimMicros) => void = () => undefined,
@@ -132,7 +133,8 @@ export class FramePlayer {
         this.head.setTime(this.restedAt + LAST_PHASE)
       this.head.advance(ms, playback.speed, this.pacing.tempo, run.simulatedTo)
       this.publishMoment()
-      if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd()
+      if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd('run-ends')
+      else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
     }
     this.keepAhead()
     const isHolding = this.pacing.runningPace().reason === 'holding'
@@ -238,12 +240,14 @@ export class FramePlayer {
       this.hasHolds(),
     )
     this.ahead.restart(window.pos, false)
+    this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, window))
     this.keepAhead()
     this.pacing.publish()
   }
 
   receiveFrames(report: SimFrameBatch): void {
+    this.memoryFullAt = report.memoryFullAt
     this.store.setState((state) => appendSimFrames(state, report))
     this.updatePacing()
   }

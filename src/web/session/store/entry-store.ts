@@ -64,7 +64,8 @@ export class LogEntryStore {
     return this.conflicts.has(key)
   }
 
-  with(more: readonly EntryView[]): LogEntryStore {
+  /** Returns the store with `more` added. Older entries that `isNeeded` rejects may be dropped. */
+  with(more: readonly EntryView[], isNeeded: (entry: EntryView) => boolean = () => true): LogEntryStore {
     if (more.length === 0) return this
     const onlyKey = more.reduce<string | null>(
       (key, entry) => (entry.kind !== 'put' || key === entry.key ? key : key === '' ? entry.key : null),
@@ -76,7 +77,7 @@ export class LogEntryStore {
     if (recent.size + more.length <= MAX_RECENT_ENTRIES)
       return new LogEntryStore(older, new Map([...recent, ...named]), conflicts, onlyKey, eventCount)
     return new LogEntryStore(
-      new Map([...older, ...recent, ...named]),
+      new Map([...[...older].filter(([, entry]) => isNeeded(entry)), ...recent, ...named]),
       new Map(),
       conflicts,
       onlyKey,

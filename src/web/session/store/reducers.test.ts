@@ -112,6 +112,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   const pos = { at: 20, seq: 1 }
   return {
     kind: 'frames',
+    memoryFullAt: null,
     epoch: 1,
     frames: [
       { pos, hash: 'h1', eventCount: 2, patch: { members: [memberView('n2', 2)] }, events: [paused(1, pos)] },

@@ -3,7 +3,7 @@ import { comparePos, type Pos } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
-import type { Flight, World } from '../../../model/protocol/view/world.ts'
+import type { EntryView, Flight, World } from '../../../model/protocol/view/world.ts'
 import { updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
 import { focusSegments } from './playground-focus.ts'
 import { LogEntryStore } from './entry-store.ts'
@@ -15,7 +15,11 @@ import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame }
 const MAX_MOMENT_EVENTS = 500
 /** Number of frames kept before the displayed moment. Older ones are merged into the first. */
 const FRAMES_KEPT = 3000
+/** Number of trace events that those frames may span. Frames that batch many steps reach this first. */
+const EVENTS_KEPT = 50_000
 const FLIGHTS_KEPT = 6000
+/** Number of committed entries whose contents are kept even if no log holds them, for captions and messages. */
+const RECENT_ENTRIES_KEPT = 2000
 /** Maximum number of crossed frames for which a moment's events are updated incrementally. */
 const MAX_INCREMENTAL_FRAMES = 50
 /** Length above which the event log is trimmed. */
@@ -48,11 +52,7 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
       ...(window.reason === 'seek' ? before.flights : []),
       ...window.flights.map((flight) => [flight.id, flight] as const),
     ]),
-    // An abandoned future has different entries at the same index and term, which would look like those of a second
-    // leader.
-    entries: (window.reason === 'seek' ? before.entries : LogEntryStore.EMPTY)
-      .with(window.entries)
-      .at(window.eventCount),
+    entries: LogEntryStore.EMPTY.with(window.entries).at(window.eventCount),
     marks: window.marks,
     eventLog: window.eventLog,
     segments: focusSegments(window.segments, state.view),
@@ -97,7 +97,9 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
     ...state.run,
     frames,
     flights: withFlights(state.run.flights, report.flights),
-    entries: state.run.entries.with(report.entries).at(state.moment?.eventCount ?? Infinity),
+    entries: state.run.entries
+      .with(report.entries, isEntryShown(frames[0]?.world))
+      .at(state.moment?.eventCount ?? Infinity),
     marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
     segments: withSegments(state.run.segments, focusSegments(report.segments, state.view)),
@@ -120,7 +122,7 @@ export function applyPlayheadPos(state: AppState, pos: Pos): AppState {
   if (!crossed && seen === seenTo) return state
   if (!crossed) return { ...state, run: { ...state.run, seenTo: seen } }
   const moment = momentOf(frame, eventsSinceMoment(state, index) ?? eventsUpTo(frames, index))
-  const pruned = index > 2 * FRAMES_KEPT ? dropOldFrames(frames, index - FRAMES_KEPT) : frames
+  const pruned = dropOldFrames(frames, index)
   const entries = state.run.entries.at(moment.eventCount ?? Infinity)
   return { ...state, run: { ...state.run, frames: pruned, seenTo: seen, entries }, moment }
 }
@@ -174,9 +176,23 @@ function eventsSinceMoment({ run, moment }: AppState, index: number): readonly T
   return more.length === 0 ? moment.events : [...moment.events, ...more].slice(-MAX_MOMENT_EVENTS)
 }
 
-function dropOldFrames(frames: readonly PlaybackFrame[], from: number): readonly PlaybackFrame[] {
+/** Drops the frames far behind the one at `index`, once there are twice as many as are kept. */
+function dropOldFrames(frames: readonly PlaybackFrame[], index: number): readonly PlaybackFrame[] {
+  const eventsBehind = (i: number): number => (frames[index]?.eventCount ?? 0) - (frames[i]?.eventCount ?? 0)
+  if (index <= 2 * FRAMES_KEPT && eventsBehind(0) <= 2 * EVENTS_KEPT) return frames
+  let from = Math.max(0, index - FRAMES_KEPT)
+  while (eventsBehind(from) > EVENTS_KEPT) from++
   const first = frames[from] as PlaybackFrame
   return [{ ...first, events: eventsUpTo(frames, from) }, ...frames.slice(from + 1)]
+}
+
+/** Returns a test for the entries that frames from the world `oldest` on can show: those in its logs, and later ones. */
+function isEntryShown(oldest: World | undefined): (entry: EntryView) => boolean {
+  const logs = oldest?.members ?? []
+  const newest = Math.max(0, ...logs.map(({ commit }) => commit))
+  return ({ index }) =>
+    index > newest - RECENT_ENTRIES_KEPT ||
+    logs.some(({ firstIndex, last }) => firstIndex <= index && index <= last.index)
 }
 
 function withFlights(flights: RunState['flights'], more: readonly Flight[]): RunState['flights'] {
