@@ -5,11 +5,16 @@ import { readFile } from 'node:fs/promises'
  * Exports the stage as SVG with the page's header menu, and returns the differences between the file's marks and those
  * on screen.
  */
-export async function findSvgExportProblems(page: Page): Promise<readonly string[]> {
-  const onScreen = await page.evaluate(() =>
-    [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
-  )
+export async function findSvgExportProblems(page: Page, retries = 2): Promise<readonly string[]> {
+  const listMarks = (): Promise<readonly string[]> =>
+    page.evaluate(() =>
+      [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
+    )
+  const onScreen = await listMarks()
   const text = await downloadSvg(page)
+  // On a busy machine, the picture may not have been final when the export began.
+  if (retries > 0 && String(await listMarks()) !== String(onScreen))
+    return findSvgExportProblems(page, retries - 1)
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
   const saved = new Set(ids)
   return [

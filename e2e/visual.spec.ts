@@ -43,6 +43,8 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
 
 for (const [i, moment] of VISUAL_SCENARIOS.entries())
   test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({ shared }) => {
+    // A large recording is simulated twice, in Node and in the page.
+    test.slow(moment.recording !== undefined)
     const resolved = await resolveVisualScenario(moment)
     const toDisplays = (screens: readonly Screen[]): readonly DisplaySettings[] =>
       screens.map((screen, j) => ({ ...screen, ...THEMES_AND_LANGS[(i + j) % THEMES_AND_LANGS.length]! }))
@@ -66,8 +68,8 @@ for (const [i, moment] of VISUAL_SCENARIOS.entries())
       )
       await expectNoProblemsOnAll(frame, moment, toDisplays(EMBED_SCREENS))
     }
-    // A page whose worker has crashed cannot be reused.
-    if (moment.crashesWorker === true) await shared.close()
+    // A page whose worker has crashed or holds a large run is not reused.
+    if (moment.crashesWorker === true || moment.recording !== undefined) await shared.close()
   })
 
 async function expectNoProblemsOnAll(
@@ -92,14 +94,12 @@ async function expectNoProblems(
     ...(await findVisualProblems(page, touch)),
     ...(await findUntranslatedText(page, typed)),
   ]
-  let problems = await findProblems()
-  // Retry once, because a busy machine may still be redrawing after the resize.
-  if (problems.length > 0) {
-    await page.waitForTimeout(500)
-    problems = await findProblems()
-  }
   const name = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
-  expect.soft(problems, name).toEqual([])
+  // Polled, because a busy machine may still be redrawing after the resize.
+  await expect
+    .configure({ soft: true })
+    .poll(findProblems, { message: name, intervals: [500] })
+    .toEqual([])
 }
 
 test('an embed shows the logs of all five members beside the stage', async ({ shared, browser }) => {

@@ -31,7 +31,8 @@ export function countPlaywrightResults({ stats: { expected, unexpected, flaky, s
 }
 
 /**
- * Returns `file › title` for each failed test in a report of Vitest's or Playwright's JSON reporter.
+ * Returns `file › title` for each failed test in a report of Vitest's or Playwright's JSON reporter, followed by the
+ * start of its error, because a CI log may keep only its last lines.
  *
  * @param {{ testResults?: any[], suites?: any[], specs?: any[] }} report
  * @returns {string[]}
@@ -42,11 +43,24 @@ export function listFailedTests({ testResults = [], suites = [], specs = [] }) {
       const failed = assertionResults.filter((one) => one.status === 'failed')
       return failed.length === 0 && status === 'failed'
         ? [name]
-        : failed.map((one) => `${name} › ${one.fullName}`)
+        : failed.map((one) => `${name} › ${one.fullName}${excerpt(one.failureMessages?.[0])}`)
     }),
-    ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `${file} › ${title}`),
+    ...specs
+      .filter(({ ok }) => !ok)
+      .map(
+        ({ file, title, tests }) => `${file} › ${title}${excerpt(tests?.[0].results[0]?.errors[0]?.message)}`,
+      ),
     ...suites.flatMap(listFailedTests),
   ]
+}
+
+/** @param {string} [error] */
+function excerpt(error = '') {
+  const lines = error.split('\n').filter((line) => line.trim() !== '')
+  return lines
+    .slice(0, 10)
+    .map((line) => `\n    ${line.slice(0, 200)}`)
+    .join('')
 }
 
 /** @param {readonly Counts[]} all */

@@ -48,4 +48,8 @@ test('failed tests are listed by name, from both kinds of report', () => {
   expect(listFailedTests({ testResults })).toEqual(['a.test.ts › divides', 'b.test.ts'])
   const specs = [true, false].map((ok) => ({ ok, file: 'c.spec.ts', title: ok ? 'opens' : 'closes' }))
   expect(listFailedTests({ suites: [{ suites: [{ specs }] }] })).toEqual(['c.spec.ts › closes'])
+  const tests = [{ results: [{ errors: [{ message: 'Timed out\n\nat close()' }] }] }]
+  expect(listFailedTests({ specs: [{ ...specs[1], tests }] })).toEqual([
+    'c.spec.ts › closes\n    Timed out\n    at close()',
+  ])
 })
