@@ -289,7 +289,7 @@ function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => 
 function parseEngine(text: string): UrlParseResult<string> {
   return /^[\w.+-]{1,40}$/.test(text)
     ? ok(text)
-    : err({ is: 'words', text: 'expected a version, like 0.1.0' })
+    : err({ is: 'words', text: 'expected a version, like 1.0.0' })
 }
 
 export function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
