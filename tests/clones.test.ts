@@ -15,6 +15,7 @@ import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
 import { RunAnalyzer } from '../src/worker/run-analyzer.ts'
 import { parseGoldenRecording, readGoldenRecordings } from './recordings/play.ts'
 import { Rehearsal } from '../src/worker/plan/rehearsal.ts'
+import { SymptomTracker } from '../src/worker/panels/drill.ts'
 
 const RECORDINGS = readGoldenRecordings().filter((_, index) => index % 40 === 0)
 
@@ -53,6 +54,7 @@ test('every class with a clone method copies all of its fields', () => {
     ...runs,
     new CommittedLog(),
     new AlertEvaluator(),
+    new SymptomTracker(),
     new Rehearsal(
       RecordingPlayer.start({
         version: RECORDING_VERSION,

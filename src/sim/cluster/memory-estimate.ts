@@ -1,6 +1,6 @@
 import type { Simulation } from './simulation.ts'
 
-/** Heap bytes besides the payload, measured in V8: per MVCC row (index, row and B+tree item) and per Raft log entry. */
+/** Approximate heap bytes besides the payload: per MVCC row (index, row and B+tree item) and per Raft log entry. */
 const ROW_BYTES = 500
 const ENTRY_BYTES = 100
 const EMPTY_CLUSTER_BYTES = 200_000

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { belongsInEventLog, trimEventLog } from '../../model/protocol/view/event-log.ts'
+import { belongsInEventLog, trimEventLog, type EventLogEntry } from '../../model/protocol/view/event-log.ts'
 
 /**
  * Selects the evicted events that a trace keeps, by ID in ascending order: the `sent` event of each message that had not
@@ -11,7 +11,7 @@ export function archiveEvents(
 ): ReadonlyMap<number, TraceEvent> {
   const inFlight = new Map<number, TraceEvent>()
   const latest = new Map<string, TraceEvent>()
-  const logged = []
+  const logged: EventLogEntry[] = []
   for (const events of [[...archive.values()], ...chunks])
     for (const event of events) {
       if (event.kind === 'sent') inFlight.set(event.id, event)

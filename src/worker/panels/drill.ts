@@ -19,7 +19,7 @@ export function buildDrillSymptoms({ run, at }: RunWithPosition): DrillSymptoms 
   return { ...writes, waiting: [...waiting.values()], logs: logs.last(MAX_LOG_LINES) }
 }
 
-class SymptomTracker {
+export class SymptomTracker {
   constructor(
     /** The start times of the pending writes, by request. */
     readonly waiting = new Map<number, SimMicros>(),

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest'
+
+import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
+import type { MessageFromWorker, RunResetMessage, WorkerRequest } from '../model/protocol/messages.ts'
+import type { PanelQuery } from '../model/protocol/view/panel.ts'
+import { defaultClusterConfig } from '../model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
+import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
+import { WorkerHost } from './host.ts'
+import { handlePanelQuery } from './panels/handle-panel-query.ts'
+import { RUN_LIMITS, SeekableRun, type RunLimits } from './seekable-run.ts'
+
+const SECOND = 1_000_000
+const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
+
+const BUSY: Recording = {
+  version: RECORDING_VERSION,
+  seed: 7,
+  config: { ...defaultClusterConfig(3), workload: 10 },
+  inputs: [
+    { pos: { at: 10_000_001, seq: 0 }, input: { kind: 'crash', member: 'n1' } },
+    { pos: { at: 20_000_001, seq: 0 }, input: { kind: 'restart', member: 'n1' } },
+  ],
+}
+/** Limits that `BUSY` exceeds several times within two minutes. */
+const SMALL: RunLimits = { ...RUN_LIMITS, events: 8000, history: 5 * SECOND, keyframeBytes: 0 }
+
+/** Loads `BUSY` in a worker host that runs its slices synchronously. */
+function startWorker(limits: RunLimits) {
+  const reports: MessageFromWorker[] = []
+  const deferred: (() => void)[] = []
+  const unused = (): Promise<never> => Promise.reject(new Error('not needed'))
+  const host = new WorkerHost({
+    post: (report) => reports.push(report),
+    defer: (callback) => deferred.push(callback),
+    chunks: {
+      line: unused,
+      plan: unused,
+      panel: unused,
+      storage: unused,
+      checkers: unused,
+      inspect: unused,
+      guide: unused,
+      dirs: unused,
+    },
+    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanelQuery },
+    limits,
+  })
+  /** Returns the reports that a message causes. */
+  const send = (message: WorkerRequest): MessageFromWorker[] => {
+    host.handleMessage(message)
+    while (deferred.length > 0) deferred.shift()?.()
+    expect(reports.filter(({ kind }) => kind === 'crashed')).toEqual([])
+    return reports.splice(0)
+  }
+  const move = (message: WorkerRequest): RunResetMessage => send(message)[0] as RunResetMessage
+  send({ kind: 'load', request: 0, recording: BUSY, at: null })
+  return {
+    send,
+    move,
+    seek: (pos: Pos) => move({ kind: 'seek', request: 0, to: { kind: 'pos', pos }, grain: 0 }),
+  }
+}
+
+test('the trace that a run holds stops growing', () => {
+  const run = new SeekableRun(BUSY, INVARIANT_CHECKERS, true, SMALL)
+  for (const seconds of [60, 120, 30, 90]) {
+    run.moveTo(at(seconds))
+    const { length, firstRetainedId } = run.sim.trace
+    expect(length - firstRetainedId).toBeLessThan(1.5 * SMALL.events)
+  }
+  expect(run.sim.trace.length).toBeGreaterThan(4 * SMALL.events)
+  expect(run.violations).toEqual([])
+})
+
+test('seeking, querying, acting and undoing give the same results after eviction', () => {
+  const results = [SMALL, { ...RUN_LIMITS, events: Infinity }].map((limits) => {
+    const { send, move, seek } = startWorker(limits)
+    const shown = ({ hash, world, flights, eventLog, segments }: RunResetMessage) => ({
+      hash,
+      world,
+      flights,
+      eventLog,
+      segments,
+    })
+    const queries: readonly PanelQuery[] = [
+      { about: 'drill' },
+      { about: 'members' },
+      { about: 'metrics', until: 120 * SECOND },
+      { about: 'scrape', member: 'n2' },
+    ]
+    const seeks = [120, 11, 70, 21, 119].map((seconds) => ({
+      ...shown(seek(at(seconds))),
+      panels: queries.map((query) => send({ kind: 'panel', request: 0, at: at(seconds), query })),
+    }))
+    const acted = shown(move({ kind: 'act', request: 0, at: at(45), input: { kind: 'crash', member: 'n2' } }))
+    const later = shown(seek(at(100)))
+    const undone = shown(move({ kind: 'undo', request: 0, at: at(100), input: null }))
+    return { seeks, acted, later, undone }
+  })
+  expect(results[0]).toEqual(results[1])
+})
+
+test('the worker waits until the page acknowledges its frames', () => {
+  const { send } = startWorker(RUN_LIMITS)
+  expect(send({ kind: 'watch', playhead: START_POS, until: 600 * SECOND, grain: 0 })).toHaveLength(4)
+  expect(send({ kind: 'ack' }).map(({ kind }) => kind)).toEqual(['frames'])
+})
+
+test('a run stops when its memory is full, and can still be rewound, saved and continued from earlier', () => {
+  const { send, seek } = startWorker({ ...SMALL, clusterBytes: 1_000_000 })
+  const { pos, recording } = seek(at(3000))
+  expect(pos.at).toBeLessThan(300 * SECOND)
+  expect(recording).toEqual(BUSY)
+  expect(send({ kind: 'watch', playhead: pos, until: 3000 * SECOND, grain: 0 })).toMatchObject([
+    { memoryFullAt: pos.at },
+  ])
+  const input = { kind: 'crash', member: 'n2' } as const
+  expect(send({ kind: 'act', request: 0, at: pos, input })).toMatchObject([{ error: { why: 'memory-full' } }])
+  expect(send({ kind: 'act', request: 0, at: seek(at(5)).pos, input }).at(-1)?.kind).toBe('done')
+})
