@@ -375,3 +375,17 @@ test('only the panic of 3.7’s known bug is said to leave the data intact', () 
   expect(outputFor('cannot parse invalid wire-format data')).toContain('intact')
   expect(outputFor('wrong wireType = 2 for field Index')).not.toContain('intact')
 })
+
+test('an outage is blamed on stopped peers only if their own logs prove it', () => {
+  const blamesPeers = (paths: readonly string[]): boolean =>
+    diagnose(paths).summary.includes('peers were down')
+  expect(casesIn('incidents').filter((name) => blamesPeers(logPaths(name)))).toEqual(['h_two_gone'])
+  expect(blamesPeers(logPaths('h_two_gone').slice(2))).toBe(false)
+})
+
+test('a torn WAL record is named in the first sentence, and other damage is not called torn', () => {
+  const failure = (error: string): string =>
+    describeLogReport(read(zap(60, 'discovery failed', { level: 'fatal', error })), en).summary
+  expect(failure('wal: max entry size limit exceeded, recBytes: 3045')).toContain('torn')
+  expect(failure('wal: crc mismatch')).toContain('damaged')
+})

@@ -41,7 +41,7 @@ const TABLE = {
   'free-disk': { risk: 'none', commands: [] },
   'start-others': { risk: 'none', commands: [] },
   'keep-only-member': { risk: 'none', commands: [] },
-  'copy-data-dir': { risk: 'backup', commands: ['cp -a DIR DIR.before'] },
+  'copy-data-dir': { risk: 'backup', commands: ['cp -a DIR BACKUP_DIR'] },
   'save-snapshot': { risk: 'backup', commands: ['etcdctl snapshot save backup.db'] },
   'start-fixed-release': { risk: 'rewrites-files', commands: [] },
   'snapshot-on-3.6': {

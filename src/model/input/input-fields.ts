@@ -306,10 +306,13 @@ export const serverFlagsFieldSpec: InputFieldSpec<ServerFlags> = {
   parse(words, fail) {
     const flags: Record<string, string> = {}
     while (words[0]?.startsWith('--') === true) {
-      const flag = words.shift()?.slice(2) ?? ''
+      const [flag = '', attached] = words.shift()?.slice(2).split(/=(.*)/) ?? []
       const isNext = words[0] === undefined || words[0].startsWith('--')
-      const value = isNext ? 'true' : (words.shift() ?? '')
-      if (!isServerFlag(flag)) return null
+      const value = attached ?? (isNext ? 'true' : (words.shift() ?? ''))
+      if (!isServerFlag(flag)) {
+        fail(`--${flag} is not simulated here; run "etcd --${flag}=VALUE" to see why`)
+        return null
+      }
       const setting = parseServerFlag(flag, value)
       if (!setting.ok) fail(`--${flag} does not take "${value}": ${setting.error}`)
       flags[flag] = value

@@ -1,6 +1,6 @@
 import type { LogEvent } from './log-event.ts'
 import type { LeaderlessPeriod, LogHistory } from './log-history.ts'
-import type { LogCause, ServerLogReport } from './log-report.ts'
+import type { LogCause, LogCauseVariant, ServerLogReport } from './log-report.ts'
 
 const MAX_EVIDENCE = 6
 /** How far apart a cause and its effect may be logged, in ms. It allows for an election timeout and clock skew. */
@@ -12,6 +12,7 @@ const UNRELATED_MS = 3_600_000
 
 interface Finding {
   readonly cause: LogCause
+  readonly variant?: LogCauseVariant | null
   /** The proof, most important first. The first event gives the time and the member unless they are set. */
   readonly events: readonly (LogEvent | null | undefined)[]
   readonly at?: number
@@ -48,7 +49,8 @@ export function diagnoseLog(
   for (const rule of RULES) finding ??= rule(history)
   // From 3.6 on, a full quota can leave no line, so silence does not clear a cluster with a very small one.
   const [quota] = finding === null && minor >= 6 ? history.all('quota') : []
-  if (quota !== undefined) finding = { cause: 'unknown', events: [quota], at: 0, member: null }
+  if (quota !== undefined)
+    finding = { cause: 'unknown', variant: 'small-quota', events: [quota], at: 0, member: null }
   finding ??= { cause: 'none', events: history.all('leader').slice(-1), member: null }
   const events = [...new Set(finding.events.filter((event) => event != null))].slice(0, MAX_EVIDENCE)
   const { cause, at = events[0]?.at, member = events[0]?.member ?? null, peer = null, duration } = finding
@@ -59,7 +61,7 @@ export function diagnoseLog(
       member,
       peer,
       duration: duration || null,
-      hasSmallQuota: quota !== undefined,
+      variant: finding.variant ?? null,
     },
     evidence: events
       .toSorted((a, b) => a.at - b.at || a.line - b.line)
@@ -91,8 +93,10 @@ function findStatedCause(history: LogHistory): Finding | null {
     const isStillDown =
       !['quota-full', 'peer-certificate', 'other-cluster'].includes(kind) &&
       !history.between(last.until, Infinity, 'ready').some(({ member }) => member === last.member)
-    if (isStillDown || !failedLater(history, last))
-      return { cause: kind === 'peer-certificate' ? 'certificates' : kind, events: events.slice(0, 3) }
+    if (!isStillDown && failedLater(history, last)) continue
+    const isTorn = events.every(({ text }) => text.includes('max entry size limit exceeded, recBytes'))
+    const cause = kind === 'peer-certificate' ? 'certificates' : kind
+    return { cause, variant: isTorn ? 'torn-record' : null, events: events.slice(0, 3) }
   }
   return null
 }
@@ -263,6 +267,17 @@ function findOutage(history: LogHistory): Finding | null {
       new Set(lostPeers.map(({ peer }) => peer)).size >= Math.max(2, history.members.size - 1)
     )
       return { ...proof, cause: 'cut-off' }
+  }
+  const stopped = history.downtimes.filter(
+    (down) =>
+      down.member !== member &&
+      ['stop', 'peer-down'].includes(down.proof.kind) &&
+      down.at < at + STALL_MS &&
+      (down.restart?.at ?? 0) > at,
+  )
+  if (new Set(stopped.map((down) => down.member)).size >= Math.max(2, history.members.size / 2)) {
+    const events = [outage.events[0], ...stopped.flatMap((down) => [down.proof, down.restart]), end]
+    return { ...proof, cause: 'no-quorum', variant: 'peers-down', events }
   }
   // A rejection is an answer, so the member did reach its peers.
   const isRejected = history

@@ -48,6 +48,13 @@ export type LogCause =
   | 'none'
   | 'unknown'
 
+/**
+ * A case of a cause that has its own explanation. `small-quota`: `unknown`, only because a very small quota may have
+ * filled without a log line. `torn-record`: `files-damaged`, in a way that a patch release repairs. `peers-down`:
+ * `no-quorum`, where the peers' own logs show that they were not running.
+ */
+export type LogCauseVariant = 'small-quota' | 'torn-record' | 'peers-down'
+
 export interface LogDiagnosis {
   readonly cause: LogCause
   /** When the lines first show it. */
@@ -58,8 +65,7 @@ export interface LogDiagnosis {
   readonly peer: string | null
   /** The length of the stall or outage in ms, if the lines show it. */
   readonly duration: number | null
-  /** Whether the cause is `unknown` only because a very small quota may have filled without a log line. */
-  readonly hasSmallQuota: boolean
+  readonly variant: LogCauseVariant | null
 }
 
 export interface LogEvidence {

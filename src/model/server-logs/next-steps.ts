@@ -1,4 +1,4 @@
-import type { LogCause, LogWrapper, ServerLogReport } from './log-report.ts'
+import type { LogCause, LogCauseVariant, LogWrapper, ServerLogReport } from './log-report.ts'
 
 /** Further diagnostics to collect. */
 export type FetchTarget =
@@ -15,7 +15,9 @@ export type FetchTarget =
   | 'files'
 
 /** For each cause, the story that explains it and what would confirm it or lead further. */
-const NEXT_STEPS: Readonly<Record<LogCause, readonly [story: string | null, ...FetchTarget[]]>> = {
+const NEXT_STEPS: Readonly<
+  Record<LogCause | LogCauseVariant, readonly [story: string | null, ...FetchTarget[]]>
+> = {
   'slow-disk': ['slow-disk', 'latency', 'logs'],
   'process-frozen': ['frequent-elections', 'kernel', 'logs'],
   'disruptive-member': ['disruptive-rejoin', 'logs', 'status'],
@@ -36,6 +38,9 @@ const NEXT_STEPS: Readonly<Record<LogCause, readonly [story: string | null, ...F
   upgrade: ['rolling-upgrade', 'status'],
   none: [null, 'status', 'logs'],
   unknown: [null, 'logs', 'status'],
+  'small-quota': [null, 'logs', 'status'],
+  'torn-record': ['fsync-and-power-loss', 'disk', 'previous'],
+  'peers-down': ['majority-down', 'supervisor', 'kernel'],
 }
 
 type WrapperCommands = Readonly<Record<'logs' | 'previous' | 'supervisor', string>>
@@ -81,7 +86,7 @@ const COMMANDS = {
   members: 'etcdctl member list -w table',
   certificate: 'openssl x509 -noout -dates -issuer -ext subjectAltName -in CERT_FILE',
   network: 'nc -vz PEER_HOST 2380',
-  files: 'cp -a DATA_DIR etcd-copy && etcdscope inspect etcd-copy',
+  files: 'cp -a DATA_DIR BACKUP_DIR && etcdscope inspect BACKUP_DIR',
 }
 
 /** Returns the ID of the story that explains a report's cause, and the commands to run next. None changes anything. */
@@ -89,7 +94,7 @@ export function suggestNextSteps({ diagnosis, wrapper }: ServerLogReport): {
   readonly story: string | null
   readonly fetch: readonly { readonly target: FetchTarget; readonly command: string }[]
 } {
-  const [story, ...targets] = NEXT_STEPS[diagnosis.cause]
+  const [story, ...targets] = NEXT_STEPS[diagnosis.variant ?? diagnosis.cause]
   const commands = { ...COMMANDS, ...BY_WRAPPER[wrapper] }
   return { story, fetch: targets.map((target) => ({ target, command: commands[target] })) }
 }

@@ -391,3 +391,9 @@ it('after member update, restart says that it changes the address, and an etcd l
     'context deadline exceeded',
   )
 })
+
+it('restart takes --flag=value, and says so if a flag is not simulated', () => {
+  const restart = (flag: string) => playLabScript(`crash n1\nrestart n1 ${flag}\nwait 1s`).sim.member('n1')
+  expect(restart('--snapshot-count=5').server?.options.config.snapshotCount).toBe(5)
+  expect(() => restart('--peer-cert-file=x')).toThrow('--peer-cert-file is not simulated')
+})

@@ -15,19 +15,17 @@ export interface FormattedLogReport {
 
 /** Puts a report into words. The page calls `formatLogReport`, which picks the texts. */
 export function describeLogReport(report: ServerLogReport, texts: ServerLogTexts): FormattedLogReport {
-  const { cause, at, member, peer, duration, hasSmallQuota } = report.diagnosis
+  const { cause, at, member, peer, duration, variant } = report.diagnosis
   const nameOf = (id: string | null): string => {
     const name = report.members.find((one) => one.id === id)?.name
     const isUnique = report.members.filter((one) => one.name === name).length === 1
     return id === null ? texts.someMember : name != null && isUnique ? name : texts.member(id)
   }
-  const [summary, details] = hasSmallQuota
-    ? texts.smallQuota
-    : texts.causes[cause]({
-        member: nameOf(member),
-        peer: nameOf(peer),
-        seconds: duration === null ? null : Math.round(duration / 100) / 10,
-      })
+  const [summary, details] = texts.causes[variant ?? cause]({
+    member: nameOf(member),
+    peer: nameOf(peer),
+    seconds: duration === null ? null : Math.round(duration / 100) / 10,
+  })
   const { story, fetch } = suggestNextSteps(report)
   return {
     summary: texts.sentence(

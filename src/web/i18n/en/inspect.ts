@@ -83,7 +83,7 @@ export const inspectTexts = {
     'Substitute your own data dir, addresses and TLS flags. The values here come from the opened files.',
   copyAll: 'Copy all commands',
 
-  trap: 'Use 3.7.4 or newer. For an older 3.7, let 3.6 write a snapshot first.',
+  trap: 'If you upgrade to 3.7, use 3.7.4 or newer. For an older 3.7, let 3.6 write a snapshot first.',
   trapHow: (p: { entry: number; release: string }) =>
     `Entry ${p.entry} is in a format that 3.7.0 to 3.7.3 cannot read, and a snapshot makes them skip it.${
       p.release === '3.6' ? '' : ` Upgrade to ${p.release === '3.4' ? '3.5, then to 3.6' : '3.6'} first.`

@@ -1,4 +1,4 @@
-import type { LogCause } from '../../../model/server-logs/log-report.ts'
+import type { LogCause, LogCauseVariant } from '../../../model/server-logs/log-report.ts'
 import type { FetchTarget } from '../../../model/server-logs/next-steps.ts'
 
 interface Facts {
@@ -12,8 +12,9 @@ export interface ServerLogTexts {
   readonly member: (id: string) => string
   /** Completes a summary with its time and punctuation. */
   readonly sentence: (summary: string, time: string | null) => string
-  readonly causes: Readonly<Record<LogCause, (facts: Facts) => readonly [summary: string, details: string]>>
-  readonly smallQuota: readonly [summary: string, details: string]
+  readonly causes: Readonly<
+    Record<LogCause | LogCauseVariant, (facts: Facts) => readonly [summary: string, details: string]>
+  >
   readonly fetch: Readonly<Record<FetchTarget, string>>
 }
 
@@ -107,11 +108,19 @@ export const serverLogTexts: ServerLogTexts = {
       'there were signs of trouble, but these lines cannot tell what caused them',
       'The cause is often in another member’s log, or just before these lines.',
     ],
+    'torn-record': ({ member }) => [
+      `${member} could not start because the last record of its WAL was torn`,
+      'A full disk often causes this. The latest patch of your release repairs the record, so do not remove the member or delete its files.',
+    ],
+    'peers-down': ({ member, seconds }) => [
+      `${member} had no leader${lasting(seconds)} because too many of its peers were down to form a majority`,
+      'Their logs show that they started again later. Find out what stopped them, on their hosts.',
+    ],
+    'small-quota': () => [
+      'these lines cannot tell whether anything failed',
+      'The quota is very small, and from 3.6 on etcd can refuse writes for it without logging a line. Look for a NOSPACE alarm.',
+    ],
   },
-  smallQuota: [
-    'these lines cannot tell whether anything failed',
-    'The quota is very small, and from 3.6 on etcd can refuse writes for it without logging a line. Look for a NOSPACE alarm.',
-  ],
   fetch: {
     logs: 'Get the complete, unfiltered log of every member',
     previous: 'Get the log from before the last restart',
@@ -123,6 +132,6 @@ export const serverLogTexts: ServerLogTexts = {
     members: 'List the members, as a healthy one sees them',
     certificate: 'Check the dates, issuer and addresses of each certificate',
     network: 'Test the connection from that host to each peer',
-    files: 'Inspect a copy of the data directory',
+    files: 'Copy the data directory to a disk with enough room, and inspect the copy',
   },
 }

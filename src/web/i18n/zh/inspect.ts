@@ -71,7 +71,7 @@ export const inspectTexts: TranslatedCatalog<typeof en> = {
   ownFlags: '数据目录、地址和 TLS 参数要换成你自己的：这里的名字和地址来自打开的文件。',
   copyAll: '复制全部命令',
 
-  trap: '请用 3.7.4 或更新的版本。要用更早的 3.7，就先让 3.6 写一个快照。',
+  trap: '如果升级到 3.7，请用 3.7.4 或更新的版本。要用更早的 3.7，就先让 3.6 写一个快照。',
   trapHow: (p) =>
     `条目 ${p.entry} 的写法，3.7.0 到 3.7.3 读不了，有了快照就会跳过它。${p.release === '3.6' ? '' : `先升级到${p.release === '3.4' ? ' 3.5，再到' : ''} 3.6。`}`,
   tornRecord: (p) =>

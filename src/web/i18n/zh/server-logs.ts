@@ -88,11 +88,19 @@ export const serverLogTexts: ServerLogTexts = {
       '出现了异常迹象，但仅凭这些日志无法判断原因',
       '原因往往在其他成员的日志里，或者就在这些日志之前。',
     ],
+    'torn-record': ({ member }) => [
+      `${member} 的 WAL 最后一条记录没有写完整，无法启动`,
+      '常见原因是磁盘写满。所用版本的最新补丁能修复这条记录，所以不要移除该成员，也不要删除它的文件。',
+    ],
+    'peers-down': ({ member, seconds }) => [
+      `停机的成员太多，凑不够半数以上，${member} 没有 leader${lasting(seconds)}`,
+      '它们的日志显示，它们后来重新启动了。请到它们的主机上查明停机的原因。',
+    ],
+    'small-quota': () => [
+      '仅凭这些日志无法判断是否发生了故障',
+      '配额非常小，而从 3.6 起，etcd 因配额拒绝写入时可能不留任何日志。请检查是否有 NOSPACE 告警。',
+    ],
   },
-  smallQuota: [
-    '仅凭这些日志无法判断是否发生了故障',
-    '配额非常小，而从 3.6 起，etcd 因配额拒绝写入时可能不留任何日志。请检查是否有 NOSPACE 告警。',
-  ],
   fetch: {
     logs: '获取每个成员未经过滤的完整日志',
     previous: '获取上次重启之前的日志',
@@ -104,6 +112,6 @@ export const serverLogTexts: ServerLogTexts = {
     members: '在健康的成员上查看成员列表',
     certificate: '检查每张证书的有效期、签发者和地址',
     network: '测试该主机到其他各成员的连接',
-    files: '检查数据目录的副本',
+    files: '把数据目录复制到空间足够的磁盘，再检查副本',
   },
 }
