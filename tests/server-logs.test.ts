@@ -188,7 +188,16 @@ test.each([
   ['a few short slow requests', 'none', slowRequest('150ms').repeat(3)],
   ['a burst of slow requests', 'unknown', slowRequest('150ms').repeat(10)],
   ['two requests of seconds', 'unknown', slowRequest('1.2s').repeat(2)],
-  ['one very slow request', 'unknown', slowRequest('9s')],
+  ['one very slow request', 'unknown', slowRequest('2.5s')],
+  ['several requests of almost a second', 'unknown', slowRequest('900ms').repeat(5)],
+  [
+    'no file descriptors left',
+    'unknown',
+    zap(60, 'setting up serving from embedded etcd failed.', {
+      level: 'error',
+      error: 'accept4: too many open files',
+    }),
+  ],
   ['a slow request of unknown length', 'unknown', zap(60, 'apply request took too long')],
   ['clock drift', 'unknown', zap(60, 'prober found high clock drift')],
   ['an unfamiliar error', 'unknown', zap(60, 'something new', { level: 'error' })],
@@ -388,4 +397,12 @@ test('a torn WAL record is named in the first sentence, and other damage is not 
     describeLogReport(read(zap(60, 'discovery failed', { level: 'fatal', error })), en).summary
   expect(failure('wal: max entry size limit exceeded, recBytes: 3045')).toContain('torn')
   expect(failure('wal: crc mismatch')).toContain('damaged')
+})
+
+test('a process that systemd kills because it shuts down slowly was stopped, not lost', () => {
+  const { diagnosis } = read(
+    'Feb 13 10:00:00 host etcd[7]: received signal; shutting down\n',
+    'Feb 13 10:01:30 host systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL\n',
+  )
+  expect(diagnosis.cause).toBe('stopped-from-outside')
 })

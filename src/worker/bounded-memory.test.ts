@@ -85,6 +85,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
     })
     const queries: readonly PanelQuery[] = [
       { about: 'drill' },
+      { about: 'write', request: 20 },
       { about: 'members' },
       { about: 'metrics', until: 120 * SECOND },
       { about: 'scrape', member: 'n2' },

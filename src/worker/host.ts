@@ -345,7 +345,7 @@ export class WorkerHost {
       undoHistory.recordAction(prefix, pos)
       run.fork(pos, recording)
     }
-    run.moveTo(endedAt)
+    run.moveWithinMemory(endedAt)
     this.resumePlan(run, followUps)
     this.postWindow(recording === null ? 'seek' : 'act')
     return ok({ kind: 'line', ...output, endedAt })

@@ -31,8 +31,8 @@ const RECENT_CHECKPOINTS = 4
 const MAX_CHECKPOINTS = 12
 /** Trace events between two updates of the memory estimate. */
 const MEMORY_CHECK_EVENTS = 4096
-/** The bytes that the whole-run indexes of `RunHistory` hold per log entry. */
-const HISTORY_BYTES_PER_ENTRY = 150
+/** The bytes that the whole-run indexes of `RunHistory` hold per revision. */
+const HISTORY_BYTES_PER_REVISION = 150
 
 /** The memory limits of a run (docs/decisions/bounded-memory.md). */
 export interface RunLimits extends TraceRetention {
@@ -286,7 +286,7 @@ export class SeekableRun {
       this.queryPlayer = null
     }
     if (hasCrossed(MEMORY_CHECK_EVENTS)) {
-      const bytes = estimateMemoryBytes(sim) + this.history.entries.count * HISTORY_BYTES_PER_ENTRY
+      const bytes = estimateMemoryBytes(sim) + this.history.revisions.length * HISTORY_BYTES_PER_REVISION
       if (bytes >= this.limits.clusterBytes) this.memoryFullAt ??= sim.pos.at
     }
   }

@@ -9,6 +9,8 @@ const NEAR_MS = 10_000
 const STALL_MS = 1000
 /** Trouble that ended this many ms before a failure began does not explain it. */
 const UNRELATED_MS = 3_600_000
+/** A kill within this many ms after a signal ends that shutdown. */
+const STOP_TIMEOUT_MS = 300_000
 
 interface Finding {
   readonly cause: LogCause
@@ -363,7 +365,10 @@ function findUnexplainedFailure(history: LogHistory): Finding | null {
 
 function findDeath(history: LogHistory): Finding | null {
   const death = history.downtimes.find(({ proof }) => proof.kind !== 'stop')
-  const [killed] = history.all('killed')
+  // A supervisor also kills a process that takes too long to shut down.
+  const killed = history
+    .all('killed')
+    .find(({ at }) => history.between(at - STOP_TIMEOUT_MS, at, 'stop', 'start').at(-1)?.kind !== 'stop')
   if (death === undefined) return killed === undefined ? null : { cause: 'process-died', events: [killed] }
   const { member, at, proof, restart } = death
   // The time is unknown if no peer saw the member go.
@@ -433,7 +438,10 @@ function findUnusualSlowRequests(history: LogHistory): readonly LogEvent[] {
   const count = slow.reduce((sum, one) => sum + one.count, 0)
   const longest = Math.max(0, ...slow.map(({ took }) => took || Infinity))
   const isUnusual =
-    longest >= 5000 || (count > 1 && longest >= STALL_MS) || slow.some((one) => one.count >= 10)
+    longest >= 2 * STALL_MS ||
+    (count > 1 && longest >= STALL_MS) ||
+    (count >= 5 && longest >= STALL_MS / 2) ||
+    slow.some((one) => one.count >= 10)
   return isUnusual ? slow : []
 }
 

@@ -91,7 +91,7 @@ const MESSAGES = [
   // Healthy members log these, although they read like failures.
   [
     'routine',
-    /notify systemd|Type=notify|^setting up serving from embedded etcd failed|^failed to (?:update storage version|(?:receive|send) (?:watch|lease)|apply request|revoke|register grpc|detect default host|find (?:remote peer|member))|detect (?:storage )?schema version/,
+    /notify systemd|Type=notify|^setting up serving from embedded etcd failed(?!.*too many open files)|^failed to (?:update storage version|(?:receive|send) (?:watch|lease)|apply request|revoke|register grpc|detect default host|find (?:remote peer|member))|detect (?:storage )?schema version/,
   ],
   // Any other failure has no known cause, but the log must not be called healthy.
   [

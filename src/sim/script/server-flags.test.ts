@@ -393,7 +393,9 @@ it('after member update, restart says that it changes the address, and an etcd l
 })
 
 it('restart takes --flag=value, and says so if a flag is not simulated', () => {
-  const restart = (flag: string) => playLabScript(`crash n1\nrestart n1 ${flag}\nwait 1s`).sim.member('n1')
-  expect(restart('--snapshot-count=5').server?.options.config.snapshotCount).toBe(5)
-  expect(() => restart('--peer-cert-file=x')).toThrow('--peer-cert-file is not simulated')
+  const { sim } = playLabScript('crash n1\nrestart n1 --snapshot-count=5\nwait 1s')
+  expect(sim.member('n1').server?.options.config.snapshotCount).toBe(5)
+  expect(JSON.stringify(parseLabScript('restart n1 --peer-cert-file=x'))).toContain(
+    '--peer-cert-file is not simulated',
+  )
 })

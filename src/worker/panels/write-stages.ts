@@ -9,11 +9,19 @@ import type { RunWithPosition } from './run-at-moment.ts'
 /** How far past the playhead a write is followed, in simulated microseconds. This outlasts a client's default timeout. */
 const HORIZON_MICROS = 8_000_000
 
-/** Returns the stages of a client's write in order, including future ones. Empty if the trace no longer has the request. */
+/** Returns the stages of a client's write in order, including future ones. Empty if the request is unknown. */
 export function buildWriteStages({ run, at }: RunWithPosition, request: number): readonly WriteStage[] {
-  const { trace } = run.peek(posAtEndOfInstant(at.at + HORIZON_MICROS))
-  const sent = findLastEvent(trace, 'client-sent', (event) => event.request === request)
-  if (sent === null) return []
+  // If the request has been evicted from the trace at the playhead, the run is replayed from when it was sent.
+  for (const from of [at.at, run.history.requestTimes[request] ?? 0]) {
+    const { trace } = run.peek(posAtEndOfInstant(from + HORIZON_MICROS))
+    const sent = findLastEvent(trace, 'client-sent', (event) => event.request === request)
+    if (sent !== null && sent.id >= trace.firstRetainedId) return followRequest(trace, sent)
+  }
+  return []
+}
+
+function followRequest(trace: PastEvents, sent: TraceEventOf<'client-sent'>): readonly WriteStage[] {
+  const { request } = sent
   const appended = findNext(trace, sent, 'appended', ({ entries }) =>
     entries.some(({ asked }) => asked?.request === request),
   )

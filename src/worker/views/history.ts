@@ -2,6 +2,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
 import type { TimelineMark } from '../../model/protocol/view/timeline-mark.ts'
 import type { Name } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
 import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
@@ -36,6 +37,8 @@ export class RunHistory {
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
+  /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
+  readonly requestTimes: SimMicros[] = [0]
   private lanes = new Map<Name, Lane>()
   /** The user's writes that have no entry yet, as `key=value`, and the log indexes of those that do. */
   private readonly pendingUserWrites = new Set<string>()
@@ -70,6 +73,7 @@ export class RunHistory {
         if (event.leads) this.committed(event)
         return
       case 'client-sent':
+        this.requestTimes[event.request] = event.at
         if (event.byUser && (event.what.verb === 'put' || event.what.verb === 'del'))
           this.pendingUserWrites.add(writeKey(event.what))
         return

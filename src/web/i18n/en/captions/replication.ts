@@ -26,7 +26,7 @@ export const replicationCaptions = {
       : null,
   truncated: (e) => {
     const one = e.from === e.last
-    return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s log has ${one ? 'an entry' : 'entries'} of ${termPart(e.newTerm)} there instead. ${formatWereCommitted(e.entries)}`
+    return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s log has ${one ? 'an entry' : 'entries'} of ${termPart(e.newTerm)} there instead.${formatWereCommitted(e)}`
   },
   'append-refused': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
@@ -81,11 +81,17 @@ export function formatCommittedRange(
 /**
  * States whether the truncated entries were committed, which is only possible with a safety rule off or a damaged disk.
  */
-function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
+function formatWereCommitted({
+  entries,
+  from,
+  last,
+}: BrandedCaptionData<TraceEventOf<'truncated'>>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
   const one = entries.length === 1
-  if (were === 0) return p`The truncated ${one ? 'entry was' : 'entries were'} not committed.`
-  return p`${b`${one ? 'It was' : were === entries.length ? 'They were' : 'Some were'} committed:`} acknowledged data is lost.`
+  // Nothing is known about entries that were appended before the retained trace.
+  if (were === 0 && entries.length <= last - from) return []
+  if (were === 0) return p` The truncated ${one ? 'entry was' : 'entries were'} not committed.`
+  return p` ${b`${one ? 'It was' : were === entries.length ? 'They were' : 'Some were'} committed:`} acknowledged data is lost.`
 }
 
 /** Names the first client write among the truncated entries, such as `, c1’s a=1`. */

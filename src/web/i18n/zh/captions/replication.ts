@@ -18,7 +18,7 @@ export const replicationCaptions = {
       ? p`${b`${memberTextPart(e.member)} 把 ${summarizeEntries(e.entries)} 作为条目 ${entryRangeParts(e.first, e.last, e.term)} 复制出去。`}它向跟随者发送 AppendEntries。过半成员写入磁盘后，条目才会提交。`
       : null,
   truncated: (e) =>
-    p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e.entries)}`,
+    p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e)}`,
   'append-refused': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
       ? p`${b`${memberTextPart(e.member)} 需要从头追赶。`}它没有条目 ${e.prev.index}，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`
@@ -64,8 +64,14 @@ export function formatCommittedRange(
   return entryRangeParts(e.from, e.to, termOf(e.from), termOf(e.to))
 }
 
-function formatWereCommitted(entries: BrandedCaptionData<readonly EntrySummary[]>): readonly RichTextPart[] {
+function formatWereCommitted({
+  entries,
+  from,
+  last,
+}: BrandedCaptionData<TraceEventOf<'truncated'>>): readonly RichTextPart[] {
   const were = entries.filter(({ committed }) => committed === true).length
+  // Nothing is known about entries that were appended before the retained trace.
+  if (were === 0 && entries.length <= last - from) return []
   if (were === 0) return p`被截掉的条目尚未提交。`
   return p`${b`${were === entries.length ? '截掉的已经提交过' : '截掉的里面有已经提交过的'}：`}已确认的数据丢失了。`
 }
