@@ -30,9 +30,14 @@ export function SimulationStatusMessage() {
           text={t('shell.refusal', { text: status.reason, error: status.error })}
         >
           {status.error?.why === 'too-costly' ? (
-            <a className={`${kit.button} ${kit.solid}`} href={location.pathname}>
-              {t('shell.startAgain')}
-            </a>
+            <>
+              <button className={`${kit.button} ${kit.solid}`} type="button" onClick={reloadAtStart}>
+                {t('shell.openAtStart')}
+              </button>
+              <a className={kit.button} href={location.pathname}>
+                {t('shell.startAgain')}
+              </a>
+            </>
           ) : (
             <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => location.reload()}>
               {t('shell.reload')}
@@ -43,6 +48,13 @@ export function SimulationStatusMessage() {
     case 'halted':
       return <HaltedAlert claim={status.claim} at={formatSimTime(status.at)} recording={status.recording} />
   }
+}
+
+/** Opens the URL's run without its position, and without the fingerprint that was taken there. */
+function reloadAtStart(): void {
+  const pairs = location.hash.slice(1).split('&')
+  history.replaceState(null, '', `#${pairs.filter((pair) => !/^(?:t|expect)=/.test(pair)).join('&')}`)
+  location.reload()
 }
 
 function HaltedAlert({

@@ -17,7 +17,7 @@ const MS_PER_CHARACTER = 100
 /**
  * Dismisses the notice after a timeout or once the user has moved to another moment. Returns event handlers that pause
  * the timeout on hover or focus. Notices about an invalid URL or a replay mismatch stay until the user's first action
- * or until dismissed.
+ * or until dismissed, and those about the end of the run until the user rewinds.
  */
 export function useNoticeAutoDismiss() {
   const session = useSession()
@@ -34,7 +34,7 @@ export function useNoticeAutoDismiss() {
     })
   }, [notice, session])
   useEffect(() => {
-    if (notice === null || isHeld || isUrlNotice(notice)) return
+    if (notice === null || isHeld || isUrlNotice(notice) || isEndOfRunNotice(notice)) return
     const timer = setTimeout(() => session.dismissNotice(), displayDurationMs(notice))
     return () => clearTimeout(timer)
   }, [notice, isHeld, session])
@@ -54,6 +54,8 @@ type PlaybackSnapshot = Pick<AppState, 'run' | 'moment'> & { readonly mode: Play
 /** Returns whether a notice is stale because the user has since acted or moved to another moment. */
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
   if (isUrlNotice(notice)) return now.run.lastAction !== before.run.lastAction
+  // Pausing fast playback reloads the same moment in a new epoch, which is not the user's doing.
+  if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
   if (now.run.epoch !== before.run.epoch || now.mode === 'scrubbing') return true
   const staysPaused = before.mode === 'paused' && now.mode === 'paused'
   return (
@@ -70,6 +72,10 @@ function isSamePosition(
 
 function isUrlNotice({ error }: Notice): boolean {
   return error !== null && (error.why === 'several' || isReplayMismatch(error))
+}
+
+function isEndOfRunNotice({ error }: Notice): boolean {
+  return error?.why === 'run-ends' || error?.why === 'memory-full'
 }
 
 function displayDurationMs({ tone, text }: Notice): number {

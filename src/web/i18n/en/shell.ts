@@ -81,6 +81,7 @@ export const appShellTexts = {
   copyRecording: 'Copy recording',
   recordingCopied: 'Recording copied.',
   notCopied: 'This browser blocked access to the clipboard.',
+  openAtStart: 'Open this run at its start',
   startAgain: 'Start again',
   langFailed: 'This language could not be loaded, so the page is shown in English.',
   partFailed: 'This part of the page could not be loaded.',

@@ -77,6 +77,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   copyRecording: '复制运行记录',
   recordingCopied: '运行记录已复制。',
   notCopied: '这个浏览器不让页面复制。',
+  openAtStart: '从头打开这次运行',
   startAgain: '重新开始',
   langFailed: '这种语言的文字没能载入，页面先用英文。',
   partFailed: '页面的这一部分没能载入。',

@@ -1,0 +1,27 @@
+import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
+import { encodeRecording } from '../src/model/recording/encode-recording.ts'
+import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
+import { expect, test } from './site.ts'
+
+test('fast playback stops at the end of the run with a notice that stays until a rewind', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&members=1&t=3590s&speed=100&play=1`)
+  const notice = page.getByText('The run stops here').first()
+  await expect(notice).toBeVisible({ timeout: 90_000 })
+  // Pausing reloads the moment at full resolution.
+  await page.waitForTimeout(2000)
+  await expect(notice).toBeVisible()
+  await page.evaluate(`etcdscope.seek('3500s')`)
+  await expect(notice).toBeHidden()
+})
+
+test('a link to a moment that is too costly to reach still opens its run', async ({ page, site }) => {
+  const config = { ...defaultAppClusterConfig(7, '3.6'), workload: 1000 }
+  await page.goto(
+    `${site}#t=3600s&play=0&r=${encodeRecording({ version: RECORDING_VERSION, seed: 1, config, inputs: [] })}`,
+  )
+  await page.getByRole('button', { name: 'Open this run at its start' }).click({ timeout: 90_000 })
+  await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
+})
