@@ -70,7 +70,7 @@ test('a log with an error that needs repair also gets its recovery steps', async
   await chooseFiles(page, {
     'etcd.log': readFixture('excerpts/wal-cut-short-copied-from-k9s/input.log'),
   })
-  await expect(page.getByRole('article', { name: 'Diagnosis' })).toContainText('damaged')
+  await expect(page.getByRole('article', { name: 'Diagnosis' })).toContainText('its WAL was torn')
   await expect(page.getByRole('region', { name: 'How to recover' })).toContainText('WAL')
 })
 

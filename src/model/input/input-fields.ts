@@ -297,7 +297,7 @@ export const targetMembersFieldSpec: InputFieldSpec<readonly Name[]> = {
 /** Field for per-server flags, such as `--snapshot-count 5`. */
 export const serverFlagsFieldSpec: InputFieldSpec<ServerFlags> = {
   example: '--snapshot-count 5',
-  note: 'or another per-server flag',
+  note: 'or another simulated flag; if yours is not simulated, "etcd --FLAG=VALUE" says why',
   schema: record(
     pipe(string(), check(isServerFlag, 'is not known to this version')),
     s.stringSchema(256),
@@ -309,10 +309,7 @@ export const serverFlagsFieldSpec: InputFieldSpec<ServerFlags> = {
       const [flag = '', attached] = words.shift()?.slice(2).split(/=(.*)/) ?? []
       const isNext = words[0] === undefined || words[0].startsWith('--')
       const value = attached ?? (isNext ? 'true' : (words.shift() ?? ''))
-      if (!isServerFlag(flag)) {
-        fail(`--${flag} is not simulated here; run "etcd --${flag}=VALUE" to see why`)
-        return null
-      }
+      if (!isServerFlag(flag)) return null
       const setting = parseServerFlag(flag, value)
       if (!setting.ok) fail(`--${flag} does not take "${value}": ${setting.error}`)
       flags[flag] = value

@@ -396,6 +396,6 @@ it('restart takes --flag=value, and says so if a flag is not simulated', () => {
   const { sim } = playLabScript('crash n1\nrestart n1 --snapshot-count=5\nwait 1s')
   expect(sim.member('n1').server?.options.config.snapshotCount).toBe(5)
   expect(JSON.stringify(parseLabScript('restart n1 --peer-cert-file=x'))).toContain(
-    '--peer-cert-file is not simulated',
+    'if yours is not simulated',
   )
 })

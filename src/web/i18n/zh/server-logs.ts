@@ -93,8 +93,8 @@ export const serverLogTexts: ServerLogTexts = {
       '常见原因是磁盘写满。所用版本的最新补丁能修复这条记录，所以不要移除该成员，也不要删除它的文件。',
     ],
     'peers-down': ({ member, seconds }) => [
-      `停机的成员太多，凑不够半数以上，${member} 没有 leader${lasting(seconds)}`,
-      '它们的日志显示，它们后来重新启动了。请到它们的主机上查明停机的原因。',
+      `宕机的成员太多，凑不够半数以上，${member} 没有 leader${lasting(seconds)}`,
+      '它们的日志显示，它们后来重新启动了。请到它们的主机上查明宕机的原因。',
     ],
     'small-quota': () => [
       '仅凭这些日志无法判断是否发生了故障',
