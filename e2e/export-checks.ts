@@ -6,10 +6,14 @@ import { readFile } from 'node:fs/promises'
  * on screen.
  */
 export async function findSvgExportProblems(page: Page, retries = 2): Promise<readonly string[]> {
-  const listMarks = (): Promise<readonly string[]> =>
-    page.evaluate(() =>
+  const listMarks = async (): Promise<readonly string[]> => {
+    // An earlier click may have left the pointer on a member, and its hover outline is not part of the picture.
+    await page.mouse.move(0, 0)
+    await expect(page.locator('main [data-mark="hover"]')).toHaveCount(0)
+    return page.evaluate(() =>
       [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
     )
+  }
   const onScreen = await listMarks()
   const text = await downloadSvg(page)
   // On a busy machine, the picture may not have been final when the export began.

@@ -46,6 +46,8 @@ test('the arrow keys step through a followed write, and each storage stage has a
   await followWrite(page, site)
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
+  // Wait for both seeks, or the later checks could match a caption that is only passing by.
+  await expect(page.locator('[data-narration]')).toHaveText(/After the fsync/)
   await page.keyboard.press('ArrowLeft')
   await expect(stage(page)).toHaveText(/^2 of 8/)
   await expect(page.locator('[data-narration]')).toHaveText(/appends entry/)

@@ -55,6 +55,7 @@ export function createPlayheadMethods(
   modes: UiModesActor,
 ): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
+  /** Settles after all seeks so far. A relative move waits for it, so that it starts where they end. */
   let lastSeek = Promise.resolve()
   const scrubber = new ScrubSeekQueue(async (at) => {
     await seekPos(posAtEndOfInstant(Math.floor(at)))
@@ -85,6 +86,7 @@ export function createPlayheadMethods(
       }
     },
     step: async (n, unit) => {
+      await lastSeek
       await run.settled()
       modes.send({ type: 'PAUSE' })
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
@@ -104,6 +106,7 @@ export function createPlayheadMethods(
       return seeking
     },
     seekLandmark: async (direction, what) => {
+      await lastSeek
       await run.settled()
       modes.send({ type: 'PAUSE' })
       await run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })
