@@ -3,13 +3,19 @@ import { readFile } from 'node:fs/promises'
 
 /**
  * Exports the stage as SVG with the page's header menu, and returns the differences between the file's marks and those
- * on screen.
+ * on screen. `selection` is the page's selection as a link writes it, such as `entry:n4:20`.
  */
-export async function findSvgExportProblems(page: Page, retries = 2): Promise<readonly string[]> {
+export async function findSvgExportProblems(
+  page: Page,
+  selection = '',
+  retries = 2,
+): Promise<readonly string[]> {
+  // The member that holds a selected entry or file has the same outline as a member under the pointer.
+  const outlinedMembers = /^(entry|file):/.test(selection) ? 1 : 0
   const listMarks = async (): Promise<readonly string[]> => {
     // An earlier click may have left the pointer on a member, and its hover outline is not part of the picture.
     await page.mouse.move(0, 0)
-    await expect(page.locator('main [data-mark="hover"]')).toHaveCount(0)
+    await expect(page.locator('main [data-mark="hover"]')).toHaveCount(outlinedMembers)
     return page.evaluate(() =>
       [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
     )
@@ -18,7 +24,7 @@ export async function findSvgExportProblems(page: Page, retries = 2): Promise<re
   const text = await downloadSvg(page)
   // On a busy machine, the picture may not have been final when the export began.
   if (retries > 0 && String(await listMarks()) !== String(onScreen))
-    return findSvgExportProblems(page, retries - 1)
+    return findSvgExportProblems(page, selection, retries - 1)
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
   const saved = new Set(ids)
   return [

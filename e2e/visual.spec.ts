@@ -52,7 +52,7 @@ for (const [i, moment] of VISUAL_SCENARIOS.entries())
     const page = await shared.page('')
     await showVisualScenario(page, shared.site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
     await expectNoProblemsOnAll(page, moment, toDisplays(DESKTOP_SCREENS))
-    expect.soft(await findSvgExportProblems(page), 'the saved picture').toEqual([])
+    expect.soft(await findSvgExportProblems(page, moment.select), 'the saved picture').toEqual([])
     await expectNoProblemsOnAll(page, moment, toDisplays(TOUCH_SCREENS))
     // A recording that is too large for a URL cannot be embedded or presented.
     if (moment.recording === undefined) {
