@@ -406,3 +406,25 @@ test('a process that systemd kills because it shuts down slowly was stopped, not
   )
   expect(diagnosis.cause).toBe('stopped-from-outside')
 })
+
+test('of several hasty stops, the one that left two members out the longest is reported', () => {
+  const { summary, details } = describeLogReport(read(...logsOf('g_too_fast')), en)
+  expect(summary).toContain('06:15:50 UTC, m2 was stopped before m3 was back')
+  expect(details).toContain('for 1.2 s')
+})
+
+test.each(['2026-01-01T10:00:00Z myapp: ', 'Jan  1 10:00:00 host myapp[7]: ', 'app-1  | '])(
+  'the shutdown of another program is not etcd’s: %s',
+  (prefix) => {
+    expect(read(startAt(0), `${prefix}received signal; shutting down\n`).diagnosis.cause).toBe('none')
+  },
+)
+
+test.each([
+  'failed to apply request: etcdserver: no space',
+  'database space quota exceeded',
+  'message exceeded backend quota; raising alarm',
+  'alarm NOSPACE raised',
+])('a full quota gets its repair steps, whichever line shows it: %s', (message) => {
+  expect(inspectFile(startAt(0) + zap(60, message)).output).toContain('etcdctl alarm disarm')
+})

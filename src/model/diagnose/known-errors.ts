@@ -32,7 +32,7 @@ export const KNOWN_ERRORS = {
   },
   'no-space': {
     pattern:
-      /database space exceeded|alarm:NOSPACE|NOSPACE|exceeded backend quota|etcdBackendQuotaLowSpace|etcdDatabaseQuotaLowSpace/,
+      /database space (?:quota )?exceeded|etcdserver: no space(?! left)|NOSPACE|exceeded backend quota|etcdBackendQuotaLowSpace|etcdDatabaseQuotaLowSpace/,
     scene: 'space-quota',
     nextCommands: [STATUS, 'etcdctl get --prefix --limit=1 -w json ""'],
   },

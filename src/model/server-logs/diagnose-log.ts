@@ -118,10 +118,12 @@ function isStrayConnection(history: LogHistory, [first, second]: readonly LogEve
   return isSingle && first.text.startsWith('rejected connection') && history.all('ready', 'leader').length > 0
 }
 
+/** Finds the stop in a rolling restart that left two members out for the longest time. */
 function findHastyRestart(history: LogHistory): Finding | null {
   const restarts = history.downtimes.filter(
     ({ member, proof }) => member !== null && ['stop', 'peer-down'].includes(proof.kind),
   )
+  let worst: Finding | null = null
   for (const first of restarts) {
     const { restart } = first
     if (restart === null) continue
@@ -138,15 +140,18 @@ function findHastyRestart(history: LogHistory): Finding | null {
         // Without a signal, only the timing shows that the two are steps of one procedure.
         restart.at - at < (proof.kind === 'stop' ? 60_000 : 2000),
     )
-    if (second !== undefined)
-      return {
+    if (second === undefined) continue
+    const duration = (back ?? restart).at - second.at
+    if (duration > (worst?.duration ?? 0))
+      worst = {
         cause: 'restarted-too-fast',
         events: [second.proof, first.proof, restart, back, second.restart],
         member: second.member,
         peer: first.member,
+        duration,
       }
   }
-  return null
+  return worst
 }
 
 /** Returns by how many terms a member's elections have outrun its log. */

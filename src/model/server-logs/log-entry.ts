@@ -36,6 +36,8 @@ const UNFORMATTED =
 /** Matches the start of a message by or about an etcd server, for lines without etcd's own header. */
 const SERVER_MESSAGE =
   /slow fdatasync|sync duration of \d|(?:leader )?failed to send out heartbeat on time|apply request took too long|rejected connection (?:from|on) |health check for peer |prober (?:detected|found) |received signal; shutting down|request (?:sent was ignored|cluster ID mismatch)|failed to allocate space when|write \S{1,200}\/member\/wal\/|etcd\.service: [Mm]ain process exited|Killed process \d+ \(etcd\)|(?<=\b(?:etcdmain|rafthttp): )\w/
+/** Matches a shutdown message under the name of a program or container that is not etcd. */
+const FOREIGN_SIGNAL = /^(?!.*etcd).*[:|] received signal/
 const GO_CRASH = /^(?:panic|fatal error): /
 const ETCD_PACKAGE =
   /^(?:[\w.@/-]*\/)?(?:etcdserver|etcdmain|embed|raft|rafthttp|wal|mvcc|backend|membership|snap|v3rpc|v3compactor|osutil|traceutil|fileutil|etcdhttp|lease|bbolt)\b/
@@ -102,7 +104,7 @@ export function parseLogEntry(line: string): LogEntry | null {
     fields: '',
     level: GO_CRASH.test(message) ? 'fatal' : null,
     prefix: line.slice(0, start),
-    isEtcd: known >= 0,
+    isEtcd: known >= 0 && !FOREIGN_SIGNAL.test(line),
   }
 }
 

@@ -92,9 +92,9 @@ export const serverLogTexts: ServerLogTexts = {
       `${member} and ${peer} lost their connection while another member still reached both`,
       'Check routes and firewall rules between these two hosts, in both directions.',
     ],
-    'restarted-too-fast': ({ member, peer }) => [
+    'restarted-too-fast': ({ member, peer, seconds }) => [
       `${member} was stopped before ${peer} was back from its restart`,
-      'Two members were out at once, which costs a cluster of three its majority. Wait for endpoint health to pass before you stop the next member.',
+      `Two members were out at once${lasting(seconds || null)}, which costs a cluster of three its majority. Wait for endpoint health to pass before you stop the next member.`,
     ],
     upgrade: ({ member }) => [
       `${member} restarted with a newer release`,

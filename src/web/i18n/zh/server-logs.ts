@@ -72,9 +72,9 @@ export const serverLogTexts: ServerLogTexts = {
       `${member} 与 ${peer} 之间的连接中断，而另一个成员仍能连通双方`,
       '请检查这两台主机之间双向的路由和防火墙规则。',
     ],
-    'restarted-too-fast': ({ member, peer }) => [
+    'restarted-too-fast': ({ member, peer, seconds }) => [
       `${peer} 重启后尚未恢复，${member} 就被停止了`,
-      '两个成员同时不可用，三成员集群就凑不齐过半成员。请等 endpoint health 通过后再停止下一个成员。',
+      `两个成员同时不可用${lasting(seconds || null)}，三成员集群因此凑不齐过半成员。请等 endpoint health 通过后再停止下一个成员。`,
     ],
     upgrade: ({ member }) => [
       `${member} 以更新的版本重启`,
