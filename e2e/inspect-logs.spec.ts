@@ -34,6 +34,8 @@ test('the logs of three members, one of them gzipped, give one diagnosis with it
     /m2\.log\.1\.gz:\d+/,
   )
 
+  await expect(evidence.filter({ hasText: 'lost leader' }).first()).toContainText('about m2')
+
   const strip = page.getByRole('region', { name: 'Who led when' })
   await expect(strip.locator('[data-evidence]')).toHaveCount(await evidence.count())
   await strip.getByText('Show as text').click()

@@ -5,6 +5,7 @@ export const texts = {
   diagnosis: 'Diagnosis',
   evidence: 'Evidence',
   source: (p: { file: string; line: number }) => (p.file === '' ? `line ${p.line}` : `${p.file}:${p.line}`),
+  about: (name: string) => `about ${name}`,
   next: 'What to fetch next',
   recover: 'How to recover',
 

@@ -4,6 +4,7 @@ export const texts: typeof en = {
   diagnosis: '诊断',
   evidence: '证据',
   source: (p) => (p.file === '' ? `第 ${p.line} 行` : `${p.file}:${p.line}`),
+  about: (name: string) => `涉及 ${name}`,
   next: '接下来要收集什么',
   recover: '如何恢复',
 

@@ -8,6 +8,7 @@ import { useElementSize } from '../../kit/use-size.ts'
 import {
   findStripRanges,
   formatLogTime,
+  listDowntimes,
   listLanes,
   logMemberName,
   pickTickFormat,
@@ -118,6 +119,10 @@ function Lanes({
         const evidence = report.evidence.flatMap(({ member, at }, i) =>
           member === id && at !== null ? [{ number: i + 1, at: x(at) }] : [],
         )
+        // The lane is interrupted while the member is down.
+        const gaps = listDowntimes(report, id).map(
+          ([stop, start]) => `H${x(stop)}M${x(Math.min(start, to))} 0`,
+        )
         const badges = spreadPositions(
           evidence.map(({ at }) => at),
           2 * BADGE_RADIUS + 2,
@@ -129,7 +134,11 @@ function Lanes({
               <title>{name}</title>
               {label}
             </text>
-            <path className={styles.lane} data-dashed={!hasLog || undefined} d={`M${left} 0H${right}`} />
+            <path
+              className={styles.lane}
+              data-dashed={!hasLog || undefined}
+              d={`M${left} 0${gaps.join('')}H${right}`}
+            />
             {terms.map(({ term, from: start, to: end }) => {
               const [x0, x1] = [x(start ?? from), x(end ?? to)]
               const isNearEnd = x0 > (left + right) / 2

@@ -5,7 +5,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 import { CopyableShellCommands } from './AdviceSection.tsx'
 import panel from './InspectPanel.module.css'
-import { formatLogTime, logMemberName } from './leader-strip-layout.ts'
+import { formatLogTime, listMentionedMembers, logMemberName } from './leader-strip-layout.ts'
 import { LeaderStrip } from './LeaderStrip.tsx'
 import { useLogViewTexts } from './log-view-texts.ts'
 import styles from './ServerLogDiagnosis.module.css'
@@ -41,6 +41,9 @@ export function ServerLogDiagnosis({
                   {member !== null && <strong>{logMemberName(report, member)}</strong>}
                   {at !== null && <span>{formatLogTime(report, at)}</span>}
                   <span>{texts.source({ file, line })}</span>
+                  {listMentionedMembers(report, { text, member }).map((name) => (
+                    <span key={name}>{texts.about(name)}</span>
+                  ))}
                 </span>
                 <code>{text}</code>
               </li>

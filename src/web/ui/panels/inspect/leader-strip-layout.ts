@@ -1,6 +1,6 @@
 import { extent, utcFormat } from 'd3'
 
-import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
+import type { LogEvidence, ServerLogReport } from '../../../../model/server-logs/log-report.ts'
 
 /** A start and an end, in ms since the epoch. */
 export type TimeRange = readonly [from: number, to: number]
@@ -9,6 +9,8 @@ const MAX_LANES = 9
 const MIN_INCIDENT_MARGIN_MS = 20_000
 /** The incident gets a range of its own if the whole log is at least this many times longer. */
 const MIN_ZOOM = 4
+/** A member may still log warnings this long after it was told to stop. */
+const SHUTDOWN_MS = 10_000
 const DAY_MS = 86_400_000
 
 /**
@@ -46,6 +48,30 @@ export function listLanes(report: ServerLogReport): readonly (string | null)[] {
 export function logMemberName({ members }: ServerLogReport, id: string): string {
   const name = members.find((member) => member.id === id)?.name ?? id
   return members.some((other) => other.id !== id && other.name === name) ? id : name
+}
+
+/** Returns the names of the members that a line of evidence mentions by ID, except the one that wrote it. */
+export function listMentionedMembers(
+  report: ServerLogReport,
+  { text, member }: Pick<LogEvidence, 'text' | 'member'>,
+): string[] {
+  const words = new Set(text.split(/\W+/))
+  return report.members
+    .filter(({ id }) => id !== member && words.has(id) && logMemberName(report, id) !== id)
+    .map(({ id }) => logMemberName(report, id))
+}
+
+/**
+ * Returns the spans in which a member was not running, in order. The last ends at infinity if it never started again.
+ * A stop with no start before the member's later lines proves no span, because the log has a gap there.
+ */
+export function listDowntimes({ marks }: Pick<ServerLogReport, 'marks'>, id: string | null): TimeRange[] {
+  const own = marks.filter(({ member }) => member === id)
+  return own.flatMap(({ kind, at }, i): TimeRange[] => {
+    if (kind !== 'stop') return []
+    const next = own.find((one, j) => j > i && (one.kind === 'start' || one.at > at + SHUTDOWN_MS))
+    return next === undefined || next.kind === 'start' ? [[at, next?.at ?? Infinity]] : []
+  })
 }
 
 /** Formats a time in UTC, with the month and day if the log spans more than one date. */
