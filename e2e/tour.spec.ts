@@ -123,6 +123,12 @@ test('the first screen links to the assignment editor', async ({ page, site }) =
   await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
+test('the first screen links to Inspect', async ({ page, site }) => {
+  await page.goto(site)
+  await page.getByRole('button', { name: 'Inspect your logs' }).click()
+  await expect(page.getByLabel('Or paste what you have')).toBeVisible()
+})
+
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -38,6 +38,7 @@ export const appShellTexts = {
   details: 'Details',
   detailsHint: 'Logs, disks, keys, members, the console, metrics and the detailed timeline',
   createAssignment: 'Create an assignment',
+  inspectLogs: 'Inspect your logs',
   pageLinkCopied: 'Link copied.',
   lecture: 'Present',
   lectureHint: 'Presentation mode: a large stage and large captions ( l )',

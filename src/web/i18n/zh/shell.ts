@@ -35,6 +35,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   details: '详情',
   detailsHint: '日志、磁盘、键、成员、控制台、指标和详细时间轴',
   createAssignment: '出一道题',
+  inspectLogs: '诊断你的日志',
   pageLinkCopied: '链接已复制。',
   lecture: '全屏',
   lectureHint: '给整个教室看：图大，字也大（ l ）',
