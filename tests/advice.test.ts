@@ -14,7 +14,8 @@ import { REMEDIES, type RemedyId, RISKS } from '../src/model/advice/remedies.ts'
 import { diagnosePastedText } from '../src/model/diagnose/diagnose-text.ts'
 import { KNOWN_ERROR_IDS, KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
 import { describeAdviceStep } from '../src/web/i18n/advice.ts'
-import { createCatalogTranslator } from '../src/web/i18n/translator.ts'
+import { inspectTexts } from '../src/web/i18n/en/inspect.ts'
+import { createCatalogTranslator, translatorOf } from '../src/web/i18n/translator.ts'
 
 const REMEDY_IDS = Object.keys(REMEDIES) as RemedyId[]
 const CONTEXTS = ([null, '3.4', '3.5.5', '3.7.4'] as const).flatMap((release) =>
@@ -83,7 +84,7 @@ test.each([
   const opened = openDataDirs(files.ok ? files.value : [])
   if (!opened.ok) throw new Error(opened.error)
   const report = buildInspectOverview(opened.value)
-  const t = createCatalogTranslator('inspect', 'en')
+  const t = translatorOf(inspectTexts, 'en')
   const [first] = (report.verdict?.warnings ?? []).map((warning) => adviceForWarning(warning, report, t))
   expect(idsOf(first?.steps ?? [])).toEqual(expected)
   expect(buildRecoveryPlan(opened.value)?.steps[0]?.action).toBe('keep')

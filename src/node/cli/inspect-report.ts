@@ -12,7 +12,8 @@ import {
   formatReleaseBootResult,
 } from '../../web/i18n/inspect-report.ts'
 import { formatAdviceSteps } from '../../web/i18n/advice.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { inspectTexts } from '../../web/i18n/en/inspect.ts'
+import { translatorOf } from '../../web/i18n/translator.ts'
 import type {
   InspectedMember,
   InspectedFilesReport,
@@ -23,7 +24,7 @@ import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
 
 /** Formats the Inspect page's findings about a set of data files as plain text. */
 export function formatInspectReport(opened: InspectedFilesReport, space: SpaceUsageView | null): string {
-  const t = createCatalogTranslator('inspect', 'en')
+  const t = translatorOf(inspectTexts, 'en')
   const { verdict, backup } = opened
   const head = formatBootVerdictHeadline(opened, t)
   const advice = [

@@ -1,5 +1,6 @@
 import type { Json } from '../../base/big-json.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { inspectTexts } from '../../web/i18n/en/inspect.ts'
+import { translatorOf } from '../../web/i18n/translator.ts'
 import { formatRecoveryCommands, describeRecoveryPlan } from '../../web/i18n/inspect-report.ts'
 import { usesMarkCompacted } from '../../model/data-dirs/recovery-plan.ts'
 import type { SimulatedRecoveryPlan } from '../../model/protocol/view/inspect.ts'
@@ -7,7 +8,7 @@ import type { SimulatedRecoveryPlan } from '../../model/protocol/view/inspect.ts
 /** Formats a recovery plan as shell commands, together with the result of simulating it. */
 export function formatRecoveryPlan(recovery: SimulatedRecoveryPlan): string {
   const { plan } = recovery
-  const t = createCatalogTranslator('inspect', 'en')
+  const t = translatorOf(inspectTexts, 'en')
   const way = [
     ...(plan.strategy === 'restore' ? [] : [t(`way-${plan.strategy}`)]),
     ...describeRecoveryPlan(recovery, t),

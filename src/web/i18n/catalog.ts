@@ -20,10 +20,12 @@ export type Catalogs = typeof catalogs
 export type CatalogName = keyof Catalogs
 
 /** Translation function for one catalog: `t('size')`, `t('segments', { n: 2 })`. */
-export interface CatalogTranslator<A extends CatalogName> {
-  <K extends keyof Catalogs[A] & string>(
+export interface TranslatorOf<C extends MessageCatalog> {
+  <K extends keyof C & string>(
     key: K,
-    ...params: Catalogs[A][K] extends (p: infer P) => string ? [params: P] : []
+    ...params: C[K] extends (p: infer P) => string ? [params: P] : []
   ): string
   readonly lang: Lang
 }
+
+export type CatalogTranslator<A extends CatalogName> = TranslatorOf<Catalogs[A]>

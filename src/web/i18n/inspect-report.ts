@@ -25,9 +25,10 @@ import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
 import { groupRecoveryStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../model/releases/releases.ts'
 import { formatEtcdStartCommand } from '../../model/script/start-command.ts'
-import type { CatalogTranslator } from './catalog.ts'
+import type { TranslatorOf } from './catalog.ts'
+import type { inspectTexts } from './en/inspect.ts'
 
-export type InspectTranslator = CatalogTranslator<'inspect'>
+export type InspectTranslator = TranslatorOf<typeof inspectTexts>
 
 /** A finding about inspected files, with an explanation and the steps that address it. */
 export interface InspectAdvice {

@@ -1,6 +1,6 @@
 import { type Lang, DEFAULT_LANG } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
-import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName } from './catalog.ts'
+import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName, TranslatorOf } from './catalog.ts'
 import { language as english } from './en/language.ts'
 import type { LanguagePack } from './language.ts'
 
@@ -79,6 +79,11 @@ function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, la
 
 export function createCatalogTranslator<A extends CatalogName>(area: A, lang: Lang): CatalogTranslator<A> {
   const catalog: MessageCatalog = getLanguagePack(lang).catalogs[area]
+  return translatorOf(catalog as Catalogs[A], lang)
+}
+
+/** Returns the translation function of a catalog in `lang`, also of one that loads with its page. */
+export function translatorOf<C extends MessageCatalog>(catalog: C, lang: Lang): TranslatorOf<C> {
   const read = (key: string, ...params: readonly unknown[]): string => resolveText(catalog[key], key, params)
   return Object.assign(read, { lang })
 }

@@ -6,7 +6,8 @@ import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { extractIfArchive, openDataDirs } from '../../etcd/datadir/inspect.ts'
 import { buildRecoveryPlan } from '../../etcd/datadir/recovery-plan.ts'
 import { formatRecoveryCommands } from '../../web/i18n/inspect-report.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { inspectTexts } from '../../web/i18n/en/inspect.ts'
+import { translatorOf } from '../../web/i18n/translator.ts'
 import { usesMarkCompacted } from '../../model/data-dirs/recovery-plan.ts'
 import { planAndTestRecovery } from './recovery.ts'
 
@@ -90,7 +91,7 @@ test('a damaged data dir is backed up first, and never overwritten by the restor
 
 test('the copied plan shows which machine each command is for', () => {
   const { found } = planOf((path) => path.startsWith('m1/'))
-  const lines = formatRecoveryCommands(found.plan, createCatalogTranslator('inspect', 'en')).split('\n')
+  const lines = formatRecoveryCommands(found.plan, translatorOf(inspectTexts, 'en')).split('\n')
   expect(lines.filter((line) => /^(###|etcd)/.test(line)).map((line) => line.slice(0, 20))).toEqual([
     '### On m1',
     'etcd --name m1 --dat',

@@ -6,7 +6,7 @@ const DEFRAG_BLOCKS =
 
 const countWithNoun = (n: number, one: string, many: string): string => `${n} ${pluralize(n, one, many)}`
 
-/** Texts for the Inspect page. etcd's log lines and file names are not translated. */
+/** Texts for the Inspect page, which load with it. etcd's log lines and file names are not translated. */
 export const inspectTexts = {
   inspect: 'Inspect',
   bytes: (p: { bytes: number }) => humanBytes(p.bytes),

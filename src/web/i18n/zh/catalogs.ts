@@ -22,7 +22,6 @@ import { guideTexts } from './guide.ts'
 import { staticGuideTexts } from './guide-pages.ts'
 import { handoutTexts } from './handout.ts'
 import { helpTexts } from './help.ts'
-import { inspectTexts } from './inspect.ts'
 import { keys } from './keys.ts'
 import { legendTexts } from './legend.ts'
 import { loadingTexts } from './loading.ts'
@@ -63,7 +62,6 @@ export const catalogs = {
   guidePages: staticGuideTexts,
   handout: handoutTexts,
   help: helpTexts,
-  inspect: inspectTexts,
   keys,
   legend: legendTexts,
   loading: loadingTexts,

@@ -6,10 +6,10 @@ import type { AdviceStep } from '../../../../model/advice/advice.ts'
 import { describeAdviceStep } from '../../../i18n/advice.ts'
 import type { AdviceTexts } from '../../../i18n/en/advice.ts'
 import type { InspectAdvice } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import { copyText } from '../../kit/copy-text.ts'
 import styles from './AdviceSection.module.css'
+import { useInspectT } from './inspect-texts.ts'
 
 const TEXTS = import.meta.glob<AdviceTexts>('../../../i18n/*/advice.ts', {
   eager: true,
@@ -28,7 +28,7 @@ export function AdviceSection({
   /** Content that replaces the advice's own steps, when more steps are needed. */
   readonly children?: ReactNode
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { summary, details, steps } = advice
   const startsServers = steps.some(startsServer)
   return (
@@ -43,7 +43,7 @@ export function AdviceSection({
 
 /** Shows the steps of advice in order, each with its commands. */
 export function AdviceSteps({ steps }: { readonly steps: readonly AdviceStep[] }) {
-  const { lang } = useT('inspect')
+  const { lang } = useInspectT()
   if (steps.length === 0) return null
   return (
     <ol className={styles.steps}>
@@ -108,7 +108,7 @@ export function CopyButton({
   readonly className: string
   readonly label?: 'copy' | 'copyAll'
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const [copied, setCopied] = useState(false)
   return (
     <button type="button" className={className} onClick={() => void copyText(text).then(setCopied)}>

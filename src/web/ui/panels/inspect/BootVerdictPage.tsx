@@ -8,7 +8,6 @@ import {
   findWarningNeedingRecovery,
   formatDbSpaceHeadline,
 } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import type {
   InspectedMember,
   InspectedFilesReport,
@@ -28,6 +27,7 @@ import { DryRunStatus } from './DryRunStatus.tsx'
 import { ReleaseCompatibility } from './ReleaseCompatibility.tsx'
 import { AdviceSection } from './AdviceSection.tsx'
 import { type DataDirRunner, useDataDirRunner } from './use-data-dir-runner.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * Shows whether the data dirs can start and on which releases, what to do if not, and a summary of one member's files.
@@ -41,7 +41,7 @@ export function BootVerdictPage({
   readonly opened: InspectedFilesReport
   readonly member: InspectedMember
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const runner = useDataDirRunner(inspector, opened)
   const { verdict, problem, backup } = opened
   const releaseIndex = verdict === null ? 0 : MINOR_VERSIONS.indexOf(verdict.release)
@@ -125,7 +125,7 @@ function MainButton({
   readonly verdict: BootVerdictSummary
   readonly runner: DataDirRunner
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { release, byRelease, serves, warnings } = verdict
   const needsSnapshotFirst = warnings[0]?.kind === 'snapshot-before-3.7'
   const next = MINOR_VERSIONS[MINOR_VERSIONS.indexOf(release) + 1]
@@ -161,7 +161,7 @@ function DbSizeSummary({
   readonly inspector: InspectSession
   readonly memberIndex: number
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const response = useWorkerQuery({ about: 'space', member: memberIndex, depth: 0 }, (query) =>
     inspector.query(query),
   ).data
@@ -176,7 +176,7 @@ function DbSizeSummary({
 }
 
 function ClusterMembers({ member }: { readonly member: InspectedMember }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { members, removed, memberId } = member
   if (members.length === 0) return null
   return (

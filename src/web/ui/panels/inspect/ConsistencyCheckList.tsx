@@ -1,13 +1,13 @@
 import { Check, X } from 'lucide-react'
 
 import { formatConsistencyCheck } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import type { ConsistencyCheckResult } from '../../../../model/protocol/view/inspect.ts'
 import styles from './InspectPanel.module.css'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Lists the consistency checks between the WAL, the snapshots and the db, each with its result, file and offset. */
 export function ConsistencyCheckList({ checks }: { readonly checks: readonly ConsistencyCheckResult[] }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   if (checks.length === 0) return null
   return (
     <section aria-label={t('checks')}>

@@ -1,10 +1,10 @@
 import { quorumSize } from '../../../../base/quorum.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedFilesReport } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { type DataDirRunner, countVoters } from './use-data-dir-runner.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * Lets the user choose which members start when the opened data dirs are run in the simulator, and explains the
@@ -19,7 +19,7 @@ export function DataDirRunControls({
   readonly opened: InspectedFilesReport
   readonly lab: DataDirRunner
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { members } = opened
   const dirs = members.flatMap(({ dir, name, wal }, place) =>
     wal === null ? [] : [{ place, name: name ?? dir }],

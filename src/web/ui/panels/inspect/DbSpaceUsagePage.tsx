@@ -1,13 +1,13 @@
 import { useState } from 'react'
 
 import { adviceForSpaceUsage, formatDbSpaceHeadline, dbSpaceBreakdown } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, SpaceUsageView } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { AdviceSection } from './AdviceSection.tsx'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Prefix depths for grouping keys. 0 groups by Kubernetes resource, or by the first path segment for other keys. */
 const DEPTHS = [0, 1, 2, 3, 4] as const
@@ -24,7 +24,7 @@ export function DbSpaceUsagePage({
   readonly member: InspectedMember
   readonly onKey: (key: string) => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const [depth, setDepth] = useState<number>(0)
   const response = useWorkerQuery({ about: 'space', member: memberIndex, depth }, (query) =>
     inspector.query(query),
@@ -89,7 +89,7 @@ export function DbSpaceUsagePage({
 
 /** Breaks down the db file's size, and shows how much compaction and defragmentation would reclaim. */
 function FileBreakdown({ space }: { readonly space: SpaceUsageView }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { size } = space
   const advice = adviceForSpaceUsage(space, t)
   const parts = dbSpaceBreakdown(space)
@@ -121,7 +121,7 @@ function FileBreakdown({ space }: { readonly space: SpaceUsageView }) {
 }
 
 function Prefixes({ space }: { readonly space: SpaceUsageView }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { prefixes, more } = space
   const largest = prefixes[0]?.bytes ?? 1
   return (

@@ -1,10 +1,9 @@
 import { useEffect, useRef } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
-import type { InspectTranslator } from './inspect-texts.ts'
+import { type InspectTranslator, useInspectT } from './inspect-texts.ts'
 import { type DataDirDryRun, getDryRunProgress, type DryRunProgress } from './dry-run.ts'
 
 /**
@@ -19,7 +18,7 @@ export function DryRunStatus({
   /** Whether commands for the user's own machines are shown below. */
   readonly hasCommands: boolean
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const dryRun = inspector.currentDryRun()
   const progress = useApp(({ moment }) =>
     moment === null || dryRun === null ? null : getDryRunProgress(moment, dryRun),

@@ -7,6 +7,7 @@ import { collectPickedFiles } from './collect-files.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession, InspectorState, InspectError } from './inspect-session.ts'
 import { PasteTextForm } from './PasteTextForm.tsx'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * The Inspect page while nothing is open: file pickers, a paste box, a privacy note and the error from the last
@@ -19,7 +20,7 @@ export function InspectEmptyState({
   readonly inspector: InspectSession
   readonly state: InspectorState
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const pastedT = useT('diagnosis')
   const files = useRef<HTMLInputElement>(null)
   const dir = useRef<HTMLInputElement>(null)

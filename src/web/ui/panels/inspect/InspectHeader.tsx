@@ -1,10 +1,10 @@
 import { Plus } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Header of the Inspect page: names the open files or text, with controls to switch, close or open more. */
 export function InspectHeader({
@@ -17,7 +17,7 @@ export function InspectHeader({
   readonly note: string
   readonly children?: ReactNode
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { documents, current } = inspector.state
   return (
     <div className={styles.head}>
@@ -53,7 +53,7 @@ export function InspectHeader({
 
 /** Buttons that lead from the file picker back to the files and texts that are already open. */
 export function OpenDocumentsNav({ inspector }: { readonly inspector: InspectSession }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { documents } = inspector.state
   if (documents.length === 0) return null
   return (

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, KeyHistoryView } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Shows all revisions of one key: those still in the db, and the WAL entries that mention it. */
 export function InspectKeyHistory({
@@ -22,7 +22,7 @@ export function InspectKeyHistory({
   readonly searchedKey: string
   readonly onSearch: (key: string) => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const response = useWorkerQuery({ about: 'key', member: memberIndex, key: searchedKey }, (query) =>
     inspector.query(query),
   ).data
@@ -78,7 +78,7 @@ function History({
   readonly hasSearched: boolean
   readonly onSearch: (key: string) => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { revisions, entries, similarKeys, compactRevision } = history
   return (
     <>
@@ -116,7 +116,7 @@ function Value({
   readonly at: { readonly main: number; readonly sub: number }
   readonly text: string
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const [open, setOpen] = useState(false)
   const response = useWorkerQuery(open ? { about: 'value', member: memberIndex, ...at } : null, (query) =>
     inspector.query(query),
@@ -145,7 +145,7 @@ function Revisions({
   readonly inspector: InspectSession
   readonly memberIndex: number
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   return (
     <table className={styles.table}>
       <caption>{t('revisionsOf', { n: revisions.length, key })}</caption>
@@ -190,7 +190,7 @@ function Revisions({
 }
 
 function Entries({ history: { entries } }: { readonly history: KeyHistoryView }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   return (
     <>
       <table className={styles.table}>

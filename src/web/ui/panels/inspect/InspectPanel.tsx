@@ -19,13 +19,14 @@ import { DbSpaceUsagePage } from './DbSpaceUsagePage.tsx'
 import { BootVerdictPage } from './BootVerdictPage.tsx'
 
 export { openDroppedFiles } from './open-dropped-files.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * The content of the Inspect page: reads the files of a real etcd entirely in the browser. Files can be dropped anywhere on the
  * page.
  */
 export function InspectPanel() {
-  const t = useT('inspect')
+  const t = useInspectT()
   const pastedT = useT('diagnosis')
   const inspector = getInspectSession(useSession())
   const state = useSyncExternalStore(inspector.subscribe, () => inspector.state)
@@ -107,7 +108,7 @@ function OpenedFiles({
   readonly place: InspectNavigationState
   readonly opened: InspectedFilesReport
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const member = opened.members[memberIndex]
   const pages = PAGES.filter((one) => one !== 'compare' || opened.compared !== null)
   if (member === undefined) return null

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import type {
   DbFileSummary,
   InspectedMember,
@@ -8,11 +7,11 @@ import type {
 } from '../../../../model/protocol/view/inspect.ts'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import styles from './InspectPanel.module.css'
-import type { InspectTranslator } from './inspect-texts.ts'
+import { type InspectTranslator, useInspectT } from './inspect-texts.ts'
 
 /** Summarizes an inspected member: its ids, its last log entry and hard state, and the state of its db. */
 export function InspectedMemberSummary({ member }: { readonly member: InspectedMember }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { wal, db, name, dir, memberId, clusterId } = member
   return (
     <dl className={styles.facts} aria-label={dir}>

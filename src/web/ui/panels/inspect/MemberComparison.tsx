@@ -1,8 +1,7 @@
-import { useT } from '../../../i18n/use-t.ts'
 import type { DataDirComparisonResult, InspectedMember } from '../../../../model/protocol/view/inspect.ts'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import styles from './InspectPanel.module.css'
-import type { InspectTranslator } from './inspect-texts.ts'
+import { type InspectTranslator, useInspectT } from './inspect-texts.ts'
 
 /** Compares the inspected members: which are ahead, where their logs diverge, and which entries a quorum has. */
 export function MemberComparison({
@@ -12,7 +11,7 @@ export function MemberComparison({
   readonly members: readonly InspectedMember[]
   readonly compared: DataDirComparisonResult
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { oneCluster, ahead, divergent, hashesDiffer } = compared
   return (
     <>
@@ -70,7 +69,7 @@ function quorumText({ quorumHolds, quorum, voters }: DataDirComparisonResult, t:
 }
 
 function Row({ member, isAhead }: { readonly member: InspectedMember; readonly isAhead: boolean }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { dir, wal, db } = member
   const file = db === null || 'problem' in db ? null : db
   return (

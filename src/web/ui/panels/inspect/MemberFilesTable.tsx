@@ -1,11 +1,10 @@
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, SnapFileSummary } from '../../../../model/protocol/view/inspect.ts'
 import styles from './InspectPanel.module.css'
-import type { InspectTranslator } from './inspect-texts.ts'
+import { type InspectTranslator, useInspectT } from './inspect-texts.ts'
 
 /** Lists each file in a member's data dir with its size and a summary of its contents. */
 export function MemberFilesTable({ member }: { readonly member: InspectedMember }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { wal, snaps, otherSnapFiles, db } = member
   return (
     <table className={styles.table}>

@@ -1,7 +1,6 @@
 import { Play } from 'lucide-react'
 
 import { formatRecoveryCommands, describeRecoveryPlan } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import { groupRecoveryStepsByMachine, usesMarkCompacted } from '../../../../model/data-dirs/recovery-plan.ts'
 import controls from '../../kit/controls.module.css'
 import { useWorkerQuery } from '../../kit/use-worker-query.ts'
@@ -10,6 +9,7 @@ import type { InspectSession } from './inspect-session.ts'
 import { DryRunStatus } from './DryRunStatus.tsx'
 import { type AdviceStep, stepsBeforeRecovery } from '../../../../model/advice/advice.ts'
 import { AdviceSteps, CopyableShellCommands, CopyButton } from './AdviceSection.tsx'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * Shows the recovery plan for a cluster that cannot recover on its own: the commands for each machine, tested in the
@@ -23,7 +23,7 @@ export function RecoverySteps({
   /** The advice that the plan details. Its less destructive steps are shown first. */
   readonly advice?: readonly AdviceStep[]
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const response = useWorkerQuery({ about: 'recovery' }, (query) => inspector.query(query)).data
   if (response === null) return <p role="status">{t('planComes')}</p>
   if (!response.ok) return <p role="alert">{t('planFails', { problem: response.error })}</p>

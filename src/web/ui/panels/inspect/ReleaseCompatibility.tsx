@@ -1,13 +1,13 @@
 import { Check, Minus, Play, X } from 'lucide-react'
 
 import { formatReleaseBootResult } from '../../../i18n/inspect-report.ts'
-import { useT } from '../../../i18n/use-t.ts'
 import type { BootVerdictSummary, InspectedWalSummary } from '../../../../model/protocol/view/inspect.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../../../model/releases/releases.ts'
 import controls from '../../kit/controls.module.css'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import type { DataDirRunner } from './use-data-dir-runner.ts'
 import styles from './ReleaseCompatibility.module.css'
+import { useInspectT } from './inspect-texts.ts'
 
 /**
  * Lists whether each etcd release can start on the data dir: how far it replays the log, and its fatal error if it
@@ -24,7 +24,7 @@ export function ReleaseCompatibility({
   readonly wal: InspectedWalSummary | null
   readonly runner: DataDirRunner | null
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   return (
     <ul className={styles.releases}>
       {releases.map((release) => {
@@ -61,7 +61,7 @@ function TryReleaseButton({
   readonly verdict: BootVerdictSummary
   readonly runner: DataDirRunner
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const isNewer = MINOR_VERSIONS.indexOf(release) > MINOR_VERSIONS.indexOf(verdict.release)
   const text = t(isNewer ? 'upgradeHere' : 'openHere')
   return (

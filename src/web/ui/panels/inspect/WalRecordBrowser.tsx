@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedMember, WalRecordFilter } from '../../../../model/protocol/view/inspect.ts'
 import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import controls from '../../kit/controls.module.css'
@@ -8,6 +7,7 @@ import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { WalRecordTable } from './WalRecordTable.tsx'
+import { useInspectT } from './inspect-texts.ts'
 
 const NO_FILTER: WalRecordFilter = { kind: '', text: '', term: null }
 
@@ -21,7 +21,7 @@ export function WalRecordBrowser({
   readonly memberIndex: number
   readonly member: InspectedMember
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const [filter, setFilter] = useState(NO_FILTER)
   const [selectedRow, setSelectedRow] = useState<number | null>(null)
   const card = useWorkerQuery(
@@ -61,7 +61,7 @@ function Filters({
   readonly filter: WalRecordFilter
   readonly onFilter: (filter: WalRecordFilter) => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const kinds = member.wal?.kinds ?? []
   return (
     <div className={styles.filters}>
@@ -106,7 +106,7 @@ function Filters({
 
 /** A text filter that applies on submit or blur instead of on every keystroke, because each search scans the log. */
 function TextFilter({ text, onText }: { readonly text: string; readonly onText: (text: string) => void }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   return (
     <form
       className={styles.search}

@@ -1,6 +1,5 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import type {
   InspectedMember,
   WalRecordFilter,
@@ -12,6 +11,7 @@ import { useWorkerQuery } from '../../kit/use-worker-query.ts'
 import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { rowToScrollTop, scrollTopToRow, virtualScrollHeight } from './virtual-scroll.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Extra rows rendered beyond the viewport, so that a small scroll shows no gap. */
 const OVERSCAN_ROWS = 30
@@ -35,7 +35,7 @@ export function WalRecordTable({
   readonly selectedRow: number | null
   readonly onSelect: (row: number) => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const scroller = useRef<HTMLDivElement>(null)
   const rowHeight = useMediaQuery('(pointer: coarse)') ? 44 : 26
   const [top, setTop] = useState(0)
@@ -164,7 +164,7 @@ function Row({
   readonly file: string
   readonly onSelect: () => void
 }) {
-  const t = useT('inspect')
+  const t = useInspectT()
   const { index, term, kind, text, offset, replaced } = row
   return (
     <div

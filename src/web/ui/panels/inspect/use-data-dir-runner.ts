@@ -1,9 +1,9 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import { useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import type { InspectedFilesReport, DataDirRunOptions } from '../../../../model/protocol/view/inspect.ts'
 import type { InspectSession } from './inspect-session.ts'
+import { useInspectT } from './inspect-texts.ts'
 
 /** Controls for running the opened data dirs in the simulator. */
 export interface DataDirRunner {
@@ -19,7 +19,7 @@ export function useDataDirRunner(
   inspector: InspectSession,
   opened: InspectedFilesReport,
 ): DataDirRunner | null {
-  const t = useT('inspect')
+  const t = useInspectT()
   const [soloMember, setSoloMember] = useState(() => defaultSoloMember(opened))
   const [busy, setBusy] = useState(false)
   const run = async (plan: Partial<DataDirRunOptions>): Promise<void> => {
