@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test'
 import fc from 'fast-check'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../tests/support/seeds.ts'
+import { caseCount } from '../tests/support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../tests/support/seeds.ts'
 import { locatePageLink, advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -100,7 +101,7 @@ const SEQUENCES = fc.sample(
   fc.array(fc.constantFrom(...Object.keys(ACTIONS)), { minLength: 16, maxLength: 16 }),
   {
     seed: FIRST_FUZZ_SEED,
-    numRuns: 6 * FUZZ_SCALE,
+    numRuns: caseCount(6),
   },
 )
 

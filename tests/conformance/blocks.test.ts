@@ -8,7 +8,8 @@ import { DocsPageSession } from '../../src/sim/code-blocks/page-session.ts'
 import type { CodeBlockResult } from '../../src/model/doc-blocks.ts'
 import type { EtcdctlTestCase } from '../support/etcdctl-transcript/etcdctl-case.ts'
 import { normalizeEtcdctlOutput } from '../support/etcdctl-transcript/normalize-output.ts'
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
 import { spawnTracked } from './child-processes.mjs'
 import { installBinaryOrSkip, type ExternalBinary } from './install.ts'
 import {
@@ -118,7 +119,7 @@ const procfilePorts: ExternalBinary<void> = {
 
 const CASES = CONFORMANCE_ETCD_RELEASES.flatMap((release, index) =>
   Array.from(
-    { length: 2 * FUZZ_SCALE },
+    { length: caseCount(2) },
     (_, i) => [release, FIRST_FUZZ_SEED + i * CONFORMANCE_ETCD_RELEASES.length + index] as const,
   ),
 )

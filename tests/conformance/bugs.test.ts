@@ -2,7 +2,7 @@ import { test } from 'vitest'
 
 import { ETCD_BUGS, isReleaseInRanges } from '../../src/model/releases/bugs.ts'
 import { compareReleases, type EtcdRelease } from '../../src/model/releases/releases.ts'
-import { FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
 import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES, straceBinary } from './programs.ts'
 import { reproduceBug, BUG_REPRO_RECIPES } from './real-bugs.mjs'
@@ -16,7 +16,7 @@ const TESTED_RELEASES = [...CONFORMANCE_ETCD_RELEASES, '3.5.2' as EtcdRelease, '
 )
 /** Attempts allowed to reproduce a bug. Some recipes depend on a race that they win only two times in five. */
 const TRIES_WITH_BUG = 30
-const TRIES_WITH_FIX = 5 * FUZZ_SCALE
+const TRIES_WITH_FIX = caseCount(5)
 
 const CASES = (Object.keys(BUG_REPRO_RECIPES) as (keyof typeof BUG_REPRO_RECIPES)[]).map((name) => {
   const last = TESTED_RELEASES.findLastIndex((release) =>

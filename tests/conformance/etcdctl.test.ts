@@ -1,6 +1,7 @@
 import { test } from 'vitest'
 
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
 import { compareWithRealEtcdctl } from './etcdctl-sessions.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
@@ -15,7 +16,7 @@ test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
     const { exit, report } = await compareWithRealEtcdctl(
       build,
       scratchDir(context),
-      300 * FUZZ_SCALE,
+      caseCount(300),
       FIRST_FUZZ_SEED,
     )
     context.expect(exit, report).toBe(0)

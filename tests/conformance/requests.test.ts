@@ -1,6 +1,7 @@
 import { test } from 'vitest'
 
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
 import { fuzzRequestsAgainstRealEtcd } from './etcd-sequences.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
@@ -19,6 +20,6 @@ test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
     ])
     context.onTestFinished(() => server.stop())
     await retryEtcdctlUntilSuccess(build, [server], member.client, 'get', 'k')
-    await fuzzRequestsAgainstRealEtcd(build, member.client, 300 * FUZZ_SCALE, FIRST_FUZZ_SEED)
+    await fuzzRequestsAgainstRealEtcd(build, member.client, caseCount(300), FIRST_FUZZ_SEED)
   },
 )

@@ -1,6 +1,7 @@
 import { test } from 'vitest'
 
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
 import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
 import { randomAddressScript } from './random-address-story.mjs'
 import { randomFaultScript } from './random-story.mjs'
@@ -11,7 +12,7 @@ import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES, straceBinary } from './progr
 /** Random stories, with different seeds for each release. All simulations run up front; see `simulateStory`. */
 const CASES = CONFORMANCE_ETCD_RELEASES.flatMap((release, index) =>
   Array.from(
-    { length: 2 * FUZZ_SCALE },
+    { length: caseCount(2) },
     (_, i) => FIRST_FUZZ_SEED + i * CONFORMANCE_ETCD_RELEASES.length + index,
   )
     .flatMap((seed) => [randomFaultScript(seed), randomLeaderStallScript(seed), randomAddressScript(seed)])

@@ -71,7 +71,7 @@ function explore(seed, scale, filters) {
     {
       cwd: root,
       stdio: 'inherit',
-      env: { ...process.env, FUZZ_SEED: seed, FUZZ_SCALE: scale },
+      env: { ...process.env, FUZZ_SEED: seed, TEST_SCALE: scale },
     },
   )
   const report = existsSync(output) ? readJson(output) : { testResults: [] }

@@ -2,9 +2,10 @@ import fc from 'fast-check'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { loadTranslations } from '../../src/web/i18n/translator.ts'
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../support/seeds.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
 
-fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: 100 * FUZZ_SCALE })
+fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
 
 /** Load all languages up front. A page loads only the one that it shows. */
 await Promise.all(LANGS.map(loadTranslations))

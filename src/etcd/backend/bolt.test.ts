@@ -5,7 +5,7 @@ import { Rng } from '../../base/rng.ts'
 import { BoltDb } from './bolt-db.ts'
 import { type BoltFile, openBolt } from './bolt-reader.ts'
 import { buildBoltPageMap } from './page-map.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 type Rows = readonly (readonly [string, Uint8Array])[]
 
@@ -132,7 +132,7 @@ describe('commits', () => {
           expect(free).toEqual(unused)
         }
       }),
-      { numRuns: 60 * FUZZ_SCALE },
+      { numRuns: caseCount(60) },
     )
   })
 
@@ -147,7 +147,7 @@ describe('commits', () => {
           again = BoltDb.open(bytes, openOrThrow(bytes))
         }
       }),
-      { numRuns: 40 * FUZZ_SCALE },
+      { numRuns: caseCount(40) },
     )
   })
 

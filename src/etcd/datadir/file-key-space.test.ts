@@ -21,7 +21,7 @@ import { Lessor } from '../lease/lessor.ts'
 import { readDb } from './db-file.ts'
 import { FileBackedKeySpace } from './file-key-space.ts'
 import { extractIfArchive } from './inspect.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 /** A db from a real etcd: 19 revisions, some deleted keys and one key attached to a lease. */
 const DB = sampleDb()
@@ -82,7 +82,7 @@ it('returns the same responses as a running server, and ends with the same keys,
         all.kvs.map(({ key, value }) => [key, value]),
       )
     }),
-    { numRuns: 150 * FUZZ_SCALE },
+    { numRuns: caseCount(150) },
   )
 })
 

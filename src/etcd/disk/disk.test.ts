@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { Disk, type LazyDbFileContent } from './disk.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 function withFile(text = 'first'): Disk {
   const disk = new Disk()
@@ -179,7 +179,7 @@ test('any number of clones match a plain byte-array model', () => {
         expect(disk.list()).toMatchObject([{ bytes: model.bytes.length, durableBytes: model.durable }])
       }
     }),
-    { numRuns: 60 * FUZZ_SCALE },
+    { numRuns: caseCount(60) },
   )
 })
 

@@ -5,7 +5,7 @@ import { ByteWriter } from '../../base/byte-writer.ts'
 import { compareBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import { KvStore } from './kv-store.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 const k = (text: string): Uint8Array => encodeUtf8(text)
 
@@ -167,7 +167,7 @@ test('every revision matches the reference model, including in clones that diver
         expect(store.count()).toBe(model.at(store.rev).length)
       }
     }),
-    { numRuns: 60 * FUZZ_SCALE },
+    { numRuns: caseCount(60) },
   )
 })
 
@@ -208,7 +208,7 @@ test('compaction preserves reads at or above its revision and rejects earlier on
         if (error === null) expect(all(store, revision)).toEqual(model.at(revision))
       }
     }),
-    { numRuns: 60 * FUZZ_SCALE },
+    { numRuns: caseCount(60) },
   )
 })
 

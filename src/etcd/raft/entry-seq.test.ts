@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import { ContiguousEntries } from './entry-seq.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
@@ -49,6 +49,6 @@ it('behaves like an array, and clones are independent', () => {
         expect(contents(pair)).toEqual(pair.model)
       }
     }),
-    { numRuns: 100 * FUZZ_SCALE },
+    { numRuns: caseCount(100) },
   )
 })

@@ -6,7 +6,7 @@ import { entriesSize } from './entry-size.ts'
 import { RaftEventBuffer } from './journal.ts'
 import { RaftLog } from './raft-log.ts'
 import { MemoryStorage } from './storage.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 
@@ -96,7 +96,7 @@ describe('a raft log', () => {
         }
         expect(log.slice(from, to, maxSize)).toEqual(from < first ? 'ErrCompacted' : fits)
       }),
-      { numRuns: 500 * FUZZ_SCALE },
+      { numRuns: caseCount(500) },
     )
   })
 
@@ -152,7 +152,7 @@ describe('a raft log', () => {
           expect(given).toEqual(given.map((_, i) => i + 1))
         },
       ),
-      { numRuns: 300 * FUZZ_SCALE },
+      { numRuns: caseCount(300) },
     )
   })
 

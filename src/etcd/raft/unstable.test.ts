@@ -5,7 +5,7 @@ import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
 import { RaftEventBuffer } from './journal.ts'
 import { EMPTY_CONF_STATE } from './storage.ts'
 import { UnstableLog } from './unstable.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 const entry = (index: number, term: number): Entry => ({ type: 'EntryNormal', term, index, data: null })
 const snapshotAt = (index: number, term: number): Snapshot => ({
@@ -109,7 +109,7 @@ it('the unstable log matches an array model under any mix of appends, writes and
         for (const at of model.entries) expect(unstable.term(at.index)).toBe(at.term)
       })
     }),
-    { numRuns: 300 * FUZZ_SCALE },
+    { numRuns: caseCount(300) },
   )
 })
 

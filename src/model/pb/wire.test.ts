@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 
 import { idToBigint, id64, type Id64 } from '../../base/id64.ts'
 import { decodeProto, ProtoFieldWriter, type ProtoWireReader } from './wire.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 type Field =
   | { readonly kind: 'number'; readonly field: number; readonly value: number }
@@ -77,7 +77,7 @@ test('writes the same bytes as the protobuf library, and reads them back', () =>
       expect(bytes).toEqual(reference.finish())
       expect(decodeProto(readAs(fields), bytes)).toEqual({ ok: true, value: fields })
     }),
-    { numRuns: 300 * FUZZ_SCALE },
+    { numRuns: caseCount(300) },
   )
 })
 
@@ -104,7 +104,7 @@ test('accepts and rejects the same random bytes as the protobuf library', () => 
       if (theirs !== null) readable++
       expect(ours.ok ? ours.value : null).toEqual(theirs)
     }),
-    { numRuns: 3000 * FUZZ_SCALE },
+    { numRuns: caseCount(3000) },
   )
   expect(readable).toBeGreaterThan(300)
 })

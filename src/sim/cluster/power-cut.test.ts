@@ -12,7 +12,8 @@ import type { SimMember } from './member.ts'
 import { Simulation } from './simulation.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../../../tests/support/seeds.ts'
 
 /**
  * A long three-member run that exercises every kind of disk write: entries, votes, db commits, WAL rotation, snapshots,
@@ -242,7 +243,7 @@ const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
 
 /** Returns the lengths of a write's surviving prefix to test: the frame header, half, all, and random ones. */
 function survivingLengths(bytes: number): readonly number[] {
-  const parts = [8, bytes >> 1, bytes, ...Array.from({ length: FUZZ_SCALE }, () => rng.below(bytes + 1))]
+  const parts = [8, bytes >> 1, bytes, ...Array.from({ length: caseCount(1) }, () => rng.below(bytes + 1))]
   return [...new Set(parts.filter((part) => part > 0 && part <= bytes))]
 }
 

@@ -10,7 +10,7 @@ import {
   type HistoryOperation,
 } from './operation.ts'
 import { findObservableWrites } from './sources.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 type Facts = Partial<HistoryOperation>
 
@@ -80,7 +80,7 @@ const OPERATION = fc
     op(call, duration === null ? null : call + duration, { ...facts, ...(version !== null && { version }) }),
   )
 const HISTORY = fc.array(OPERATION, { minLength: 1, maxLength: 6 })
-const numRuns = 1500 * FUZZ_SCALE
+const numRuns = caseCount(1500)
 
 describe('compared with a brute-force search,', () => {
   test('the verdict matches, the returned order is valid, and the counterexample has no valid order', () => {

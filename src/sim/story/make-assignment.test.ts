@@ -27,7 +27,8 @@ import { ExerciseGoalReplayer } from './goal-tracker.ts'
 import { gradeExerciseAttempt, gradeExerciseRun } from './grade-run.ts'
 import { makeAssignment } from './make-assignment.ts'
 import { parseStory, playStory } from './play-story.ts'
-import { FUZZ_SCALE, fuzzSeeds } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
+import { fuzzSeeds } from '../../../tests/support/seeds.ts'
 
 /** Builds a three-member recording with one input per second, starting at 3 s. */
 function runOf(...inputs: readonly Input[]): Recording {
@@ -158,7 +159,7 @@ test('any text typed as a caption round-trips unchanged', () => {
         ).toEqual([typed, typed])
       },
     ),
-    { numRuns: 500 * FUZZ_SCALE },
+    { numRuns: caseCount(500) },
   )
 })
 

@@ -8,9 +8,9 @@ import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.t
 import { PUBLIC_API_EVENT_NAMES, createPublicApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
 import { handlePostMessageRequest, servePostMessageApi, type PostMessageReply } from './post-message.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
-const MESSAGES = 400 * FUZZ_SCALE
+const MESSAGES = caseCount(400)
 const TRUSTED_ORIGIN = 'https://friend.example'
 const HUGE = 'x'.repeat(200_000)
 const OPTIONS = {

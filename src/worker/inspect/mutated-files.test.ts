@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { FIRST_FUZZ_SEED, FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../../../tests/support/seeds.ts'
 import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { Rng } from '../../base/rng.ts'
 import { extractIfArchive } from '../../etcd/datadir/inspect.ts'
@@ -18,7 +19,7 @@ test.each(['a-single', 'c-snapshots'])(
     const files = sample(name)
     const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
     const outcomes = new Set<string>()
-    for (let i = 0; i < 200 * FUZZ_SCALE; i++) {
+    for (let i = 0; i < caseCount(200); i++) {
       const target = rng.below(files.length)
       const mutated = files.map(
         ([path, bytes], j) => [path, j === target ? mutate(bytes, rng) : bytes] as const,

@@ -11,7 +11,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { KeysPanelQuery, KeySpaceView, KeyChangeMark } from '../../model/protocol/view/keys.ts'
 import { buildKeysPanelResponse } from './keys.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
-import { FUZZ_SCALE } from '../../../tests/support/seeds.ts'
+import { caseCount } from '../../../tests/support/scale.ts'
 
 const DEFAULT_QUERY: KeysPanelQuery = {
   about: 'keys',
@@ -121,7 +121,7 @@ test('the read column matches the reference model at that revision, or shows why
       }
       expect(rows.every(({ read: held }) => held === null)).toBe(true)
     }),
-    { numRuns: 300 * FUZZ_SCALE },
+    { numRuns: caseCount(300) },
   )
 })
 
@@ -151,7 +151,7 @@ test('single-revision marks match the changes between consecutive revisions of t
         expect(marked).toEqual(changed)
       }
     }),
-    { numRuns: 200 * FUZZ_SCALE },
+    { numRuns: caseCount(200) },
   )
 })
 
@@ -169,7 +169,7 @@ test('folded columns have one mark each and count the same changes', () => {
         expect(sum(marks, 'delete')).toBe(sum(all, 'delete'))
       }
     }),
-    { numRuns: 200 * FUZZ_SCALE },
+    { numRuns: caseCount(200) },
   )
 })
 
@@ -185,7 +185,7 @@ test('a generation spans the consecutive revisions at which the key exists', () 
           expect(lives).toBe(maps[revision]!.has(nameOf(name)))
         }
     }),
-    { numRuns: 200 * FUZZ_SCALE },
+    { numRuns: caseCount(200) },
   )
 })
 
@@ -205,7 +205,7 @@ test('any page of keys is a slice of the full list, and the selected key is foun
         expect(part.selected?.rank ?? -1).toBe(all.length - 1)
       },
     ),
-    { numRuns: 200 * FUZZ_SCALE },
+    { numRuns: caseCount(200) },
   )
 })
 

@@ -5,7 +5,7 @@ import type { RaftStatus } from '../../../src/etcd/raft/raw-node.ts'
 import { runInteractionDirective } from './interaction-directives.ts'
 import { InteractionEnv } from './interaction-env.ts'
 import { parseRaftTranscript } from './transcript-file.ts'
-import { FUZZ_SCALE } from '../seeds.ts'
+import { caseCount } from '../scale.ts'
 
 /** Random scripts: no combination of lost messages, delays and conf changes may trigger the raft library's panics. */
 
@@ -135,7 +135,7 @@ describe('a random script', () => {
         expect(converges(env)).toBe(true)
         checker.check(env)
       }),
-      { numRuns: 150 * FUZZ_SCALE },
+      { numRuns: caseCount(150) },
     )
   })
 })

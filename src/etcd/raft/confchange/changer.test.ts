@@ -7,7 +7,7 @@ import { ProgressTracker } from '../tracker/progress-tracker.ts'
 import { toConfState } from '../tracker/tracker-config.ts'
 import { Changer, type ConfigChangeResult } from './changer.ts'
 import { restoreConfig } from './restore.ts'
-import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
+import { caseCount } from '../../../../tests/support/scale.ts'
 
 const changes = fc.array(
   fc.record({
@@ -81,7 +81,7 @@ describe('a random sequence of configuration changes', () => {
             expect(ids).toEqual(sorted(ids))
         })
       }),
-      { numRuns: 400 * FUZZ_SCALE },
+      { numRuns: caseCount(400) },
     )
   })
 

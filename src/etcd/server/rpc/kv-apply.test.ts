@@ -13,7 +13,7 @@ import { checkTxnRequest } from './check.ts'
 import { applyPut, applyTxn } from './kv-apply.ts'
 import { executeRange } from './range.ts'
 import { toPutRequest, toTxnRequest } from './to-pb.ts'
-import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
+import { caseCount } from '../../../../tests/support/scale.ts'
 
 const ETCD = getReleaseBehavior('3.4')
 
@@ -198,7 +198,7 @@ describe('a transaction', () => {
           expect([applied.kv.rev, response.header.revision]).toEqual([model.revision, model.revision])
         }
       }),
-      { numRuns: 200 * FUZZ_SCALE },
+      { numRuns: caseCount(200) },
     )
   })
 
@@ -211,7 +211,7 @@ describe('a transaction', () => {
         // etcd allows one nested transaction to put a key that a later one deletes.
         if (twice || !nested) expect(rejected).toBe(twice)
       }),
-      { numRuns: 500 * FUZZ_SCALE },
+      { numRuns: caseCount(500) },
     )
   })
 

@@ -5,7 +5,7 @@ import { revisionOnlyResponseHeader, type WatchEvent } from '../../../model/pb/r
 import type { WatchRequest } from '../../../model/input/client-request.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import { WatchHub, type WatchNotification } from './watch.ts'
-import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
+import { caseCount } from '../../../../tests/support/scale.ts'
 
 type Op = readonly [kind: 'put' | 'del', key: string]
 const ops = fc.tuple(fc.constantFrom('put', 'del'), fc.constantFrom('a', 'ab', 'b')) as fc.Arbitrary<Op>
@@ -85,7 +85,7 @@ test('a watch receives every change from its start revision exactly once and in 
         expect(Math.max(0, ...(revisions[i - 1] ?? []))).toBeLessThan(Math.min(Infinity, ...list))
       }
     }),
-    { numRuns: 300 * FUZZ_SCALE },
+    { numRuns: caseCount(300) },
   )
 })
 

@@ -16,7 +16,7 @@ import { DB_PATH, EMPTY_COMMITTED_BACKEND_STATE } from './backend.ts'
 import { Membership } from '../membership/membership.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
-import { FUZZ_SCALE } from '../../../../tests/support/seeds.ts'
+import { caseCount } from '../../../../tests/support/scale.ts'
 
 const member = (n: number, changes: Partial<Member> = {}): Member => ({
   id: id64(n),
@@ -136,7 +136,7 @@ describe('a db file', () => {
           }
         },
       ),
-      { numRuns: 60 * FUZZ_SCALE },
+      { numRuns: caseCount(60) },
     )
   })
 

@@ -1,0 +1,29 @@
+/**
+ * The `TEST_SCALE` environment variable chooses how many cases the tests run. No scale leaves out a test file.
+ *
+ * - `quick` (the default, and `npm test`): costly randomized tests run fewer cases, and matrices use a fixed sample.
+ * - `1` (`npm run test:all`): every case.
+ * - A larger integer (`npm run fuzz -- --scale N`): that many times the random cases.
+ */
+const setting = process.env.TEST_SCALE ?? 'quick'
+if (!/^(quick|[1-9]\d*)$/.test(setting))
+  throw new Error(`TEST_SCALE must be "quick" or a positive integer, not "${setting}".`)
+const isQuick = setting === 'quick'
+
+/** Returns how many random cases to run. Pass `quick` only if the full count takes more than a few seconds. */
+export function caseCount(full: number, { quick = full }: { readonly quick?: number } = {}): number {
+  return isQuick ? quick : full * Number(setting)
+}
+
+/** Returns all `cases`, or at the quick scale every `n`th, starting with the first. */
+export function sampleEvery<T>(n: number, cases: readonly T[]): readonly T[] {
+  return isQuick ? cases.filter((_, i) => i % n === 0) : cases
+}
+
+/**
+ * Returns the columns to test in one row of a matrix: all of them, or at the quick scale one. Consecutive rows get
+ * consecutive columns, so the sample is the matrix's diagonal.
+ */
+export function sampleDiagonal<T>(row: number, columns: readonly T[]): readonly T[] {
+  return isQuick ? columns.filter((_, i) => i === row % columns.length) : columns
+}
