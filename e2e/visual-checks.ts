@@ -17,12 +17,7 @@ export async function findVisualProblems(page: Page, touch: boolean): Promise<re
 
 /** Finds misplaced or small controls, and text that is clipped, covered, overlapping or too small. */
 export async function findGeometryProblems(page: Page, touch: boolean): Promise<readonly string[]> {
-  // See `setScreen` in visual-page.ts.
-  const canEmulateTouch = page.context().browser()?.browserType().name() === 'chromium'
-  return [
-    ...(await page.evaluate(inspectLayout, touch && canEmulateTouch)),
-    ...(await findTextLayoutProblems(page)),
-  ]
+  return [...(await page.evaluate(inspectLayout, touch)), ...(await findTextLayoutProblems(page))]
 }
 
 /** Checks element positions and hit target sizes. Runs in the browser, so it must be self-contained. */

@@ -34,11 +34,11 @@ const cdpSessions = new WeakMap<Page, CDPSession>()
 export async function openVisualTestPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ locale: 'en-US', viewport: null })
   const page = await context.newPage()
-  if (browser.browserType().name() === 'chromium') cdpSessions.set(page, await context.newCDPSession(page))
+  cdpSessions.set(page, await context.newCDPSession(page))
   return page
 }
 
-/** Only Chromium can switch between mouse and touch on an open page. Other browsers keep the mouse. */
+/** Resizes the page. One from `openVisualTestPage` also switches between mouse and touch. */
 export async function setScreen(
   page: Page,
   { width, height, touch }: Pick<DisplaySettings, 'width' | 'height' | 'touch'>,

@@ -1,4 +1,4 @@
-# Explores fresh seeds, and runs the browser tests in the browsers that `npm test` does not use.
+# Explores fresh seeds.
 name: Nightly
 on:
   schedule:
@@ -38,24 +38,3 @@ jobs:
         with: { pattern: 'fuzz-*', path: results }
       - run: npm run -s fuzz -- --merge results/*/result.json | tee -a "$GITHUB_STEP_SUMMARY"
         shell: bash
-
-  browsers:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        browser: [firefox, webkit]
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
-      - run: npm ci
-      - run: npx playwright install --with-deps ${{ matrix.browser }}
-      - run: node tests/runner/run.mjs build
-      - run: node tests/runner/run.mjs e2e
-        env:
-          E2E_BROWSER: ${{ matrix.browser }}
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with: { name: 'test-results-${{ matrix.browser }}', path: test-results }

@@ -87,8 +87,7 @@ function vitest(stage, ...args) {
 async function playwright() {
   const env = {}
   try {
-    if ((process.env.E2E_BROWSER ?? 'chromium') === 'chromium')
-      env.CHROMIUM_PATH = await findBrowser(console.log)
+    env.CHROMIUM_PATH = await findBrowser(console.log)
   } catch (error) {
     console.error(error.message)
     return { ...ZERO_TEST_COUNTS, failed: 1 }
