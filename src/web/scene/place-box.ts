@@ -41,6 +41,7 @@ const [GRID, MARGIN, GAP] = [6, 4, 6]
 /** Costs, in pixels of distance from `near`. */
 const COST = {
   covering: 600,
+  perCenterPixel: 0.3,
   perDiscPixel: 30,
   perBystanderPixel: 1.5,
   perBoxPixel: 0.2,
@@ -87,16 +88,28 @@ export function placeBox(
   let best = clampBoxToStage({ x: near.x - width / 2, y: near.y - height / 2, width, height }, size)
   let least = Infinity
   // The coarse pass finds a bound that lets the fine pass skip most positions.
-  for (const step of [6 * GRID, GRID])
-    for (const y of offsets(size.height - height, step))
-      for (const x of offsets(size.width - width, step)) {
+  for (const step of [6 * GRID, GRID]) {
+    const xs = offsets(size.width - width, step).filter((x) => leastCostAlongAxis(near.x, x, width) <= least)
+    const ys = offsets(size.height - height, step).filter(
+      (y) => leastCostAlongAxis(near.y, y, height) <= least,
+    )
+    for (const y of ys)
+      for (const x of xs) {
         const box = { x, y, width, height }
-        let cost = distance(near, nearestPointInBox(box, near)) + 0.3 * distance(near, boxCenter(box))
+        let cost =
+          distance(near, nearestPointInBox(box, near)) + COST.perCenterPixel * distance(near, boxCenter(box))
         if (cost < least) cost += coverCost(box)
         if (cost < least) cost += crossingCost(box)
         if (cost < least) [best, least] = [box, cost]
       }
+  }
   return { box: best, isFree: least < Infinity && coverCost(best) === 0 }
+}
+
+/** Returns a lower bound on the cost of a box that spans `length` pixels from `start` on one axis. */
+function leastCostAlongAxis(near: number, start: number, length: number): number {
+  const gap = Math.max(0, start - near, near - start - length)
+  return gap + COST.perCenterPixel * Math.abs(start + length / 2 - near)
 }
 
 /** Returns evenly spaced offsets from one margin to the other, or none if there is no room. */
