@@ -27,16 +27,19 @@ interface Renderer {
 
 /** Everything that the site has besides the output of `vite build`. Add a line here for a new static page. */
 function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Renderer[] {
-  const stories = new Set(options.languages.flatMap(({ guide }) => listPrerenderedStories(guide)))
   return [
     { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
     { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
     { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
     { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
-    ...[...stories].map((name) => ({
-      paths: new RegExp(`^guide/\\w+/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`),
-      render: () => prerenderStoryFiles(name, options),
-    })),
+    ...options.languages.flatMap((language) =>
+      listPrerenderedStories(language.guide).map((name) => ({
+        paths: new RegExp(
+          `^guide/${language.guide.lang}/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`,
+        ),
+        render: () => prerenderStoryFiles(name, { ...options, languages: [language] }),
+      })),
+    ),
   ]
 }
 
