@@ -63,7 +63,8 @@ const STRIPS = {
 }
 
 /** The playground's small limits. */
-const LIMITS = 'set.walSegmentBytes=1024&set.snapshotCount=20&set.snapshotCatchUpEntries=5&set.maxWals=3'
+const RUN =
+  'seed=12&t=8s&play=0&set.walSegmentBytes=1024&set.snapshotCount=20&set.snapshotCatchUpEntries=5&set.maxWals=3'
 
 const puts = (count, value = '') =>
   Array.from(
@@ -178,9 +179,10 @@ await site.close()
 
 async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
-  await page.goto(
-    `${site.url}#seed=12&${LIMITS}&members=${Math.min(Number(values.members), maxMembers)}&t=8s&play=0&theme=${values.theme}`,
-  )
+  const params = new URLSearchParams(RUN)
+  params.set('members', String(Math.min(Number(values.members), maxMembers)))
+  params.set('theme', values.theme)
+  await page.goto(`${site.url}#${params.toString()}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
   if (!state) throw new Error('The page has no scripting API.')

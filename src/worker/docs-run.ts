@@ -1,3 +1,4 @@
+import { formatHashParams } from '../base/hash-params.ts'
 import { DocsPageSession } from '../sim/code-blocks/page-session.ts'
 import type { CodeBlockWorkerResponse, CodeBlockWorkerRequest } from '../model/doc-blocks.ts'
 import { formatPos } from '../model/position-text.ts'
@@ -31,7 +32,11 @@ function handleMessage(message: CodeBlockWorkerRequest): CodeBlockWorkerResponse
   const { release, session } = page
   if (message.action === 'picture') {
     const { recording, from, to } = session.replayFor(message.block)
-    const link = `v=1&r=${encodeRecording(recording)}&t=${formatPos({ at: from, seq: 0 })}`
+    const link = formatHashParams({
+      v: '1',
+      r: encodeRecording(recording),
+      t: formatPos({ at: from, seq: 0 }),
+    })
     return { release, results: [], picture: { link, until: to } }
   }
   return { release, results: session.act(message) }

@@ -1,3 +1,4 @@
+import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import type { EtcdScopeAttributes } from './api.d.ts'
 
 /** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */
@@ -42,20 +43,15 @@ export function buildEmbedIframeUrl(
   site: string,
   { attribute, theme, lang, allow, story = null }: EmbedUrlOptions,
 ): string {
-  const params = new Map<string, string>([['v', '1']])
-  const href = attribute('href') ?? ''
-  for (const part of href.slice(href.indexOf('#') + 1).split('&')) {
-    const [key = '', ...value] = part.split('=')
-    if (value.length > 0) params.set(key, value.join('='))
-  }
+  const params = new URLSearchParams({ v: '1' })
+  for (const [key, value] of parseHashParams(attribute('href') ?? '')) params.set(key, value)
   for (const name of PASSTHROUGH_ATTRIBUTES) {
     const value = attribute(name)
-    if (value !== null) params.set(name, encodeURIComponent(value))
+    if (value !== null) params.set(name, value)
   }
   const bug = attribute('bug')
-  if (bug !== null) params.set('scene', `bug-${encodeURIComponent(bug)}`)
-  if (attribute('playground') !== null)
-    params.set('playground', encodeURIComponent(attribute('view') ?? 'cluster'))
+  if (bug !== null) params.set('scene', `bug-${bug}`)
+  if (attribute('playground') !== null) params.set('playground', attribute('view') ?? 'cluster')
   if (story !== null) params.set('story', story)
   const parts = attribute('parts')
   if (parts !== null || !params.has('embed')) params.set('embed', parts ?? DEFAULT_EMBED_PARTS)
@@ -63,7 +59,18 @@ export function buildEmbedIframeUrl(
   if (theme !== null) params.set('theme', theme)
   if (lang !== null) params.set('lang', lang)
   if (/^https?:/.test(allow)) params.set('allow', allow)
-  return `${site}#${[...params].map(([key, value]) => `${key}=${value}`).join('&')}`
+  return `${site}#${formatHashParams(params)}`
+}
+
+/** The highest step number that a URL accepts. */
+export const MAX_STORY_STEP = 99
+
+/**
+ * Returns whether a story id and a 1-based step are well-formed. Check this before building the path of a prebuilt
+ * file, because both can come from a URL or an attribute.
+ */
+export function isValidStoryStep(story: string, step: number): boolean {
+  return /^[a-z\d-]+$/.test(story) && Number.isInteger(step) && step >= 1 && step <= MAX_STORY_STEP
 }
 
 /** Returns the site-relative path of the prebuilt poster for a story step, counted from 1. */

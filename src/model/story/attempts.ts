@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
+import { parseHashParams } from '../../base/hash-params.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parsePos } from '../position-text.ts'
@@ -55,7 +56,7 @@ export function parseStudentSubmission(line: string): StudentSubmission {
   const hash = Math.max(0, word.indexOf('#'))
   const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
   const link = trimSeparators(word.slice(begins))
-  const keys = new URLSearchParams(link.slice(link.indexOf('#') + 1).replaceAll('+', '%2B'))
+  const keys = parseHashParams(link)
   const kind = (['exercise', 'drill', 'story'] as const).find((key) => keys.has(key))
   const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
   const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))

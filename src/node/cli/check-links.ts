@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
+import { withHashParams } from '../../base/hash-params.ts'
 import { err, type Result } from '../../base/result.ts'
 import { buildEmbedIframeUrl } from '../../embed/element/frame-url.ts'
 import { parseUrlHash } from '../../web/api/url-state.ts'
@@ -49,7 +50,10 @@ export function checkLinksCommand(args: ParsedArgs, io: CommandIo): number {
         links.push({ file, line, ok: false, shows: story.error, expected: null })
         continue
       }
-      const hash = story === null ? written : `${written}&story=${compressTextForUrl(story.value)}`
+      const hash =
+        story === null
+          ? written
+          : withHashParams(`#${written}`, { story: compressTextForUrl(story.value) }).slice(1)
       const found = cache.get(hash) ?? checkLink(hash)
       cache.set(hash, found)
       links.push({ file, line, ...found })

@@ -1,3 +1,4 @@
+import { formatHashParams } from '../../base/hash-params.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -29,7 +30,7 @@ export function buildViolationRepros(
     const minimized = reused ?? shrinkFailureToLabScript(recording, claim, at)
     last = minimized ?? last
     const [run, violatedAt] = minimized === null ? [recording, at] : [minimized.recording, minimized.at]
-    const link = `#${recordingToUrlParams(run, posAtEndOfInstant(Math.max(0, violatedAt - LEAD_TIME))).join('&')}`
+    const link = `#${formatHashParams(recordingToUrlParams(run, posAtEndOfInstant(Math.max(0, violatedAt - LEAD_TIME))))}`
     return { seed, claim, at: formatSimTime(at), script: minimized?.script ?? null, link }
   })
 }

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 
+import { formatHashParams } from '../../base/hash-params.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { DEFAULT_EMBED_PARTS } from '../../embed/element/frame-url.ts'
 import {
@@ -31,16 +32,15 @@ const VIEW_FLAGS = ['embed', 'controls', 'lock', 'select', 'panel', 'lang', 'the
 const STORY_FLAGS = ['scene', 'lesson', 'exercise'] as const
 const STEP_FLAGS = ['step', 'until'] as const
 
+type UrlParams = Readonly<Record<string, string>>
+
 /** Runs `etcdscope link`: prints the URL of a moment in a run, or a snippet that embeds it. */
 export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const run = playgroundParams(args) ?? storyParams(args) ?? runParams(args)
   if (!run.ok) return usageError(io, run.error)
-  const viewParams = VIEW_FLAGS.flatMap((key) => {
-    const value = getFlag(args, key)
-    return value === null ? [] : [`${key}=${value}`]
-  })
-  const [first = '', ...rest] = run.value
-  const hash = [first, ...viewParams, ...rest].join('&')
+  // The view goes after the first parameter, because the last one can be a long recording.
+  const first = Object.fromEntries(Object.entries(run.value).slice(0, 1))
+  const hash = formatHashParams({ ...first, ...flagsToParams(args, VIEW_FLAGS), ...run.value })
   const [error] = parseUrlHash(hash).errors
   if (error !== undefined) return usageError(io, formatUserError(error))
   const base = getFlag(args, 'base') ?? ''
@@ -66,7 +66,7 @@ async function buildSnippet(
   args: ParsedArgs,
   format: SnippetFormat,
   hash: string,
-  run: readonly string[],
+  run: UrlParams,
 ): Promise<Result<string>> {
   const picture = await renderLinkPoster(hash)
   if (!picture.ok) return picture
@@ -80,7 +80,7 @@ async function buildSnippet(
   const isStory = story !== null || STORY_FLAGS.some((kind) => args.flags.has(kind))
   const attributes = new Map(view === null ? [] : playgroundAttributes(view))
   if (story !== null) attributes.set('src', story)
-  else if (!isStory && view === null) attributes.set('href', `#${run.join('&')}`)
+  else if (!isStory && view === null) attributes.set('href', `#${formatHashParams(run)}`)
   for (const key of [...STORY_FLAGS, ...(isStory ? STEP_FLAGS : []), ...VIEW_FLAGS]) {
     const value = getFlag(args, key)
     if (value !== null && key !== 'panel') attributes.set(key === 'embed' ? 'parts' : key, value)
@@ -92,16 +92,23 @@ async function buildSnippet(
 }
 
 /** Returns the URL parameters for `--playground`, which exists only as an embed, or null without that flag. */
-function playgroundParams(args: ParsedArgs): Result<readonly string[]> | null {
+function playgroundParams(args: ParsedArgs): Result<UrlParams> | null {
   const view = getFlag(args, 'playground')
   if (view === null) return null
   if (storyFile(args) !== null || STORY_FLAGS.some((kind) => args.flags.has(kind)))
     return err('--playground cannot be combined with a story')
-  return ok([
-    `playground=${view}`,
-    ...(args.flags.has('embed') ? [] : [`embed=${DEFAULT_EMBED_PARTS}`]),
-    ...(args.flags.has('controls') ? [] : ['controls=play']),
-  ])
+  return ok({
+    playground: view,
+    ...(!args.flags.has('embed') && { embed: DEFAULT_EMBED_PARTS }),
+    ...(!args.flags.has('controls') && { controls: 'play' }),
+  })
+}
+
+/** Returns a URL parameter for each of these flags that is given. */
+function flagsToParams(args: ParsedArgs, keys: readonly string[]): UrlParams {
+  return Object.fromEntries(
+    keys.filter((key) => args.flags.has(key)).map((key) => [key, getFlag(args, key) ?? '']),
+  )
 }
 
 function storyFile({ positional: [given] }: ParsedArgs): string | null {
@@ -109,24 +116,22 @@ function storyFile({ positional: [given] }: ParsedArgs): string | null {
 }
 
 /** Returns the URL parameters for a story given by id or as a Markdown file, or null if the arguments name none. */
-function storyParams(args: ParsedArgs): Result<readonly string[]> | null {
-  const step = STEP_FLAGS.filter((key) => args.flags.has(key)).map(
-    (key) => `${key}=${getFlag(args, key) ?? ''}`,
-  )
+function storyParams(args: ParsedArgs): Result<UrlParams> | null {
+  const step = flagsToParams(args, STEP_FLAGS)
   const file = storyFile(args)
   if (file !== null) {
     const text = readTextFile(file)
-    return text.ok ? ok([`story=${compressTextForUrl(text.value)}`, ...step]) : text
+    return text.ok ? ok({ story: compressTextForUrl(text.value), ...step }) : text
   }
   const kind = STORY_FLAGS.find((one) => args.flags.has(one))
   if (kind === undefined) return null
   const id = getFlag(args, kind) ?? ''
   const found = findStoryMarkdown(readGuide('en'), { kind, id })
   if (!found.ok) return found
-  return ok([`${kind}=${id}`, ...step])
+  return ok({ [kind]: id, ...step })
 }
 
-function runParams(args: ParsedArgs): Result<readonly string[]> {
+function runParams(args: ParsedArgs): Result<UrlParams> {
   if (args.positional.length === 0 && !args.flags.has('script') && !args.flags.has('seed'))
     return err('link needs --script FILE, --scene NAME, --seed N, a story or a recording')
   const plan = parseCliRunPlan(args)
@@ -141,15 +146,16 @@ function runParams(args: ParsedArgs): Result<readonly string[]> {
 /**
  * Returns the URL parameters that open a recording at `at`, including the fingerprint that detects a changed replay.
  */
-export function recordingToUrlParams(recording: Recording, at: Pos): readonly string[] {
+export function recordingToUrlParams(recording: Recording, at: Pos): UrlParams {
   const off = getDisabledSafetyRules(recording.config)
-  return [
-    `v=1&t=${formatPos(at)}`,
-    `engine=${ETCDSCOPE_VERSION}`,
-    `expect=${formatLinkFingerprint(linkFingerprintAt(recording, at))}`,
-    ...(off.length === 0 ? [] : [`off=${off.join()}`]),
-    `r=${encodeRecording(recording)}`,
-  ]
+  return {
+    v: '1',
+    t: formatPos(at),
+    engine: ETCDSCOPE_VERSION,
+    expect: formatLinkFingerprint(linkFingerprintAt(recording, at)),
+    ...(off.length > 0 && { off: off.join() }),
+    r: encodeRecording(recording),
+  }
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 
+import { parseHashParams } from '../../base/hash-params.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { findStoryMarkdown } from '../../model/story/guide.ts'
@@ -112,18 +113,8 @@ function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
   return recording.ok ? ok({ recording: recording.value, at: null }) : err(`${path}: ${recording.error}`)
 }
 
-/** Parses the hash of a link into its decoded parameters. */
-export function parseLinkParams(link: string): ReadonlyMap<string, string> {
-  const keys = new Map<string, string>()
-  for (const part of link.slice(link.indexOf('#') + 1).split('&')) {
-    const equals = part.indexOf('=')
-    if (equals > 0) keys.set(part.slice(0, equals), decoded(part.slice(equals + 1)))
-  }
-  return keys
-}
-
 function fromHash(hash: string): Result<LoadedRecordingArg> {
-  const keys = parseLinkParams(hash)
+  const keys = new Map(parseHashParams(`#${hash}`))
   const notes = [...keys.keys()]
     .filter((key) => !LINK_KEYS.includes(key) && !key.startsWith('set.'))
     .map((key) => `"${key.slice(0, 40)}" in the link is unknown and was ignored`)
@@ -205,12 +196,4 @@ function fromSettings(keys: ReadonlyMap<string, string>): Result<Recording> {
   }
   const error = validateClusterConfig(config)
   return error === null ? ok({ version: RECORDING_VERSION, seed, config, inputs: [] }) : err(error)
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text
-  }
 }

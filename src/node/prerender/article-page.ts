@@ -72,7 +72,7 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
     lang,
     title,
     description: subtitle,
-    liveHash: `page=learn&lang=${lang}`,
+    liveParams: { page: 'learn' },
     hasPreviewImage: false,
     body: html`<article class="essay">
       <p class="subtitle">${subtitle}</p>

@@ -60,7 +60,7 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
     lang,
     title: t('title'),
     description: t('intro'),
-    liveHash: `lang=${lang}`,
+    liveParams: {},
     hasPreviewImage: false,
     body,
   }

@@ -12,7 +12,7 @@ export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuide
     lang,
     title: t('index'),
     description: t('indexSays'),
-    liveHash: `lang=${lang}`,
+    liveParams: {},
     hasPreviewImage: false,
     body: html` <p class="answer">${t('indexSays')}</p>
       <p><a href="gallery.html">${createCatalogTranslator('gallery', lang)('link')}</a></p>

@@ -1,3 +1,4 @@
+import { formatHashParams } from '../../base/hash-params.ts'
 import { type Lang, LANGUAGES, LANGS, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../web/i18n/translator.ts'
@@ -9,6 +10,11 @@ export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
   return createCatalogTranslator('guidePages', lang)
 }
 
+/** Returns the URL with which a static page links to the app. */
+export function appHref(params: StaticGuidePage['liveParams'], lang: Lang): string {
+  return `../../#${formatHashParams({ ...params, lang })}`
+}
+
 /** The content and metadata of a static guide page, which is written to `guide/<lang>/`. */
 export interface StaticGuidePage {
   readonly name: string
@@ -16,8 +22,8 @@ export interface StaticGuidePage {
   readonly title: string
   /** A plain-text summary for search engines and link previews. */
   readonly description: string
-  /** URL hash that opens the interactive version of the page. */
-  readonly liveHash: string
+  /** URL parameters that open the interactive version of the page. */
+  readonly liveParams: Readonly<Record<string, string>>
   /** Whether the page has an image for link previews. */
   readonly hasPreviewImage: boolean
   readonly body: SafeHtml
@@ -28,7 +34,7 @@ export interface StaticGuidePage {
  * if `site` is null.
  */
 export function renderGuidePage(
-  { name, lang, title, description, liveHash, hasPreviewImage, body }: StaticGuidePage,
+  { name, lang, title, description, liveParams, hasPreviewImage, body }: StaticGuidePage,
   site: string | null,
 ): string {
   const t = createGuidePageTranslator(lang)
@@ -57,7 +63,7 @@ export function renderGuidePage(
       </head>
       <body>
         <header>
-          <a href="../../#lang=${lang}" title="${t('home')}"><b>etcdscope</b></a>
+          <a href="${appHref({}, lang)}" title="${t('home')}"><b>etcdscope</b></a>
           <nav>
             <a href="index.html">${t('all')}</a>
             ${otherLangs(lang).map((other) => html`<a href="../${other}/${name}.html" hreflang="${other}" lang="${other}">${LANGUAGES[other].name}</a>`)}
@@ -66,7 +72,7 @@ export function renderGuidePage(
         <main>
           <h1>${title}</h1>
           ${body}
-          <p><a class="open" href="../../#${liveHash}">${t('open')}</a></p>
+          <p><a class="open" href="${appHref(liveParams, lang)}">${t('open')}</a></p>
         </main>
       </body>
     </html> `

@@ -13,7 +13,7 @@ import type {
 import { guidePageNameFromHref, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
 import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
-import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
+import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
 
 /** Returns whether a guide story gets a static page. Exercises do not, because their source contains the solutions. */
@@ -30,7 +30,7 @@ export function staticStoryBaseName(name: string): string {
 /** Returns the URL with which a static page links to a story: its static page if it has one, and otherwise the app. */
 export function storyHref(name: string, lang: Lang): string {
   const { kind, id } = pageNameToStoryRef(name)
-  return hasStaticPage(name) ? `${staticStoryBaseName(name)}.html` : `../../#${kind}=${id}&lang=${lang}`
+  return hasStaticPage(name) ? `${staticStoryBaseName(name)}.html` : appHref({ [kind]: id }, lang)
 }
 
 /**
@@ -73,7 +73,7 @@ export function buildStaticStoryPage(
     lang,
     title: card.title,
     description: (captions.length === 0 ? card.title : captions.join(' ')).slice(0, 300),
-    liveHash: `${card.links === null || card.name === BUG_CATALOG_PAGE ? kind : 'playlist'}=${id}&lang=${lang}`,
+    liveParams: { [card.links === null || card.name === BUG_CATALOG_PAGE ? kind : 'playlist']: id },
     hasPreviewImage: captions.length > 0,
     body,
   }

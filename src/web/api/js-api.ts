@@ -1,3 +1,4 @@
+import { formatHashParams } from '../../base/hash-params.ts'
 import type {
   ApiEvent,
   ApiEventOf,
@@ -212,14 +213,10 @@ function prepareShow(session: Session, view: ShowView): () => void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
     throw new Error('Specify what to show: panel, select, theme, lang or present.')
-  const { state, errors, warnings } = parseUrlHash(
-    Object.entries(view)
-      .map(
-        ([key, value]) =>
-          `${key}=${encodeURIComponent(typeof value === 'boolean' ? Number(value) : String(value))}`,
-      )
-      .join('&'),
-  )
+  const params = new URLSearchParams()
+  for (const [key, value] of Object.entries(view))
+    params.set(key, String(typeof value === 'boolean' ? Number(value) : value))
+  const { state, errors, warnings } = parseUrlHash(formatHashParams(params))
   const [bad] = errors
   if (bad?.why === 'bad-url')
     throw new Error(`The view has an invalid field ${bad.key}=${bad.value}: ${formatUrlError(bad.problem)}`)
@@ -230,7 +227,7 @@ function prepareShow(session: Session, view: ShowView): () => void {
       ...(panel !== undefined && { panel }),
       ...(theme !== undefined && { theme }),
       ...(lang !== undefined && { lang }),
-      ...(view.present !== undefined && { present: view.present }),
+      ...(view.present !== undefined && { present: state.present }),
     })
     if (state.selection !== null) session.select(state.selection)
   }

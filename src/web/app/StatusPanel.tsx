@@ -1,5 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
+import { withHashParams } from '../../base/hash-params.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { formatSimTime } from '../../model/position-text.ts'
@@ -52,8 +53,7 @@ export function SimulationStatusMessage() {
 
 /** Opens the URL's run without its position, and without the fingerprint that was taken there. */
 function reloadAtStart(): void {
-  const pairs = location.hash.slice(1).split('&')
-  history.replaceState(null, '', `#${pairs.filter((pair) => !/^(?:t|expect)=/.test(pair)).join('&')}`)
+  history.replaceState(null, '', withHashParams(location.hash, { t: null, expect: null }))
   location.reload()
 }
 

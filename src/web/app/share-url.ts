@@ -1,3 +1,4 @@
+import { parseHashParams, withHashParams } from '../../base/hash-params.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UiViewState } from '../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
@@ -5,11 +6,8 @@ import { runToUrlFields } from '../session/store/run-url-fields.ts'
 
 /** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
 export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, 'lang' | 'theme'>): string {
-  const [page = '', hash = ''] = link.split('#')
-  const kept = hash
-    .split('&')
-    .filter((part) => !/^(embed|controls|lock|until|playground|allow|play|lang|theme)=/.test(part))
-  return `${page}#${[...kept, `lang=${lang}`, `theme=${theme}`].join('&')}`
+  const embedKeys = { embed: null, controls: null, lock: null, until: null, playground: null, allow: null }
+  return withHashParams(link, { ...embedKeys, play: null, lang, theme })
 }
 
 /**
@@ -17,11 +15,15 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
  * user actions.
  */
 export function toShareUrl(link: string, recording: Recording): string {
+  const params = parseHashParams(link)
   // Inside, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
-  const shared = /&view=(inside|sequence)/.test(link)
-    ? link
-    : link.replace(/&select=(member|link|msg|client|partition)\b[^&]*/, '')
+  const opensMenu =
+    !/^(inside|sequence)$/.test(params.get('view') ?? '') &&
+    /^(member|link|msg|client|partition)\b/.test(params.get('select') ?? '')
+  const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)
-  if (run.recording != null || /&(exercise|drill|story)=/.test(shared)) return shared
-  return shared.replace(/&r=[^&]*$/, formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }).replace('v=1', ''))
+  const isAttempt = ['exercise', 'drill', 'story'].some((key) => params.has(key))
+  if (run.recording != null || isAttempt || !params.has('r')) return shared
+  const shortForm = parseHashParams(formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }))
+  return withHashParams(shared, { r: null, ...Object.fromEntries(shortForm) })
 }

@@ -1,4 +1,5 @@
 /** Boot script, run before the first paint. Starts the worker and shows a poster while the page script loads. */
+import { parseHashParams } from '../../base/hash-params.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
 import { shouldStartTour } from '../ui/tour/first-visit.ts'
@@ -18,7 +19,7 @@ globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.wor
 
 holdEarlyMessages()
 
-const params = new URLSearchParams(location.hash.slice(1))
+const params = parseHashParams(location.hash)
 const view = loadViewPreferences()
 const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
 const story = storyIdFromUrl(params)

@@ -1,3 +1,4 @@
+import { formatHashParams } from '../../../base/hash-params.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { toBase64url } from '../../../base/base64url.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
@@ -115,9 +116,9 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
 
 /** Serializes the state to a URL hash, without the leading `#`. */
 export function formatUrlHash(state: UrlHashParams): string {
-  const out: string[] = ['v=1']
+  const params = new URLSearchParams({ v: '1' })
   const add = (key: string, value: string | number | null): void => {
-    if (value !== null) out.push(`${key}=${escapeValue(String(value))}`)
+    if (value !== null) params.append(key, String(value))
   }
   add('page', state.page)
   add('create', state.editor)
@@ -164,24 +165,19 @@ export function formatUrlHash(state: UrlHashParams): string {
   if (off.length > 0) add('off', off.join(','))
   // The recording is long, so it goes after the human-readable keys.
   add('r', state.recording === null ? null : encodeRecording(state.recording))
-  return out.join('&')
+  return formatHashParams(params)
 }
 
 /**
  * Returns the URL hash of a story at a zero-based step, such as `scene=figure-8&step=2`. Omits the first step and
  * includes any playlist.
  */
-export function formatStoryUrlHash(source: StoryUrlRef, step: number): string {
-  const name = `${source.list === undefined ? '' : `playlist=${source.list}&`}${source.kind}=${source.id}`
-  return step === 0 ? name : `${name}&step=${step + 1}`
-}
-
-/** Percent-encodes only the characters that would end a value or a URL. */
-function escapeValue(text: string): string {
-  // `encodeURIComponent` throws on half a surrogate pair, which a field's length limit can leave behind.
-  return text
-    .replace(/\p{Cs}/gu, '')
-    .replace(/[^A-Za-z0-9\-_.~:+,/@!*']/gu, (character) => encodeURIComponent(character))
+export function formatStoryUrlHash({ kind, id, list }: StoryUrlRef, step = 0): string {
+  return formatHashParams({
+    ...(list !== undefined && { playlist: list }),
+    [kind]: id,
+    ...(step > 0 && Number.isFinite(step) && { step: String(step + 1) }),
+  })
 }
 
 export function formatSelectionParam(selection: AppSelection): string {

@@ -1,6 +1,7 @@
 import { Check, Copy, X } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode, type RefObject } from 'react'
 
+import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
@@ -197,7 +198,7 @@ export function urlWithHash(hash: string): string {
 }
 
 export function storyPageUrl(page: string): string {
-  return urlWithHash(`story=${compressTextForUrl(page)}`)
+  return urlWithHash(formatHashParams({ story: compressTextForUrl(page) }))
 }
 
 export function downloadTextFile(name: string, text: string): void {

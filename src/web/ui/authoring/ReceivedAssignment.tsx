@@ -274,6 +274,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   const hash = formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
     story: source?.id ?? null,
+    author: name.trim() || null,
     recording,
     at: way.solved ?? until,
     play: false,
@@ -312,9 +313,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     >
       <CopyLinkButton
         ref={send}
-        link={urlWithHash(
-          name.trim() === '' ? hash : hash.replace('&', `&by=${encodeURIComponent(name.trim())}&`),
-        )}
+        link={urlWithHash(hash)}
         label={t('sendBack')}
         hint={t('sendHint')}
         onCopied={() => {

@@ -1,3 +1,4 @@
+import { formatStoryUrlHash } from '../../session/store/share-state.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { StoryMarkdownBlock, StoryProse } from '../../../model/story/page.ts'
@@ -35,6 +36,5 @@ export function LinkedProse({ prose }: { readonly prose: StoryProse }) {
 
 /** Returns the URL hash that opens the named guide page. */
 function guidePageHash(name: string): string {
-  const { kind, id } = pageNameToStoryRef(name)
-  return `#${kind}=${id}`
+  return `#${formatStoryUrlHash(pageNameToStoryRef(name))}`
 }

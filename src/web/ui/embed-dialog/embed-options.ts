@@ -1,3 +1,4 @@
+import { formatHashParams, parseHashParams } from '../../../base/hash-params.ts'
 import { DEFAULT_EMBED_PARTS } from '../../../embed/element/frame-url.ts'
 import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import { playgroundAttributes } from '../../../embed/element/snippet.ts'
@@ -47,8 +48,8 @@ export function buildEmbedAttributes(
   const attributes = new Map<string, string>()
   if (subject === 'story') {
     // Drop the playlist, since an embed shows only one scene.
-    for (const [key, value] of new URLSearchParams(startHashes.story ?? ''))
-      if (key === 'story' || key === 'drill') attributes.set('href', `#${key}=${value}`)
+    for (const [key, value] of parseHashParams(startHashes.story ?? ''))
+      if (key === 'story' || key === 'drill') attributes.set('href', `#${formatHashParams({ [key]: value })}`)
       else if (key !== 'playlist') attributes.set(key, value)
     if (until !== null) attributes.set('until', String(until))
   } else attributes.set('href', `#${startHashes.moment}`)

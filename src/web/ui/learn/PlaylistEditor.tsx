@@ -1,6 +1,7 @@
 import { ArrowUp, X } from 'lucide-react'
 import { useState } from 'react'
 
+import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
@@ -29,7 +30,7 @@ export function PlaylistEditor({
   const [names, setNames] = useState(from)
   const [copied, setCopied] = useState('')
   const list = names.join()
-  const link = `${location.href.split('#', 1)[0] ?? ''}#playlist=${list}`
+  const link = `${location.href.split('#', 1)[0] ?? ''}#${formatHashParams({ playlist: list })}`
   const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
   const isOffered = (name: string): boolean =>
     !names.includes(name) &&

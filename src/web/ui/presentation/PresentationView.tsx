@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
 
+import { withHashParams } from '../../../base/hash-params.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -184,7 +185,7 @@ export function PresentationView({
       {blank !== null && (
         <button type="button" className={styles.blank} onClick={() => setBlank(null)}>
           {blank === 'qr' ? (
-            <QrCode link={session.link().replace(/&present=1/, '')} />
+            <QrCode link={withHashParams(session.link(), { present: null })} />
           ) : (
             <span className={blank === 'end' ? styles.end : controls.srOnly}>{t(blank)}</span>
           )}

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 
+import { formatStoryUrlHash } from '../../session/store/share-state.ts'
 import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
@@ -93,7 +94,7 @@ function LinkedText({
     return (
       <a
         key={i}
-        href={`#${source.kind}=${source.id}`}
+        href={`#${formatStoryUrlHash(source)}`}
         onClick={(event) => {
           event.preventDefault()
           onLeave()

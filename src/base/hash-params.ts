@@ -1,0 +1,24 @@
+/** Parses the hash of a link, or a bare hash. Unlike in a query string, `+` is a plus sign and not a space. */
+export function parseHashParams(link: string): URLSearchParams {
+  return new URLSearchParams(link.slice(link.indexOf('#') + 1).replaceAll('+', '%2B'))
+}
+
+/**
+ * Serializes parameters as a URL hash, without the leading `#`. Every hash is built here, so that no value can inject a
+ * key. The characters `!'+,/:@~` stay unescaped, to keep links readable.
+ */
+export function formatHashParams(params: URLSearchParams | Readonly<Record<string, string>>): string {
+  return String(new URLSearchParams(params))
+    .replaceAll('+', '%20')
+    .replace(/%(2[17BCF]|3A|40|7E)/g, decodeURIComponent)
+}
+
+/** Returns a link with some parameters of its hash set, or removed if they are null. */
+export function withHashParams(link: string, changes: Readonly<Record<string, string | null>>): string {
+  const params = parseHashParams(link)
+  for (const [key, value] of Object.entries(changes)) {
+    if (value === null) params.delete(key)
+    else params.set(key, value)
+  }
+  return `${link.split('#', 1)[0] ?? ''}#${formatHashParams(params)}`
+}
