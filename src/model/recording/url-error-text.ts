@@ -13,6 +13,8 @@ export function formatUrlError(p: UrlError): string {
       return `"${p.origin}" is not an origin like https://example.org.`
     case 'other-version':
       return 'this page supports only version 1.'
+    case 'too-late':
+      return 'a run lasts at most one hour (3600s).'
     case 'no-speed':
       return 'expected "director" or a number from 0.001 to 100.'
     case 'no-selection':

@@ -83,7 +83,14 @@ export type UrlError =
   | { readonly is: 'no-parts'; readonly parts: readonly string[] }
   | { readonly is: 'no-origin'; readonly origin: string }
   | {
-      readonly is: 'other-version' | 'no-speed' | 'no-selection' | 'no-stage' | 'broken-link' | 'large-link'
+      readonly is:
+        | 'other-version'
+        | 'too-late'
+        | 'no-speed'
+        | 'no-selection'
+        | 'no-stage'
+        | 'broken-link'
+        | 'large-link'
     }
   /** A free-form message from the parser that read the value. */
   | { readonly is: 'words'; readonly text: string }

@@ -2,14 +2,15 @@ import { fromBase64url } from '../../base/base64url.ts'
 import { toBinaryString } from '../../base/binary-string.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { parseSettingChange } from '../../model/recording/setting-change.ts'
-import { defaultAppClusterConfig } from '../../model/recording/config.ts'
+import { defaultAppClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
-import type { Pos } from '../../model/position.ts'
+import { MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import { parsePos } from '../../model/position-text.ts'
 import { decodeRecording } from '../../model/recording/decode-recording.ts'
+import { parseClusterConfig } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
 import { applyClusterSetting } from '../../model/recording/settings.ts'
@@ -18,6 +19,7 @@ import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
 import { STORY_KINDS, type StoryUrlRef } from '../../model/story/source.ts'
 import { AUTHORING_EDITOR_IDS } from '../session/route.ts'
+import { MAX_STORY_STEP } from '../../embed/element/frame-url.ts'
 import { PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/element/playground.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
 import { LANGS } from '../../base/lang.ts'
@@ -83,7 +85,10 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
       continue
     }
     const problem = read(draft, value)
-    if (problem !== null) errors.push(invalidUrlValue(key, value.slice(0, 40), problem))
+    if (problem === null) continue
+    errors.push(invalidUrlValue(key, value, problem))
+    // A typo in the parts must not turn a locked embed into the full page.
+    if (key === 'embed') draft.embed ??= { parts: ['narration'], controls: 'full', lock: null }
   }
   const { controls, lock, until, playground, ...state } = draft
   if (state.embed !== null) {
@@ -100,8 +105,14 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
   return { state, warnings, errors }
 }
 
-function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
-  return { why: 'bad-url', key, value, problem }
+/** Builds the error for an invalid value. Its length is bounded, although a parser's message may quote the value. */
+export function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
+  const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
+  const bounded =
+    problem.is === 'words'
+      ? { ...problem, text: problem.text.replace(/[^\s"]+/g, shorten).slice(0, 600) }
+      : problem
+  return { why: 'bad-url', key: shorten(key), value: shorten(value), problem: bounded }
 }
 
 /**
@@ -117,13 +128,12 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
   const { release, seed, members, settings } = state
   const isCustom = release !== null || seed !== null || members !== null || settings.length > 0
   const warnings: string[] = []
-  const errors: UserError[] = []
   if (state.recording !== null) {
     if (isCustom)
       warnings.push(
         '"release", "seed", "members" and "set" in the URL were ignored, because its recording takes precedence.',
       )
-    return { recording: state.recording, at: state.at, warnings, errors }
+    return { recording: state.recording, at: state.at, warnings, errors: [] }
   }
   // Embeds, comparisons and explicit seeds show the first election, and a story loads its own run.
   const isPlayground = state.embed === null && state.compared === null && storyRefFromUrlHash(state) === null
@@ -133,16 +143,43 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
   if (!isCustom) {
     const recording =
       playground === undefined ? DEFAULT_RECORDING : EMBEDDED_PLAYGROUNDS[playground].recording
-    return { recording, at, warnings, errors }
+    return { recording, at, warnings, errors: [] }
   }
-  let config = defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE)
-  for (const [key, value] of settings) {
-    const next = applyClusterSetting(config, key, value)
-    if (next.ok) config = next.value
-    else errors.push(invalidUrlValue(`set.${key}`, value, { is: 'words', text: next.error }))
-  }
+  const { config, rejected } = applyUrlSettings(
+    defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE),
+    settings,
+  )
   const recording: Recording = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
-  return { recording, at, warnings, errors }
+  return { recording, at, warnings, errors: rejected }
+}
+
+/** Applies the `set.*` keys in order, and rejects those with which the cluster could not start. */
+function applyUrlSettings(
+  base: ClusterConfig,
+  settings: UrlHashState['settings'],
+): { readonly config: ClusterConfig; readonly rejected: readonly UserError[] } {
+  const applyAll = (
+    start: ClusterConfig,
+    list: typeof settings,
+    check: (config: ClusterConfig) => Result<unknown>,
+  ) => {
+    let config = start
+    const [skipped, rejected]: [(typeof settings)[number][], UserError[]] = [[], []]
+    for (const [key, value] of list) {
+      const next = applyClusterSetting(config, key, value)
+      const checked = next.ok ? check(next.value) : next
+      if (!checked.ok) {
+        skipped.push([key, value])
+        rejected.push(invalidUrlValue(`set.${key}`, value, { is: 'words', text: checked.error }))
+      } else if (next.ok) config = next.value
+    }
+    return { config, skipped, rejected }
+  }
+  const together = applyAll(base, settings, ok)
+  if (parseClusterConfig(together.config).ok) return together
+  // A setting can depend on a later one, as `electionMs` does on `heartbeatMs`, so each gets a second try.
+  const first = applyAll(base, settings, parseClusterConfig)
+  return applyAll(first.config, first.skipped, parseClusterConfig)
 }
 
 /** Returns the story that the URL names, or null. */
@@ -191,7 +228,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   answers: keyParser(oneOf(['0', '1']), (draft, value) => (draft.answers = value === '1')),
   class: keyParser(integerIn(0, 999_999_999), (draft, value) => (draft.classSeed = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),
-  revealed: keyParser(withUrlError(parsePos), (draft, value) => (draft.revealedAt = value)),
+  revealed: keyParser(parsePosInRun, (draft, value) => (draft.revealedAt = value)),
   tour: keyParser(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
   scene: keyParser(parseName, (draft, value) => (draft.scene = value)),
   playlist: keyParser(parseNames, (draft, value) => (draft.playlist = value)),
@@ -199,9 +236,9 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   exercise: keyParser(parseName, (draft, value) => (draft.exercise = value)),
   drill: keyParser(parseName, (draft, value) => (draft.drill = value)),
   story: keyParser(parseStory, (draft, value) => (draft.story = value)),
-  step: keyParser(integerIn(1, 99), (draft, value) => (draft.step = value)),
+  step: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.step = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
-  t: keyParser(withUrlError(parsePos), (draft, value) => (draft.at = value)),
+  t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
   view: keyParser(oneOf(['cluster', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
@@ -221,7 +258,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
     oneOf(['act', 'seek', '1']),
     (draft, value) => (draft.lock = value === '1' ? 'all' : value),
   ),
-  until: keyParser(integerIn(1, 99), (draft, value) => (draft.until = value)),
+  until: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.until = value)),
   playground: keyParser(oneOf(PLAYGROUND_VIEWS), (draft, value) => (draft.playground = value)),
   present: keyParser(oneOf(['0', '1']), (draft, value) => (draft.present = value === '1')),
   compare: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
@@ -229,6 +266,9 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   expect: keyParser(withUrlError(parseLinkFingerprint), (draft, value) => (draft.expect = value)),
   allow: keyParser(parseOrigins, (draft, value) => (draft.allow = value)),
 }
+
+/** Every key of the URL hash, except for `set.*`. */
+export const URL_KEYS = Object.keys(KEY_PARSERS)
 
 function setting(key: string): KeyParser {
   return (draft, value) => {
@@ -270,6 +310,11 @@ function parseNames(text: string): UrlParseResult<string> {
 /** Validates only the character set of an encoded story. The story is decoded when it is played. */
 function parseStory(text: string): UrlParseResult<string> {
   return /^[\w-]+$/.test(text) ? ok(text) : err({ is: 'broken-link' })
+}
+
+function parsePosInRun(text: string): UrlParseResult<Pos> {
+  const pos = withUrlError(parsePos)(text)
+  return pos.ok && pos.value.at > MAX_RUN_MICROS ? err({ is: 'too-late' }) : pos
 }
 
 function parseSpeed(text: string): UrlParseResult<'director' | number> {
@@ -341,7 +386,9 @@ function parseEmbed(text: string): UrlParseResult<EmbedSettings> {
 
 function parseOrigins(text: string): UrlParseResult<readonly string[]> {
   const origins = text.split(',')
-  const bad = origins.find((origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin))
+  const bad = origins.find(
+    (origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin) || !URL.canParse(origin),
+  )
   return bad === undefined ? ok(origins) : err({ is: 'no-origin', origin: bad.slice(0, 40) })
 }
 

@@ -1,7 +1,13 @@
+import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
-import { resolveRunFromUrlHash, parseUrlHash, viewStateFromUrlHash } from '../api/url-state.ts'
+import {
+  invalidUrlValue,
+  resolveRunFromUrlHash,
+  parseUrlHash,
+  viewStateFromUrlHash,
+} from '../api/url-state.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 import type { StoryMachineState } from '../session/machines/story-machine.ts'
 import type { AppState, UiViewState } from '../session/store/app-state.ts'
@@ -16,6 +22,9 @@ import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
 import { parseRoute, routeSpec } from './routes.tsx'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 
+/** The number of errors that one notice has room for. */
+const MAX_ERRORS = 3
+
 /** Everything that a URL asks the page to show. */
 export type UrlDestination = ReturnType<typeof urlHashToDestination>
 
@@ -29,6 +38,10 @@ export function urlHashToDestination(hash: string) {
     : resolveRunFromUrlHash(url)
   const seenSteps = startsTour ? [] : url.tour
   const route = parseRoute(url)
+  const pageErrors =
+    url.page === null || url.page === 'playground' || route.page !== 'playground'
+      ? []
+      : [invalidUrlValue('page', url.page, { is: 'words', text: 'there is no such page' })]
   const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster' && url.view !== 'sequence'
   const view = {
     ...loadViewPreferences(),
@@ -54,7 +67,7 @@ export function urlHashToDestination(hash: string) {
     view,
     play: url.play ?? (url.embed === null && view.motion !== 'reduced'),
     warnings: [...warnings, ...run.warnings],
-    errors: [...errors, ...run.errors],
+    errors: [...errors, ...pageErrors, ...run.errors].slice(0, MAX_ERRORS),
   }
 }
 
@@ -94,8 +107,10 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   }
   if (spec.run !== 'user') {
     const keys = spec.run === 'story' ? storyRunKeys(screen) : {}
+    const params = parseHashParams(formatUrlHash({ ...url, ...keys }))
     // A short story link reads better without the version.
-    return formatUrlHash({ ...url, ...keys }).replace('recording' in keys ? '' : 'v=1&', '')
+    if (!params.has('r')) params.delete('v')
+    return formatHashParams(params)
   }
   const tour = view.tour?.endedAtAction === null ? view.tour.seenSteps : null
   if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')

@@ -123,6 +123,7 @@ test('every URL error has a distinct message in both languages', () => {
     { is: 'no-parts', parts: ['log'] },
     { is: 'no-origin', origin: 'x' },
     { is: 'other-version' },
+    { is: 'too-late' },
     { is: 'no-speed' },
     { is: 'no-selection' },
     { is: 'no-stage' },

@@ -175,6 +175,8 @@ function formatUrlErrorZh(p: UrlError): string {
       return `“${p.origin}”不是 https://example.org 这样的来源（origin）。`
     case 'other-version':
       return '这个页面只认版本 1。'
+    case 'too-late':
+      return '一次运行最长一小时（3600s）。'
     case 'no-speed':
       return '请写“director”，或者 0.001 到 100 之间的数。'
     case 'no-selection':
