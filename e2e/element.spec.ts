@@ -75,3 +75,19 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   await expect(frame.getByRole('slider').first()).toBeVisible()
   await docs.close()
 })
+
+test('hostile attributes inject no URL key and request no missing file', async ({ page, site }) => {
+  const missing: string[] = []
+  page.on('response', (response) => response.status() === 404 && missing.push(response.url()))
+  const docs = await serveEmbedHostPage(
+    `<!doctype html><html lang="en"><title>Docs</title><script src="${site}etcd-scope.js"></script>
+    <etcd-scope scene="../x" step="x" parts="stage&seed=9"></etcd-scope></html>`,
+  )
+  await page.goto(docs.url)
+  const frame = page.frameLocator('etcd-scope >> iframe')
+  await expect(frame.getByRole('status').filter({ hasText: 'embed=stage&seed=9' })).toBeVisible()
+  await expect(frame.getByRole('banner')).toHaveCount(0)
+  expect(await page.evaluate('document.querySelector("etcd-scope").state()')).toMatchObject({ seed: 12 })
+  expect(missing).toEqual([])
+  await docs.close()
+})

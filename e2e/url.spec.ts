@@ -202,3 +202,27 @@ test.describe('on a first visit', () => {
     expect((await settled(page)).screen).toEqual(before.screen)
   })
 })
+
+test('invalid values show an error, and the other keys still apply', async ({ page, site }) => {
+  await page.goto(`${site}#seed=1&t=36000s&set.heartbeatMs=9000&page=nowhere&members=3`)
+  await expect(page.getByRole('status').filter({ hasText: 't=36000s' })).toContainText(
+    /page=nowhere.*set.heartbeatMs=9000/,
+  )
+  await expect(locateMemberButtons(page)).toHaveCount(3)
+  await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+})
+
+test('an invalid step, and Back on a lesson’s first step, request only the posters of real steps', async ({
+  page,
+  site,
+}) => {
+  const steps: string[] = []
+  page.on('request', (request) => steps.push(...(/-at-(.*)\.js$/.exec(request.url())?.slice(1) ?? [])))
+  await page.goto(`${site}#lesson=votes&step=Infinity`)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  await button(page, 'Dismiss').click()
+  await button(page, 'Back').click()
+  await expect(page).not.toHaveURL(/votes/)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  expect(steps.filter((step) => !/^[1-9]\d?$/.test(step))).toEqual([])
+})

@@ -1,4 +1,4 @@
-import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from './frame-url.ts'
+import { BUG_COVER_FILE_SUFFIX, isValidStoryStep, storyPosterPath, captionsScriptPath } from './frame-url.ts'
 import { playgroundPosterName } from './playground.ts'
 
 /** The caption of each step of a story, and the alt text of its poster. */
@@ -61,11 +61,11 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
   }
   const fill = (): void => {
     const bug = element.getAttribute('bug')
-    const story = findPosterName(element)
+    const name = findPosterName(element)
     const step =
-      story?.startsWith('playground-') === true || bug !== null
-        ? 1
-        : Number(element.getAttribute('step') ?? 1)
+      name?.startsWith('playground-') === true || bug !== null ? 1 : Number(element.getAttribute('step') ?? 1)
+    // The name becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
+    const story = name !== null && isValidStoryStep(name, step) ? name : null
     const builtPoster =
       story === null ? null : site + storyPosterPath(lang, story, bug === null ? step : BUG_COVER_FILE_SUFFIX)
     const poster = element.getAttribute('poster') ?? builtPoster
@@ -142,10 +142,7 @@ function removeIfMissing(image: HTMLImageElement, onMissing: () => void): void {
 }
 
 async function loadTexts(site: string, lang: string, story: string): Promise<StoryTexts> {
-  const none = { captions: [], alts: [] }
   const name = `${lang}/${story}`
-  // The id becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
-  if (!/^[a-z\d-]+$/.test(story)) return none
   if (globalThis.etcdscopeCaptions?.[name] === undefined) {
     const script = createElement('script')
     script.src = site + captionsScriptPath(lang, story)
@@ -155,7 +152,7 @@ async function loadTexts(site: string, lang: string, story: string): Promise<Sto
     })
     script.remove()
   }
-  return globalThis.etcdscopeCaptions?.[name] ?? none
+  return globalThis.etcdscopeCaptions?.[name] ?? { captions: [], alts: [] }
 }
 
 function createElement<K extends keyof HTMLElementTagNameMap>(tag: K): HTMLElementTagNameMap[K] {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { parseUrlHash } from '../../web/api/url-state.ts'
-import { buildEmbedIframeUrl } from './frame-url.ts'
+import { buildEmbedIframeUrl, isValidStoryStep } from './frame-url.ts'
 
 const SITE = 'https://docs.example/etcdscope/'
 
@@ -36,4 +36,32 @@ test('href accepts a full link, and other attributes override its parameters', (
   const { state, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect(errors).toEqual([])
   expect(state).toMatchObject({ seed: 7, embed: { parts: ['keys'], controls: 'none' } })
+})
+
+test.each([
+  'parts',
+  'scene',
+  'lesson',
+  'exercise',
+  'bug',
+  'step',
+  'until',
+  'controls',
+  'lock',
+  'select',
+  'release',
+  'view',
+])('the attribute %s cannot inject a URL key', (name) => {
+  for (const value of ['stage&seed=9', 'stage%26seed=9', '#&seed=9', '\ud800&seed=9']) {
+    const { state, warnings, errors } = parseUrlHash(new URL(urlFor({ playground: '', [name]: value })).hash)
+    expect([state.seed, warnings, errors.length]).toEqual([null, [], 1])
+    expect(state.embed).not.toBeNull()
+  }
+})
+
+test('only a well-formed story and step name a prebuilt file', () => {
+  expect(isValidStoryStep('figure-8', 3)).toBe(true)
+  for (const step of [Infinity, Number.NaN, 0, -1, 1.5, 100])
+    expect(isValidStoryStep('votes', step)).toBe(false)
+  for (const story of ['', '../votes', 'votes?', 'a#b']) expect(isValidStoryStep(story, 1)).toBe(false)
 })
