@@ -182,3 +182,37 @@ test('a menu works by arrow keys, typeahead and Escape, and its keys trigger no 
     await expect(trigger).toBeFocused()
   })
 })
+
+test('the leader can be crashed with few key presses, and the next winner is announced in every view', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#play=0&view=sequence`)
+  await page.waitForSelector('html[data-etcdscope=ready] header')
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 800 })
+    await expect(page.getByRole('banner').getByRole('button', { name: 'Share' })).toHaveCount(
+      width < 900 ? 0 : 1,
+    )
+    await page.getByRole('link', { name: 'Skip to the main content' }).press('Enter')
+    await expect(page.getByRole('main')).toBeFocused()
+    // Without a skip link, only the header comes first.
+    await page.getByRole('banner').getByRole('button').last().focus()
+    await tabTo(page, /^Crash/, 2)
+  }
+
+  await page.reload()
+  await page.waitForSelector('html[data-etcdscope=ready] header')
+  const url = page.url()
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('link', { name: 'Skip to the actions' })).toBeInViewport()
+  await page.keyboard.press('Enter')
+  expect(page.url()).toBe(url)
+  await tabTo(page, /^Crash/, 1)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('menuitem', { name: /leader/ })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/[#&]r=/)
+  await advanceTime(page, 4)
+  await expect(page.locator('[aria-live=polite]', { hasText: 'won the election for term 3' })).toHaveCount(1)
+})

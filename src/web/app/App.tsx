@@ -7,6 +7,7 @@ import { SessionProvider, useApp, useSession } from '../session/session-context.
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/kit/why-context.tsx'
+import { ElectionAnnouncer } from './ElectionAnnouncer.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { routeSpec } from './routes.tsx'
 
@@ -26,6 +27,7 @@ function Page() {
   useDocumentAttributes(lang)
   return (
     <LangContext value={lang}>
+      <ElectionAnnouncer />
       <WhyCardProvider>{routeSpec(route).render(route)}</WhyCardProvider>
     </LangContext>
   )
@@ -56,10 +58,12 @@ function useDocumentAttributes(lang: Lang): void {
     status.kind === 'ready' && isOpeningUrl ? 'loading' : status.kind,
   )
   const dark = useMediaQuery('(prefers-color-scheme: dark)')
+  // In forced colors the system paints the background, so only its own scheme keeps the pictures legible.
+  const followsSystem = useMediaQuery('(forced-colors: active)') || theme === 'auto'
 
   useEffect(() => {
-    document.documentElement.dataset.theme = theme === 'auto' ? (dark ? 'dark' : 'light') : theme
-  }, [theme, dark])
+    document.documentElement.dataset.theme = followsSystem ? (dark ? 'dark' : 'light') : theme
+  }, [theme, dark, followsSystem])
   useEffect(() => {
     document.documentElement.lang = LANGUAGES[lang].tag
     document.title = `etcdscope: ${getTranslator(lang)('shell.tagline')}`

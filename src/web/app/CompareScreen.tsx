@@ -48,7 +48,7 @@ export function CompareRunsScreen({ change }: { readonly change: ComparisonSetti
   }
   return (
     <div className={styles.screen}>
-      <Header onHelp={() => setHelp(true)} />
+      <Header onHelp={() => setHelp(true)} skipTo={['actions']} />
       <aside className={styles.panel}>
         <h2>{t('title')}</h2>
         <p>{t('same')}</p>

@@ -21,8 +21,8 @@ export function ContentPage({
   usePlaybackHold(true)
   return (
     <div className={styles.screen}>
-      {!isEmbedded && <Header onHelp={() => setHelp(true)} />}
-      <main className={styles.page} data-width={width}>
+      {!isEmbedded && <Header onHelp={() => setHelp(true)} skipTo={['main']} />}
+      <main id="main" className={styles.page} data-width={width}>
         {children}
       </main>
       <div className={styles.notices}>

@@ -30,7 +30,7 @@ import { ViewTabs } from '../ui/stage/ViewTabs.tsx'
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
-  const { width } = useViewport()
+  const { width, height } = useViewport()
   const session = useSession()
   const [page, isDetailsOpen, wantsTimeline, isClientSelected] = useApp(
     ({ route, view }) =>
@@ -50,7 +50,8 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
     !isInTour &&
     (isPlayground ? isDetailsOpen : subject !== null || hasChosenPanel || !(isSimple || isNarrating))
   const canOpenTimeline = !isPlayground || isDetailsOpen
-  const isTimelineOpen = canOpenTimeline && (wantsTimeline ?? isPlayground)
+  // In a low window, as at 200% zoom, the detailed timeline would leave the panel one row.
+  const isTimelineOpen = canOpenTimeline && (wantsTimeline ?? (isPlayground && height >= 560))
   const authoringMode = useAuthoringMode()
   const isWide = page === 'inspect' || authoringMode === 'grades'
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
@@ -66,23 +67,20 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-entering={hasLeftTour || undefined}
       style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
-      {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
-      {hasActions && isPlayground && (
-        <aside className={styles.showMe} aria-label={t('showMe.title')}>
-          {!hasTabs && <ViewTabs className={styles.tabs} />}
-          <ShowMe />
-        </aside>
+      {isInTour ? (
+        <TourHeader />
+      ) : (
+        <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
       )}
-      <main className={styles.stage} aria-label={t('shell.stage')}>
-        <StageBody />
-      </main>
+      {/* The actions and the story navigation precede the stage's many controls in tab order. */}
       {hasActions && !isPlayground && (
         <div className={styles.actions}>
           <ActionBar layout="row" />
         </div>
       )}
       <div className={styles.bottom}>
-        <section className={styles.narration} aria-label={t('shell.narration')}>
+        {hasActions && isPlayground && <ActionBar layout="block" />}
+        <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
           <CaptionArea />
           {isPlayground && isClientSelected && (
             <div className={styles.form}>
@@ -90,8 +88,16 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
             </div>
           )}
         </section>
-        {hasActions && isPlayground && <ActionBar layout="block" />}
       </div>
+      {hasActions && isPlayground && (
+        <aside className={styles.showMe} aria-label={t('showMe.title')}>
+          {!hasTabs && <ViewTabs className={styles.tabs} />}
+          <ShowMe />
+        </aside>
+      )}
+      <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
+        <StageBody />
+      </main>
       {hasSide && (
         <aside className={styles.side} aria-label={t('shell.panel')}>
           <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />

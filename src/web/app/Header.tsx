@@ -1,5 +1,6 @@
 import type { MouseEvent } from 'react'
 
+import { formatHashParams } from '../../base/hash-params.ts'
 import { useT } from '../i18n/use-t.ts'
 import type { Route } from '../session/route.ts'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
@@ -12,6 +13,7 @@ import { HeaderMenu } from './HeaderMenu.tsx'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
 import { SimpleLayoutToggle } from './SimpleLayoutToggle.tsx'
+import { SkipLinks, type SkipTarget } from './SkipLinks.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useShareLink } from './use-share-link.ts'
 
@@ -34,7 +36,13 @@ const SECTION_BY_PAGE: Readonly<Record<Route['page'], Section>> = {
 }
 
 /** Page header: the logo, the four pages or the open story's title, Share, the language and a menu for the rest. */
-export function Header({ onHelp }: { readonly onHelp: () => void }) {
+export function Header({
+  onHelp,
+  skipTo = [],
+}: {
+  readonly onHelp: () => void
+  readonly skipTo?: readonly SkipTarget[]
+}) {
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
@@ -46,7 +54,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
   const hasLogo = !phone || (!isStory && drill === null)
   const canShare = drill?.covered !== true && !isSimple
   const linkTo = (page: Section) => ({
-    href: `#page=${page}`,
+    href: `#${formatHashParams({ page })}`,
     onClick: (event: MouseEvent): void => {
       if (event.metaKey || event.ctrlKey || event.shiftKey) return
       // Following the URL would start a new cluster instead of keeping the user's.
@@ -56,6 +64,7 @@ export function Header({ onHelp }: { readonly onHelp: () => void }) {
   })
   return (
     <header className={styles.header}>
+      <SkipLinks targets={skipTo} />
       <h1 className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
         {hasLogo ? (
           <a {...linkTo('playground')}>

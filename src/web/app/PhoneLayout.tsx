@@ -68,8 +68,18 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         } as CSSProperties
       }
     >
-      {isInTour ? <TourHeader /> : <Header onHelp={onHelp} />}
-      <main className={styles.stage} aria-label={t('shell.stage')}>
+      {isInTour ? (
+        <TourHeader />
+      ) : (
+        <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
+      )}
+      {/* The actions precede the stage's many controls in tab order. */}
+      {hasActions && (
+        <div className={styles.actions}>
+          <ActionBar layout="row" />
+        </div>
+      )}
+      <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
         {subject === null ? (
           <StageBody />
         ) : (
@@ -84,6 +94,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         </aside>
       )}
       <section
+        id="caption"
         className={styles.narration}
         aria-label={t('shell.narration')}
         tabIndex={page === 'playground' && !isInTour ? 0 : undefined}
@@ -101,11 +112,6 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
             hasEvents={sheet.value >= 340 && authoringMode === null}
           />
         </aside>
-      )}
-      {hasActions && (
-        <div className={styles.actions}>
-          <ActionBar layout="row" />
-        </div>
       )}
       {!isInTour && !isSimple && <TimelineFooter isOpen={isTimelineOpen} canOpen={hasPanels} />}
       {hasActions && isHandheld && (

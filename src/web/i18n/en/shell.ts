@@ -66,6 +66,11 @@ export const appShellTexts = {
   help: 'Shortcuts and legend',
   closeHelp: 'Close',
 
+  skipToActions: 'Skip to the actions',
+  skipToCaption: 'Skip to the caption',
+  skipToMain: 'Skip to the main content',
+  elected: (p: { name: string; term: number }) => `${p.name} won the election for term ${p.term}.`,
+
   stage: 'Stage',
   panel: 'Panel',
   timeline: 'Timeline',

@@ -62,6 +62,11 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   help: '快捷键、图例和设置',
   closeHelp: '关闭',
 
+  skipToActions: '跳到操作栏',
+  skipToCaption: '跳到解说',
+  skipToMain: '跳到主要内容',
+  elected: (p) => `${p.name} 赢得了任期 ${p.term} 的选举。`,
+
   stage: '集群图',
   panel: '视图',
   timeline: '时间轴',

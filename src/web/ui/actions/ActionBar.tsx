@@ -24,6 +24,7 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
   const isBlock = layout === 'block'
   return (
     <section
+      id="actions"
       className={`${styles.bar} ${isBlock ? styles.block : styles.row}`}
       aria-label={t('actions.title')}
       inert={!isReady}

@@ -1,0 +1,34 @@
+import type { Name } from '../../model/name.ts'
+import { comparePos } from '../../model/position.ts'
+import { isClusterHiddenByQuiz, isStoryLoading } from './machines/story-machine.ts'
+import type { Session } from './session.ts'
+
+export interface ElectionWinner {
+  readonly name: Name
+  readonly term: number
+}
+
+/**
+ * Calls `listener` with each new leader as the playhead moves forward, and with null when it moves back. It compares the
+ * members, so it does not depend on the speed or the caption. Returns a function that stops watching.
+ */
+export function watchElectionWinners(
+  { store, story }: Session,
+  listener: (winner: ElectionWinner | null) => void,
+): () => void {
+  return store.subscribe(({ moment, view }, { moment: before }) => {
+    if (moment === null || before === null || moment === before) return
+    const now = story.getSnapshot()
+    // A drill or a quiz may ask who leads.
+    const isHidden = view.drill?.covered === true || isClusterHiddenByQuiz(now)
+    if (isHidden || isStoryLoading(now) || comparePos(moment.pos, before.pos) < 0) return listener(null)
+    const [winner] = moment.world.members
+      .filter(
+        ({ name, role, term }) =>
+          role === 'leader' &&
+          !before.world.members.some((old) => old.name === name && old.role === role && old.term === term),
+      )
+      .sort((a, b) => b.term - a.term)
+    if (winner !== undefined) listener({ name: winner.name, term: winner.term })
+  })
+}
