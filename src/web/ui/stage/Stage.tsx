@@ -14,6 +14,7 @@ import { getStoryMode } from '../../session/machines/story-state.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { clamp } from '../../scene/geometry.ts'
 import type { StageSize } from '../../scene/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
@@ -47,6 +48,11 @@ import { minInsideHeight } from '../../scene/inside/cutaway.ts'
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
 
+/** A desktop window this low is probably zoomed, so its text stays legible when the inside view is scaled down to fit. */
+const ZOOMED_MEDIA_QUERY = '(max-height: 559px) and (pointer: fine)'
+/** Below this scale, the inside view scrolls instead. */
+const MIN_INSIDE_SCALE = 0.6
+
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.
  */
@@ -63,6 +69,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const inside = useInsideOptions()
   const isAboutDisk = inside?.focus != null && inside.key === null
   const hasControls = useReservedBoxes(size).length > 0
+  const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
+  const fit = clamp(room.height / minInsideHeight(room.width, hasControls), MIN_INSIDE_SCALE, 1)
+  const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
@@ -72,11 +81,11 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div className={styles.scroller} data-from-end={isInTour || isAboutDisk || undefined}>
+      <div ref={scroller} className={styles.scroller} data-from-end={isInTour || isAboutDisk || undefined}>
         <div
           ref={ref}
           className={styles.stage}
-          style={isInside ? { minHeight: minInsideHeight(size.width, hasControls) } : undefined}
+          style={isInside ? { minHeight: minInsideHeight(size.width, hasControls), zoom } : undefined}
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (

@@ -1,4 +1,4 @@
-import { Plus } from 'lucide-react'
+import { PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
@@ -39,10 +39,12 @@ export const StageControls = memo(function StageControls() {
           type="button"
           className={`${controls.button} ${styles.details}`}
           aria-expanded={isDetailsOpen}
+          aria-label={t('shell.details')}
           title={t('shell.detailsHint')}
           onClick={() => session.setView({ isDetailsOpen: !isDetailsOpen })}
         >
-          {t('shell.details')}
+          <PanelRight size={17} aria-hidden />
+          <span>{t('shell.details')}</span>
         </button>
       )}
     </div>
