@@ -1,6 +1,9 @@
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
+
+declare const etcdscope: Etcdscope
 
 for (const theme of ['light', 'dark'])
   for (const lang of ['en', 'zh'])
@@ -54,4 +57,50 @@ test('with reduced motion, the page starts paused and shows the setting as on', 
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'More', exact: true }).click()
   await expect(page.getByRole('menuitemcheckbox', { name: 'Reduce motion' })).toBeChecked()
+})
+
+test('at 200% zoom, Details is clear of the view tabs, and the inside view is not cut off', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#play=0&view=inside`)
+  await expect(page.getByRole('tab', { name: /^Inside/ })).toHaveAttribute('aria-selected', 'true')
+  const box = async (role: 'tab' | 'button' | 'main', name: string) =>
+    (await page.getByRole(role, { name, exact: true }).boundingBox())!
+  for (const [width, height] of [
+    [640, 360],
+    [683, 384],
+    [720, 450],
+    [960, 540],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    await expect(async () => {
+      const [tab, details, main] = [
+        await box('tab', 'Sequence'),
+        await box('button', 'Details'),
+        await box('main', 'Stage'),
+      ]
+      expect(tab.x + tab.width).toBeLessThanOrEqual(details.x)
+      const marks = await page.evaluate(() => etcdscope.drawn().marks)
+      expect(marks.map(({ kind }) => kind)).toContain('wal-segment')
+      expect(
+        marks.filter(({ box: [, y, , h] }) => y + h > main.y + main.height + 1),
+        `${width} px`,
+      ).toEqual([])
+    }).toPass({ timeout: 5000 })
+  }
+})
+
+test('in forced colors, the quorum squares, the timeline’s thumb and the selected tab are visible', async ({
+  page,
+  site,
+}) => {
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
+  await page.goto(`${site}#play=0&theme=light`)
+  // The stage's dark text would be invisible on the system's black.
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+  const background = await page.getByRole('main').evaluate((main) => getComputedStyle(main).backgroundColor)
+  for (const mark of ['main [data-up]', 'footer div:has(+ [role=slider])'])
+    await expect(page.locator(mark).first()).not.toHaveCSS('background-color', background)
+  await expect(page.getByRole('tab', { selected: true })).toHaveCSS('outline-style', 'solid')
 })

@@ -202,3 +202,27 @@ test('only the language folders and the list of languages name a language or con
     )
   expect(found).toEqual([])
 })
+
+test('no source file builds the parameters of a URL by hand', () => {
+  const byHand = /[#&](\w+|\$\{[^}]*\})=\$\{|\.join\('&'\)/
+  const files = source.filter((file) => file.startsWith('src/') && !file.includes('.test.'))
+  expect(
+    files.filter((file) => byHand.test(read(file))),
+    'use formatHashParams',
+  ).toEqual([])
+})
+
+test('every mark that is drawn with a background or a shadow survives forced colors', () => {
+  const isMark = /(background[\w-]*|box-shadow):[^;]*(--([it]\d|term|bad|l3)|currentcolor)/
+  // Buttons take the system's colors.
+  const isButton = /:hover|\.(solid|send|reload|open)\b/
+  const lost = source
+    .filter((file) => file.endsWith('.css'))
+    .flatMap((file) =>
+      [...read(file).matchAll(/(?<=^|[{};])([^{};]*)\{((?:[^{};]*;)*)/g)]
+        .filter(([rule, selector = '']) => isMark.test(rule) && !isButton.test(selector))
+        .filter(([rule]) => !rule.includes('forced-color-adjust'))
+        .map(([, selector = '']) => `${file}: ${selector.trim()}`),
+    )
+  expect(lost, 'add forced-color-adjust: none').toEqual([])
+})

@@ -1,0 +1,126 @@
+import type { Page } from '@playwright/test'
+
+import { compressTextForUrl } from '../src/model/recording/text-link.ts'
+import { expect, test } from './site.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const WORD = 'W'.repeat(120)
+const NAME = `m${'W'.repeat(30)}`
+const lab = (...lines: string[]): string => ['```lab', ...lines, '```'].join('\n')
+const START = lab('set members=3', 'campaign n1', 'wait until everybody is up', `etcdctl put ${WORD} ${WORD}`)
+const storyHash = (...blocks: string[]): string =>
+  `story=${compressTextForUrl([`# ${WORD}`, ...blocks].join('\n\n'))}`
+
+/** Runs in the browser. Lists the long words that stick out of the window, or that make something scroll sideways. */
+function findOverflowingWords(): readonly string[] {
+  const problems = new Set(document.documentElement.scrollWidth > innerWidth ? ['the page'] : [])
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const element = node.parentElement!
+    // A picture shortens its labels, and a wide table scrolls within its panel.
+    if (!node.textContent?.includes('W'.repeat(30)) || element.closest('svg, table') !== null) continue
+    const range = document.createRange()
+    range.selectNodeContents(node)
+    const { right } = range.getBoundingClientRect()
+    for (let box: Element | null = element; box !== null; box = box.parentElement) {
+      const { textOverflow, clipPath, display } = getComputedStyle(box)
+      const bounds = box.getBoundingClientRect()
+      if ((textOverflow === 'ellipsis' && bounds.right <= innerWidth) || clipPath !== 'none') break
+      if (display === 'inline' || bounds.width === 0 || right <= bounds.right + 2) continue
+      problems.add(`${element.tagName}.${element.className} in ${box.tagName}.${box.className}`)
+      break
+    }
+  }
+  return [...problems]
+}
+
+async function expectWordsFit(page: Page, screen: string): Promise<void> {
+  for (const width of [360, 1280]) {
+    await page.setViewportSize({ width, height: 800 })
+    await expect.soft
+      .poll(() => page.evaluate(findOverflowingWords), { message: `${screen} at ${width} px`, timeout: 1000 })
+      .toEqual([])
+  }
+}
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url)
+  await page.waitForSelector('html[data-etcdscope=ready] :is(main, header)')
+}
+
+test('long words in a story fit the page and an embed', async ({ page, site }) => {
+  const hash = storyHash(
+    START,
+    `${WORD} \`${WORD}\` **${WORD}**`,
+    WORD,
+    ...['keys', 'clients', 'console', 'log'].flatMap((figure) => [
+      lab(`show ${figure}`, 'wait 1ms'),
+      `${figure} ${WORD}`,
+    ]),
+    lab('show nothing', 'wait 1ms'),
+    `question ${WORD}`,
+    `**${WORD}?**`,
+    `- [ ] ${WORD}\n\n  answer ${WORD}\n- [x] ${WORD}!`,
+    lab('wait 1ms'),
+    `last ${WORD}`,
+    `## ${WORD}`,
+    `summary ${WORD}`,
+  )
+  const caption = page.locator('[data-story=here] [data-caption]')
+  for (const embed of ['&embed=stage+narration&controls=play', '']) {
+    await page.goto('about:blank')
+    for (const [i, text] of ['W', 'keys', 'clients', 'console', 'log', 'question'].entries()) {
+      await open(page, `${site}#${hash}&step=${i + 1}${embed}`)
+      await expect(caption).toContainText(text)
+      await expectWordsFit(page, `${text}${embed}`)
+    }
+  }
+  await page
+    .getByRole('button', { name: /W{30}$/ })
+    .and(page.locator('[data-story] button'))
+    .first()
+    .click()
+  await expect(caption).toContainText('answer')
+  await expectWordsFit(page, 'answer')
+  await open(page, `${site}#${hash}&step=7`)
+  await expect(caption).toContainText('last')
+  await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+  await expect(page.getByRole('dialog')).toContainText('summary')
+  await expectWordsFit(page, 'summary')
+})
+
+test('long words in an assignment and in errors fit the page', async ({ page, site }) => {
+  const blocks = [
+    START,
+    lab('goal n1 is down'),
+    WORD,
+    `1. hint ${WORD}`,
+    '```lab solution\ncrash n1\n```',
+    WORD,
+  ]
+  await open(page, `${site}#${storyHash(...blocks)}`)
+  await expect(page.locator('footer button').last()).toBeVisible()
+  await expectWordsFit(page, 'brief')
+  await page.locator('footer button').last().click()
+  await expect(page.getByTestId('stage')).toBeVisible()
+  await expectWordsFit(page, 'assignment')
+  await open(page, `${site}#${storyHash(lab(WORD), 'Text.')}`)
+  await expect(page.getByText(/line \d/).first()).toBeVisible()
+  await expectWordsFit(page, 'error')
+})
+
+test('long keys, values and member names fit the playground’s panels', async ({ page, site }) => {
+  await open(page, `${site}#t=3s&panel=log&set.workload=0&set.initialCluster=${NAME}=http://${WORD}:2380`)
+  await page.evaluate(`etcdscope.act('etcdctl put ${WORD} ${WORD}')`)
+  for (const tab of await page
+    .getByRole('complementary', { name: 'Panel' })
+    .getByRole('tablist')
+    .first()
+    .getByRole('tab')
+    .all()) {
+    await tab.click()
+    await expect(page.getByRole('tabpanel').first()).not.toBeEmpty()
+    await expectWordsFit(page, await tab.innerText())
+  }
+})
