@@ -100,9 +100,9 @@ test('long words in an assignment and in errors fit the page', async ({ page, si
     WORD,
   ]
   await open(page, `${site}#${storyHash(...blocks)}`)
-  await expect(page.locator('footer button').last()).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Begin' })).toBeVisible()
   await expectWordsFit(page, 'brief')
-  await page.locator('footer button').last().click()
+  await page.getByRole('button', { name: 'Begin' }).click()
   await expect(page.getByTestId('stage')).toBeVisible()
   await expectWordsFit(page, 'assignment')
   await open(page, `${site}#${storyHash(lab(WORD), 'Text.')}`)
