@@ -13,7 +13,7 @@ import { decodeRecording } from '../../model/recording/decode-recording.ts'
 import { parseClusterConfig } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
-import { applyClusterSetting } from '../../model/recording/settings.ts'
+import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
 import type { EmbedSettings, UiViewState, AppSelection } from '../session/store/app-state.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
@@ -176,10 +176,16 @@ function applyUrlSettings(
     return { config, skipped, rejected }
   }
   const together = applyAll(base, settings, ok)
-  if (parseClusterConfig(together.config).ok) return together
+  if (checkConfig(together.config).ok) return together
   // A setting can depend on a later one, as `electionMs` does on `heartbeatMs`, so each gets a second try.
-  const first = applyAll(base, settings, parseClusterConfig)
-  return applyAll(first.config, first.skipped, parseClusterConfig)
+  const first = applyAll(base, settings, checkConfig)
+  return applyAll(first.config, first.skipped, checkConfig)
+}
+
+/** Validates a configuration, in etcd's wording where it has one. */
+function checkConfig(config: ClusterConfig): Result<unknown> {
+  const problem = validateClusterConfig(config)
+  return problem === null ? parseClusterConfig(config) : err(problem)
 }
 
 /** Returns the story that the URL names, or null. */
