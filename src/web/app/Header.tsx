@@ -63,41 +63,43 @@ export function Header({
     },
   })
   return (
-    <header className={styles.header}>
+    <>
       <SkipLinks targets={skipTo} />
-      <h1 className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
-        {hasLogo ? (
-          <a {...linkTo('playground')}>
-            <Logo />
-            <span className={phone ? kit.srOnly : ''}>etcdscope</span>
-          </a>
-        ) : (
-          'etcdscope'
-        )}
-      </h1>
-      {isStory ? (
-        <StoryTitle phone={phone} />
-      ) : drill !== null ? (
-        <DrillTitle />
-      ) : (
-        <nav className={styles.pages} aria-label={t('shell.pages')}>
-          {SECTIONS.map((page) => (
-            <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
-              {t(`shell.${page}`)}
+      <header className={styles.header}>
+        <h1 className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
+          {hasLogo ? (
+            <a {...linkTo('playground')}>
+              <Logo />
+              <span className={phone ? kit.srOnly : ''}>etcdscope</span>
             </a>
-          ))}
-        </nav>
-      )}
-      <div className={styles.tools}>
-        {canShare && !phone && (
-          <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
-            {t('shell.share')}
-          </button>
+          ) : (
+            'etcdscope'
+          )}
+        </h1>
+        {isStory ? (
+          <StoryTitle phone={phone} />
+        ) : drill !== null ? (
+          <DrillTitle />
+        ) : (
+          <nav className={styles.pages} aria-label={t('shell.pages')}>
+            {SECTIONS.map((page) => (
+              <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
+                {t(`shell.${page}`)}
+              </a>
+            ))}
+          </nav>
         )}
-        <LanguageSwitch />
-        <SimpleLayoutToggle phone={phone} />
-        {!isSimple && <HeaderMenu onHelp={onHelp} onShare={canShare && phone ? share : null} />}
-      </div>
-    </header>
+        <div className={styles.tools}>
+          {canShare && !phone && (
+            <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
+              {t('shell.share')}
+            </button>
+          )}
+          <LanguageSwitch />
+          <SimpleLayoutToggle phone={phone} />
+          {!isSimple && <HeaderMenu onHelp={onHelp} onShare={canShare && phone ? share : null} />}
+        </div>
+      </header>
+    </>
   )
 }
