@@ -38,8 +38,8 @@ type UrlParams = Readonly<Record<string, string>>
 export async function shareLinkCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
   const run = playgroundParams(args) ?? storyParams(args) ?? runParams(args)
   if (!run.ok) return usageError(io, run.error)
-  // The view goes after the first parameter, because the last one can be a long recording.
-  const first = Object.fromEntries(Object.entries(run.value).slice(0, 1))
+  // The view goes after the story or the position, and before a long recording.
+  const first = Object.fromEntries(Object.entries(run.value).slice(0, 't' in run.value ? 2 : 1))
   const hash = formatHashParams({ ...first, ...flagsToParams(args, VIEW_FLAGS), ...run.value })
   const [error] = parseUrlHash(hash).errors
   if (error !== undefined) return usageError(io, formatUserError(error))
