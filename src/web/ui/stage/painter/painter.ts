@@ -26,7 +26,8 @@ const PICTURE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/picture.
 /** The worker's `FontFaceSet`, which the DOM typings do not declare. */
 const scope = self as unknown as { readonly fonts?: FontFaceSet }
 const animator = new SceneAnimator(pictureTextsFor)
-let canvas: OffscreenCanvas | null = null
+/** Null until the worker is ready. Firefox throws if `getContext` is called twice on a transferred canvas. */
+let ctx: OffscreenCanvasRenderingContext2D | null = null
 let frame = 0
 let dirty = false
 let wasBusy = false
@@ -38,23 +39,20 @@ let palette: { readonly of: SerializedPalette; readonly use: CanvasPalette } | n
 
 self.addEventListener('message', ({ data }: MessageEvent<PaintWorkerRequest>) => {
   animator.receive(data)
-  if (data.canvas !== undefined) {
-    canvas = data.canvas
-    // The browser may discard the canvas's contents, for example after a GPU reset.
-    canvas.addEventListener('contextrestored', () => (painted = null))
-    void begin(data.fonts ?? [])
-  }
+  if (data.canvas !== undefined) void begin(data.canvas, data.fonts ?? [])
   if (data.ackId !== undefined) pendingAckId = data.ackId
   dirty = true
   scheduleFrame()
 })
 
-async function begin(fonts: readonly FontSource[]): Promise<void> {
+async function begin(canvas: OffscreenCanvas, fonts: readonly FontSource[]): Promise<void> {
+  // The browser may discard the canvas's contents, for example after a GPU reset.
+  canvas.addEventListener('contextrestored', () => (painted = null))
   try {
     await Promise.all(fonts.map(loadFont))
     // An opaque canvas is cheaper to composite.
-    if (typeof requestAnimationFrame !== 'function' || canvas?.getContext('2d', { alpha: false }) == null)
-      throw new Error('no canvas')
+    ctx = canvas.getContext('2d', { alpha: false })
+    if (typeof requestAnimationFrame !== 'function' || ctx === null) throw new Error('no canvas')
     post({ kind: 'ready' })
   } catch {
     post({ kind: 'unfit' })
@@ -83,15 +81,15 @@ function next(nowMs: number): void {
 
 function paint(nowMs: number): void {
   const settings = animator.settings()
-  const ctx = canvas?.getContext('2d') ?? null
   const scene = animator.sceneAt(performance.timeOrigin + nowMs)
-  if (canvas === null || ctx === null || settings === null || scene === null) return
+  if (ctx === null || settings === null || scene === null) return
   if (!dirty && !scene.isBusy && !wasBusy && nowMs - paintedMs < IDLE_REPAINT_MS) return
   dirty = false
   wasBusy = scene.isBusy
   paintedMs = nowMs
   const { options, ratio, colors } = settings
   const { size } = options
+  const { canvas } = ctx
   const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)]
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width
