@@ -163,6 +163,10 @@ test('stripes interpolate in srgb, because Firefox blurs hard stops between oklc
   expect(stripes.filter((one) => !one.endsWith('in srgb'))).toEqual([])
 })
 
+test('no text-decoration shorthand uses a variable, because WebKit then draws no line', () => {
+  expect(source.filter((file) => /text-decoration:[^;}]*var\(/.test(read(file)))).toEqual([])
+})
+
 test('the version in links matches package.json and the changelog', async () => {
   const { ETCDSCOPE_VERSION } = await import('../src/model/recording/link-fingerprint.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
