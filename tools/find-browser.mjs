@@ -43,7 +43,7 @@ export async function findBrowser(say = () => {}) {
 }
 
 /** Installs Debian packages, which requires root. Returns whether it succeeded. */
-function aptInstall(packages) {
+export function aptInstall(packages) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false
   const apt = (...args) => spawnSync('apt-get', args, { stdio: 'ignore', timeout: 600_000 }).status === 0
   const install = () => apt('install', '-y', '--no-install-recommends', ...packages)

@@ -105,21 +105,7 @@ export const hugoBinary: ExternalBinary<string> = {
 export const recentHugoBinary: ExternalBinary<string> = {
   name: 'Hugo for Docsy',
   remedy: 'install micromamba',
-  async get() {
-    const version = '0.162.1'
-    const dir = await ensureInstalled(`hugo-${version}`, 'conda', (into) => {
-      const channel = ['--override-channels', '--channel', 'conda-forge']
-      return runAtLowPriority('micromamba', [
-        'create',
-        '--yes',
-        '--prefix',
-        join(into, 'env'),
-        ...channel,
-        `hugo=${version}`,
-      ])
-    })
-    return join(dir, 'env/bin/hugo')
-  },
+  get: () => installCondaProgram('hugo', '0.162.1'),
 }
 
 export const straceBinary: ExternalBinary<string> = {
@@ -183,6 +169,16 @@ export function systemBinary(name: 'bash' | 'curl' | 'python3' | 'unzip'): Exter
     remedy: 'install it with your package manager',
     get: () => runAtLowPriority(name, [name === 'unzip' ? '-v' : '--version']),
   }
+}
+
+/** Installs a conda-forge package with micromamba, and returns the path of its program of the same name. */
+export async function installCondaProgram(name: string, version: string): Promise<string> {
+  const dir = await ensureInstalled(`${name}-${version}`, 'conda', (into) => {
+    const options = ['--yes', '--override-channels', '--channel', 'conda-forge']
+    const prefix = join(into, 'env')
+    return runAtLowPriority('micromamba', ['create', ...options, '--prefix', prefix, `${name}=${version}`])
+  })
+  return join(dir, 'env/bin', name)
 }
 
 /** Builds Go packages at `version` into `dir`. `packages` maps the name of each binary to its import path. */

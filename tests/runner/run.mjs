@@ -31,6 +31,7 @@ const STAGES = {
   conventions: () => vitest('conventions', 'tests/tidy.test.ts'),
   unit: () => vitest('unit'),
   e2e: playwright,
+  browsers: () => vitest('browsers', '--config', 'tests/browsers/vitest.config.ts'),
   conformance: () => vitest('conformance', '--config', 'tests/conformance/vitest.config.ts'),
 }
 const STATIC = ['types', 'lint', 'format', 'layers', 'build']

@@ -1,0 +1,212 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { Key } from 'selenium-webdriver'
+import sharp, { type Sharp } from 'sharp'
+import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+
+import type { Etcdscope } from '../../src/embed/element/api.d.ts'
+import { installBinaryOrSkip, runAtLowPriority } from '../conformance/install.ts'
+import { scratchDir } from '../conformance/scratch.ts'
+import { BROWSERS, startBrowser, type RunningBrowser } from './browsers.ts'
+import { Page } from './page.ts'
+
+declare const etcdscope: Etcdscope
+
+const BIN = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
+const SCREENSHOT_DIR = fileURLToPath(new URL('../../test-results/browsers/', import.meta.url))
+/** A paused cluster that n3 leads. */
+const PLAYGROUND = '#seed=12&members=5&t=6.5s&play=0&theme=light'
+const WORKER_CANVAS = '[data-testid=stage] canvas:last-of-type'
+
+/** Returns how much darker than its median an image is on average, from 0 (blank) to 1. */
+async function measureInk(image: Sharp): Promise<number> {
+  const pixels = (await image.grayscale().raw().toBuffer()).sort()
+  const background = pixels[pixels.length >> 1]!
+  return pixels.reduce((sum, value) => sum + Math.max(0, background - value), 0) / 255 / pixels.length
+}
+
+describe.for(BROWSERS)('$name', (program) => {
+  let browser: RunningBrowser | undefined
+  let page: Page
+
+  beforeEach(async (context) => {
+    browser ??= await startBrowser(await installBinaryOrSkip(context, program))
+    page = new Page(browser)
+    context.onTestFinished(async () => expect(await page.close()).toEqual([]))
+  })
+  afterAll(() => browser?.stop())
+
+  function saveImage(name: string, png: Buffer): void {
+    mkdirSync(SCREENSHOT_DIR, { recursive: true })
+    writeFileSync(join(SCREENSHOT_DIR, `${program.name.toLowerCase()}-${name}.png`), png)
+  }
+
+  /** Returns the kind of each thing on the stage. */
+  const drawnKinds = () => page.evaluate(() => etcdscope.drawn().marks.map(({ kind }) => kind))
+
+  test('a first visit starts the tour, where a write reaches the servers', async () => {
+    await page.open('')
+    // The tour also advances by itself, so it may be past its first step by now.
+    await page.click('section[data-tour] [type=submit]')
+    const drawnText = () =>
+      page.evaluate(() =>
+        etcdscope
+          .drawn()
+          .marks.map(({ text }) => text)
+          .join(),
+      )
+    await expect.poll(drawnText).toContain('n1,milk,eggs,bread')
+  })
+
+  test("Play hands the stage to the worker's canvas, and Pause brings back the still picture", async () => {
+    const playhead = () => page.evaluate(() => Number.parseFloat(etcdscope.state().at))
+    await page.open(PLAYGROUND)
+    await page.find('[data-mark="member:n1"]')
+    saveImage('playground', await page.screenshot())
+    await page.click('[aria-label=Playback] button', 'Play')
+    await expect.poll(playhead).toBeGreaterThan(6.5)
+    await page.find(WORKER_CANVAS)
+    saveImage('playing', await page.screenshot())
+    await page.click('[aria-label=Playback] button', 'Pause')
+    await page.find('[data-mark="member:n1"]')
+    expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
+  })
+
+  test("bold monospace text is heavier than regular, in the still picture and on the worker's canvas", async () => {
+    await page.open(PLAYGROUND)
+    const entry = await page.find('[data-testid=stage] text', 'k4=4')
+    const box = await page.evaluate(
+      (text) => {
+        const { x, y, width } = text.getBoundingClientRect()
+        return { left: Math.floor(x), top: Math.ceil(y), width: Math.ceil(width), height: 15 }
+      },
+      entry as unknown as Element,
+    )
+    const measureEntry = async () => measureInk(sharp(await page.screenshot()).extract(box))
+    await expect.poll(measureEntry).toBeGreaterThan(0)
+    const still = await measureEntry()
+    await page.driver.executeScript('arguments[0].style.fontWeight = 400', entry)
+    await expect.poll(measureEntry).toBeLessThan(still / 1.15)
+    const regular = await measureEntry()
+    await page.evaluate(() => etcdscope.play(0.001))
+    await page.find(WORKER_CANVAS)
+    await expect.poll(async () => (await measureEntry()) / regular).toBeGreaterThan(1.15)
+  })
+
+  test('the tabs switch between the inside, sequence and cluster views', async () => {
+    await page.open(PLAYGROUND)
+    await page.click('[role=tab]', 'Inside n3')
+    await expect.poll(drawnKinds).toContain('wal-segment')
+    saveImage('inside', await page.screenshot())
+    await page.click('[role=tab]', 'Sequence')
+    await page.find('[data-testid=sequence] text', 'n3')
+    await page.click('[role=tab]', 'Cluster')
+    await page.find('[data-mark="member:n1"]')
+    await expect.poll(drawnKinds).not.toContain('wal-segment')
+  })
+
+  test('each panel of Details shows the state of the cluster', async () => {
+    await page.open(PLAYGROUND)
+    await page.evaluate(() => etcdscope.act('etcdctl put color red'))
+    await page.click('button', 'Details')
+    for (const [tab, text] of Object.entries({
+      Log: 'color',
+      Disk: 'segment 0',
+      Keys: 'color',
+      Members: 'leader',
+      Metrics: 'Has a leader',
+    })) {
+      await page.click('[role=tab]', tab)
+      await expect.poll(() => page.text(`[role=tabpanel][aria-label=${tab}]`)).toContain(text)
+    }
+    await page.click('[role=tab]', 'Console')
+    await (await page.find('[role=tabpanel] :is(input, textarea)')).sendKeys('etcdctl get color', Key.ENTER)
+    await expect.poll(() => page.text('[role=tabpanel]')).toMatch(/get color\s+via n\d\s+color\s+red/)
+  })
+
+  test('a lesson underlines its glossary terms, and advances to its next step', async () => {
+    await page.open('#lesson=heartbeats&step=2&theme=light&motion=reduced')
+    await page.find('[data-story=here]')
+    saveImage('lesson', await page.screenshot())
+    const term = await page.find('[data-caption] [data-term]')
+    expect(await term.getCssValue('text-decoration-line')).toBe('underline')
+    expect(await term.getCssValue('text-decoration-style')).toBe('dotted')
+    const caption = await page.text('[data-caption]')
+    await page.click('[aria-keyshortcuts=ArrowRight]')
+    await expect.poll(() => page.text('header')).toMatch(/3 of \d/)
+    await page.find('[data-story=here]')
+    expect(await page.text('[data-caption]')).not.toBe(caption)
+  })
+
+  test('a search result opens its story', async () => {
+    await page.open('#page=learn&motion=reduced')
+    await (await page.find('[type=search]')).sendKeys('database space exceeded')
+    await page.click('[role=status] ~ ul button', /How do I fix “database space exceeded”/)
+    await page.find('[data-story=here]')
+    expect(await page.driver.getCurrentUrl()).toContain('scene=space-quota')
+  })
+
+  test('an embed starts when its poster is pressed, and the reader can crash its leader', async () => {
+    await page.openHostPage('<h1>Docs</h1><etcd-scope playground></etcd-scope>')
+    await page.click('button')
+    await page.driver.switchTo().frame(await page.find('iframe[data-ready]:not([data-new])'))
+    await page.click('button', 'Pause')
+    saveImage('embed', await page.screenshot())
+    await page.click('button', 'Crash…')
+    await page.click('[role=menuitem]', /^Crash the leader/)
+    await page.find('button[data-member][aria-label*=down]')
+  })
+
+  test.for([
+    ['wal', 'wal-segment'],
+    ['revisions', 'revision'],
+  ])('an embed shows the %s view', async ([view, kind]) => {
+    await page.openHostPage(`<etcd-scope playground view="${view}" load="now"></etcd-scope>`)
+    await page.driver.switchTo().frame(await page.find('iframe[data-ready]:not([data-new])'))
+    await expect.poll(drawnKinds).toContain(kind)
+  })
+
+  test('the stage exports as a PNG of its picture', async () => {
+    await page.open(PLAYGROUND)
+    await page.click('button', 'More')
+    await page.click('[role=menuitem]', 'Export…')
+    // WebDriver has no access to downloads, so keep the link that would start one.
+    await page.evaluate(() => {
+      HTMLAnchorElement.prototype.click = function () {
+        document.body.append(this)
+      }
+    })
+    await page.click('button', 'Save PNG')
+    await page.find('a[download$=".png"]')
+    const dataUrl = await page.evaluate(async () => {
+      const response = await fetch(document.querySelector<HTMLAnchorElement>('a[download$=".png"]')!.href)
+      const reader = new FileReader()
+      reader.readAsDataURL(await response.blob())
+      await new Promise((resolve) => (reader.onloadend = resolve))
+      return reader.result as string
+    })
+    const png = Buffer.from(dataUrl.split(',')[1]!, 'base64')
+    saveImage('export', png)
+    expect(await sharp(png).metadata()).toMatchObject({ format: 'png' })
+    const ink = await measureInk(sharp(png))
+    expect(ink).toBeGreaterThan(0.01)
+    expect(ink).toBeLessThan(0.2)
+  })
+
+  test('a run has the same trace hash as in Node', async (context) => {
+    await page.open('#seed=11&play=0')
+    const { at, hash, recording } = await page.evaluate(async () => {
+      const lines = ['wait until leader', 'etcdctl put color red', 'crash leader', 'wait until leader']
+      for (const line of [...lines, 'partition n1 n2 | n3 n4 n5', 'wait 3s', 'heal', 'wait 2s'])
+        await etcdscope.act(line)
+      const json = JSON.stringify(etcdscope.recording())
+      return { at: etcdscope.state().at, hash: etcdscope.traceHash(), recording: json }
+    })
+    expect(Number.parseFloat(at)).toBeGreaterThan(5)
+    const file = join(scratchDir(context), 'recording.json')
+    writeFileSync(file, recording)
+    const output = await runAtLowPriority(process.execPath, [BIN, 'run', file, '--until', at, '--json'])
+    expect(JSON.parse(output)).toMatchObject({ traceHash: hash })
+  })
+})
