@@ -44,7 +44,8 @@ export function buildEmbedIframeUrl(
   { attribute, theme, lang, allow, story = null }: EmbedUrlOptions,
 ): string {
   const params = new URLSearchParams({ v: '1' })
-  for (const [key, value] of parseHashParams(attribute('href') ?? '')) params.set(key, value)
+  for (const [key, value] of parseHashParams(attribute('href') ?? ''))
+    if (value !== '') params.set(key, value)
   for (const name of PASSTHROUGH_ATTRIBUTES) {
     const value = attribute(name)
     if (value !== null) params.set(name, value)

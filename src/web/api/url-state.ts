@@ -392,10 +392,17 @@ function parseEmbed(text: string): UrlParseResult<EmbedSettings> {
 
 function parseOrigins(text: string): UrlParseResult<readonly string[]> {
   const origins = text.split(',')
-  const bad = origins.find(
-    (origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin) || !URL.canParse(origin),
-  )
+  const bad = origins.find((origin) => !/^https?:\/\/[A-Za-z0-9.[\]:-]+$/.test(origin) || !isValidUrl(origin))
   return bad === undefined ? ok(origins) : err({ is: 'no-origin', origin: bad.slice(0, 40) })
+}
+
+/** Like `URL.canParse`, which Safari 16 lacks. */
+function isValidUrl(text: string): boolean {
+  try {
+    return new URL(text).host !== ''
+  } catch {
+    return false
+  }
 }
 
 function decode(text: string): string | null {

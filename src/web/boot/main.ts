@@ -41,7 +41,8 @@ if (story !== null) {
 function applyThemeAndLanguage(): void {
   const theme = (['light', 'dark'] as const).find((one) => one === params.get('theme')) ?? view.theme
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
-  document.documentElement.dataset.theme = theme === 'auto' ? (isDark ? 'dark' : 'light') : theme
+  const followsSystem = theme === 'auto' || matchMedia('(forced-colors: active)').matches
+  document.documentElement.dataset.theme = followsSystem ? (isDark ? 'dark' : 'light') : theme
   document.documentElement.lang = LANGUAGES[lang].tag
 }
 

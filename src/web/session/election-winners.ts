@@ -16,12 +16,13 @@ export function watchElectionWinners(
   { store, story }: Session,
   listener: (winner: ElectionWinner | null) => void,
 ): () => void {
-  return store.subscribe(({ moment, view }, { moment: before }) => {
+  return store.subscribe(({ moment, view, isOpeningUrl }, { moment: before }) => {
     if (moment === null || before === null || moment === before) return
     const now = story.getSnapshot()
     // A drill or a quiz may ask who leads.
     const isHidden = view.drill?.covered === true || isClusterHiddenByQuiz(now)
-    if (isHidden || isStoryLoading(now) || comparePos(moment.pos, before.pos) < 0) return listener(null)
+    const isLoading = isOpeningUrl || isStoryLoading(now)
+    if (isHidden || isLoading || comparePos(moment.pos, before.pos) < 0) return listener(null)
     const [winner] = moment.world.members
       .filter(
         ({ name, role, term }) =>

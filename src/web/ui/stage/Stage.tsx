@@ -71,7 +71,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const hasControls = useReservedBoxes(size).length > 0
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
   const fit = clamp(room.height / minInsideHeight(room.width, hasControls), MIN_INSIDE_SCALE, 1)
-  const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting ? fit : 1
+  const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting && !embed ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
