@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { createHash } from 'node:crypto'
+import { availableParallelism } from 'node:os'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin, Rolldown } from 'vite'
@@ -84,7 +85,7 @@ export default defineConfig({
     environment: 'node',
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    maxWorkers: 2,
+    maxWorkers: Math.min(8, availableParallelism()),
     // Share imported modules between test files, because reloading them for each file takes as long as the tests.
     isolate: false,
     // A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster.

@@ -6,6 +6,7 @@ import { RECORDING_VERSION, type Recording } from '../src/model/recording/record
 import { randomRecording } from '../src/sim/fuzz/random-run.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
+import { IS_FULL_SCALE } from './support/scale.ts'
 
 /**
  * Checks that the caption is true of the frame that it appears in. The oracle reads the caption's English text and
@@ -153,11 +154,13 @@ const LATE_APPEND: Recording = {
   ],
 }
 
-test('over 200 random runs, the caption is true of every sampled frame', { timeout: 600_000 }, () => {
+test('over random runs, the caption is true of every sampled frame', { timeout: 600_000 }, () => {
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
-  const recordings = fuzzSeeds(200).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
+  const recordings = fuzzSeeds(200, { quick: 25 }).map((seed) =>
+    randomRecording(seed, 3_000_000, [], null, 1_000_000),
+  )
   for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       const { pattern, isTrue } = check(sample)
@@ -167,5 +170,6 @@ test('over 200 random runs, the caption is true of every sampled frame', { timeo
   }
   expect([...falseCaptions]).toEqual([])
   // A pattern that never matches has gone stale and checks nothing.
-  expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
+  if (IS_FULL_SCALE)
+    expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
 })

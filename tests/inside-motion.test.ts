@@ -48,9 +48,15 @@ function findPops(before: readonly Mark[], after: readonly Mark[]): readonly str
   })
 }
 
-/** A random run with the playground's limits, so that segments rotate and snapshots are taken. */
+/** One run in eight, including the first, has the playground's limits, so that segments rotate and snapshots are taken. */
+function isDefaultRun(seed: number): boolean {
+  return seed % 8 === 1
+}
+
 function randomRun(seed: number): Recording {
-  return seed % 8 === 0 ? { ...DEFAULT_RECORDING, seed } : randomRecording(seed, 4_000_000, [], null, 600_000)
+  return isDefaultRun(seed)
+    ? { ...DEFAULT_RECORDING, seed }
+    : randomRecording(seed, 4_000_000, [], null, 600_000)
 }
 
 test(
@@ -59,13 +65,13 @@ test(
   () => {
     const problems = new Set<string>()
     const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(8)) {
+    for (const seed of fuzzSeeds(8, { quick: 1 })) {
       const recording = randomRun(seed)
       const run = new SeekableRun(recording, [])
       let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
       for (const sample of samplePlayback(recording, {
-        from: seed % 8 === 0 ? 9_000_000 : 1_000_000,
-        to: seed % 8 === 0 ? 13_000_000 : 3_500_000,
+        from: isDefaultRun(seed) ? 9_000_000 : 1_000_000,
+        to: isDefaultRun(seed) ? 13_000_000 : 3_500_000,
         stepMs: 1000 / 60,
         inside: MEMBER,
       })) {
@@ -103,10 +109,10 @@ test(
 
 test('no text covers another or leaves the stage once a member stands still', { timeout: 600_000 }, () => {
   const problems = new Set<string>()
-  for (const seed of fuzzSeeds(16))
+  for (const seed of fuzzSeeds(16, { quick: 3 }))
     for (const sample of samplePlayback(randomRun(seed), {
-      to: seed % 8 === 0 ? 130_000_000 : 4_500_000,
-      stepMs: seed % 8 === 0 ? 90_000 : 6000,
+      to: isDefaultRun(seed) ? 130_000_000 : 4_500_000,
+      stepMs: isDefaultRun(seed) ? 90_000 : 6000,
       inside: MEMBER,
     }))
       for (const size of SIZES) {

@@ -25,6 +25,7 @@ import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { buildWorldFromSim } from '../src/worker/views/world.ts'
 import { eventsOfKind } from './support/play.ts'
 import { fuzzSeeds } from './support/seeds.ts'
+import { IS_FULL_SCALE } from './support/scale.ts'
 
 const LED_BY_N1 = 'wait until healthy\ntransfer n1\nwait 1s\n'
 
@@ -193,7 +194,7 @@ function repliesTo(before: Simulation, id: number): Observed['replies'] {
 
 test('on random runs, every sentence is true of what the Raft core does', () => {
   const reactions = new Set<MessageReaction>()
-  for (const seed of fuzzSeeds(12)) {
+  for (const seed of fuzzSeeds(12, { quick: 3 })) {
     const recording = randomRecording(seed, 8_000_000)
     const run = playTo(recording, posAtEndOfInstant(8_000_000))
     const player = RecordingPlayer.start(recording)
@@ -216,5 +217,5 @@ test('on random runs, every sentence is true of what the Raft core does', () => 
       expect(claim(observed), `seed ${seed}: ${JSON.stringify(observed)}`).toBe(true)
     }
   }
-  expect(reactions.size).toBeGreaterThanOrEqual(18)
+  if (IS_FULL_SCALE) expect(reactions.size).toBeGreaterThanOrEqual(18)
 })

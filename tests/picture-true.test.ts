@@ -84,12 +84,12 @@ function findJumps(
 }
 
 test(
-  'over 200 random runs, whatever the caption names is drawn, and no member or token jumps',
+  'over random runs, whatever the caption names is drawn, and no member or token jumps',
   { timeout: 900_000 },
   () => {
     const problems = new Set<string>()
     const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(200)) {
+    for (const seed of fuzzSeeds(200, { quick: 8 })) {
       const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
       let last: PlaybackSample | null = null
       let drawnBefore: readonly DrawnItem[] = []
@@ -103,7 +103,7 @@ test(
         const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
         if (isReseated) reseatedMs = nowMs
         if (
-          seed % 40 === 0 ||
+          seed % 40 === 1 ||
           nowMs - reseatedMs < 750 ||
           nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)
         ) {

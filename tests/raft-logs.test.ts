@@ -25,6 +25,7 @@ import { MINOR_VERSIONS } from '../src/model/releases/releases.ts'
 import { eventsOfKind, playLabScript } from './support/play.ts'
 import { mutateOneCell, readLogsFromDisks, simulateLogTable, toLogTable } from './support/raft-logs.ts'
 import { fuzzSeeds } from './support/seeds.ts'
+import { sampleEvery } from './support/scale.ts'
 
 const readFixture = (name: string): string =>
   readFileSync(new URL(`fixtures/raft-logs/${name}`, import.meta.url), 'utf8')
@@ -100,22 +101,21 @@ test('every table of three servers with up to three entries and four terms agree
   const logs: (readonly number[])[] = [[]]
   for (const log of logs)
     for (let term = log.at(-1) ?? 1; term <= 4 && log.length < 3; term++) logs.push([...log, term])
-  let found = 0
-  for (const [i, a] of logs.entries())
-    for (const [j, b] of logs.slice(i).entries())
-      for (const c of logs.slice(i + j)) {
-        const key = [a, b, c]
-          .map((log) => log.join(''))
-          .sort()
-          .join('|')
-        expect(decideAndReplay(toLogTable([a, b, c])), key).toBe(possible.has(key))
-        found += Number(possible.has(key))
-      }
-  expect(found).toBe(possible.size)
+  const tables = logs.flatMap((a, i) =>
+    logs.slice(i).flatMap((b, j) => logs.slice(i + j).map((c) => [a, b, c])),
+  )
+  const keyOf = (table: typeof logs): string =>
+    table
+      .map((log) => log.join(''))
+      .sort()
+      .join('|')
+  expect(tables.filter((table) => possible.has(keyOf(table)))).toHaveLength(possible.size)
+  for (const table of sampleEvery(23, tables))
+    expect(decideAndReplay(toLogTable(table)), keyOf(table)).toBe(possible.has(keyOf(table)))
 })
 
 test('tables from simulated histories are never called impossible, and 95% of them and their mutations are decided', () => {
-  const tables = fuzzSeeds(200).map(simulateLogTable)
+  const tables = fuzzSeeds(200, { quick: 25 }).map(simulateLogTable)
   const answers = tables.map(decideAndReplay)
   expect(tables.filter((_, i) => answers[i] === false).map((table) => formatLogTable(table))).toEqual([])
   const rng = Rng.fromSeed(1)
@@ -130,7 +130,7 @@ test('tables from simulated histories are never called impossible, and 95% of th
 })
 
 test('no history of twelve terms is called impossible, although most of its entries are overwritten', () => {
-  for (const seed of fuzzSeeds(150)) {
+  for (const seed of fuzzSeeds(150, { quick: 30 })) {
     const rng = Rng.fromSeed(seed)
     let logs: readonly (readonly number[])[] = Array.from({ length: rng.between(3, 5) }, () => [])
     for (let term = 1; term <= 12; term++) {
@@ -184,9 +184,10 @@ function randomTable(rng: Rng): LogTable {
   }))
 }
 
-test('for 1,000 random tables, the engine plays each predicted election, and then the predicted repair', () => {
+test('for random tables, the engine plays each predicted election, and then the predicted repair', () => {
   let repairs = 0
-  for (const seed of fuzzSeeds(1000)) {
+  const seeds = fuzzSeeds(1000, { quick: 50 })
+  for (const seed of seeds) {
     const table = randomTable(Rng.fromSeed(seed))
     for (const { candidate, term, votes, wins } of predictElections(table)) {
       const script = electionScript(table, candidate)
@@ -221,7 +222,7 @@ test('for 1,000 random tables, the engine plays each predicted election, and the
       repairs++
     }
   }
-  expect(repairs).toBeGreaterThan(100)
+  expect(repairs).toBeGreaterThan(seeds.length / 10)
 }, 300_000)
 
 test('a cluster starts with exactly the table’s logs, terms and commit indexes', () => {

@@ -14,6 +14,7 @@ import { pageNameToStoryRef } from '../src/model/story/source.ts'
 import { getCaptionDetailLevel } from '../src/model/story/story-layers.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
+import { sampleDiagonal, sampleEvery } from './support/scale.ts'
 
 /**
  * Draws every story step and every fixed moment at every stage size in both languages. Marks refer to colors by token,
@@ -34,10 +35,12 @@ const STORIES = [...readGuide('en').cards.values()]
   .filter(({ name, links }) => links === null && ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind))
   .map(({ name }) => name)
 
-test.each(STORIES)('every step of %s fits every stage', (name) => {
+const DISPLAYS = STAGES.flatMap((size) => LANGS.map((lang) => ({ size, lang })))
+
+test.each(sampleEvery(2, STORIES))('every step of %s fits every stage', (name) => {
   const story = playBuiltInStory(name)
   const problems = buildStoryStillFrames(story).flatMap((still, step) =>
-    problemsOf(still, getCaptionDetailLevel(story.steps[step]!)).map(
+    problemsOf(still, getCaptionDetailLevel(story.steps[step]!), STORIES.indexOf(name) + step).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),
   )
@@ -45,33 +48,34 @@ test.each(STORIES)('every step of %s fits every stage', (name) => {
 })
 
 // The moment with its own recording is about a long Log panel, which `visual.spec.ts` checks on every screen.
-test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
-  'the moment $name fits every stage',
-  async (moment) => {
-    const { recording, at } = await resolveVisualScenario(moment)
-    const pos = parsePos(at)
-    if (!pos.ok) throw new Error(`${at} is not a position`)
-    const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
-    expect(problemsOf(still!, FULL_DETAIL_LEVEL)).toEqual([])
-  },
-)
+test.each(
+  sampleEvery(
+    5,
+    VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined),
+  ),
+)('the moment $name fits every stage', async (moment) => {
+  const { recording, at } = await resolveVisualScenario(moment)
+  const pos = parsePos(at)
+  if (!pos.ok) throw new Error(`${at} is not a position`)
+  const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
+  expect(problemsOf(still!, FULL_DETAIL_LEVEL, VISUAL_SCENARIOS.indexOf(moment))).toEqual([])
+})
 
-function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
-  return STAGES.flatMap((size) =>
-    LANGS.flatMap((lang) => {
-      const marks = buildStillFrameScene(still, lang, { size, detail: shown })
-      const ids = marks.map(({ id }) => id)
-      return [
-        ...still.world.members
-          .filter(({ name }) => !ids.includes(`member:${name}`))
-          .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
-          .map(({ name }) => `${name} is not drawn`),
-        ...(new Set(ids).size === ids.length ? [] : ['two marks share an id']),
-        ...marks.filter(isMalformed).map(({ id }) => `${id} is malformed`),
-        ...marks.filter((mark) => overflowsStage(mark, size)).map(({ id }) => `${id} leaves the stage`),
-      ].map((problem) => `${size.width}×${size.height} ${lang}: ${problem}`)
-    }),
-  )
+/** `row` chooses the stage and language at the quick scale. */
+function problemsOf(still: StillFrame, shown: StageDetailLevel, row: number): readonly string[] {
+  return sampleDiagonal(row, DISPLAYS).flatMap(({ size, lang }) => {
+    const marks = buildStillFrameScene(still, lang, { size, detail: shown })
+    const ids = marks.map(({ id }) => id)
+    return [
+      ...still.world.members
+        .filter(({ name }) => !ids.includes(`member:${name}`))
+        .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
+        .map(({ name }) => `${name} is not drawn`),
+      ...(new Set(ids).size === ids.length ? [] : ['two marks share an id']),
+      ...marks.filter(isMalformed).map(({ id }) => `${id} is malformed`),
+      ...marks.filter((mark) => overflowsStage(mark, size)).map(({ id }) => `${id} leaves the stage`),
+    ].map((problem) => `${size.width}×${size.height} ${lang}: ${problem}`)
+  })
 }
 
 function isMalformed(mark: Mark): boolean {

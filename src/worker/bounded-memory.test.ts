@@ -9,6 +9,7 @@ import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import { WorkerHost } from './host.ts'
 import { handlePanelQuery } from './panels/handle-panel-query.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from './seekable-run.ts'
+import { sampleEvery } from '../../tests/support/scale.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
@@ -90,7 +91,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
       { about: 'metrics', until: 120 * SECOND },
       { about: 'scrape', member: 'n2' },
     ]
-    const seeks = [120, 11, 70, 21, 119].map((seconds) => ({
+    const seeks = sampleEvery(3, [120, 11, 70, 21, 119]).map((seconds) => ({
       ...shown(seek(at(seconds))),
       panels: queries.map((query) => send({ kind: 'panel', request: 0, at: at(seconds), query })),
     }))

@@ -8,16 +8,18 @@
 const setting = process.env.TEST_SCALE ?? 'quick'
 if (!/^(quick|[1-9]\d*)$/.test(setting))
   throw new Error(`TEST_SCALE must be "quick" or a positive integer, not "${setting}".`)
-const isQuick = setting === 'quick'
 
-/** Returns how many random cases to run. Pass `quick` only if the full count takes more than a few seconds. */
+/** False at the quick scale. Use it for the size of an input, and to require that the random cases reach rare states. */
+export const IS_FULL_SCALE = setting !== 'quick'
+
+/** Returns how many random cases to run. Give a smaller count as `quick` only if the full one takes several seconds. */
 export function caseCount(full: number, { quick = full }: { readonly quick?: number } = {}): number {
-  return isQuick ? quick : full * Number(setting)
+  return IS_FULL_SCALE ? full * Number(setting) : quick
 }
 
 /** Returns all `cases`, or at the quick scale every `n`th, starting with the first. */
 export function sampleEvery<T>(n: number, cases: readonly T[]): readonly T[] {
-  return isQuick ? cases.filter((_, i) => i % n === 0) : cases
+  return IS_FULL_SCALE ? cases : cases.filter((_, i) => i % n === 0)
 }
 
 /**
@@ -25,5 +27,5 @@ export function sampleEvery<T>(n: number, cases: readonly T[]): readonly T[] {
  * consecutive columns, so the sample is the matrix's diagonal.
  */
 export function sampleDiagonal<T>(row: number, columns: readonly T[]): readonly T[] {
-  return isQuick ? columns.filter((_, i) => i === row % columns.length) : columns
+  return IS_FULL_SCALE ? columns : columns.filter((_, i) => i === row % columns.length)
 }

@@ -7,6 +7,7 @@ import { MINOR_VERSIONS } from '../../model/releases/releases.ts'
 import { extractIfArchive, type OpenedDataDirs, openDataDirs } from './inspect.ts'
 import { predictBoot } from './verdict.ts'
 import type { BootReport } from './verdicts.ts'
+import { sampleEvery } from '../../../tests/support/scale.ts'
 
 /** Data directories that were booted on four real etcd releases, all members at once, with the observed results. */
 const FIXTURES = new URL('../../../tests/fixtures/', import.meta.url)
@@ -43,7 +44,7 @@ const UPGRADED = readdirSync(new URL('upgrade/', FIXTURES)).flatMap(
   (name) => /^(.*)\.tar\.gz$/.exec(name)?.[1] ?? [],
 )
 
-it.each(UPGRADED)(
+it.each(sampleEvery(2, UPGRADED))(
   'predicts which releases boot from %s, with what data, and the fatal errors of the others',
   (name) => {
     const { verdict, members } = openFixture(`upgrade/${name}.tar.gz`)
@@ -70,7 +71,7 @@ it('reports the last failing patch version when the newest patch of a release bo
 
 const STARTED = readJsonFixture<Readonly<Record<string, Expected>>>('started/expected.json')
 
-it.each(Object.keys(STARTED))(
+it.each(sampleEvery(3, Object.keys(STARTED)))(
   'predicts which releases boot from %s, which requests they serve, and the fatal errors of the others',
   (name) => {
     const { verdict } = openFixture(`started/${name}.tar.gz`)

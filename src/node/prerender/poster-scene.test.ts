@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../tests/play-story.ts'
+import { playBuiltInStory, playStoryOrThrow } from '../../../tests/play-story.ts'
 import { findMissingSubjects, listWrittenKeys } from '../../../tests/support/caption-subjects.ts'
 import { LANGS } from '../../base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
@@ -12,6 +12,7 @@ import { readGuide } from '../cli/read-guide.ts'
 import { listPrerenderedStories } from './guide-files.ts'
 import { drawPlaygroundPoster } from './playground-files.ts'
 import { drawStepPoster } from './poster-scene.ts'
+import { sampleEvery } from '../../../tests/support/scale.ts'
 
 /** The marks that the posters draw themselves, which stand for the page's HTML figures. */
 const FIGURE_IDS = ['figure', 'member', 'about', 'is']
@@ -38,17 +39,19 @@ function listSubjects(marks: readonly Mark[]) {
 test.each(LANGS)('every poster and alt text in %s has the subject of its step', (lang) => {
   const guide = readGuide(lang)
   const problems: string[] = []
-  let steps = 0
-  for (const name of listPrerenderedStories(guide)) {
-    const card = guide.cards.get(name)!
-    if (!card.text.includes('```lab')) continue
-    const story = playStoryOrThrow(card.text)
+  const cards = listPrerenderedStories(guide)
+    .map((name) => guide.cards.get(name)!)
+    .filter(({ text }) => text.includes('```lab'))
+  expect(cards.length).toBeGreaterThan(80)
+  for (const card of sampleEvery(lang === 'en' ? 5 : 13, cards)) {
+    const story = lang === 'en' ? playBuiltInStory(card.name) : playStoryOrThrow(card.text)
+    expect(story.steps).not.toEqual([])
     const keys = listWrittenKeys(card.text)
     for (const [i, still] of buildStoryStillFrames(story).entries()) {
       const step = story.steps[i]!
       const drawing = drawStepPoster(story, step, still)
       const report = (part: string, found: readonly string[]): void =>
-        void problems.push(...found.map((problem) => `${name} ${i + 1}, ${part}: ${problem}`))
+        void problems.push(...found.map((problem) => `${card.name} ${i + 1}, ${part}: ${problem}`))
       const subject = step.beside === null ? SUBJECT_BY_VIEW[step.sideView.view] : undefined
       for (const [layout, size] of [
         ['wide', POSTER_SIZE],
@@ -68,11 +71,9 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
       }
       report('alt', findMissingSubjects(drawing.sentence, keys, [{ kind: 'figure', text: drawing.alt }]))
       if (subject?.alt.test(drawing.alt) === false) report('alt', [drawing.alt])
-      steps++
     }
   }
   expect(problems).toEqual([])
-  expect(steps).toBeGreaterThan(400)
 })
 
 test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {

@@ -54,7 +54,7 @@ const crash = (member: string): Input => ({ kind: 'crash', member })
 const restart = (member: string): Input => ({ kind: 'restart', member })
 
 test('assignments made from random runs are solved by their own solutions and open at the author’s position', () => {
-  expect(fuzzSeeds(60).flatMap((seed) => randomAssignment(seed) ?? [])).not.toEqual([])
+  expect(fuzzSeeds(60, { quick: 10 }).flatMap((seed) => randomAssignment(seed) ?? [])).not.toEqual([])
 })
 
 test('a run that fixes nothing yields no assignment, and a condition that becomes true by itself is not a goal', () => {

@@ -306,10 +306,10 @@ describe('Show me', () => {
     return Math.max(0, ...writes.map((event) => (event.kind === 'client-done' ? event.revision : 0)))
   }
 
-  it('reaches each event from 300 random states, or gives a true reason, and loses no acknowledged write', () => {
+  it('reaches each event from random states, or gives a true reason, and loses no acknowledged write', () => {
     const problems: string[] = []
     let [plans, unexpected] = [0, 0]
-    for (const seed of fuzzSeeds(100)) {
+    for (const seed of fuzzSeeds(100, { quick: 4 })) {
       const rng = Rng.fromSeed(seed)
       const rulesOff = rng.chance(1, 8)
         ? [rng.pick(['stale-log-vote-check', 'pre-vote', 'no-op'] as const)]

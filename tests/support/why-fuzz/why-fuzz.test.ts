@@ -2,9 +2,10 @@ import { expect, test } from 'vitest'
 
 import { runDevtoolCli } from '../devtool.ts'
 import { fuzzSeeds } from '../seeds.ts'
+import { sampleEvery } from '../scale.ts'
 
 /** Regression seeds, each of which once produced a false claim. */
-test.each([
+const REGRESSIONS = [
   ['8185 --off majority-quorum', 'a leader reaches a quorum with followers that are ahead of its log'],
   ['8193 --off majority-quorum', 'a committed and then lost write survives in a snapshot'],
   ['8200 --off majority-quorum', 'two leaders of one term write different entries at one index'],
@@ -35,7 +36,9 @@ test.each([
   ['71813 --release 3.4.0', 'a snapshot leaves after its sender has stepped down'],
   ['50422', 'a timer that is due immediately runs on a slow clock'],
   ['30428', 'the voters change between two commits of one step'],
-])('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)
+] as const
+
+test.each(sampleEvery(10, REGRESSIONS))('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)
 
 test.each(fuzzSeeds(4))('random run %i makes no false claim', (seed) => expectNoFalseClaim(String(seed)))
 
