@@ -1,5 +1,7 @@
 import { defineConfig } from '@playwright/test'
+import { availableParallelism } from 'node:os'
 
+import './tests/runner/load-typescript.mjs'
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
 const executablePath = process.env.CHROMIUM_PATH
@@ -8,13 +10,18 @@ const executablePath = process.env.CHROMIUM_PATH
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
-  // A test spends part of its time waiting for the cluster, so three workers keep two cores busy.
-  workers: 3,
+  // Babel would take a minute to transform the engine. `load-typescript.mjs` loads its sources, and this is its bundle.
+  build: { external: ['**/etcdscope-*/main.mjs'] },
+  globalSetup: './e2e/guide-server.ts',
+  // A test spends part of its time waiting for the cluster, so it takes more workers than cores to keep them busy.
+  workers: Math.min(8, Math.ceil(1.5 * availableParallelism())),
   fullyParallel: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },
   reporter: 'list',
   use: {
+    // A worker keeps its page between tests and resets its storage, which saves starting a renderer process each time.
+    reuseContext: true,
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',

@@ -2,32 +2,17 @@ import { readFileSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
-import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
 import { axeViolations } from './axe.ts'
-import { DIST_DIR, expect, serveEmbedHostPage, test as base } from './site.ts'
-
-/** `guide` is the URL of the site's `guide/` folder, whose files are rendered on request as `npm start` does. */
-const test = base.extend<object, { guide: string }>({
-  guide: [
-    async ({}, use) => {
-      const site = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
-      const render = (path: string) => Promise.resolve(site.renderFile(path))
-      const { url, close } = await serveStaticFiles({ root: DIST_DIR, render })
-      await use(`${url}guide/`)
-      await close()
-    },
-    { scope: 'worker' },
-  ],
-})
+import { serveEmbedHostPage } from './servers.ts'
+import { expect, test } from './site.ts'
 
 const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())
 
 test('a figure of the article plays its clip to the end, and no other figure loads', async ({
   page,
-  guide,
+  site,
 }) => {
-  await page.goto(`${guide}en/how-etcd-works.html`)
+  await page.goto(`${site}guide/en/how-etcd-works.html`)
   await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Rotation' }).click()
   await expect(page.getByRole('heading', { name: 'Rotation' })).toBeInViewport()
   const figure = page.locator('#rotation')
@@ -50,8 +35,8 @@ test('a figure of the article plays its clip to the end, and no other figure loa
   expect(page.frames()).toHaveLength(2)
 })
 
-test('etcd refuses the member that the article tells you to add', async ({ page, guide }) => {
-  await page.goto(`${guide}en/how-etcd-works.html#try-membership`)
+test('etcd refuses the member that the article tells you to add', async ({ page, site }) => {
+  await page.goto(`${site}guide/en/how-etcd-works.html#try-membership`)
   const figure = page.locator('#try-membership')
   await figure.getByRole('button').click()
   for (const line of ['crash n1', 'crash n2'])
@@ -62,9 +47,9 @@ test('etcd refuses the member that the article tells you to add', async ({ page,
     .toContain('unhealthy cluster')
 })
 
-test('the article fits a phone, switches language and passes axe', async ({ page, guide }) => {
+test('the article fits a phone, switches language and passes axe', async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 })
-  await page.goto(`${guide}en/how-etcd-works.html`)
+  await page.goto(`${site}guide/en/how-etcd-works.html`)
   const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth)
   expect(await pageWidth()).toBe(320)
   expect(await axeViolations(page)).toEqual([])

@@ -10,6 +10,7 @@ import {
   sampleAssignmentPage,
   randomAssignment,
 } from '../tests/random-assignments.ts'
+import { caseCount } from '../tests/support/scale.ts'
 import { expect, test, readTraceHash } from './site.ts'
 import { chooseFromMenu, locatePageLink, openPanel } from './user-actions.ts'
 
@@ -144,7 +145,7 @@ test('the script editor completes words and marks the line with an error, and th
  * The unit tests check many more random assignments in Node. These few verify that the page opens them the same way.
  */
 test('assignments made from random runs open at the same moment as in Node', async ({ page, site }) => {
-  for (let seed = 1, seen = 0; seen < 5; seed++) {
+  for (let seed = 1, seen = 0; seen < caseCount(5, { quick: 2 }); seed++) {
     const task = randomAssignment(seed)
     if (task === null) continue
     await page.goto(`${site}#${task.hash}`)

@@ -1,6 +1,6 @@
-import { serveStaticStoryPages } from './static-pages.ts'
 import { chooseFromMenu } from './user-actions.ts'
-import { serveEmbedHostPage, expect, test } from './site.ts'
+import { serveEmbedHostPage } from './servers.ts'
+import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -57,7 +57,6 @@ test('Compare offers every patch release', async ({ page, site }) => {
 })
 
 test('an embedded bug appears as a card that plays when clicked', async ({ page, site }) => {
-  await serveStaticStoryPages(page, site, 'bug-stale-read')
   const notes = await serveEmbedHostPage(
     `<!doctype html><html lang="en"><title>Notes</title><script src="${site}etcd-scope.js"></script><etcd-scope bug="stale-read"></etcd-scope>`,
   )

@@ -1,5 +1,6 @@
 import { axeViolations } from './axe.ts'
-import { serveEmbedHostPage, expect, test } from './site.ts'
+import { serveEmbedHostPage } from './servers.ts'
+import { expect, test } from './site.ts'
 
 const BLOCKS = [
   '$ etcdctl put color red\nOK',

@@ -1,6 +1,7 @@
 import type { EtcdScopeElement, MomentSnapshot } from '../src/embed/element/api.d.ts'
 import { holdHttpRequests } from './hold-requests.ts'
-import { expect, serveEmbedHostPage, test } from './site.ts'
+import { serveEmbedHostPage } from './servers.ts'
+import { expect, test } from './site.ts'
 
 /** No call may be lost, whenever it comes. */
 
@@ -94,7 +95,11 @@ test('ready() rejects for a story that does not exist, and so does a call to a r
   await docs.close()
 })
 
-test('a press plays a playground that has no poster and is already loading', async ({ page }) => {
+test('a press plays a playground that has no poster and is already loading', async ({
+  page,
+  allowNotFound,
+}) => {
+  allowNotFound(/playground-.*\.svg$/)
   const docs = await serveEmbedHostPage(hostPage('playground').replace('<svg></svg>', ''))
   await page.route('**/playground-*.svg', (route) => route.fulfill({ status: 404 }))
   const release = await holdHttpRequests(page, /assets\/page-/)

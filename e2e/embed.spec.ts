@@ -1,5 +1,6 @@
 import { locateMemberButtons } from './user-actions.ts'
-import { serveEmbedHostPage, expect, test } from './site.ts'
+import { serveEmbedHostPage } from './servers.ts'
+import { expect, test } from './site.ts'
 
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },

@@ -5,7 +5,8 @@ import { EMBED_HEIGHT } from '../src/embed/element/frame-url.ts'
 import { pageNameToStoryRef } from '../src/model/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { listWrittenKeys } from '../tests/support/caption-subjects.ts'
-import { expect, sharedPageTest as test } from './shared-page.ts'
+import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
+import { expect, test } from './site.ts'
 import { findStoryLayoutProblems, findUndrawnSubjects } from './story-checks.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 import { setScreen } from './visual-page.ts'
@@ -53,45 +54,51 @@ async function findProblems(
   return problems
 }
 
-for (const [screenName, screen] of Object.entries(SCREENS))
-  for (const lang of LANGS)
-    for (const { name, links, title, text } of readGuide(lang).cards.values()) {
-      const { kind, id } = pageNameToStoryRef(name)
-      // The element has no attribute for drills.
-      if (links !== null || (screen.isEmbed && kind === 'drill')) continue
-      test(`${name} shows its subject and fits (${lang}, ${screenName})`, async ({ shared }) => {
-        const page = await shared.page(`stories on a ${screenName}`)
-        await setScreen(page, screen)
-        const embed = screen.isEmbed ? '&embed=stage+narration&controls=play' : ''
-        await page.goto(`${shared.site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
-        if (screen.isEmbed) await expect(page.locator('h1')).toHaveText(title)
-        else await expect(page.locator('header').first()).toContainText(title)
-        if (kind === 'exercise' || kind === 'drill') {
-          const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
-          await page.locator(start).first().waitFor()
-          expect(await findProblems(page, [], screen.touch)).toEqual([])
-          return
-        }
-        const found: string[] = []
-        for (let step = 1; ; step++) {
-          const problems = await findProblems(page, listWrittenKeys(text), screen.touch)
-          found.push(...problems.map((problem) => `step ${step}: ${problem}`))
-          if ((await page.locator('[data-turn=caption]').count()) > 0) {
-            await page.keyboard.press('ArrowRight')
-            await page.locator('[data-turn=answers]').waitFor()
-            const hidden = await findProblems(page, null, screen.touch)
-            found.push(...hidden.map((problem) => `answers of step ${step}: ${problem}`))
-          }
-          if (await isLastStep(page, screen.isEmbed)) break
-          const caption = await page.locator(CURRENT_STEP).textContent()
+const STORIES = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
+const DISPLAYS = Object.entries(SCREENS).flatMap(([screenName, screen]) =>
+  LANGS.map((lang) => ({ screenName, screen, lang })),
+)
+
+for (const [row, { name }] of sampleEvery(7, STORIES).entries()) {
+  const { kind, id } = pageNameToStoryRef(name)
+  // The element has no attribute for drills.
+  const displays = DISPLAYS.filter(({ screen }) => !screen.isEmbed || kind !== 'drill')
+  for (const { screenName, screen, lang } of sampleDiagonal(row, displays)) {
+    const { title, text } = readGuide(lang).cards.get(name)!
+    test(`${name} shows its subject and fits (${lang}, ${screenName})`, async ({ sharedPages, site }) => {
+      const page = await sharedPages.get(`stories on a ${screenName}`)
+      await setScreen(page, screen)
+      const embed = screen.isEmbed ? '&embed=stage+narration&controls=play' : ''
+      await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
+      if (screen.isEmbed) await expect(page.locator('h1')).toHaveText(title)
+      else await expect(page.locator('header').first()).toContainText(title)
+      if (kind === 'exercise' || kind === 'drill') {
+        const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
+        await page.locator(start).first().waitFor()
+        expect(await findProblems(page, [], screen.touch)).toEqual([])
+        return
+      }
+      const found: string[] = []
+      for (let step = 1; ; step++) {
+        const problems = await findProblems(page, listWrittenKeys(text), screen.touch)
+        found.push(...problems.map((problem) => `step ${step}: ${problem}`))
+        if ((await page.locator('[data-turn=caption]').count()) > 0) {
           await page.keyboard.press('ArrowRight')
-          await page.waitForFunction(
-            ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
-            [CURRENT_STEP, caption] as const,
-          )
+          await page.locator('[data-turn=answers]').waitFor()
+          const hidden = await findProblems(page, null, screen.touch)
+          found.push(...hidden.map((problem) => `answers of step ${step}: ${problem}`))
         }
-        expect(found).toEqual([])
-        if (!screen.isEmbed)
-          await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
-      })
-    }
+        if (await isLastStep(page, screen.isEmbed)) break
+        const caption = await page.locator(CURRENT_STEP).textContent()
+        await page.keyboard.press('ArrowRight')
+        await page.waitForFunction(
+          ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
+          [CURRENT_STEP, caption] as const,
+        )
+      }
+      expect(found).toEqual([])
+      if (!screen.isEmbed)
+        await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
+    })
+  }
+}

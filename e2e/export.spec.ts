@@ -2,11 +2,8 @@ import type { Page } from '@playwright/test'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { readFile } from 'node:fs/promises'
 
-import { serveStaticFiles } from '../tools/serve.mjs'
-import { DIST_DIR, expect, readTraceHash, test } from './site.ts'
-
-const STRICT_CSP =
-  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
+import { serveSite, STRICT_CSP } from './servers.ts'
+import { expect, readTraceHash, test } from './site.ts'
 
 async function openExport(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()
@@ -22,7 +19,7 @@ async function save(page: Page, kind: 'SVG' | 'PNG' | 'video'): Promise<{ name: 
 }
 
 test('the stage exports as an SVG with all its marks and as a PNG, under a strict CSP', async ({ page }) => {
-  const site = await serveStaticFiles({ root: DIST_DIR, headers: { 'content-security-policy': STRICT_CSP } })
+  const site = await serveSite({ headers: { 'content-security-policy': STRICT_CSP } })
   await page.goto(`${site.url}#v=1&t=3s&play=0&select=member:n3`)
   await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
 

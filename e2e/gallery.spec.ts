@@ -1,31 +1,24 @@
-import AxeBuilder from '@axe-core/playwright'
-
-import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
-import { DIST_DIR, expect, test } from './site.ts'
-
-/** The policy that `docs/embed.md` names. */
-const STRICT_CSP =
-  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; frame-src 'self'"
+import { axeViolations } from './axe.ts'
+import { serveSite, STRICT_CSP } from './servers.ts'
+import { expect, test } from './site.ts'
 
 test('under a strict CSP, the gallery copies a snippet and plays a figure that loads only what it shows', async ({
   page,
 }) => {
-  const { renderFile } = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
   const requested: string[] = []
   const violations: string[] = []
-  const site = await serveStaticFiles({
-    root: DIST_DIR,
-    headers: { 'content-security-policy': STRICT_CSP },
+  const site = await serveSite({
+    headers: { 'content-security-policy': `${STRICT_CSP}; frame-src 'self'` },
     onRequest: (path) => requested.push(path),
-    // Leave out the posters, because rendering one plays its story.
-    render: (path) => Promise.resolve(path.endsWith('.svg') ? null : renderFile(path)),
   })
+  // Leave out the posters, because rendering one plays its story.
+  await page.route('**/guide/**/*.svg', (route) => route.abort())
   page.on(
     'console',
     (message) => message.text().includes('Content Security Policy') && violations.push(message.text()),
   )
   await page.addInitScript(() => {
+    if (!isSecureContext) return
     navigator.clipboard.writeText = (text) => Promise.resolve(void (document.body.dataset.copied = text))
   })
   await page.goto(`${site.url}guide/en/gallery.html`)
@@ -47,6 +40,6 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
   await expect(page.locator('etcd-scope')).toHaveCount(0)
   await expect(open).toBeFocused()
   expect(violations).toEqual([])
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  expect(await axeViolations(page)).toEqual([])
   await site.close()
 })

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 
 import { formatSnippet, svgToDataUrl } from '../src/embed/element/snippet.ts'
 import { addOfflineSupport } from '../tools/release/offline.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
-import { DIST_DIR, serveEmbedHostPage, expect, test } from './site.ts'
+import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
+import { expect, test } from './site.ts'
 import { measureLayoutShift } from './layout-shift.ts'
 
 /** Tests that an embed behaves well inside a third-party documentation page. */
@@ -94,7 +94,7 @@ test('an embed registers no service worker and stores nothing', async ({ page })
       '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',
     ),
   )
-  const served = await serveStaticFiles({ root: folder })
+  const served = await serveSite({ root: folder })
   await page.goto(served.url)
   await page.locator('iframe').first().contentFrame().getByRole('button', { name: /^Next/ }).click()
   await page.reload()
@@ -156,7 +156,11 @@ test('a cluster without a client is centered', async ({ page }) => {
   await docs.close()
 })
 
-test('an element plays a story from a file, and shows an error if the file is missing', async ({ page }) => {
+test('an element plays a story from a file, and shows an error if the file is missing', async ({
+  page,
+  allowNotFound,
+}) => {
+  allowNotFound(/gone\/outage\.md$/)
   const docs = await serveEmbedHostPage(
     buildHostPage('<etcd-scope src="outage.md"></etcd-scope><etcd-scope src="gone/outage.md"></etcd-scope>'),
   )
@@ -172,7 +176,8 @@ test('an element plays a story from a file, and shows an error if the file is mi
   await docs.close()
 })
 
-test('user-supplied markup cannot make the embed load a foreign script', async ({ page }) => {
+test('user-supplied markup cannot make the embed load a foreign script', async ({ page, allowNotFound }) => {
+  allowNotFound(/uploads\/a$/)
   const docs = await serveEmbedHostPage(
     `<img name="currentScript" src="/uploads/a">${buildHostPage('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="lease-keepalive"></etcd-scope>')}<script src="etcdscope/etcd-run.js"></script><pre>etcdctl put a 1</pre>`,
   )

@@ -7,10 +7,8 @@ import { pathToFileURL } from 'node:url'
 import { addOfflineSupport } from '../tools/release/offline.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
 import { openPanel } from './user-actions.ts'
-import { DIST_DIR, serveEmbedHostPage, expect, test } from './site.ts'
-
-const STRICT_CSP =
-  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
+import { DIST_DIR, serveEmbedHostPage, serveSite, STRICT_CSP } from './servers.ts'
+import { expect, test } from './site.ts'
 
 /** Asserts that the app works: a leader is on the stage, and lazily loaded panels and translations appear. */
 async function expectAppWorks(target: Page | Frame): Promise<void> {
@@ -33,8 +31,7 @@ function collectCspViolations(page: Page): readonly string[] {
 test('the page works at a sub-path under a strict CSP, with no violations and no third-party requests', async ({
   page,
 }) => {
-  const served = await serveStaticFiles({
-    root: DIST_DIR,
+  const served = await serveSite({
     prefix: '/docs/play/',
     headers: { 'content-security-policy': STRICT_CSP },
   })
@@ -59,7 +56,7 @@ test('the page works in a cross-origin frame with a strict CSP, sandboxed to all
   page,
 }) => {
   const policy = STRICT_CSP.replace("worker-src 'self'", "worker-src 'self' blob:")
-  const inner = await serveStaticFiles({ root: DIST_DIR, headers: { 'content-security-policy': policy } })
+  const inner = await serveSite({ headers: { 'content-security-policy': policy } })
   const docs = await serveEmbedHostPage(
     `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s"></iframe>`,
   )
@@ -116,7 +113,9 @@ test('the element works under a strict CSP without violations, and in a page loa
 
 test('a link that replays differently offers to open in the version that created it, if the site hosts that version', async ({
   page,
+  allowNotFound,
 }) => {
+  allowNotFound(/etcdscope-0\.0\.7/)
   const docs = await serveEmbedHostPage('<!doctype html><title>A page of docs</title>')
   await symlink(DIST_DIR, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
   const requested: string[] = []

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { advanceTime, INPUT_DEVICE_DRIVERS, locateMemberButton, openSharedLink } from './user-actions.ts'
+import { advanceTime, forEachInputDevice, locateMemberButton, openSharedLink } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
 
@@ -48,77 +48,75 @@ async function choose(page: Page, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item, exact: true }).click()
 }
 
-for (const { name, use, press, pick } of INPUT_DEVICE_DRIVERS)
-  test.describe(name, () => {
-    test.use(use)
-
-    test('a member is opened, a peer is switched to, and the stage keeps its size', async ({
-      page,
-      site,
-    }) => {
-      await page.goto(site + STILL)
-      await expect(shownView(page)).toHaveText('Cluster')
-      const before = await page.getByTestId('stage').boundingBox()
-      await press(locateMemberButton(page, 'n2'))
-      const actions = page.getByRole('toolbar').getByRole('button')
-      await expect(actions.nth(1)).toHaveText('Look inside')
-      if (name !== 'by keyboard') await press(actions.nth(1))
-      else {
-        await expect(actions.first()).toBeFocused()
-        await page.keyboard.press('ArrowRight')
-        await expect(actions.nth(1)).toBeFocused()
-        await page.keyboard.press('Enter')
-      }
-      await expect(shownView(page)).toHaveText('Inside n2')
-      await expectDrawn(page, 'wal-segment').toContain('.wal')
-      await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
-      await expect(button(page, 'Add member')).toHaveCount(0)
-      expect(await page.getByTestId('stage').boundingBox()).toEqual(before)
-      await press(locateMemberButton(page, 'n4'))
-      await expect(page).toHaveURL(/view=inside&select=member:n4/)
-      expect(await axeViolations(page)).toEqual([])
-      if (name !== 'by keyboard') await press(tab(page, 'Cluster'))
-      else await tab(page, 'Inside n4').press('ArrowLeft')
-      await expectDrawn(page, 'wal-segment').toBe('')
-      await expect(page).not.toHaveURL(/view=/)
-    })
-
-    test('the bar writes, crashes and restarts, and its menu deletes a key', async ({ page, site }) => {
-      await open(page, site + INSIDE)
-      await perform(page, () => press(button(page, 'Write a key')))
-      expect(await lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
-      // A phone has followed the write to the db.
-      if (name === 'by touch') await press(button(page, 'Log'))
-      await expectDrawn(page, 'wal-record').toContain('17')
-      await perform(page, () => press(button(page, 'Crash n2')))
-      await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
-      await perform(page, () => press(button(page, 'Restart n2')))
-      await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
-      await press(button(page, 'More actions'))
-      await perform(page, () => pick(page.getByRole('menuitem', { name: /^Delete/ })))
-      expect(await lastInput(page)).toMatchObject({ request: { verb: 'del' } })
-    })
-
-    test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
-      page,
-      site,
-    }) => {
-      await page.goto(site + STILL)
-      for (const [topic, kind, text] of [
-        ['Revision history', 'db-row', 'delhi'],
-        ['WAL rotation', 'wal-segment', '0000000000000002-'],
-        ['A snapshot', 'snapshot', '.snap'],
-      ] as const) {
-        await press(button(page, topic))
-        await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
-        await expect(shownView(page)).toHaveText('Inside n3')
-        if (name === 'by touch') await press(button(page, kind === 'wal-segment' ? 'Log' : 'Keys'))
-        await expectDrawn(page, kind).toContain(text)
-      }
-      await press(button(page, 'A commit'))
-      await expect(shownView(page)).toHaveText('Cluster')
-    })
+forEachInputDevice(0, ({ name, press }) => {
+  test('a member is opened, a peer is switched to, and the stage keeps its size', async ({ page, site }) => {
+    await page.goto(site + STILL)
+    await expect(shownView(page)).toHaveText('Cluster')
+    const before = await page.getByTestId('stage').boundingBox()
+    await press(locateMemberButton(page, 'n2'))
+    const actions = page.getByRole('toolbar').getByRole('button')
+    await expect(actions.nth(1)).toHaveText('Look inside')
+    if (name !== 'by keyboard') await press(actions.nth(1))
+    else {
+      await expect(actions.first()).toBeFocused()
+      await page.keyboard.press('ArrowRight')
+      await expect(actions.nth(1)).toBeFocused()
+      await page.keyboard.press('Enter')
+    }
+    await expect(shownView(page)).toHaveText('Inside n2')
+    await expectDrawn(page, 'wal-segment').toContain('.wal')
+    await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
+    await expect(button(page, 'Add member')).toHaveCount(0)
+    expect(await page.getByTestId('stage').boundingBox()).toEqual(before)
+    await press(locateMemberButton(page, 'n4'))
+    await expect(page).toHaveURL(/view=inside&select=member:n4/)
+    expect(await axeViolations(page)).toEqual([])
+    if (name !== 'by keyboard') await press(tab(page, 'Cluster'))
+    else await tab(page, 'Inside n4').press('ArrowLeft')
+    await expectDrawn(page, 'wal-segment').toBe('')
+    await expect(page).not.toHaveURL(/view=/)
   })
+})
+
+forEachInputDevice(1, ({ name, press, pick }) => {
+  test('the bar writes, crashes and restarts, and its menu deletes a key', async ({ page, site }) => {
+    await open(page, site + INSIDE)
+    await perform(page, () => press(button(page, 'Write a key')))
+    expect(await lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
+    // A phone has followed the write to the db.
+    if (name === 'by touch') await press(button(page, 'Log'))
+    await expectDrawn(page, 'wal-record').toContain('17')
+    await perform(page, () => press(button(page, 'Crash n2')))
+    await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
+    await perform(page, () => press(button(page, 'Restart n2')))
+    await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
+    await press(button(page, 'More actions'))
+    await perform(page, () => pick(page.getByRole('menuitem', { name: /^Delete/ })))
+    expect(await lastInput(page)).toMatchObject({ request: { verb: 'del' } })
+  })
+})
+
+forEachInputDevice(2, ({ name, press }) => {
+  test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(site + STILL)
+    for (const [topic, kind, text] of [
+      ['Revision history', 'db-row', 'delhi'],
+      ['WAL rotation', 'wal-segment', '0000000000000002-'],
+      ['A snapshot', 'snapshot', '.snap'],
+    ] as const) {
+      await press(button(page, topic))
+      await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
+      await expect(shownView(page)).toHaveText('Inside n3')
+      if (name === 'by touch') await press(button(page, kind === 'wal-segment' ? 'Log' : 'Keys'))
+      await expectDrawn(page, kind).toContain(text)
+    }
+    await press(button(page, 'A commit'))
+    await expect(shownView(page)).toHaveText('Cluster')
+  })
+})
 
 test('the tab, the caption’s link and the keys switch the view', async ({ page, site }) => {
   await page.goto(site + STILL)

@@ -7,8 +7,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 
 import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { extractIfArchive } from '../src/etcd/datadir/inspect.ts'
+import { sampleDiagonal } from '../tests/support/scale.ts'
 import { locatePageLink } from './user-actions.ts'
-import { DIST_DIR, expect, test } from './site.ts'
+import { DIST_DIR } from './servers.ts'
+import { expect, test } from './site.ts'
 
 const FIXTURES = fileURLToPath(new URL('../tests/fixtures/datadir/', import.meta.url))
 const SAMPLES = ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments']
@@ -59,7 +61,7 @@ async function extractSample(sample: string): Promise<string> {
   return root
 }
 
-for (const sample of SAMPLES) {
+for (const sample of sampleDiagonal(1, SAMPLES)) {
   test(`dropping ${sample} shows the revision at which real etcd started`, async ({ page, site }) => {
     const { verdict } = JSON.parse(readFileSync(`${FIXTURES}${sample}.expected.json`, 'utf8')) as {
       verdict: { boots: boolean; after_boot: { revision: number } }

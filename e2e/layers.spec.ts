@@ -1,5 +1,4 @@
 import { holdHttpRequests } from './hold-requests.ts'
-import { serveStaticStoryPages } from './static-pages.ts'
 import { expect, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
 
@@ -24,7 +23,6 @@ test('an introductory lesson hides most layers, and E shows full detail at the s
 })
 
 test('a story’s first image and caption appear before the page script loads', async ({ page, site }) => {
-  await serveStaticStoryPages(page, site, 'lesson-why-a-majority')
   const release = await holdHttpRequests(page, '**/assets/page-*.js')
   await page.goto(`${site}#lesson=why-a-majority`, { waitUntil: 'commit' })
   await expect(page.locator('#poster svg')).toContainText('its keys')
@@ -45,7 +43,6 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
 })
 
 test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
-  await serveStaticStoryPages(page, site, 'two-replicas')
   await page.route(/assets\/part-story-loader/, () => undefined)
   await page.goto(`${site}#page=learn`)
   await page

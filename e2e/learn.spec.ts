@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import { isChapter, listLessons } from '../src/model/story/guide.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
+import { sampleEvery } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readTraceHash, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
@@ -200,12 +201,12 @@ test('Teach offers the playlists, and a copy of one can be edited and presented'
   await expect(page).toHaveURL(/#playlist=.*figure-8&.*present=1/)
 })
 
-for (const [width, height, lang, theme] of [
+for (const [width, height, lang, theme] of sampleEvery(2, [
   [1366, 768, 'en', 'light'],
   [800, 1100, 'zh', 'light'],
   [390, 844, 'zh', 'dark'],
   [320, 640, 'en', 'dark'],
-] as const)
+] as const))
   test.describe(`at ${width}×${height} (${lang}, ${theme})`, () => {
     const isTouch = width < 900
     test.use({ viewport: { width, height }, hasTouch: isTouch, isMobile: isTouch })

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 
 import { predictElections } from '../src/model/raft-logs/elections.ts'
 import { studentLogTable } from '../src/model/raft-logs/exercise.ts'
+import { sampleDiagonal } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 import { locatePageLink } from './user-actions.ts'
 
@@ -75,7 +76,7 @@ test('a search can be canceled and restarted', async ({ page, site }) => {
   await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
 })
 
-for (const embed of ['', '&embed=stage+narration&controls=play'])
+for (const embed of sampleDiagonal(0, ['', '&embed=stage+narration&controls=play']))
   test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({
     page,
     site,

@@ -12,12 +12,13 @@ import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import type { DataDirMember } from '../src/model/data-dirs/data-dirs.ts'
 import { encodeDataDirs } from '../src/model/data-dirs/encode-data-dirs.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
+import { IS_FULL_SCALE } from '../tests/support/scale.ts'
 
-const ENTRIES = 100_000
+const ENTRIES = IS_FULL_SCALE ? 100_000 : 5000
 const NODES = 200
 
 /**
- * Returns the JSON of a recording that starts from three data dirs, each with a log of 100,000 entries. They come from
+ * Returns the JSON of a recording that starts from three data dirs, each with a log of `ENTRIES` entries. They come from
  * a short run whose logs were then extended with Kubernetes node lease renewals. The result is cached.
  */
 export function getLongLogRecording(): unknown {

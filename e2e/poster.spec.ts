@@ -1,11 +1,9 @@
 import type { Page } from '@playwright/test'
 
-import { serveStaticFiles } from '../tools/serve.mjs'
 import { holdHttpRequests } from './hold-requests.ts'
-import { DIST_DIR, expect, test } from './site.ts'
+import { serveSite, STRICT_CSP } from './servers.ts'
+import { expect, test } from './site.ts'
 
-const STRICT_CSP =
-  "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
 const PAGE_SCRIPT = '**/assets/page-*.js'
 
 /** Returns each SVG text under `parent` with its box in whole pixels. */
@@ -31,10 +29,7 @@ test.describe('on a first visit', () => {
       test('a poster without controls shows the cluster exactly where the live page then draws it', async ({
         page,
       }) => {
-        const site = await serveStaticFiles({
-          root: DIST_DIR,
-          headers: { 'content-security-policy': STRICT_CSP },
-        })
+        const site = await serveSite({ headers: { 'content-security-policy': STRICT_CSP } })
         const release = await holdHttpRequests(page, PAGE_SCRIPT)
         await page.goto(site.url, { waitUntil: 'commit' })
         await expect(page.locator('#poster svg text')).toHaveCount(10)

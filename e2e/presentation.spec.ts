@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
+import { sampleDiagonal } from '../tests/support/scale.ts'
 import { chooseFromMenu } from './user-actions.ts'
 import { expect, test, readTraceHash } from './site.ts'
 import { storyTitle } from './story-title.ts'
@@ -39,8 +40,10 @@ test.describe('in presentation mode', () => {
   const caption = (page: Page) => page.locator('[data-presentation] [data-caption]')
 
   // These have a figure at their last step, but none at their first.
-  for (const name of ['data-inconsistency', 'snapshot-restore'])
-    test(`the stage of ${name} has the same width at every step`, async ({ page, site }) => {
+  for (const name of sampleDiagonal(0, ['data-inconsistency', 'snapshot-restore']))
+    test(`the stage of ${name} has the same width at every step`, async ({ page, site, allowNotFound }) => {
+      // Step 99 stands for the last step, and has no poster.
+      allowNotFound(/-at-99\.js$/)
       const widths = new Set<number | undefined>()
       const figureCounts: number[] = []
       for (const step of [1, 2, 3, 99]) {

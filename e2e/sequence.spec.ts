@@ -51,6 +51,7 @@ test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playi
 
 test('a stretch chosen by mouse or keyboard is copied as Mermaid', async ({ page, site }) => {
   await page.addInitScript(() => {
+    if (!isSecureContext) return
     navigator.clipboard.writeText = (text) => Promise.resolve(void (document.body.dataset.copied = text))
   })
   await page.goto(`${site}${AFTER_WRITE}&view=sequence`)

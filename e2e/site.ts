@@ -1,68 +1,93 @@
-import { test as base, expect, type Page } from '@playwright/test'
-import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { test as base, expect, type BrowserContext, type Page } from '@playwright/test'
 
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveSite } from './servers.ts'
+import { openVisualTestPage } from './visual-page.ts'
 
-export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
+export { expect }
 
-/**
- * Playwright `test` with the project's fixtures. `site` is the URL of the built page, served for this test only.
- * `visits` selects a first visit or a returning user, who starts with full detail. Any uncaught page error fails the
- * test.
- */
-export const test = base.extend<{
-  site: string
-  quiet: undefined
+interface TestFixtures {
+  /** Selects a first visit, or a returning user, who starts with full detail. */
   visits: 'first' | 'again'
-  known: undefined
-}>({
+  /** Lets the URLs that match a pattern respond with 404 in this test. */
+  allowNotFound: (pattern: RegExp) => void
+}
+
+interface WorkerFixtures {
+  /** The URL of the built site. */
+  site: string
+  /** The uncaught errors and the URLs that responded with an error status such as 404, in any page, since the last test ended. */
+  failures: { readonly errors: string[]; readonly notFound: string[] }
+  sharedPages: SharedPages
+}
+
+/** Resizable pages that stay open between tests that only change the URL hash, so that the site loads once. */
+interface SharedPages {
+  /** Returns the page for `key`, and opens it on first use. */
+  get(key: string): Promise<Page>
+  closeAll(): Promise<void>
+}
+
+/** Playwright's `test` with the project's fixtures. An uncaught error or a 404 in any page fails the test. */
+export const test = base.extend<TestFixtures, WorkerFixtures>({
   visits: ['again', { option: true }],
-  known: [
-    async ({ context, visits }, use) => {
-      if (visits === 'again') await context.addInitScript(RETURNING_VISITOR_SCRIPT)
-      await use(undefined)
+  context: async ({ context, visits }, use) => {
+    if (visits === 'again') await context.addInitScript(RETURNING_VISITOR_SCRIPT)
+    await use(context)
+    // The context is reused, and a page that still plays would slow down the next test.
+    const [first, ...others] = context.pages()
+    await Promise.all([first?.goto('about:blank'), ...others.map((page) => page.close())])
+  },
+  allowNotFound: [
+    async ({ failures }, use) => {
+      const allowed: RegExp[] = []
+      await use((pattern) => allowed.push(pattern))
+      const notFound = failures.notFound.splice(0).filter((url) => !allowed.some((one) => one.test(url)))
+      expect({ errors: failures.errors.splice(0), notFound }).toEqual({ errors: [], notFound: [] })
     },
     { auto: true },
   ],
-  site: async ({}, use) => {
-    const served = await serveStaticFiles({ root: DIST_DIR })
-    await use(served.url)
-    await served.close()
-  },
-  quiet: [
-    async ({ page }, use) => {
-      const errors: string[] = []
-      page.on('pageerror', (error) => errors.push(error.message))
-      await use(undefined)
-      expect(errors).toEqual([])
+  failures: [
+    async ({ browser }, use) => {
+      const failures: WorkerFixtures['failures'] = { errors: [], notFound: [] }
+      browser.on('context', (context: BrowserContext) => {
+        context.on('weberror', (error) => failures.errors.push(error.error().message))
+        context.on('response', (response) => {
+          if (response.status() >= 400) failures.notFound.push(response.url())
+        })
+      })
+      await use(failures)
     },
-    { auto: true },
+    { scope: 'worker' },
+  ],
+  site: [
+    async ({}, use) => {
+      const served = await serveSite()
+      await use(served.url)
+      await served.close()
+    },
+    { scope: 'worker' },
+  ],
+  sharedPages: [
+    async ({ browser }, use) => {
+      const pages = new Map<string, Page>()
+      await use({
+        async get(key) {
+          const page = pages.get(key) ?? (await openVisualTestPage(browser))
+          pages.set(key, page)
+          return page
+        },
+        async closeAll() {
+          for (const page of pages.values()) await page.context().close()
+          pages.clear()
+        },
+      })
+    },
+    { scope: 'worker' },
   ],
 })
 
 /** Init script that marks the user as a returning visitor, unless a preference is already stored. */
 const RETURNING_VISITOR_SCRIPT = `try { localStorage.setItem('etcdscope.shows', localStorage.getItem('etcdscope.shows') ?? 'all') } catch {}`
-
-export { expect }
-
-/**
- * Serves `html` as a third-party host page on its own origin, with the built site under `etcdscope/`. If `html` is a
- * function, it receives that origin.
- */
-export async function serveEmbedHostPage(
-  html: string | ((origin: string) => string),
-  headers: Readonly<Record<string, string>> = {},
-) {
-  const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
-  await symlink(DIST_DIR, join(folder, 'etcdscope'), 'junction')
-  const { url, close } = await serveStaticFiles({ root: folder, headers })
-  const text = typeof html === 'string' ? html : html(new URL(url).origin)
-  await writeFile(join(folder, 'index.html'), text)
-  return { url, folder, close: () => Promise.all([close(), rm(folder, { recursive: true })]) }
-}
 
 /** Waits for a leader to appear on the page, and returns its name. */
 export async function readLeaderName(page: Page): Promise<string> {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
-import { serveStaticFiles } from '../tools/serve.mjs'
-import { DIST_DIR, expect, test } from './site.ts'
+import { DIST_DIR, serveSite } from './servers.ts'
+import { expect, test } from './site.ts'
 
 /**
  * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
@@ -16,7 +16,7 @@ test.use({ visits: 'first' })
 
 test('a first visit loads at most 5% more than the recorded size', async ({ page }) => {
   const requested = new Set<string>()
-  const site = await serveStaticFiles({ root: DIST_DIR, onRequest: (path) => requested.add(path) })
+  const site = await serveSite({ onRequest: (path) => requested.add(path) })
   // The painter worker is the last script to load: it starts after the cluster has played for a second.
   const painter = page.waitForEvent('worker', (worker) => worker.url().includes('/painter-'))
   await page.goto(site.url)

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import type { DrawnFrame } from '../src/embed/element/api.d.ts'
+import { sampleDiagonal } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 
 /** Returns the texts of the drawn marks of one kind. */
@@ -23,7 +24,7 @@ test('a rotation plays between two steps, and the step rests without its note', 
   expect(await drawn(page, 'callout')).toEqual([])
 })
 
-for (const motion of ['full', 'reduced'])
+for (const motion of sampleDiagonal(1, ['full', 'reduced']))
   test(`a step that opens a member stays in the story, with ${motion} motion`, async ({ page, site }) => {
     await page.goto(`${site}#scene=snapshot-transfer&motion=${motion}`)
     const step = page.locator('[data-story=here]')

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 
+import { sampleDiagonal } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { TOUR_VIEWPORTS, walkTour, TOUR_WALKTHROUGHS } from './tour-walkthrough.ts'
 import { locateMemberButtons } from './user-actions.ts'
@@ -180,12 +181,16 @@ for (const [name, actions] of Object.entries(TOUR_WALKTHROUGHS))
     test.slow()
     const page = await openVisualTestPage(browser)
     const first = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
+    const displays = TOUR_VIEWPORTS.flatMap((screen) => [
+      { ...first, ...screen },
+      { ...screen, theme: 'dark', lang: 'zh' } as const,
+    ])
+    let row = 0
     for await (const caption of walkTour(page, site, actions, first))
-      for (const screen of TOUR_VIEWPORTS)
-        for (const display of [first, { theme: 'dark', lang: 'zh' } as const]) {
-          await applyDisplaySettings(page, { ...display, ...screen })
-          const where = `${caption}, ${screen.width}×${screen.height} ${display.lang}`
-          expect.soft(await findVisualProblems(page, screen.touch), where).toEqual([])
-        }
+      for (const display of sampleDiagonal(row++, displays)) {
+        await applyDisplaySettings(page, display)
+        const where = `${caption}, ${display.width}×${display.height} ${display.lang}`
+        expect.soft(await findVisualProblems(page, display.touch), where).toEqual([])
+      }
     await page.context().close()
   })

@@ -1,7 +1,8 @@
 import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { readTraceHash, type test } from './site.ts'
+import { sampleDiagonal } from '../tests/support/scale.ts'
+import { readTraceHash, test } from './site.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
 
@@ -230,7 +231,14 @@ const TOUCH: InputDeviceDriver = {
   },
 }
 
-export const INPUT_DEVICE_DRIVERS: readonly InputDeviceDriver[] = [POINTER, KEYBOARD, TOUCH]
+/** Calls `declare` in a test group for each input method. At the quick scale, `row` chooses one of them. */
+export function forEachInputDevice(row: number, declare: (device: InputDeviceDriver) => void): void {
+  for (const device of sampleDiagonal(row, [POINTER, KEYBOARD, TOUCH]))
+    test.describe(device.name, () => {
+      test.use(device.use)
+      declare(device)
+    })
+}
 
 /** Presses `key` repeatedly until `target` has focus. */
 export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {

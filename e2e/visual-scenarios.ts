@@ -205,7 +205,7 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     seeks: ['6.2s'],
   },
   {
-    name: 'long-log-100000',
+    name: 'imported-long-log',
     recording: getLongLogRecording,
     lines: [],
     seeks: ['4.1s'],

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 
+import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
 import { resolveVisualScenario } from './resolve-scenario.ts'
 import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
 import { findVisualProblems } from './visual-checks.ts'
@@ -11,7 +12,7 @@ import {
   applyDisplaySettings,
   type DisplaySettings,
 } from './visual-page.ts'
-import { expect, sharedPageTest as test } from './shared-page.ts'
+import { expect, test } from './site.ts'
 
 type Screen = Pick<DisplaySettings, 'width' | 'height' | 'touch' | 'present'>
 
@@ -41,35 +42,39 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
   { theme: 'dark', lang: 'zh' },
 ]
 
-for (const [i, moment] of VISUAL_SCENARIOS.entries())
-  test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({ shared }) => {
+/** The scenarios that are also exported, presented and embedded. */
+const FULLY_CHECKED = sampleEvery(9, VISUAL_SCENARIOS)
+/** The quick scale has every third scenario, and each one that opens a panel of its own. */
+const SCENARIOS = VISUAL_SCENARIOS.filter(
+  (one) => sampleEvery(3, VISUAL_SCENARIOS).includes(one) || one.panel !== undefined,
+)
+
+for (const [i, moment] of SCENARIOS.entries())
+  test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({
+    sharedPages,
+    site,
+  }) => {
     // A large recording is simulated twice, in Node and in the page.
     test.slow(moment.recording !== undefined)
     const resolved = await resolveVisualScenario(moment)
     const toDisplays = (screens: readonly Screen[]): readonly DisplaySettings[] =>
       screens.map((screen, j) => ({ ...screen, ...THEMES_AND_LANGS[(i + j) % THEMES_AND_LANGS.length]! }))
     const first = THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]!
-    const page = await shared.page('')
-    await showVisualScenario(page, shared.site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
-    await expectNoProblemsOnAll(page, moment, toDisplays(DESKTOP_SCREENS))
-    expect.soft(await findSvgExportProblems(page, moment.select), 'the saved picture').toEqual([])
-    await expectNoProblemsOnAll(page, moment, toDisplays(TOUCH_SCREENS))
+    const page = await sharedPages.get('')
+    await showVisualScenario(page, site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
+    await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(DESKTOP_SCREENS)))
+    if (FULLY_CHECKED.includes(moment))
+      expect.soft(await findSvgExportProblems(page, moment.select), 'the saved picture').toEqual([])
+    await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(TOUCH_SCREENS)))
     // A recording that is too large for a URL cannot be embedded or presented.
-    if (moment.recording === undefined) {
+    if (FULLY_CHECKED.includes(moment) && moment.recording === undefined) {
       await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))
-      const frame = await shared.page(EMBED)
-      await showVisualScenario(
-        frame,
-        shared.site,
-        moment,
-        resolved,
-        { ...EMBED_SCREENS[0]!, ...first },
-        EMBED,
-      )
+      const frame = await sharedPages.get(EMBED)
+      await showVisualScenario(frame, site, moment, resolved, { ...EMBED_SCREENS[0]!, ...first }, EMBED)
       await expectNoProblemsOnAll(frame, moment, toDisplays(EMBED_SCREENS))
     }
     // A page whose worker has crashed or holds a large run is not reused.
-    if (moment.crashesWorker === true || moment.recording !== undefined) await shared.close()
+    if (moment.crashesWorker === true || moment.recording !== undefined) await sharedPages.closeAll()
   })
 
 async function expectNoProblemsOnAll(
@@ -102,9 +107,9 @@ async function expectNoProblems(
     .toEqual([])
 }
 
-test('an embed shows the logs of all five members beside the stage', async ({ shared, browser }) => {
+test('an embed shows the logs of all five members beside the stage', async ({ site, browser }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
   await page.locator('[data-log-cell="n5:13"]').waitFor()
   for (const width of [640, 690, 1160]) {
     await applyDisplaySettings(page, {
@@ -120,11 +125,11 @@ test('an embed shows the logs of all five members beside the stage', async ({ sh
 })
 
 test('the visual checks detect a folded difference, a hidden value and an off-screen menu', async ({
-  shared,
+  site,
   browser,
 }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${shared.site}#v=1&seed=7&t=3s&play=0&panel=log`)
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=log`)
   await page.locator('[data-log-cell="n1:13"]').waitFor()
   expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {

@@ -12,7 +12,8 @@ if (isMainThread) register(import.meta.url)
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, next) {
-  if (!url.endsWith('.ts')) return next(url, context)
+  // Playwright transforms its own tests, because it needs their source maps.
+  if (!url.endsWith('.ts') || /\/e2e\/[^/]+$/.test(url)) return next(url, context)
   const { code } = await transform(await readFile(new URL(url), 'utf8'), {
     loader: 'ts',
     target: 'es2022',

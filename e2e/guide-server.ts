@@ -1,0 +1,15 @@
+import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
+import { serveStaticFiles } from '../tools/serve.mjs'
+import { DIST_DIR } from './servers.ts'
+
+/**
+ * Playwright's global setup. The test build omits `guide/`, which takes a minute to render, so this server renders its
+ * files on request, as `npm start` does. All workers share it, so each story is played once. Returns the teardown.
+ */
+export default async function startGuideServer(): Promise<() => Promise<void>> {
+  const { renderFile } = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
+  const render = (path: string) => Promise.resolve(renderFile(path))
+  const { url, close } = await serveStaticFiles({ root: DIST_DIR, render })
+  process.env.GUIDE_SERVER_URL = url
+  return close
+}
