@@ -1,4 +1,4 @@
-# The README's two commands, on a clean clone: for every pull request, and before anything is published.
+# Every test and `npm start`, on a clean clone: for every pull request, and before anything is published.
 name: Test
 on:
   pull_request:

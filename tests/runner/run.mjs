@@ -17,6 +17,7 @@ import {
 /**
  * Runs a suite or a single stage: `node tests/runner/run.mjs NAME [ARGUMENT…]`. A stage passes further arguments, such as a file filter, to
  * Vitest or Playwright. Every stage runs even if an earlier one failed, and the last line adds up their counts.
+ * The suite `all` runs at full scale, and everything else at the scale that `TEST_SCALE` sets (`tests/support/scale.ts`).
  */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const reports = join(root, 'node_modules/.cache/test-reports')
@@ -38,7 +39,7 @@ const STATIC = ['types', 'lint', 'format', 'layers', 'build']
 const SUITES = {
   check: [...STATIC, 'conventions'],
   test: [...STATIC, 'unit', 'e2e'],
-  ci: [...STATIC, 'unit', 'e2e', 'conformance'],
+  all: [...STATIC, 'unit', 'e2e', 'browsers', 'conformance'],
 }
 
 if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {
@@ -52,10 +53,13 @@ if (Object.hasOwn(SUITES, name) && extra.length > 0) {
 mkdirSync(reports, { recursive: true })
 process.env.PATH = join(root, 'node_modules/.bin') + delimiter + process.env.PATH
 
+if (name === 'all') process.env.TEST_SCALE = '1'
+
 const rows = []
 const failedTests = []
-for (const stage of SUITES[name] ?? [name]) {
-  console.log(`\n=== ${stage}`)
+const stages = SUITES[name] ?? [name]
+for (const stage of stages) {
+  console.log(`\n=== ${stage} (stage ${rows.length + 1} of ${stages.length}, ${formatElapsed()} elapsed)`)
   const started = Date.now()
   rows.push({ stage, counts: await STAGES[stage](), seconds: Math.round((Date.now() - started) / 1000) })
 }
@@ -64,10 +68,17 @@ console.log()
 for (const test of failedTests) console.log(`FAILED ${test}`)
 for (const { stage, counts, seconds } of rows)
   console.log(`${stage.padEnd(12)}${String(seconds).padStart(5)} s   ${formatTestSummaryLine(counts)}`)
+console.log(`${formatElapsed()} in total`)
 const total = sumTestCounts(rows.map(({ counts }) => counts))
 if (total.notRun > 0) console.log(`Not run: upstream's Raft scripts, which are not on this machine.`)
-console.log(`\n${formatTestSummaryLine(total, name === 'ci' || name === 'conformance')}`)
+console.log(`\n${formatTestSummaryLine(total, name === 'all' || name === 'conformance')}`)
 process.exitCode = exitCodeForTestCounts(total, Boolean(process.env.CI))
+
+/** Returns the time since the runner started, as `m:ss`. */
+function formatElapsed() {
+  const seconds = Math.round(process.uptime())
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+}
 
 function succeeds(program, args, env = {}) {
   const options = { cwd: root, shell: process.platform === 'win32', env: { ...process.env, ...env } }
@@ -93,7 +104,7 @@ async function playwright() {
     console.error(error.message)
     return { ...ZERO_TEST_COUNTS, failed: 1 }
   }
-  const flags = ['test', '--forbid-only', '--reporter=list,json', ...extra]
+  const flags = ['test', '--forbid-only', '--reporter=line,json', ...extra]
   return counted('e2e', countPlaywrightResults, (file) =>
     succeeds('playwright', flags, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
   )
