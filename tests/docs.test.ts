@@ -67,6 +67,10 @@ test('every npm script mentioned in the docs exists', () => {
   expect(named.filter((name) => !(name in scripts))).toEqual([])
 })
 
+test('no Vitest command in the docs has a filter after -u, which would update every snapshot', () => {
+  expect(documents.filter((file) => /vitest [^`#\n]*(-u|--update) +\w/.test(read(file)))).toEqual([])
+})
+
 test('every URL hash in the docs parses without errors or warnings', () => {
   const hashes = documents.flatMap((file) =>
     [...read(file).matchAll(/#((?:v=1|scene=|lesson=)[^\s`"<]*)/g)].map(([, hash = '']) => hash),
