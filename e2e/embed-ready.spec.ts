@@ -81,7 +81,9 @@ test('the element keeps a call that comes before it is attached, after it is cha
 
 test('ready() rejects for a story that does not exist, and so does a call to a removed element', async ({
   page,
+  allowNotFound,
 }) => {
+  allowNotFound(/two-leadrs/)
   const docs = await serveEmbedHostPage(hostPage('scene="two-leadrs"'))
   await page.goto(docs.url)
   const element = page.locator('etcd-scope')
@@ -113,7 +115,11 @@ test('a press plays a playground that has no poster and is already loading', asy
   await docs.close()
 })
 
-test('a `src` that fails after it was replaced does not fail the new figure', async ({ page }) => {
+test('a `src` that fails after it was replaced does not fail the new figure', async ({
+  page,
+  allowNotFound,
+}) => {
+  allowNotFound(/missing\.txt$/)
   const docs = await serveEmbedHostPage(hostPage(''))
   await page.goto(docs.url)
   const result = await page.locator('etcd-scope').evaluate((element: EtcdScopeElement) => {
