@@ -115,7 +115,8 @@ test('a link that replays differently offers to open in the version that created
   page,
   allowNotFound,
 }) => {
-  allowNotFound(/etcdscope-0\.0\.7/)
+  // The page probes two locations for the other version.
+  allowNotFound(/etcdscope-0\.0\.\d\/etcd-scope\.js$/)
   const docs = await serveEmbedHostPage('<!doctype html><title>A page of docs</title>')
   await symlink(DIST_DIR, join(docs.folder, 'etcdscope-0.0.8'), 'junction')
   const requested: string[] = []

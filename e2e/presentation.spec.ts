@@ -41,9 +41,7 @@ test.describe('in presentation mode', () => {
 
   // These have a figure at their last step, but none at their first.
   for (const name of sampleDiagonal(0, ['data-inconsistency', 'snapshot-restore']))
-    test(`the stage of ${name} has the same width at every step`, async ({ page, site, allowNotFound }) => {
-      // Step 99 stands for the last step, and has no poster.
-      allowNotFound(/-at-99\.js$/)
+    test(`the stage of ${name} has the same width at every step`, async ({ page, site }) => {
       const widths = new Set<number | undefined>()
       const figureCounts: number[] = []
       for (const step of [1, 2, 3, 99]) {

@@ -53,15 +53,15 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
-  test('a page script that throws replaces the poster with an error', async ({ context, site }) => {
-    // Use a separate page, because an uncaught error in the default page fails the test.
-    const page = await context.newPage()
+  test('a page script that throws replaces the poster with an error', async ({ page, site, failures }) => {
     await page.route('**/assets/page-*.js', (route) =>
       route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("broken")' }),
     )
     await page.goto(site)
     await expect(page.getByRole('alert')).toContainText('The page could not be loaded.')
     await expect(page.locator('#poster')).toHaveCount(0)
+    // Taking the expected error keeps it from failing the test.
+    expect(failures.errors.splice(0)).toEqual(['broken'])
   })
 
   test('a page script that fails to load replaces the poster with an error', async ({ page, site }) => {
