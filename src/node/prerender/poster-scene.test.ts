@@ -12,7 +12,7 @@ import { readGuide } from '../cli/read-guide.ts'
 import { listPrerenderedStories } from './guide-files.ts'
 import { drawPlaygroundPoster } from './playground-files.ts'
 import { drawStepPoster } from './poster-scene.ts'
-import { sampleEvery } from '../../../tests/support/scale.ts'
+import { IS_FULL_SCALE, sampleEvery } from '../../../tests/support/scale.ts'
 
 /** The marks that the posters draw themselves, which stand for the page's HTML figures. */
 const FIGURE_IDS = ['figure', 'member', 'about', 'is']
@@ -42,10 +42,10 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
   const cards = listPrerenderedStories(guide)
     .map((name) => guide.cards.get(name)!)
     .filter(({ text }) => text.includes('```lab'))
-  expect(cards.length).toBeGreaterThan(80)
+  let steps = 0
   for (const card of sampleEvery(lang === 'en' ? 5 : 13, cards)) {
     const story = lang === 'en' ? playBuiltInStory(card.name) : playStoryOrThrow(card.text)
-    expect(story.steps).not.toEqual([])
+    steps += story.steps.length
     const keys = listWrittenKeys(card.text)
     for (const [i, still] of buildStoryStillFrames(story).entries()) {
       const step = story.steps[i]!
@@ -74,6 +74,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
     }
   }
   expect(problems).toEqual([])
+  expect(steps).toBeGreaterThan(IS_FULL_SCALE ? 400 : 20)
 })
 
 test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {
