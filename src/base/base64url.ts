@@ -13,8 +13,9 @@ export function toBase64url(bytes: Uint8Array): string {
 
 /** Decodes base64url, with or without padding. Returns null for empty or invalid input. */
 export function fromBase64url(padded: string): Uint8Array | null {
-  const text = padded.trim().replace(/=+$/, '')
-  if (text === '' || text.length % 4 === 1 || !/^[A-Za-z0-9_-]+$/.test(text)) return null
+  const text = padded.trim().replace(/={1,2}$/, '')
+  // Search for a bad character: matching the whole text can overflow the regex engine's stack on several megabytes.
+  if (text === '' || text.length % 4 === 1 || /[^\w-]/.test(text)) return null
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
   let accumulator = 0
   let bits = 0

@@ -315,7 +315,7 @@ function parseNames(text: string): UrlParseResult<string> {
 
 /** Validates only the character set of an encoded story. The story is decoded when it is played. */
 function parseStory(text: string): UrlParseResult<string> {
-  return /^[\w-]+$/.test(text) ? ok(text) : err({ is: 'broken-link' })
+  return text === '' || /[^\w-]/.test(text) ? err({ is: 'broken-link' }) : ok(text)
 }
 
 function parsePosInRun(text: string): UrlParseResult<Pos> {
