@@ -23,9 +23,19 @@ function advance(letter: string, mono: boolean): number {
   return mono ? 600 : (ADVANCES[letter.charCodeAt(0) - FIRST] ?? 640)
 }
 
+/** Returns whether text fits `width` pixels. Stops at the first letter that doesn't, because a value can be megabytes long. */
+function fitsWidth(text: string, width: number, size: number, mono: boolean): boolean {
+  let thousandths = 0
+  for (const letter of text) {
+    thousandths += advance(letter, mono)
+    if ((thousandths * size) / 1000 > width) return false
+  }
+  return width >= 0
+}
+
 /** Shortens text with an ellipsis until it fits `width` pixels. */
 export function truncateText(text: string, width: number, size: number, mono = false): string {
-  if (estimateTextWidth(text, size, 420, mono) <= width) return text
+  if (fitsWidth(text, width, size, mono)) return text
   let [kept, room] = ['', width - estimateTextWidth('…', size, 420, mono)]
   for (const letter of text) {
     room -= estimateTextWidth(letter, size, 420, mono)
