@@ -7,7 +7,7 @@ import type { Glossary } from '../../web/i18n/story-texts.ts'
 import type { GuidePageInfo, Guide } from '../../model/story/guide.ts'
 import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
 import { isArticle } from '../../model/story/source.ts'
-import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
+import type { PlayedStory } from '../../model/story/story.ts'
 import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
@@ -55,27 +55,46 @@ export function prerenderStoryFiles(
     if (isArticle(name))
       return [{ path: `guide/${lang}/${id}.html`, text: renderGuidePage(buildArticlePage(card, lang), site) }]
     const { page, story } = playGuideStory(card, lang)
-    const stills = buildStoryStillFrames(story)
-    const drawn = stills.map((still, i) =>
-      serializePoster(drawStepPoster(story, story.steps[i] as StoryStep, still), palettes),
+    const stills = once(() => buildStoryStillFrames(story))
+    const stillAt = (step: number) => defined(stills()[step], 'every step has a still frame')
+    const posters = story.steps.map((step, i) =>
+      once(() => serializePoster(drawStepPoster(story, step, stillAt(i)), palettes)),
     )
-    const [captions, alts] = [drawn.map(({ sentence }) => sentence), drawn.map(({ alt }) => alt)]
-    const posters = drawn.map(({ svg }, i) => ({ path: storyPosterPath(lang, id, i + 1), text: svg }))
+    const listTexts = (field: 'sentence' | 'alt') => posters.map((poster) => poster()[field])
     return [
-      {
-        path: `guide/${lang}/${id}.html`,
-        text: renderGuidePage(buildStaticStoryPage(card, page, story, guide, alts), site),
-      },
-      captionsFile(lang, id, captions, alts),
-      { path: prebuiltStoryPath(lang, id), text: formatPrebuiltStoryScript(card.text, story) },
-      ...stills.map((still, step) => ({
-        path: posterScriptPath(lang, id, step + 1),
-        text: buildLoadingPosterScript(name, story, step, still),
-      })),
-      ...posters,
-      ...bugCardFiles(name, story, guide, drawn),
+      lazyFile(`guide/${lang}/${id}.html`, () =>
+        renderGuidePage(buildStaticStoryPage(card, page, story, guide, listTexts('alt')), site),
+      ),
+      lazyFile(
+        captionsScriptPath(lang, id),
+        () => captionsFile(lang, id, listTexts('sentence'), listTexts('alt')).text,
+      ),
+      lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story)),
+      ...story.steps.map((_, i) =>
+        lazyFile(posterScriptPath(lang, id, i + 1), () =>
+          buildLoadingPosterScript(name, story, i, stillAt(i)),
+        ),
+      ),
+      ...posters.map((poster, i) => lazyFile(storyPosterPath(lang, id, i + 1), () => poster().svg)),
+      ...bugCardFiles(name, story, guide, posters),
     ]
   })
+}
+
+/** Returns a file that is rendered when its text is first read. A server is asked for few of a story's files. */
+function lazyFile(path: string, render: () => string): PrerenderedFile {
+  const getText = once(render)
+  return {
+    path,
+    get text() {
+      return getText()
+    },
+  }
+}
+
+function once<T>(compute: () => T): () => T {
+  let value: T | undefined
+  return () => (value ??= compute())
 }
 
 function playGuideStory(
@@ -109,7 +128,7 @@ function bugCardFiles(
   name: string,
   { steps }: PlayedStory,
   guide: Guide,
-  posters: readonly SvgPoster[],
+  posters: readonly (() => SvgPoster)[],
 ): readonly PrerenderedFile[] {
   const { lang } = guide
   const row = parseBugCatalogPage(guide).rows.find((one) => one.name === name)
@@ -117,7 +136,7 @@ function bugCardFiles(
   const { svg, alt } = defined(
     posters[steps.findIndex(({ beside }) => beside !== null)],
     'the story of a bug has two runs',
-  )
+  )()
   const { title, description, releases, entry } = row
   const texts = [
     title,
