@@ -13,13 +13,24 @@ import { setScreen } from './visual-page.ts'
 
 /** Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits. */
 
-const SCREENS = {
-  projector: { width: 1366, height: 768, touch: false, isEmbed: false },
-  phone: { width: 390, height: 844, touch: true, isEmbed: false },
-  // The frame is inside the element's border.
-  'wide embed': { width: 718, height: EMBED_HEIGHT - 2, touch: false, isEmbed: true },
-  'narrow embed': { width: 318, height: EMBED_HEIGHT - 2, touch: true, isEmbed: true },
-}
+/** A story is opened once for each layout, and resized to its screens at every step. */
+const LAYOUTS = [
+  {
+    isEmbed: false,
+    screens: [
+      { width: 1366, height: 768, touch: false },
+      { width: 390, height: 844, touch: true },
+    ],
+  },
+  {
+    isEmbed: true,
+    // The frame is inside the element's border.
+    screens: [
+      { width: 718, height: EMBED_HEIGHT - 2, touch: false },
+      { width: 318, height: EMBED_HEIGHT - 2, touch: true },
+    ],
+  },
+]
 const CURRENT_STEP = '[data-story=here]'
 const LATER_STEPS = `${CURRENT_STEP} > ol > li:has(> [aria-current]) ~ li`
 
@@ -46,7 +57,7 @@ async function findProblems(
   )
   let problems = await find()
   // A figure or a second run may still be loading.
-  for (const delayMs of [300, 700, 2000, 4000, 8000]) {
+  for (const delayMs of [100, 200, 700, 2000, 4000, 8000]) {
     if (problems.length === 0) break
     await page.waitForTimeout(delayMs)
     problems = await find()
@@ -54,50 +65,64 @@ async function findProblems(
   return problems
 }
 
-const STORIES = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
-const DISPLAYS = Object.entries(SCREENS).flatMap(([screenName, screen]) =>
-  LANGS.map((lang) => ({ screenName, screen, lang })),
-)
+/** Checks the current step, and then its answers if they take turns with the caption. */
+async function findStepProblems(
+  page: Page,
+  keys: readonly string[],
+  touch: boolean,
+): Promise<readonly string[]> {
+  const problems = await findProblems(page, keys, touch)
+  if ((await page.locator('[data-turn=caption]').count()) === 0) return problems
+  await page.keyboard.press('ArrowRight')
+  await page.locator('[data-turn=answers]').waitFor()
+  return [...problems, ...(await findProblems(page, null, touch)).map((problem) => `answers: ${problem}`)]
+}
 
-for (const [row, { name }] of sampleEvery(7, STORIES).entries()) {
+async function goToNextStep(page: Page): Promise<void> {
+  const caption = await page.locator(CURRENT_STEP).textContent()
+  await page.keyboard.press('ArrowRight')
+  await page.waitForFunction(
+    ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
+    [CURRENT_STEP, caption] as const,
+  )
+}
+
+const STORIES = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
+const DISPLAYS = LAYOUTS.flatMap((layout) => LANGS.map((lang) => ({ ...layout, lang })))
+
+for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
   const { kind, id } = pageNameToStoryRef(name)
+  const isAssignment = kind === 'exercise' || kind === 'drill'
   // The element has no attribute for drills.
-  const displays = DISPLAYS.filter(({ screen }) => !screen.isEmbed || kind !== 'drill')
-  for (const { screenName, screen, lang } of sampleDiagonal(row, displays)) {
+  const displays = DISPLAYS.filter(({ isEmbed }) => !isEmbed || kind !== 'drill')
+  for (const { isEmbed, screens, lang } of sampleDiagonal(row, displays)) {
     const { title, text } = readGuide(lang).cards.get(name)!
-    test(`${name} shows its subject and fits (${lang}, ${screenName})`, async ({ sharedPages, site }) => {
-      const page = await sharedPages.get(`stories on a ${screenName}`)
-      await setScreen(page, screen)
-      const embed = screen.isEmbed ? '&embed=stage+narration&controls=play' : ''
+    const layout = isEmbed ? 'embed' : 'full page'
+    test(`${name} shows its subject and fits (${lang}, ${layout})`, async ({ sharedPages, site }) => {
+      const page = await sharedPages.get(`stories: ${layout}`)
+      let order = row % 2 === 0 ? screens : screens.toReversed()
+      await setScreen(page, order[0]!)
+      const embed = isEmbed ? '&embed=stage+narration&controls=play' : ''
       await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
-      if (screen.isEmbed) await expect(page.locator('h1')).toHaveText(title)
+      if (isEmbed) await expect(page.locator('h1')).toHaveText(title)
       else await expect(page.locator('header').first()).toContainText(title)
-      if (kind === 'exercise' || kind === 'drill') {
-        const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
-        await page.locator(start).first().waitFor()
-        expect(await findProblems(page, [], screen.touch)).toEqual([])
-        return
-      }
+      const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
+      await page.locator(start).first().waitFor()
+      const keys = isAssignment ? [] : listWrittenKeys(text)
       const found: string[] = []
       for (let step = 1; ; step++) {
-        const problems = await findProblems(page, listWrittenKeys(text), screen.touch)
-        found.push(...problems.map((problem) => `step ${step}: ${problem}`))
-        if ((await page.locator('[data-turn=caption]').count()) > 0) {
-          await page.keyboard.press('ArrowRight')
-          await page.locator('[data-turn=answers]').waitFor()
-          const hidden = await findProblems(page, null, screen.touch)
-          found.push(...hidden.map((problem) => `answers of step ${step}: ${problem}`))
+        for (const [i, screen] of order.entries()) {
+          if (i > 0) await setScreen(page, screen)
+          const problems = await findStepProblems(page, keys, screen.touch)
+          found.push(...problems.map((problem) => `step ${step} at ${screen.width} px: ${problem}`))
         }
-        if (await isLastStep(page, screen.isEmbed)) break
-        const caption = await page.locator(CURRENT_STEP).textContent()
-        await page.keyboard.press('ArrowRight')
-        await page.waitForFunction(
-          ([here, before]) => (document.querySelector(here)?.textContent ?? before) !== before,
-          [CURRENT_STEP, caption] as const,
-        )
+        if (isAssignment || (await isLastStep(page, isEmbed))) break
+        await goToNextStep(page)
+        // The next step starts on the current screen, which saves a resize.
+        order = order.toReversed()
       }
       expect(found).toEqual([])
-      if (!screen.isEmbed)
+      if (!isEmbed && !isAssignment)
         await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
     })
   }
