@@ -5,6 +5,9 @@ import './tests/runner/load-typescript.mjs'
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
 const executablePath = process.env.CHROMIUM_PATH
+/** Most pages live for a few seconds, too briefly to repay optimizing their code, so only the hottest functions are optimized. */
+const V8_FLAGS =
+  '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=60000 --min-semi-space-size=32'
 
 /** Tests the site in `dist/` in Chromium, so build first. */
 export default defineConfig({
@@ -28,7 +31,12 @@ export default defineConfig({
     permissions: ['clipboard-read', 'clipboard-write'],
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
-      args: [...BROWSER_ARGS, '--force-color-profile=srgb', '--font-render-hinting=none'],
+      args: [
+        ...BROWSER_ARGS,
+        '--force-color-profile=srgb',
+        '--font-render-hinting=none',
+        `--js-flags=${V8_FLAGS}`,
+      ],
     },
   },
 })

@@ -61,7 +61,8 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
   site: [
     async ({}, use) => {
-      const served = await serveSite()
+      // The files don't change during a run, so later tests get them from the browser's cache.
+      const served = await serveSite({ headers: { 'cache-control': 'max-age=86400' } })
       await use(served.url)
       await served.close()
     },
