@@ -198,6 +198,19 @@ test('undo moves to just before the action and redo to just after it, with the o
   expect(worker.at(seconds(6)).hash).toBe(after.hash)
 })
 
+test('a new action clears the whole redo stack', () => {
+  const worker = loaded(DEFAULT_RECORDING)
+  worker.send({ kind: 'act', at: seconds(1), input: { kind: 'crash', member: 'n1' } })
+  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n2' } })
+  for (let i = 0; i < 2; i++) worker.send({ kind: 'undo', at: worker.window.pos, input: null })
+  expect(worker.window.redoable).toBe(true)
+  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
+  const { recording, redoable } = worker.window
+  expect(redoable).toBe(false)
+  worker.send({ kind: 'redo' })
+  expect(worker.window.recording).toEqual(recording)
+})
+
 test('undo leaves the playhead in place if it is already before the action', () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })

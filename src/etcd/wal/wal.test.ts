@@ -303,6 +303,20 @@ describe('cutting a segment', () => {
     })
   })
 
+  test.each([
+    [0, [0, 29, 57, 85, 113]],
+    [60, [57, 85, 113]],
+    [120, [113]],
+  ])('a WAL reopened at index %i protects the segments that it needs from a purge', (index, kept) => {
+    const { disk, wal } = cutLog(130)
+    if (index > 0) wal.saveSnapshot(index, 1)
+    wal.close()
+    const opened = Wal.open(disk, index > 0 ? { index, term: 1 } : undefined, 4096)
+    if (!opened.ok) throw new Error(opened.error.error)
+    purgeOldFiles(disk, isSegment, 1, (path) => opened.value.wal.isLocked(path))
+    expect(listWalSegments(disk).map((segment) => segment.index)).toEqual(kept)
+  })
+
   test('releaseLockTo keeps the last segment that starts before the index', () => {
     const { wal, disk } = cutLog(60)
     wal.releaseLockTo(29)

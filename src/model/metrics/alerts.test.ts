@@ -49,3 +49,25 @@ it('gives the same alerts whether it evaluates after every event or once at the 
   expect(once?.map(({ name }) => name)).toContain('etcdHighFsyncDurations')
   expect(often).toEqual(once)
 })
+
+it('tracks the pending time of an alert separately for each severity and member', () => {
+  const sim = createTestCluster(3, 2, { workload: 2 })
+  sim.apply({ kind: 'slow-disk', member: 'n1', micros: 510_000 })
+  runSimTo(sim, 31)
+  for (const member of ['n1', 'n2']) sim.apply({ kind: 'slow-disk', member, micros: 1_500_000 })
+  runSimTo(sim, 61)
+  const scrapes = new MetricsScraper(sim.config)
+  for (const event of sim.trace.since(0)) scrapes.observe(event)
+  scrapes.scrapeUntil(sim.pos.at)
+  const alerts = new AlertEvaluator()
+  alerts.update(scrapes.taken)
+  const pending = alerts.at(sim.pos.at).filter(({ name }) => name === 'etcdHighFsyncDurations')
+  expect(
+    pending.map(({ member, severity, since, firesAt }) => [member, severity, since / 1e6, firesAt / 1e6]),
+  ).toEqual([
+    ['n1', 'warning', 30, 630],
+    ['n2', 'warning', 45, 645],
+    ['n1', 'critical', 45, 645],
+    ['n2', 'critical', 45, 645],
+  ])
+})

@@ -56,6 +56,22 @@ etcdctl --endpoints=127.0.0.1:32379 get b`,
   },
 )
 
+test('a range delete needs write permission on the whole range, and with --prev-kv also read permission', () => {
+  const outputs = play(
+    `etcdctl --user=root:rt role grant-permission r write k1 k5
+etcdctl --user=root:rt role grant-permission r read k1 k3
+etcdctl --user=alice:pw put k1 public
+etcdctl --user=alice:pw put k4 secret
+etcdctl --user=alice:pw del --range k1 k6
+etcdctl --user=alice:pw del --range k1 k5 --prev-kv
+etcdctl --user=alice:pw del --range k1 k3 --prev-kv
+etcdctl --user=alice:pw del --range k1 k5`,
+    '3.7',
+  )
+  const denied = 'Error: etcdserver: permission denied\n1'
+  expect(outputs.slice(-4)).toEqual([denied, denied, '1\nk1\npublic\n0', '1\n0'])
+})
+
 test('a lease expires even though no user is allowed to revoke it', () => {
   const outputs = play(
     `etcdctl --user=root:rt lease grant 2

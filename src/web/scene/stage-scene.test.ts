@@ -96,6 +96,20 @@ test('a heartbeat refills a timer by the time since the previous one', () => {
   expect(timerAfter(700_000, 400)).toEqual(timerAfter(100_000, 400))
 })
 
+test('a one-way cut points from the sender to the receiver, for every pair of members', () => {
+  const world = createHealthyTestWorld(3)
+  const names = world.members.map(({ name }) => name)
+  const cuts = names.flatMap((from) => names.filter((to) => to !== from).map((to) => ({ from, to })))
+  for (const cut of cuts) {
+    const { marks } = drawTestScene({ ...world, links: { ...world.links, cuts: [cut] } })
+    const items = listDrawnItems(marks)
+    const [from, to] = [centerOf(items, `member:${cut.from}`), centerOf(items, `member:${cut.to}`)]
+    const arrow = marks.find(({ id }) => id === `link:${cut.from}:${cut.to}:cut`)!
+    const deviation = (arrow.rotate * Math.PI) / 180 - Math.atan2(to.y - from.y, to.x - from.x)
+    expect(Math.cos(deviation), arrow.id).toBeCloseTo(1)
+  }
+})
+
 describe('an election', () => {
   const labelsOf = (world: World, overrides: Overrides = {}) =>
     draw(world, overrides).flatMap(({ kind, member, text }) =>

@@ -349,6 +349,20 @@ test('an invariant violation pauses playback where it occurred', async () => {
   expect(mode(session)).toBe('playing')
 })
 
+test.each([
+  ['next', 0.1],
+  ['previous', 3],
+] as const)('seekLandmark pauses playback at the %s landmark', async (direction, from) => {
+  const session = await started({ play: true, speed: 1, at: seconds(from) })
+  expect(mode(session)).toBe('playing')
+  await session.seekLandmark(direction, 'election')
+  const at = session.playhead()
+  expect(Math.sign(at - seconds(from).at)).toBe(direction === 'next' ? 1 : -1)
+  await watch(session, 8)
+  expect(mode(session)).toBe('paused')
+  expect(session.playhead()).toBe(at)
+})
+
 test('seekLandmark jumps to the next invariant violation', async () => {
   const session = await started({ recording: split })
   await session.seekLandmark('next', 'violation')

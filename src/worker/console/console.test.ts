@@ -175,6 +175,19 @@ test('watch -i reports the end of its input, from Ctrl-D or a redirection', asyn
   expect(await page.shown()).toEqual([`watch -i → ${ending}`, `watch -i </dev/null → ${ending}`])
 })
 
+test.each([
+  ['--rev=2', 'watch a', 'PUT\na\n1\nPUT\na\n2\n'],
+  ['--rev=2', 'watch a --rev=3', 'PUT\na\n2\n'],
+  ['--rev=3 --prev-kv', 'watch a --prev-kv=false', 'PUT\na\n2\n'],
+])('a line of watch -i %s inherits only the flags that it does not set: %s', async (flags, text, events) => {
+  const page = await atLeader()
+  await page.type('put a 1\nput a 2')
+  await page.type(`watch -i ${flags}`, seconds(5))
+  await page.type(text, seconds(6))
+  const output = (await page.console()).lines.at(-1)?.pieces.filter(({ to }) => to !== 'in')
+  expect(output?.map((piece) => piece.text).join('')).toBe(events)
+})
+
 test('a watch runs until Ctrl-C, and later lines wait for it', async () => {
   const page = await atLeader()
   await page.type('watch a')
