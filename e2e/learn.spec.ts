@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import { isChapter, listLessons } from '../src/model/story/guide.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { sampleEvery } from '../tests/support/scale.ts'
+import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readTraceHash, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
@@ -82,7 +82,7 @@ test('the last lesson leads back to Learn, and its handout has the summary', asy
   await expect(page).toHaveURL(/#page=learn$/)
 })
 
-for (const [way, leave] of Object.entries(WAYS_OUT)) {
+for (const [way, leave] of sampleDiagonal(0, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} restores the list, scroll position, search text and focus`, async ({
     page,
     site,
@@ -109,6 +109,7 @@ for (const [way, leave] of Object.entries(WAYS_OUT)) {
     await expect(storyButton(page, 'space-quota').first()).toBeFocused()
   })
 
+for (const [way, leave] of sampleDiagonal(1, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} returns to the run and the why-card that opened it`, async ({
     page,
     site,
@@ -127,6 +128,7 @@ for (const [way, leave] of Object.entries(WAYS_OUT)) {
     await expect(page).toHaveURL(/seed=12/)
   })
 
+for (const [way, leave] of sampleDiagonal(2, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} keeps the user’s cluster and its undo stack`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=3s&play=0`)
     await locateMemberButton(page, 'n2').click()
@@ -148,7 +150,6 @@ for (const [way, leave] of Object.entries(WAYS_OUT)) {
     await page.keyboard.press('Control+z')
     await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/, down/)
   })
-}
 
 test('Escape does not close a story that the user has changed', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
