@@ -144,6 +144,11 @@ test('the New cluster dialog validates its settings, starts the cluster and upda
   await chooseFromMenu(page, 'More', 'New cluster…')
   const dialog = page.getByRole('dialog', { name: 'New cluster' })
   const start = dialog.getByRole('button', { name: 'Start' })
+  await expect(dialog.getByLabel('Members').getByRole('option')).toContainText([
+    '2: none can fail',
+    '4: any one can fail',
+    '5: any 2 can fail',
+  ])
   await dialog.getByLabel('Members').selectOption({ label: '3: any one can fail' })
   await dialog.getByLabel('Election timeout').fill('400')
   await expect(dialog.getByRole('status')).toContainText('500 ms or more')

@@ -72,6 +72,16 @@ for (const [lesson, after] of sampleDiagonal(0, LESSONS)) {
   })
 }
 
+test('the step bar has different colors for the earlier, current and later steps', async ({ page, site }) => {
+  await page.goto(`${site}#lesson=votes&step=2&motion=reduced`)
+  await waitForStep(page)
+  const colors = await page
+    .getByRole('list', { name: 'Steps' })
+    .getByRole('button')
+    .evaluateAll((steps) => steps.map((step) => getComputedStyle(step, '::before').borderTopColor))
+  expect(new Set(colors.slice(0, 3)).size).toBe(3)
+})
+
 test('votes can be completed by keyboard', async ({ page, site }) => {
   await page.goto(`${site}#lesson=votes&motion=reduced`)
   const captions = await completeLesson(

@@ -108,4 +108,12 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   await expect(handle).toHaveAttribute('aria-valuenow', String(before + 32))
   await page.reload()
   await expect(handle).toHaveAttribute('aria-valuenow', String(before + 32))
+  const { x, y, width, height } = (await handle.boundingBox())!
+  await page.mouse.move(x + width / 2, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + width / 2, y + height / 2 + 20)
+  await expect(handle).toHaveAttribute('aria-valuenow', String(before + 12))
+  await page.mouse.up()
+  await page.reload()
+  await expect(handle).toHaveAttribute('aria-valuenow', String(before + 12))
 })
