@@ -56,7 +56,9 @@ export function listFailedTests({ testResults = [], suites = [], specs = [] }) {
 
 /** @param {string} [error] */
 function excerpt(error = '') {
-  const lines = error.split('\n').filter((line) => line.trim() !== '')
+  const lines = error
+    .split('\n')
+    .filter((line) => line.trim() !== '' && !/^\s+at .*(node_modules|node:)/.test(line))
   return lines
     .slice(0, 10)
     .map((line) => `\n    ${line.slice(0, 200)}`)

@@ -65,7 +65,7 @@ export class Simulation {
   /** Applies an input as a step of the current instant. Throws if the input is invalid. */
   apply(input: Input): void {
     const error = this.validate(input)
-    assert(error === null, `an applied input must be valid: ${error?.why ?? ''}`)
+    assert(error === null, `an applied input must be valid: ${input.kind}, ${error?.why ?? ''}`)
     this.cluster.beginStep(this.cluster.at, -1)
     applySimInput(this.cluster, input)
   }

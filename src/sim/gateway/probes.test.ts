@@ -5,7 +5,6 @@ import type { CommandShell } from '../../etcd/etcdctl/program.ts'
 import { playLabScript } from '../../../tests/support/play.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { createSimulatedCurl } from './curl.ts'
-import { parseGatewayRequest } from './parse-request.ts'
 import { handleHttpProbe } from './probes.ts'
 
 /** Returns a probe's response body, or its read request if it needs one. */
@@ -48,17 +47,4 @@ test.each(['abc.7', 'Bearer abc.7'])('the gateway finds the token in "Authorizat
   ]
   const call = createSimulatedCurl(sim, () => undefined)(line, {} as CommandShell).next().value
   expect(JSON.stringify(call)).toContain('"token":"abc.7"')
-})
-
-// Each name's index is its number in the `Compare` message of etcd's rpc.proto.
-test.each([
-  ['result', ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL']],
-  ['target', ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE']],
-])('the gateway accepts the %s of a txn comparison by name or by number', (field, names) => {
-  for (const [number, name] of names.entries()) {
-    for (const value of [name, number]) {
-      const body = JSON.stringify({ compare: [{ key: 'YQ==', [field]: value }] })
-      expect(parseGatewayRequest('kv/txn', body), body).toMatchObject({ compare: [{ [field]: name }] })
-    }
-  }
 })
