@@ -78,6 +78,15 @@ async function findStepProblems(
   return [...problems, ...(await findProblems(page, null, touch)).map((problem) => `answers: ${problem}`)]
 }
 
+/** Resizes the page and waits until it is idle. The old drawing would pass the checks on a larger screen. */
+async function resize(page: Page, screen: Parameters<typeof setScreen>[1]): Promise<void> {
+  await setScreen(page, screen)
+  await page.evaluate(async () => {
+    await new Promise(requestAnimationFrame)
+    await new Promise((resolve) => requestIdleCallback(resolve, { timeout: 1000 }))
+  })
+}
+
 async function goToNextStep(page: Page): Promise<void> {
   const caption = await page.locator(CURRENT_STEP).textContent()
   await page.keyboard.press('ArrowRight')
@@ -100,7 +109,9 @@ for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
     const layout = isEmbed ? 'embed' : 'full page'
     test(`${name} shows its subject and fits (${lang}, ${layout})`, async ({ sharedPages, site }) => {
       const page = await sharedPages.get(`stories: ${layout}`)
-      let order = row % 2 === 0 ? screens : screens.toReversed()
+      // The two languages start on different screens, so every step is also entered on each screen without a resize.
+      let order =
+        (Math.floor(row / DISPLAYS.length) + LANGS.indexOf(lang)) % 2 === 0 ? screens : screens.toReversed()
       await setScreen(page, order[0]!)
       const embed = isEmbed ? '&embed=stage+narration&controls=play' : ''
       await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
@@ -109,19 +120,17 @@ for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
       const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
       await page.locator(start).first().waitFor()
       const keys = isAssignment ? [] : listWrittenKeys(text)
-      const found: string[] = []
       for (let step = 1; ; step++) {
         for (const [i, screen] of order.entries()) {
-          if (i > 0) await setScreen(page, screen)
+          if (i > 0) await resize(page, screen)
           const problems = await findStepProblems(page, keys, screen.touch)
-          found.push(...problems.map((problem) => `step ${step} at ${screen.width} px: ${problem}`))
+          expect.soft(problems, `step ${step} at ${screen.width} px`).toEqual([])
         }
         if (isAssignment || (await isLastStep(page, isEmbed))) break
         await goToNextStep(page)
         // The next step starts on the current screen, which saves a resize.
         order = order.toReversed()
       }
-      expect(found).toEqual([])
       if (!isEmbed && !isAssignment)
         await expect(page.locator(`${CURRENT_STEP} > ol > li:last-child > [aria-current]`)).toHaveCount(1)
     })

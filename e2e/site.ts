@@ -61,8 +61,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
   site: [
     async ({}, use) => {
-      // The files don't change during a run, so later tests get them from the browser's cache.
-      const served = await serveSite({ headers: { 'cache-control': 'max-age=86400' } })
+      const served = await serveSite()
       await use(served.url)
       await served.close()
     },
