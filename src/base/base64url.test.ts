@@ -6,7 +6,8 @@ import { fromBase64url } from './base64url.ts'
 test('decodes with or without padding, and rejects other characters', () => {
   for (const text of ['_-8', '_-8=', ' _-8\n']) expect(fromBase64url(text)).toEqual(Uint8Array.of(255, 239))
   expect(fromBase64url('AQ==')).toEqual(Uint8Array.of(1))
-  for (const text of ['', '==', 'A', 'A=Q', 'A Q', 'AQ+', 'AQé']) expect(fromBase64url(text)).toBeNull()
+  for (const text of ['', '==', 'A', 'A=Q', 'AQ===', 'A Q', 'AQ+', 'AQé'])
+    expect(fromBase64url(text)).toBeNull()
 })
 
 // V8 stops optimizing regular expressions once a process has compiled many, and a loop then takes stack for each character.

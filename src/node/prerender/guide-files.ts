@@ -41,7 +41,7 @@ export function listPrerenderedStories({ cards }: Guide): readonly string[] {
 
 /**
  * Plays one story and returns its static page, posters and scripts in every language that has it. Throws if the story
- * fails to parse or play.
+ * fails to parse or play. A file is rendered, and can throw, when its `text` is read.
  */
 export function prerenderStoryFiles(
   name: string,
