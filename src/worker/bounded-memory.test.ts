@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest'
 
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
-import type { MessageFromWorker, RunResetMessage, WorkerRequest } from '../model/protocol/messages.ts'
+import type {
+  MessageFromWorker,
+  MessageToWorker,
+  RunResetMessage,
+  WorkerRequest,
+} from '../model/protocol/messages.ts'
 import type { PanelQuery } from '../model/protocol/view/panel.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import { WorkerHost } from './host.ts'
-import { handlePanelQuery } from './panels/handle-panel-query.ts'
+import { handlePanel } from './panels/handle-panel-query.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from './seekable-run.ts'
 import { sampleEvery } from '../../tests/support/scale.ts'
 
@@ -30,36 +35,32 @@ const SMALL: RunLimits = { ...RUN_LIMITS, events: 8000, history: 5 * SECOND, key
 function startWorker(limits: RunLimits) {
   const reports: MessageFromWorker[] = []
   const deferred: (() => void)[] = []
-  const unused = (): Promise<never> => Promise.reject(new Error('not needed'))
   const host = new WorkerHost({
     post: (report) => reports.push(report),
     defer: (callback) => deferred.push(callback),
-    chunks: {
-      line: unused,
-      plan: unused,
-      panel: unused,
-      storage: unused,
-      checkers: unused,
-      inspect: unused,
-      guide: unused,
-      dirs: unused,
-    },
-    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanelQuery },
+    chunks: {},
+    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanel },
     limits,
   })
   /** Returns the reports that a message causes. */
-  const send = (message: WorkerRequest): MessageFromWorker[] => {
-    host.handleMessage(message)
+  const send = (
+    message: WorkerRequest | Exclude<MessageToWorker, { kind: 'request' }>,
+  ): MessageFromWorker[] => {
+    host.handleMessage(
+      message.kind === 'watch' || message.kind === 'ack'
+        ? message
+        : { kind: 'request', id: 0, request: message },
+    )
     while (deferred.length > 0) deferred.shift()?.()
     expect(reports.filter(({ kind }) => kind === 'crashed')).toEqual([])
     return reports.splice(0)
   }
   const move = (message: WorkerRequest): RunResetMessage => send(message)[0] as RunResetMessage
-  send({ kind: 'load', request: 0, recording: BUSY, at: null })
+  send({ kind: 'load', recording: BUSY, at: null })
   return {
     send,
     move,
-    seek: (pos: Pos) => move({ kind: 'seek', request: 0, to: { kind: 'pos', pos }, grain: 0 }),
+    seek: (pos: Pos) => move({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 }),
   }
 }
 
@@ -93,11 +94,11 @@ test('seeking, querying, acting and undoing give the same results after eviction
     ]
     const seeks = sampleEvery(3, [120, 11, 70, 21, 119]).map((seconds) => ({
       ...shown(seek(at(seconds))),
-      panels: queries.map((query) => send({ kind: 'panel', request: 0, at: at(seconds), query })),
+      panels: queries.map((query) => send({ kind: 'panel', at: at(seconds), query })),
     }))
-    const acted = shown(move({ kind: 'act', request: 0, at: at(45), input: { kind: 'crash', member: 'n2' } }))
+    const acted = shown(move({ kind: 'act', at: at(45), input: { kind: 'crash', member: 'n2' } }))
     const later = shown(seek(at(100)))
-    const undone = shown(move({ kind: 'undo', request: 0, at: at(100), input: null }))
+    const undone = shown(move({ kind: 'undo', at: at(100), input: null }))
     return { seeks, acted, later, undone }
   })
   expect(results[0]).toEqual(results[1])
@@ -118,6 +119,6 @@ test('a run stops when its memory is full, and can still be rewound, saved and c
     { memoryFullAt: pos.at },
   ])
   const input = { kind: 'crash', member: 'n2' } as const
-  expect(send({ kind: 'act', request: 0, at: pos, input })).toMatchObject([{ error: { why: 'memory-full' } }])
-  expect(send({ kind: 'act', request: 0, at: seek(at(5)).pos, input }).at(-1)?.kind).toBe('done')
+  expect(send({ kind: 'act', at: pos, input })).toMatchObject([{ error: { why: 'memory-full' } }])
+  expect(send({ kind: 'act', at: seek(at(5)).pos, input }).at(-1)?.kind).toBe('done')
 })

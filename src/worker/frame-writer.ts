@@ -19,7 +19,7 @@ import type { StorageRecorder } from './views/storage-steps.ts'
 const MAX_BATCHED_EVENTS = 500
 
 /**
- * Converts a run's steps into frames for the page: state patches plus events. Starts from a window and never emits a
+ * Converts a run's steps into frames for the page: state patches plus events. Starts from a reset and never emits a
  * step twice, so the run may seek back and forth underneath it.
  */
 export class SimFrameBuilder {

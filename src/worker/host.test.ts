@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import type {
-  WorkerResponse,
+  WorkerRequests,
   SimFrameBatch,
   MessageFromWorker,
   WorkerRequest,
@@ -15,27 +15,16 @@ import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-re
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
-import { handleGuideRequest } from './guide/handle-guide-request.ts'
-import { handleInspectRequest, validateDataDirs } from './inspect/inspect-chunk.ts'
 import * as runLine from './run-line.ts'
 import { StorageRecorder } from './views/storage-steps.ts'
-import { handlePanelQuery } from './panels/handle-panel-query.ts'
-
-type RequestBody = WorkerRequest extends infer T
-  ? T extends { readonly request: number }
-    ? Omit<T, 'request'>
-    : never
-  : never
+import { handlePanel } from './panels/handle-panel-query.ts'
 
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
   plan: () => import('./plan/planner.ts'),
-  panel: () => Promise.resolve(handlePanelQuery),
+  panel: () => Promise.resolve(handlePanel),
   storage: () => Promise.resolve(StorageRecorder),
   checkers: () => Promise.resolve(INVARIANT_CHECKERS),
-  inspect: () => Promise.resolve(handleInspectRequest),
-  guide: () => Promise.resolve(handleGuideRequest),
-  dirs: () => Promise.resolve(validateDataDirs),
 }
 
 /** A worker host that runs its slices synchronously and records all its reports. */
@@ -52,27 +41,30 @@ class TestHost {
 
   constructor(private readonly lines = Promise.resolve(runLine)) {}
 
-  send(message: RequestBody): Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }> {
+  send(message: WorkerRequest): Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }> {
     const request = ++this.request
-    this.host.handleMessage({ ...message, request })
+    this.host.handleMessage({ kind: 'request', id: request, request: message })
     return this.answer()
   }
 
   /** Runs a line. Async, because the chunk that runs lines may have to load first. */
-  async line(line: string): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }>> {
+  async line(line: string): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }>> {
     const before = this.reports.length
     this.host.handleMessage({
-      kind: 'line',
-      at: this.window.pos,
-      line,
-      watch: false,
-      request: ++this.request,
+      kind: 'request',
+      id: ++this.request,
+      request: {
+        kind: 'line',
+        at: this.reset.pos,
+        line,
+        watch: false,
+      },
     })
     for (let i = 0; i < 5 && this.reports.length === before; i++) await Promise.resolve()
     return this.answer()
   }
 
-  async queryDisk(at: Pos): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }>> {
+  async queryDisk(at: Pos): Promise<Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }>> {
     const before = this.reports.length
     const query = {
       about: 'disk',
@@ -83,14 +75,14 @@ class TestHost {
       scrolled: [],
       selected: null,
     } as const
-    this.host.handleMessage({ kind: 'panel', at, query, request: ++this.request })
+    this.host.handleMessage({ kind: 'request', id: ++this.request, request: { kind: 'panel', at, query } })
     for (let i = 0; i < 5 && this.reports.length === before; i++) await Promise.resolve()
     return this.answer()
   }
 
-  private answer(): Extract<MessageFromWorker, { readonly kind: 'done' | 'refused' }> {
+  private answer(): Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }> {
     const last = this.reports.at(-1)
-    if (last?.kind !== 'done' && last?.kind !== 'refused')
+    if (last?.kind !== 'done' && last?.kind !== 'failed')
       throw new Error(`no response: ${JSON.stringify(last)}`)
     return last
   }
@@ -103,21 +95,21 @@ class TestHost {
     }
   }
 
-  get window(): RunResetMessage {
-    return this.reports.findLast((report) => report.kind === 'window') as RunResetMessage
+  get reset(): RunResetMessage {
+    return this.reports.findLast((report) => report.kind === 'reset') as RunResetMessage
   }
 
   frames(): SimFrameBatch[] {
-    const { epoch } = this.window
+    const { epoch } = this.reset
     return this.reports
       .filter((report) => report.kind === 'frames')
       .filter((report) => report.epoch === epoch)
   }
 
-  /** Seeks to `pos` and returns the resulting window. */
+  /** Seeks to `pos` and returns the resulting reset. */
   at(pos: Pos): RunResetMessage {
     this.send({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 })
-    return this.window
+    return this.reset
   }
 }
 
@@ -132,24 +124,24 @@ const seconds = (n: number): Pos => posAtEndOfInstant(n * 1_000_000)
 
 test('a loaded run shows its initial state and elects a leader when played', () => {
   const worker = loaded(quiet)
-  expect(worker.window.pos.at).toBe(0)
-  expect(worker.window.world.members.map(({ status }) => status)).toEqual(['running', 'running', 'running'])
+  expect(worker.reset.pos.at).toBe(0)
+  expect(worker.reset.world.members.map(({ status }) => status)).toEqual(['running', 'running', 'running'])
   worker.watch(3_000_000)
   const marks = worker.frames().flatMap((frames) => frames.marks)
   expect(marks.some(({ kind }) => kind === 'elected')).toBe(true)
   expect(worker.frames().at(-1)?.simulatedTo).toBe(3_000_000)
 })
 
-test('applying frames to a window gives the same world and hash as seeking', () => {
+test('applying frames to a reset gives the same world and hash as seeking', () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.watch(2_500_000)
-  let world = worker.window.world
+  let world = worker.reset.world
   const frames = worker.frames().flatMap((report) => report.frames)
   for (const frame of frames) world = patchWorld(world, frame.patch)
   const last = frames.at(-1)!
   const sought = loaded(DEFAULT_RECORDING, last.pos)
-  expect(sought.window.hash).toBe(last.hash)
-  expect(sought.window.world).toEqual(world)
+  expect(sought.reset.hash).toBe(last.hash)
+  expect(sought.reset.world).toEqual(world)
 })
 
 test('seeking back and forward again gives the same hash, world and messages', () => {
@@ -170,31 +162,31 @@ test('an action in the past forks the run and discards the later inputs', () => 
   worker.at(seconds(4))
   const at = { at: 1_350_000, seq: 0x7fff_ffff }
   expect(worker.send({ kind: 'act', at, input: { kind: 'crash', member: 'n3' } }).kind).toBe('done')
-  const { window } = worker
-  expect(window.reason).toBe('act')
-  expect(window.recording.inputs.map(({ input }) => input.kind)).toEqual(['client', 'crash'])
-  expect(window.world.members[2]?.status).toBe('down')
-  expect(window.undoable).toBe(true)
+  const { reset } = worker
+  expect(reset.reason).toBe('act')
+  expect(reset.recording.inputs.map(({ input }) => input.kind)).toEqual(['client', 'crash'])
+  expect(reset.world.members[2]?.status).toBe('down')
+  expect(reset.undoable).toBe(true)
   const later = worker.at(seconds(5))
   expect(later.world.cluster.leader).not.toBe('n3')
-  expect(loaded(later.recording, seconds(5)).window.hash).toBe(later.hash)
+  expect(loaded(later.recording, seconds(5)).reset.hash).toBe(later.hash)
 })
 
 test('undo moves to just before the action and redo to just after it, with the original hashes', () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.watch(2_500_000)
   worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
-  const acted = worker.window
+  const acted = worker.reset
   const after = worker.at(seconds(6))
-  expect(worker.send({ kind: 'undo', at: worker.window.pos, input: null }).kind).toBe('done')
-  expect(worker.window.world.members[2]?.status).toBe('running')
-  expect(worker.window.undoable).toBe(false)
-  expect(worker.window.redoable).toBe(true)
-  expect(worker.window.undone).toEqual({ kind: 'crash', member: 'n3' })
+  expect(worker.send({ kind: 'undo', at: worker.reset.pos, input: null }).kind).toBe('done')
+  expect(worker.reset.world.members[2]?.status).toBe('running')
+  expect(worker.reset.undoable).toBe(false)
+  expect(worker.reset.redoable).toBe(true)
+  expect(worker.reset.undone).toEqual({ kind: 'crash', member: 'n3' })
   expect(worker.at(seconds(6)).world.cluster.leader).toBe('n3')
   expect(worker.send({ kind: 'redo' }).kind).toBe('done')
-  expect(worker.window.undone).toBeNull()
-  expect(worker.window.hash).toBe(acted.hash)
+  expect(worker.reset.undone).toBeNull()
+  expect(worker.reset.hash).toBe(acted.hash)
   expect(worker.at(seconds(6)).hash).toBe(after.hash)
 })
 
@@ -202,13 +194,13 @@ test('a new action clears the whole redo stack', () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.send({ kind: 'act', at: seconds(1), input: { kind: 'crash', member: 'n1' } })
   worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n2' } })
-  for (let i = 0; i < 2; i++) worker.send({ kind: 'undo', at: worker.window.pos, input: null })
-  expect(worker.window.redoable).toBe(true)
+  for (let i = 0; i < 2; i++) worker.send({ kind: 'undo', at: worker.reset.pos, input: null })
+  expect(worker.reset.redoable).toBe(true)
   worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
-  const { recording, redoable } = worker.window
+  const { recording, redoable } = worker.reset
   expect(redoable).toBe(false)
   worker.send({ kind: 'redo' })
-  expect(worker.window.recording).toEqual(recording)
+  expect(worker.reset.recording).toEqual(recording)
 })
 
 test('undo leaves the playhead in place if it is already before the action', () => {
@@ -216,37 +208,37 @@ test('undo leaves the playhead in place if it is already before the action', () 
   worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
   const back = worker.at(seconds(1))
   expect(worker.send({ kind: 'undo', at: back.pos, input: null }).kind).toBe('done')
-  expect(worker.window.pos).toEqual(back.pos)
-  expect(worker.window.hash).toBe(back.hash)
+  expect(worker.reset.pos).toEqual(back.pos)
+  expect(worker.reset.hash).toBe(back.hash)
   expect(worker.at(seconds(6)).world.cluster.leader).toBe('n3')
 })
 
 test('undo is rejected if the user has done nothing', () => {
-  expect(loaded(DEFAULT_RECORDING).send({ kind: 'undo', at: START_POS, input: null }).kind).toBe('refused')
+  expect(loaded(DEFAULT_RECORDING).send({ kind: 'undo', at: START_POS, input: null }).kind).toBe('failed')
 })
 
 test('a position beyond the maximum run length is rejected, and the current run continues', () => {
   const worker = loaded(quiet)
   const answer = worker.send({ kind: 'load', recording: DEFAULT_RECORDING, at: seconds(4000) })
-  expect(answer).toMatchObject({ kind: 'refused', error: { why: 'too-late' } })
+  expect(answer).toMatchObject({ kind: 'failed', error: { why: 'too-late' } })
   worker.watch(1_000_000)
   expect(worker.frames().at(-1)?.simulatedTo).toBe(1_000_000)
 })
 
 test('an invalid input is rejected and changes nothing', () => {
   const worker = loaded(quiet, seconds(1))
-  const { epoch } = worker.window
+  const { epoch } = worker.reset
   expect(worker.send({ kind: 'act', at: seconds(1), input: { kind: 'crash', member: 'n9' } }).kind).toBe(
-    'refused',
+    'failed',
   )
-  expect(worker.window.epoch).toBe(epoch)
+  expect(worker.reset.epoch).toBe(epoch)
 })
 
 test('stepping forward and back visits the same positions', () => {
   const worker = loaded(quiet, seconds(2))
   const step = (n: number): Pos => {
-    worker.send({ kind: 'seek', to: { kind: 'step', from: worker.window.pos, n, unit: 'message' }, grain: 0 })
-    return worker.window.pos
+    worker.send({ kind: 'seek', to: { kind: 'step', from: worker.reset.pos, n, unit: 'message' }, grain: 0 })
+    return worker.reset.pos
   }
   const [first, second, third] = [step(1), step(1), step(1)]
   expect([step(-1), step(-1)]).toEqual([second, first])
@@ -258,64 +250,64 @@ test('landmarks are found in both directions', () => {
   const seek = (direction: 'next' | 'previous', what: 'election' | 'commit') =>
     worker.send({
       kind: 'seek',
-      to: { kind: 'landmark', from: worker.window.pos, direction, what },
+      to: { kind: 'landmark', from: worker.reset.pos, direction, what },
       grain: 0,
     })
   seek('next', 'election')
-  expect(worker.window.world.members.some(({ role }) => role === 'leader')).toBe(true)
-  const elected = worker.window.pos
+  expect(worker.reset.world.members.some(({ role }) => role === 'leader')).toBe(true)
+  const elected = worker.reset.pos
   seek('next', 'commit')
   seek('previous', 'election')
-  expect(worker.window.pos).toEqual(elected)
-  expect(seek('previous', 'election').kind).toBe('refused')
+  expect(worker.reset.pos).toEqual(elected)
+  expect(seek('previous', 'election').kind).toBe('failed')
 })
 
 test('a rejected vote or pre-vote is a landmark', async () => {
   const worker = loaded(quiet)
   await worker.line('wait until leader')
   await worker.line('wait 1s')
-  const before = worker.window.pos
+  const before = worker.reset.pos
   // A member that campaigns while the others have a live leader is rejected.
-  const other = worker.window.world.members.find(({ role }) => role === 'follower')?.name ?? ''
+  const other = worker.reset.world.members.find(({ role }) => role === 'follower')?.name ?? ''
   await worker.line(`campaign ${other}`)
   await worker.line('wait 100ms')
   const seek = (direction: 'next' | 'previous') =>
     worker.send({
       kind: 'seek',
-      to: { kind: 'landmark', from: worker.window.pos, direction, what: 'refusal' },
+      to: { kind: 'landmark', from: worker.reset.pos, direction, what: 'refusal' },
       grain: 0,
     })
   expect(seek('previous').kind).toBe('done')
-  expect(worker.window.recent.at(-1)).toMatchObject({ kind: 'vote', candidate: other, granted: false })
-  const refused = worker.window.pos
+  expect(worker.reset.recent.at(-1)).toMatchObject({ kind: 'vote', candidate: other, granted: false })
+  const refused = worker.reset.pos
   worker.send({ kind: 'seek', to: { kind: 'pos', pos: before }, grain: 0 })
   expect(seek('next').kind).toBe('done')
-  expect(worker.window.pos.at).toBeLessThanOrEqual(refused.at)
-  expect(worker.window.recent.at(-1)).toMatchObject({ kind: 'vote', granted: false })
+  expect(worker.reset.pos.at).toBeLessThanOrEqual(refused.at)
+  expect(worker.reset.recent.at(-1)).toMatchObject({ kind: 'vote', granted: false })
 })
 
 test('a line runs to completion in simulated time and adds its input to the recording', async () => {
   const worker = loaded(quiet)
-  const answerOf = async (line: string): Promise<Extract<WorkerResponse, { kind: 'line' }>> => {
+  const answerOf = async (line: string): Promise<WorkerRequests['line']['response']> => {
     const answer = await worker.line(line)
-    if (answer.kind !== 'done' || answer.response.kind !== 'line') throw new Error(JSON.stringify(answer))
-    return answer.response
+    if (answer.kind !== 'done') throw new Error(JSON.stringify(answer))
+    return answer.response as WorkerRequests['line']['response']
   }
   expect((await answerOf('wait until leader')).exit).toBe(0)
   expect(await answerOf('etcdctl put a 1')).toMatchObject({ stdout: 'OK\n', exit: 0 })
   expect(await answerOf('etcdctl get a')).toMatchObject({ stdout: 'a\n1\n', exit: 0 })
-  const { window } = worker
-  expect(window.recording.inputs).toHaveLength(2)
-  expect(loaded(window.recording, window.pos).window.hash).toBe(window.hash)
-  expect((await worker.line('frobnicate n1')).kind).toBe('refused')
-  expect((await worker.line(`etcdctl put a ${'x'.repeat(65_536)}`)).kind).toBe('refused')
+  const { reset } = worker
+  expect(reset.recording.inputs).toHaveLength(2)
+  expect(loaded(reset.recording, reset.pos).reset.hash).toBe(reset.hash)
+  expect((await worker.line('frobnicate n1')).kind).toBe('failed')
+  expect((await worker.line(`etcdctl put a ${'x'.repeat(65_536)}`)).kind).toBe('failed')
 })
 
 test('lines are rejected if their chunk fails to load, and the run continues', async () => {
   const worker = new TestHost(Promise.reject(new Error('offline')))
   worker.send({ kind: 'load', recording: quiet, at: null })
   expect(await worker.line('crash n1')).toMatchObject({
-    kind: 'refused',
+    kind: 'failed',
     error: { why: 'not-loaded' },
   })
   expect(worker.at(seconds(1)).pos.at).toBe(1_000_000)
@@ -340,12 +332,14 @@ test('an internal error produces one crash report with the recording, and no fur
     defer: () => undefined,
     chunks: PARTS,
   })
-  host.handleMessage({ kind: 'load', request: 1, recording: quiet, at: null })
+  host.handleMessage({ kind: 'request', id: 1, request: { kind: 'load', recording: quiet, at: null } })
   reports.length = 0
   const melt = { kind: 'melt', member: 'n1' } as unknown as Input
-  host.handleMessage({ kind: 'act', request: 2, at: START_POS, input: melt })
-  host.handleMessage({ kind: 'redo', request: 3 })
-  expect(reports).toEqual([{ kind: 'crashed', claim: expect.any(String) as string, at: 0, recording: quiet }])
+  host.handleMessage({ kind: 'request', id: 2, request: { kind: 'act', at: START_POS, input: melt } })
+  host.handleMessage({ kind: 'request', id: 3, request: { kind: 'redo' } })
+  expect(reports).toEqual([
+    { kind: 'crashed', message: expect.any(String) as string, at: 0, recording: quiet },
+  ])
 })
 
 test('pacing has a segment boundary at every input, with no gaps', () => {
@@ -361,7 +355,7 @@ test('pacing depends only on the recording, not on what was played', () => {
   acted.watch(6_000_000)
   acted.send({ kind: 'act', at: seconds(3), input: { kind: 'crash', member: 'n3' } })
   const one = acted.at(seconds(6))
-  const other = loaded(one.recording, seconds(6)).window
+  const other = loaded(one.recording, seconds(6)).reset
   expect(other.segments).toEqual(one.segments)
   expect(other.marks).toEqual(one.marks)
 })
@@ -369,11 +363,11 @@ test('pacing depends only on the recording, not on what was played', () => {
 test('a panel query is answered for its own position without moving the run', async () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.watch(6_000_000)
-  const hash = worker.window.hash
+  const hash = worker.reset.hash
   const bytes = async (at: Pos): Promise<number> => {
     const answer = await worker.queryDisk(at)
-    if (answer.kind !== 'done' || answer.response.kind !== 'panel') throw new Error(JSON.stringify(answer))
-    const { view } = answer.response
+    if (answer.kind !== 'done') throw new Error(JSON.stringify(answer))
+    const view = answer.response as WorkerRequests['panel']['response']
     const files = view.about === 'disk' ? view.disk.files : []
     return files.reduce((sum, file) => sum + file.bytes, 0)
   }
@@ -382,7 +376,7 @@ test('a panel query is answered for its own position without moving the run', as
   expect(early).toBeGreaterThan(0)
   expect(late).toBeGreaterThan(early)
   expect(await bytes(seconds(5))).toBe(late)
-  expect(worker.window.hash).toBe(hash)
+  expect(worker.reset.hash).toBe(hash)
 })
 
 test('checkers can load after the first frame, and then recheck the run from the start', async () => {
@@ -393,8 +387,12 @@ test('checkers can load after the first frame, and then recheck the run from the
     defer: (go) => waiting.push(go),
     chunks: PARTS,
   })
-  host.handleMessage({ kind: 'load', request: 1, recording: DEFAULT_RECORDING, at: null })
-  const first = reports.find((report) => report.kind === 'window')
+  host.handleMessage({
+    kind: 'request',
+    id: 1,
+    request: { kind: 'load', recording: DEFAULT_RECORDING, at: null },
+  })
+  const first = reports.find((report) => report.kind === 'reset')
   expect(first?.world.cluster.checkers).toBe(0)
   for (let i = 0; i < 5; i++) await Promise.resolve()
   host.handleMessage({ kind: 'watch', playhead: START_POS, until: 1_000_000, grain: 0 })
@@ -416,9 +414,9 @@ test('a run that may violate an invariant loads its checkers before it is shown'
     ...DEFAULT_RECORDING,
     config: { ...DEFAULT_RECORDING.config, rulesOff: ['majority-quorum' as const] },
   }
-  host.handleMessage({ kind: 'load', request: 1, recording, at: null })
+  host.handleMessage({ kind: 'request', id: 1, request: { kind: 'load', recording, at: null } })
   expect(reports).toEqual([])
   for (let i = 0; i < 5; i++) await Promise.resolve()
-  const window = reports.find((report) => report.kind === 'window')
-  expect(window?.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
+  const reset = reports.find((report) => report.kind === 'reset')
+  expect(reset?.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
 })

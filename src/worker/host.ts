@@ -2,32 +2,36 @@ import { assertNever, defined } from '../base/assert.ts'
 import { ok, err, type Result } from '../base/result.ts'
 import {
   WORKER_PROTOCOL_VERSION,
-  type WorkerResponse,
+  type MessageToWorker,
+  type RunCommands,
+  type WorkerResult,
   type MessageFromWorker,
   type SeekTarget,
   type WorkerRequest,
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import type { Input, Name } from '../model/input/input.ts'
 import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos, type SimMicros } from '../model/position.ts'
-import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import { appendInputs, findFollowUps, truncateRunAt } from './branching.ts'
-import type * as planner from './plan/planner.ts'
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun, type RunLimits } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
-import type { handleGuideRequest } from './guide/handle-guide-request.ts'
-import type { handleInspectRequest } from './inspect/inspect-chunk.ts'
 import { advanceWithinBudget } from './load-budget.ts'
-import type * as lines from './run-line.ts'
-import type { handlePanelQuery } from './panels/handle-panel-query.ts'
 import { resolveSeekTarget } from './find-position.ts'
-import { buildRunResetMessage } from './window.ts'
-import type { StorageRecorder } from './views/storage-steps.ts'
+import { buildRunResetMessage } from './reset-message.ts'
+import {
+  isRunCommand,
+  requiredChunks,
+  type ChunkLoaders,
+  type ChunkName,
+  type WorkerChunks,
+} from './chunks.ts'
+import type { QueryHandlers } from './query-handler.ts'
+import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
+import type { RequestMessage } from '../base/request-client.ts'
 
 /** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
 const STEPS_PER_SLICE = 400
@@ -44,36 +48,11 @@ export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
   /** Schedules a callback to run after pending messages have been handled. */
   readonly defer: (callback: () => void) => void
-  readonly chunks: { readonly [Kind in keyof LazyWorkerChunks]: () => Promise<LazyWorkerChunks[Kind]> }
+  readonly chunks: ChunkLoaders
   /** Chunks that are already loaded. */
-  readonly preloaded?: Partial<LazyWorkerChunks>
+  readonly preloaded?: Partial<WorkerChunks>
   readonly limits?: RunLimits
 }
-
-/** The worker's lazily loaded chunks. Each loads with the first message that needs it. */
-export interface LazyWorkerChunks {
-  /** Runs lab script and etcdctl. */
-  readonly line: typeof lines
-  /** Plans the actions that take several inputs. */
-  readonly plan: typeof planner
-  /** Handles panel queries. */
-  readonly panel: typeof handlePanelQuery
-  /** Follows the member that the inside view shows. */
-  readonly storage: typeof StorageRecorder
-  /** The invariant checkers for Raft and etcd. */
-  readonly checkers: readonly InvariantDefinition[]
-  /** Inspects files that the user opened. */
-  readonly inspect: typeof handleInspectRequest
-  /** Plays stories. */
-  readonly guide: typeof handleGuideRequest
-  /** Validates the data dirs that a run starts from. */
-  readonly dirs: typeof validateDataDirs
-}
-
-type RequestMessage = Extract<WorkerRequest, { readonly request: number }>
-type ReturnMessage = Extract<WorkerRequest, { readonly kind: 'return' }>
-type PlanMessage = Extract<WorkerRequest, { readonly kind: 'plan' }>
-type LineMessage = Extract<WorkerRequest, { readonly kind: 'line' }>
 
 interface ReadAhead {
   readonly until: SimMicros
@@ -93,14 +72,14 @@ export class WorkerHost {
   /** The member that the inside view shows, or null. */
   private inside: Name | null = null
   private epoch = 0
-  private windowPos: Pos = { at: 0, seq: 0 }
+  private resetPos: Pos = { at: 0, seq: 0 }
   private running = false
   private unacknowledged = 0
   private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
-  private chunks: Partial<LazyWorkerChunks>
+  private chunks: Partial<WorkerChunks>
   /** Messages queued while a chunk is loading, or null if none is loading. */
-  private queued: WorkerRequest[] | null = null
+  private queued: MessageToWorker[] | null = null
 
   constructor(options: WorkerHostOptions) {
     this.options = options
@@ -111,80 +90,58 @@ export class WorkerHost {
     this.options.post({ kind: 'ready', version: WORKER_PROTOCOL_VERSION })
   }
 
-  handleMessage(message: WorkerRequest): void {
+  handleMessage(message: MessageToWorker): void {
     if (this.queued !== null) this.queued.push(message)
-    else if ('request' in message && this.needsChunk(message)) void this.loadChunkThenHandle(message)
     else this.guarded(() => this.dispatch(message))
   }
 
-  /**
-   * Returns the chunk that a message needs, or null. Changing a run with typed lines needs `line`, because running
-   * commands create inputs. The checkers are needed up front if a rule is off or the run opens at a given position;
-   * otherwise they load after the first frame.
-   */
-  private requiredChunk(message: WorkerRequest): keyof LazyWorkerChunks | null {
-    const { kind } = message
-    if (kind === 'panel' || kind === 'inspect' || kind === 'guide') return kind
-    const opens = kind === 'open' ? message.member : kind === 'load' ? message.inside : null
-    if (opens != null && this.chunks.storage === undefined) return 'storage'
-    if (kind === 'load') {
-      const { at, recording } = message
-      // Invariants are not checked on imported data dirs, whose history is unknown.
-      if (recording.config.dataDirs !== undefined) return 'dirs'
-      return at !== null || recording.config.rulesOff.length > 0 ? 'checkers' : null
+  private dispatch(message: MessageToWorker): void {
+    if (message.kind === 'request') return this.handleRequest(message)
+    if (message.kind === 'ack') this.unacknowledged--
+    else this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
+    this.keepRunning()
+  }
+
+  private handleRequest(message: RequestMessage<WorkerRequest>): void {
+    const { id, request } = message
+    const missing = requiredChunks(request, this.run?.recording ?? null).find(
+      (name) => this.chunks[name] === undefined,
+    )
+    if (missing !== undefined) {
+      void this.loadChunkThenHandle(missing, message)
+      return
     }
-    if (kind === 'plan' && this.chunks.plan === undefined) return 'plan'
-    const acts = kind === 'act' || kind === 'plan' || kind === 'undo'
-    return kind === 'line' || (acts && this.run?.recording.typed !== undefined) ? 'line' : null
+    const result = isRunCommand(request) ? this.handleCommand(request) : this.handleQuery(request)
+    this.options.post(
+      result.ok ? { kind: 'done', id, response: result.value } : { kind: 'failed', id, error: result.error },
+    )
   }
 
-  private needsChunk(message: WorkerRequest): boolean {
-    const chunk = this.requiredChunk(message)
-    return chunk !== null && this.chunks[chunk] === undefined
-  }
-
-  /** Loads the chunk that `message` needs, then handles it and the messages queued in the meantime. */
-  private async loadChunkThenHandle(message: RequestMessage): Promise<void> {
-    const queued: WorkerRequest[] = []
+  /** Loads a chunk that `message` needs, then handles it and the messages queued in the meantime. */
+  private async loadChunkThenHandle(name: ChunkName, message: RequestMessage<WorkerRequest>): Promise<void> {
+    const queued: MessageToWorker[] = []
     this.queued = queued
-    const kind = this.requiredChunk(message) ?? 'line'
-    const chunk = await this.options.chunks[kind]().catch(() => null)
+    const chunk = await this.options.chunks[name]?.().catch(() => undefined)
     this.queued = null
-    if (chunk !== null) {
-      this.chunks = { ...this.chunks, [kind]: chunk }
+    if (chunk !== undefined) {
+      this.chunks = { ...this.chunks, [name]: chunk }
       this.handleMessage(message)
     } else {
-      this.options.post({ kind: 'refused', request: message.request, error: { why: 'not-loaded' } })
+      this.options.post({ kind: 'failed', id: message.id, error: { why: 'not-loaded' } })
     }
     for (const each of queued) this.handleMessage(each)
   }
 
-  private dispatch(message: WorkerRequest): void {
-    if (!('request' in message)) {
-      if (message.kind === 'ack') this.unacknowledged--
-      else this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
-      this.keepRunning()
-      return
-    }
-    const result = this.handleRequest(message)
-    const { request } = message
-    this.options.post(
-      result.ok
-        ? { kind: 'done', request, response: result.value }
-        : { kind: 'refused', request, error: result.error },
-    )
+  private handleQuery<K extends keyof WorkerQueries>(query: WorkerQuery<K>): Result<unknown, UserError> {
+    const handlers: Partial<QueryHandlers> = this.chunks
+    const kind: K = query.kind
+    const result = defined<QueryHandlers[K]>(handlers[kind], 'the handler is loaded')(query, this.run)
+    if (result.ok) return result
+    return err(typeof result.error === 'string' ? { why: 'words', text: result.error } : result.error)
   }
 
-  private handleRequest(message: RequestMessage): Result<WorkerResponse, UserError> {
+  private handleCommand(message: WorkerRequest<keyof RunCommands>): WorkerResult<keyof RunCommands> {
     if (message.kind === 'load') return this.load(message)
-    if (message.kind === 'inspect') {
-      const view = defined(this.chunks.inspect, 'inspect is loaded')(message.query)
-      return view.ok ? ok({ kind: 'inspect', view: view.value }) : err({ why: 'words', text: view.error })
-    }
-    if (message.kind === 'guide') {
-      const view = defined(this.chunks.guide, 'the guide is loaded')(message.query)
-      return view.ok ? ok({ kind: 'guide', view: view.value }) : err({ why: 'words', text: view.error })
-    }
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     const isAction = message.kind === 'act' || message.kind === 'plan' || message.kind === 'line'
@@ -196,7 +153,7 @@ export class WorkerHost {
         this.inside = message.member
         return this.seek(run, {
           kind: 'pos',
-          pos: message.epoch === this.epoch ? message.at : this.windowPos,
+          pos: message.epoch === this.epoch ? message.at : this.resetPos,
         })
       case 'act':
         return this.act(run, undoHistory, message.at, message.input)
@@ -210,15 +167,6 @@ export class WorkerHost {
         return this.redo(run, undoHistory)
       case 'return':
         return this.return(run, undoHistory, message)
-      case 'panel': {
-        if (message.at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
-        const lookUp = defined(this.chunks.panel, 'the panel chunk is loaded')
-        const view = lookUp(run.simAt(message.at), message.query, run.history.revisions, {
-          run,
-          at: message.at,
-        })
-        return view.ok ? ok({ kind: 'panel', view: view.value }) : view
-      }
       default:
         return assertNever(message)
     }
@@ -228,12 +176,7 @@ export class WorkerHost {
    * Loads a recording at position `at`, or if that is null at the end of time 0, once the members have started. On
    * error the current run is kept.
    */
-  private load({
-    recording,
-    at,
-    undo,
-    inside = null,
-  }: Extract<WorkerRequest, { kind: 'load' }>): Result<WorkerResponse, UserError> {
+  private load({ recording, at, undo, inside = null }: WorkerRequest<'load'>): WorkerResult<'load'> {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'words', text })
@@ -247,18 +190,18 @@ export class WorkerHost {
     this.inside = inside
     this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
     if (undo !== undefined) this.undoHistory.restoreActions(undo)
-    return this.postWindow('load')
+    return this.postReset('load')
   }
 
   /** Loads the checkers in the background. If that fails, nothing is checked and the page shows zero invariants. */
   private async loadCheckersLazily(): Promise<void> {
-    const checkers = await this.options.chunks.checkers().catch(() => null)
-    if (checkers === null || this.chunks.checkers !== undefined) return
+    const checkers = await this.options.chunks.checkers?.().catch(() => undefined)
+    if (checkers === undefined || this.chunks.checkers !== undefined) return
     this.chunks = { ...this.chunks, checkers }
     this.guarded(() => this.run?.installCheckers(checkers))
   }
 
-  private seek(run: SeekableRun, target: SeekTarget): Result<WorkerResponse, UserError> {
+  private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {
     const here = run.sim.pos
     const resolved = resolveSeekTarget(run, target, this.inside)
     if (!resolved.ok) {
@@ -267,15 +210,10 @@ export class WorkerHost {
       return resolved
     }
     run.moveWithinMemory(resolved.value)
-    return this.postWindow('seek')
+    return this.postReset('seek')
   }
 
-  private act(
-    run: SeekableRun,
-    undoHistory: UndoHistory,
-    at: Pos,
-    input: Input,
-  ): Result<WorkerResponse, UserError> {
+  private act(run: SeekableRun, undoHistory: UndoHistory, at: Pos, input: Input): WorkerResult<'act'> {
     if (at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const error = run.peek(at).validate(input)
     if (error !== null) return err(error)
@@ -284,21 +222,21 @@ export class WorkerHost {
     undoHistory.recordAction(prefix, pos)
     appendInputs(run, [{ pos, input }], this.chunks.line)
     this.resumePlan(run, followUps)
-    return this.postWindow('act')
+    return this.postReset('act')
   }
 
   /** Plans a goal and records its inputs as one action. The playhead stays, and playback shows them. */
   private plan(
     run: SeekableRun,
     undoHistory: UndoHistory,
-    { at, goal }: PlanMessage,
-  ): Result<WorkerResponse, UserError> {
+    { at, goal }: WorkerRequest<'plan'>,
+  ): WorkerResult<'plan'> {
     const sim = run.peek(at)
     if (goal.kind === 'remove-member' && !sim.members.some(({ name }) => name === goal.member))
       return err({ why: 'no-member', member: goal.member })
     const followUps = findFollowUps(run.recording, undoHistory.acts, sim.pos)
     const plan = defined(this.chunks.plan, 'the planner is loaded').planGoal(sim, goal, followUps)
-    if (!plan.ok) return ok({ kind: 'plan', outcome: { kind: 'impossible', obstacle: plan.error } })
+    if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
     const { inputs, ...outcome } = plan.value
     const end = Math.max(outcome.target.at, outcome.phases.at(-1)?.until ?? 0)
     if (end > MAX_RUN_MICROS) return err({ why: 'too-late' })
@@ -315,8 +253,8 @@ export class WorkerHost {
     // The page needs the pacing of the whole plan to decide how fast to play it.
     run.moveTo(posAtEndOfInstant(end + PACING_HORIZON))
     run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
-    this.postWindow(changesRun ? 'act' : 'seek')
-    return ok({ kind: 'plan', outcome: { kind: 'planned', ...outcome } })
+    this.postReset(changesRun ? 'act' : 'seek')
+    return ok({ kind: 'planned', ...outcome })
   }
 
   /** Records a plan's follow-ups again after they were discarded. Does not move the run. */
@@ -327,15 +265,15 @@ export class WorkerHost {
     run.moveTo(pos)
   }
 
-  private get lines(): LazyWorkerChunks['line'] {
+  private get lines(): WorkerChunks['line'] {
     return defined(this.chunks.line, 'lines are loaded')
   }
 
   private line(
     run: SeekableRun,
     undoHistory: UndoHistory,
-    message: LineMessage,
-  ): Result<WorkerResponse, UserError> {
+    message: WorkerRequest<'line'>,
+  ): WorkerResult<'line'> {
     const { prefix, pos } = truncateRunAt(run, message.at)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, message.line, message)
     if (!outcome.ok) return err({ why: 'words', text: outcome.error })
@@ -347,8 +285,8 @@ export class WorkerHost {
     }
     run.moveWithinMemory(endedAt)
     this.resumePlan(run, followUps)
-    this.postWindow(recording === null ? 'seek' : 'act')
-    return ok({ kind: 'line', ...output, endedAt })
+    this.postReset(recording === null ? 'seek' : 'act')
+    return ok({ ...output, endedAt })
   }
 
   private undo(
@@ -356,7 +294,7 @@ export class WorkerHost {
     undoHistory: UndoHistory,
     at: Pos,
     input: number | null,
-  ): Result<WorkerResponse, UserError> {
+  ): WorkerResult<'undo'> {
     const [before, acts] = [run.recording, undoHistory.acts]
     const undone = undoHistory.undo(run.recording, input, run.reach.at)
     if (undone === null) return err({ why: 'nothing-to-undo' })
@@ -366,28 +304,28 @@ export class WorkerHost {
       run.fork(pos, this.lines.continueRunningCommands(run, recording, pos, null))
     if (input === null) this.resumePlan(run, findFollowUps(before, acts, pos))
     if (comparePos(at, pos) < 0) run.moveTo(at)
-    return this.postWindow('undo')
+    return this.postReset('undo')
   }
 
-  private redo(run: SeekableRun, undoHistory: UndoHistory): Result<WorkerResponse, UserError> {
+  private redo(run: SeekableRun, undoHistory: UndoHistory): WorkerResult<'redo'> {
     const again = undoHistory.redo()
     if (again === null) return err({ why: 'nothing-undone' })
     run.fork(again.pos, again.recording)
     const pos = { at: again.pos.at, seq: run.sim.pos.seq + 1 }
     this.restoreReach(run, again.reach, pos)
-    return this.postWindow('redo')
+    return this.postReset('redo')
   }
 
   private return(
     run: SeekableRun,
     undoHistory: UndoHistory,
-    { recording, acts, at, seenTo }: ReturnMessage,
-  ): Result<WorkerResponse, UserError> {
+    { recording, acts, at, seenTo }: WorkerRequest<'return'>,
+  ): WorkerResult<'return'> {
     const fork = findRecordingDivergence(run.recording, recording)
     if (fork !== null) run.fork(fork, recording)
     undoHistory.restoreActions(acts)
     this.restoreReach(run, seenTo, at)
-    return this.postWindow('redo')
+    return this.postReset('redo')
   }
 
   /**
@@ -398,19 +336,19 @@ export class WorkerHost {
     run.moveTo(pos)
   }
 
-  /** Posts a window for the new position and cancels the outdated read-ahead. */
-  private postWindow(reason: RunResetMessage['reason']): Result<WorkerResponse, UserError> {
+  /** Posts a reset for the new position and cancels the outdated read-ahead. */
+  private postReset(reason: RunResetMessage['reason']): Result<Pos, UserError> {
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
     this.readAhead = null
     const Recorder = this.chunks.storage
     const storage = this.inside === null || Recorder === undefined ? null : new Recorder(run, this.inside)
-    const window = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
-    this.frames = new SimFrameBuilder(this.epoch, run, window.world, storage)
-    this.windowPos = window.pos
-    this.options.post(window)
-    return ok({ kind: 'moved', to: window.pos })
+    const reset = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
+    this.frames = new SimFrameBuilder(this.epoch, run, reset.world, storage)
+    this.resetPos = reset.pos
+    this.options.post(reset)
+    return ok(reset.pos)
   }
 
   private keepRunning(): void {
@@ -454,10 +392,10 @@ export class WorkerHost {
       callback()
     } catch (error) {
       this.dead = true
-      const claim = error instanceof Error ? error.message : 'unknown error'
+      const message = error instanceof Error ? error.message : 'unknown error'
       const { run } = this
       const recording: Recording | null = run?.recording ?? null
-      this.options.post({ kind: 'crashed', claim, at: run?.sim.pos.at ?? 0, recording })
+      this.options.post({ kind: 'crashed', message, at: run?.sim.pos.at ?? 0, recording })
     }
   }
 }

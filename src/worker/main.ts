@@ -1,5 +1,8 @@
-import type { WorkerRequest } from '../model/protocol/messages.ts'
+import * as features from '../features/worker.ts'
+import type { MessageToWorker } from '../model/protocol/messages.ts'
 import { WorkerHost } from './host.ts'
+import { collectChunkLoaders } from './chunks.ts'
+import type { WorkerFeature } from './query-handler.ts'
 
 /** Schedules simulation slices through a separate channel, so that they run after pending messages from the page. */
 const channel = new MessageChannel()
@@ -12,16 +15,7 @@ const host = new WorkerHost({
     waiting.push(callback)
     channel.port2.postMessage(null)
   },
-  chunks: {
-    line: () => import('./run-line.ts'),
-    plan: () => import('./plan/planner.ts'),
-    panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanelQuery,
-    storage: async () => (await import('./views/storage-steps.ts')).StorageRecorder,
-    checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
-    inspect: async () => (await import('./inspect/inspect-chunk.ts')).handleInspectRequest,
-    guide: async () => (await import('./guide/handle-guide-request.ts')).handleGuideRequest,
-    dirs: async () => (await import('./inspect/inspect-chunk.ts')).validateDataDirs,
-  },
+  chunks: collectChunkLoaders(Object.values<WorkerFeature>(features)),
 })
-self.addEventListener('message', (event: MessageEvent<WorkerRequest>) => host.handleMessage(event.data))
+self.addEventListener('message', (event: MessageEvent<MessageToWorker>) => host.handleMessage(event.data))
 host.start()

@@ -11,7 +11,7 @@ import { RECORDING_VERSION, type Recording } from '../model/recording/recording.
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
-import { buildRunResetMessage } from './window.ts'
+import { buildRunResetMessage } from './reset-message.ts'
 
 /** Tests what reaches the page from one run with membership changes, a follower read and a leadership transfer. */
 
@@ -61,8 +61,8 @@ beforeAll(() => {
     INVARIANT_CHECKERS,
   )
   run.moveTo(posAtEndOfInstant(0))
-  const window = buildRunResetMessage(1, 'load', run, new UndoHistory())
-  const writer = new SimFrameBuilder(1, run, window.world)
+  const reset = buildRunResetMessage(1, 'load', run, new UndoHistory())
+  const writer = new SimFrameBuilder(1, run, reset.world)
   run.advance(posAtEndOfInstant(16_000_000), (sim) => writer.writeChanges(sim, 0))
   frames = writer.flush(16_000_000)
   flights = frames.flights

@@ -1,5 +1,8 @@
-import type { MessageFromWorker, WorkerRequest } from '../../src/model/protocol/messages.ts'
+import * as features from '../../src/features/worker.ts'
+import type { MessageFromWorker, MessageToWorker } from '../../src/model/protocol/messages.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
+import { collectChunkLoaders } from '../../src/worker/chunks.ts'
+import type { WorkerFeature } from '../../src/worker/query-handler.ts'
 
 type Listener = (event: { readonly data: unknown; preventDefault(): void; readonly message: string }) => void
 
@@ -29,19 +32,10 @@ export function createInProcessWorker(): InProcessWorker {
       defer(() => dispatch('message', copy))
     },
     defer,
-    chunks: {
-      line: () => import('../../src/worker/run-line.ts'),
-      plan: () => import('../../src/worker/plan/planner.ts'),
-      storage: async () => (await import('../../src/worker/views/storage-steps.ts')).StorageRecorder,
-      panel: async () => (await import('../../src/worker/panels/handle-panel-query.ts')).handlePanelQuery,
-      checkers: async () => (await import('../../src/sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
-      inspect: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).handleInspectRequest,
-      guide: async () => (await import('../../src/worker/guide/handle-guide-request.ts')).handleGuideRequest,
-      dirs: async () => (await import('../../src/worker/inspect/inspect-chunk.ts')).validateDataDirs,
-    },
+    chunks: collectChunkLoaders(Object.values<WorkerFeature>(features)),
   })
   const worker = {
-    postMessage: (message: WorkerRequest) => {
+    postMessage: (message: MessageToWorker) => {
       const copy = structuredClone(message)
       defer(() => host.handleMessage(copy))
     },

@@ -10,7 +10,7 @@ import { describeFrame, type FrameCaption } from '../../src/web/ui/captions/fram
 import { SimFrameBuilder } from '../../src/worker/frame-writer.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { UndoHistory } from '../../src/worker/undo-history.ts'
-import { buildRunResetMessage } from '../../src/worker/window.ts'
+import { buildRunResetMessage } from '../../src/worker/reset-message.ts'
 import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
 import type { StageMoment } from '../../src/web/scene/input.ts'
 import { listRecentSubjects } from '../../src/web/scene/inside/subject.ts'
@@ -51,12 +51,12 @@ export function* samplePlayback(
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(from))
   const recorder = inside === null ? null : new StorageRecorder(run, inside)
-  const window = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
-  const writer = new SimFrameBuilder(0, run, window.world, recorder)
+  const reset = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
+  const writer = new SimFrameBuilder(0, run, reset.world, recorder)
   run.advance(posAtEndOfInstant(to), (sim) => writer.writeChanges(sim, 0))
-  let state = appendSimFrames(applyRunReset(createInitialAppState(), window), writer.flush(to))
+  let state = appendSimFrames(applyRunReset(createInitialAppState(), reset), writer.flush(to))
   const head = new Playhead()
-  head.jump(window.pos)
+  head.jump(reset.pos)
   const segments = run.segmentsFor(inside)
   head.updatePacing(segments, recording, true)
   const viewMs = (at: number): number => head.viewMs(at)

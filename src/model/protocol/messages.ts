@@ -6,9 +6,7 @@ import type { UserError } from '../recording/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { EventLogEntry } from './view/event-log.ts'
-import type { GuideWorkerQuery, AnyGuideResponse } from './view/guide.ts'
-import type { InspectQuery, InspectResponse } from './view/inspect.ts'
-import type { PanelQuery, PanelResponse } from './view/panel.ts'
+import type { WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from './view/plan.ts'
 import type { TimelineMark } from './view/timeline-mark.ts'
 import type {
@@ -23,43 +21,18 @@ import type {
 } from './view/world.ts'
 import type { StorageStep } from './view/storage.ts'
 import type { Name } from '../name.ts'
+import type { RequestMessage, RequestOf, ResponseMessage } from '../../base/request-client.ts'
+import type { Result } from '../../base/result.ts'
 
 /**
  * The version of the page-worker protocol. Both come from one build, so a mismatch means that one was loaded from a
  * stale cache.
  */
-export const WORKER_PROTOCOL_VERSION = 2
+export const WORKER_PROTOCOL_VERSION = 3
 
-/**
- * A message from the page to the worker. The page assigns `request` numbers, and each gets exactly one `done` or
- * `refused` reply.
- */
-export type WorkerRequest =
-  /**
-   * Loads a recording that the page has already parsed, and shows position `at` (by default, the end of the first
-   * instant).
-   */
-  | {
-      readonly kind: 'load'
-      readonly request: number
-      readonly recording: Recording
-      readonly at: Pos | null
-      /** The user actions in the recording that can be undone. */
-      readonly undo?: readonly UndoPoint[]
-      /** The member that the inside view shows, as for `open`. */
-      readonly inside?: Name | null
-    }
-  /**
-   * Reports the storage of `member` from now on, or of no member. The worker replies with a new `window` at `at`, or
-   * where its last window was if that is newer than the page's `epoch`, as when another run is being loaded.
-   */
-  | {
-      readonly kind: 'open'
-      readonly request: number
-      readonly epoch: number
-      readonly at: Pos
-      readonly member: Name | null
-    }
+/** A message from the page to the worker. */
+export type MessageToWorker =
+  | RequestMessage<WorkerRequest>
   /**
    * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
    * `grain` is 0.
@@ -67,52 +40,85 @@ export type WorkerRequest =
   | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }
   /** Confirms that the page has handled a frame batch. The worker waits if too many are unconfirmed. */
   | { readonly kind: 'ack' }
-  /** Seeks to a target. The worker replies with a new `window` at that position. */
-  | { readonly kind: 'seek'; readonly request: number; readonly to: SeekTarget; readonly grain: SimMicros }
-  /** Applies a user action at `at`. Later inputs stay in the old branch, and a new `window` follows. */
-  | { readonly kind: 'act'; readonly request: number; readonly at: Pos; readonly input: Input }
+
+/** All requests that the worker handles, by kind. */
+export interface WorkerRequests extends RunCommands, WorkerQueries {}
+
+/** A request of one of the kinds `K`. */
+export type WorkerRequest<K extends keyof WorkerRequests = keyof WorkerRequests> = RequestOf<
+  WorkerRequests,
+  K
+>
+
+/** The outcome of a request of kind `K`. */
+export type WorkerResult<K extends keyof WorkerRequests> = Result<WorkerRequests[K]['response'], UserError>
+
+/**
+ * The requests that change the run or the position in it. The worker posts a `reset` before it responds. A response of
+ * type `Pos` is the new position.
+ */
+export interface RunCommands {
+  /**
+   * Loads a recording that the page has already parsed, and shows position `at` (by default, the end of the first
+   * instant).
+   */
+  load: {
+    request: {
+      recording: Recording
+      at: Pos | null
+      /** The user actions in the recording that can be undone. */
+      undo?: readonly UndoPoint[]
+      /** The member that the inside view shows, as for `open`. */
+      inside?: Name | null
+    }
+    response: Pos
+  }
+  /**
+   * Reports the storage of `member` from now on, or of no member. The worker resets to `at`, or to the position of its
+   * last reset if that is newer than the page's `epoch`, as when another run is being loaded.
+   */
+  open: { request: { epoch: number; at: Pos; member: Name | null }; response: Pos }
+  seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
+  /** Applies a user action at `at`. Later inputs stay in the old branch. */
+  act: { request: { at: Pos; input: Input }; response: Pos }
   /** Like `act`, for an action made of several timed inputs. They count as one undo step. */
-  | { readonly kind: 'plan'; readonly request: number; readonly at: Pos; readonly goal: PlanGoal }
+  plan: { request: { at: Pos; goal: PlanGoal }; response: PlanOutcome }
   /**
    * Runs one lab script line at `at` to completion in simulated time. With `watch`, it only applies the input and lets
    * the page play it.
    */
-  | {
-      readonly kind: 'line'
-      readonly request: number
-      readonly at: Pos
-      readonly line: string
-      readonly watch: boolean
-      /**
-       * Whether this is console input (commands, control keys or stdin for a running command) rather than a script
-       * line.
-       */
-      readonly typed?: boolean
+  line: {
+    request: {
+      at: Pos
+      line: string
+      watch: boolean
+      /** Whether this is console input (commands, control keys or stdin) rather than a script line. */
+      typed?: boolean
     }
+    response: {
+      stdout: string
+      stderr: string
+      exit: number
+      endedAt: Pos
+      /** The position by which playback has shown the end of the command. */
+      seenAt: Pos
+    }
+  }
   /**
    * Undoes the last action, or the input with index `input`, and everything after it. A playhead (`at`) that is already
    * earlier stays put.
    */
-  | { readonly kind: 'undo'; readonly request: number; readonly at: Pos; readonly input: number | null }
-  | { readonly kind: 'redo'; readonly request: number }
+  undo: { request: { at: Pos; input: number | null }; response: Pos }
+  redo: { request: object; response: Pos }
   /**
    * Restores a run that the user left, with their actions. The page shows position `at` and has seen the run up to
    * `seenTo`.
    */
-  | {
-      readonly kind: 'return'
-      readonly request: number
-      readonly recording: Recording
-      readonly acts: readonly UndoPoint[]
-      readonly at: Pos
-      readonly seenTo: SimMicros
-    }
-  /** A panel's query about the run at position `at`. It does not move the playhead. */
-  | { readonly kind: 'panel'; readonly request: number; readonly at: Pos; readonly query: PanelQuery }
-  /** A query about files that the user opened. It goes to a dedicated worker and needs no run. */
-  | { readonly kind: 'inspect'; readonly request: number; readonly query: InspectQuery }
-  /** A query that plays guide content, such as a story. It needs no run and leaves the displayed one unchanged. */
-  | { readonly kind: 'guide'; readonly request: number; readonly query: GuideWorkerQuery }
+  return: {
+    request: { recording: Recording; acts: readonly UndoPoint[]; at: Pos; seenTo: SimMicros }
+    response: Pos
+  }
+}
 
 /** An undo point: the position of a user action, and how many inputs and typed lines the recording had at that time. */
 export interface UndoPoint {
@@ -143,37 +149,22 @@ export type MessageFromWorker =
   | { readonly kind: 'ready'; readonly version: number }
   | RunResetMessage
   | SimFrameBatch
-  | { readonly kind: 'done'; readonly request: number; readonly response: WorkerResponse }
-  | { readonly kind: 'refused'; readonly request: number; readonly error: UserError }
-  /** The worker crashed and will send nothing more. `recording` is the run at the time, for the user to copy. */
-  | {
-      readonly kind: 'crashed'
-      readonly claim: string
-      readonly at: SimMicros
-      readonly recording: Recording | null
-    }
+  | ResponseMessage<UserError>
+  | ({ readonly kind: 'crashed' } & WorkerCrash)
 
-export type WorkerResponse =
-  | { readonly kind: 'moved'; readonly to: Pos }
-  | {
-      readonly kind: 'line'
-      readonly stdout: string
-      readonly stderr: string
-      readonly exit: number
-      readonly endedAt: Pos
-      /** The position by which playback has shown the end of the command. */
-      readonly seenAt: Pos
-    }
-  | { readonly kind: 'plan'; readonly outcome: PlanOutcome }
-  | { readonly kind: 'panel'; readonly view: PanelResponse }
-  | { readonly kind: 'inspect'; readonly view: InspectResponse }
-  | { readonly kind: 'guide'; readonly view: AnyGuideResponse }
+/** An exception in the worker, which sends nothing more after it. */
+export interface WorkerCrash {
+  readonly message: string
+  readonly at: SimMicros
+  /** The run at the time, for the user to copy. */
+  readonly recording: Recording | null
+}
 
 /** Resets the page's view of the run, with everything needed to draw position `pos`. */
 export interface RunResetMessage {
-  readonly kind: 'window'
+  readonly kind: 'reset'
   readonly epoch: number
-  /** Why the window was sent. The page uses this to update its branch lanes, event log and undo notice. */
+  /** Why the reset was sent. The page uses this to update its branch lanes, event log and undo notice. */
   readonly reason: 'load' | 'seek' | 'act' | 'undo' | 'redo'
   readonly recording: Recording
   /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */

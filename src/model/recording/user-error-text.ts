@@ -82,7 +82,7 @@ export function formatUserError(r: UserError): string {
         ? `There was no rejected vote before this moment. ${REJECTED_VOTE_HINT}`
         : `There was no ${r.what} before this moment.`
     case 'worker-stopped':
-      return `The worker stopped: ${r.claim}.`
+      return `The worker stopped: ${r.message}.`
     case 'bad-recording':
       return r.problem
     case 'replay-mismatch':

@@ -57,7 +57,7 @@ export type WorkerError =
 /** An error that the page raises itself, without the worker. */
 export type PageError =
   | { readonly why: PlainPageErrorCode }
-  | { readonly why: 'worker-stopped'; readonly claim: string }
+  | { readonly why: 'worker-stopped'; readonly message: string }
   /** An invalid recording. `problem` is the parser's message, which names the field. */
   | { readonly why: 'bad-recording'; readonly problem: string }
   /** The state at a link's position differs from what it was in etcdscope version `engine`, which created the link. */

@@ -6,7 +6,8 @@ import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
 import { searchGuideCommand } from './find.ts'
 import { gradeCommand } from './grade.ts'
-import { inspectCommand } from './inspect.ts'
+import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RELEASE_FLAG, RUN_FLAGS } from './flags.ts'
+import * as features from '../../features/cli.ts'
 import type { CommandIo } from './io.ts'
 import { shareLinkCommand } from './link.ts'
 import { raftLogsCommand } from './raft-logs.ts'
@@ -15,24 +16,7 @@ import { verifyStoriesCommand } from './story.ts'
 import { swarmFuzzCommand } from './swarm.ts'
 import { loadTranslations } from '../../web/i18n/translator.ts'
 
-const JSON_FLAG = { '--json': 'print the result as JSON' }
-const RELEASE_FLAG = { '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)' }
-const LANG_FLAG = { '--lang <code>': `language: ${LANGS.join(', ')}` }
-
-/** Flags that describe a new run. */
-const RUN_FLAGS = {
-  '--script <file>': 'lab script to play',
-  '--seed <n>': 'random seed (default: 1)',
-  '--members <n>': 'cluster size, 1 to 9 (default: 3)',
-  ...RELEASE_FLAG,
-  '--set <key=value>': 'change a cluster setting; repeatable',
-}
-const DATA_DIR_FLAGS = {
-  '--data-dir <path>': 'start from a real data directory or archive; repeatable',
-  '--force-new-cluster <name>': 'with --data-dir: start this member as a new one-member cluster',
-}
-
-export const CLI_COMMANDS: readonly CliCommandSpec[] = [
+const CORE_COMMANDS: readonly CliCommandSpec[] = [
   {
     usage: 'run [recording-or-link]',
     description: 'Simulate a cluster, and print its final state and trace hash.',
@@ -77,18 +61,6 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
     },
     examples: ['export --seed 7 --at 5s --out cluster'],
     run: exportDataDirsCommand,
-  },
-  {
-    usage: 'inspect [paths...]',
-    description: 'Analyze real data directories, backups, logs or etcdctl output.',
-    options: {
-      '--plan': 'also print a recovery plan',
-      '--text <file>': 'read logs (more files may follow), an error or etcdctl output; "-" is standard input',
-      '--release <version>': 'etcd release that would start from the files',
-      ...JSON_FLAG,
-    },
-    examples: ['inspect /var/lib/etcd --plan', 'inspect --text etcd.log'],
-    run: inspectCommand,
   },
   {
     usage: 'story [files-or-names...]',
@@ -189,6 +161,12 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
     examples: ['check-history history.edn'],
     run: checkLinearizabilityCommand,
   },
+]
+
+/** All subcommands, in the order that `--help` lists them. */
+export const CLI_COMMANDS: readonly CliCommandSpec[] = [
+  ...CORE_COMMANDS,
+  ...Object.values<readonly CliCommandSpec[]>(features).flat(),
 ]
 
 /** Runs the `etcdscope` command, and returns its exit code. */

@@ -123,7 +123,7 @@ async function runOrThrow(session: Session, call: () => Promise<void>): Promise<
   const before = session.store.getState().notice?.id ?? 0
   await call()
   const { notice, status } = session.store.getState()
-  if (status.kind === 'halted') throw new Error(`The simulation stopped: ${status.claim}.`)
+  if (status.kind === 'halted') throw new Error(`The simulation stopped: ${status.message}.`)
   if (status.kind === 'failed') throw new Error(status.reason)
   if (notice !== null && notice.id > before && isErrorNotice(notice)) throw new Error(notice.text)
 }
@@ -274,7 +274,7 @@ export function apiEventsForStateChange(before: AppState, after: AppState): read
   const out: ApiEvent[] = []
   if (!selectIsReady(before) && selectIsReady(after)) out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {
-    out.push({ event: 'error', message: `The simulation stopped: ${after.status.claim}.` })
+    out.push({ event: 'error', message: `The simulation stopped: ${after.status.message}.` })
   }
   if (after.notice !== null && after.notice !== before.notice && isErrorNotice(after.notice)) {
     out.push({ event: 'error', message: after.notice.text })

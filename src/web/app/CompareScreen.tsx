@@ -161,8 +161,8 @@ function useComparison(other: Recording | null): RunComparisonResult | null {
   const key = (): string => `${until()} ${session.store.getState().run.recording?.inputs.length}`
   const { data, isFresh } = useWorkerQuery(
     other,
-    (b) => session.queryGuide({ about: 'two-runs', a: session.recording(), b, until: until() }),
+    (b) => session.query({ kind: 'compare-runs', a: session.recording(), b, until: until() }),
     { refresh: { key, throttleMs: 1000 } },
   )
-  return isFresh ? (data?.runs ?? null) : null
+  return isFresh && data?.ok === true ? data.value : null
 }

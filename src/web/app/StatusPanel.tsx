@@ -47,7 +47,9 @@ export function SimulationStatusMessage() {
         </StatusAlert>
       )
     case 'halted':
-      return <HaltedAlert claim={status.claim} at={formatSimTime(status.at)} recording={status.recording} />
+      return (
+        <HaltedAlert message={status.message} at={formatSimTime(status.at)} recording={status.recording} />
+      )
   }
 }
 
@@ -58,11 +60,11 @@ function reloadAtStart(): void {
 }
 
 function HaltedAlert({
-  claim,
+  message,
   at,
   recording,
 }: {
-  readonly claim: string
+  readonly message: string
   readonly at: string
   readonly recording: unknown
 }) {
@@ -74,7 +76,7 @@ function HaltedAlert({
     setCopyStatus(t(copied ? 'shell.recordingCopied' : 'shell.notCopied'))
   }
   return (
-    <StatusAlert title={t('shell.haltedTitle')} text={t('shell.haltedText', { at, claim })} under>
+    <StatusAlert title={t('shell.haltedTitle')} text={t('shell.haltedText', { at, message })} under>
       <button className={`${kit.button} ${kit.solid}`} type="button" onClick={() => void session.restart()}>
         {t('shell.startAgain')}
       </button>

@@ -295,7 +295,7 @@ test('a worker crash halts the session, and a restart restores the same moment',
   await session.act({ kind: 'crash', member: 'n3' })
   const hash = session.traceHash()
   spawned[0]!.crash('out of memory')
-  expect(session.store.getState().status).toMatchObject({ kind: 'halted', claim: 'out of memory' })
+  expect(session.store.getState().status).toMatchObject({ kind: 'halted', message: 'out of memory' })
   expect(mode(session)).toBe('halted')
   await session.act({ kind: 'restart', member: 'n3' })
   expect(session.traceHash()).toBe(hash)

@@ -1,10 +1,8 @@
 import { createActor } from 'xstate'
 import { createStore } from 'zustand/vanilla'
 
-import { assert } from '../../base/assert.ts'
 import { ok } from '../../base/result.ts'
-import { SimWorkerClient, type SimWorkerCrash } from './engine-client.ts'
-import type { GuideResponseOf, GuideWorkerQuery } from '../../model/protocol/view/guide.ts'
+import { WorkerClient } from './worker-client.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
@@ -25,9 +23,9 @@ import { createStoryActor } from './story-player.ts'
 import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
-import { loadStoryLanguage } from './load-story-language.ts'
 import { isStoryMoving, isStoryNarrating } from './machines/story-machine.ts'
 import { followInsideMember } from './inside-member.ts'
+import type { WorkerCrash } from '../../model/protocol/messages.ts'
 
 /**
  * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
@@ -37,9 +35,9 @@ export function createSession(options: SessionOptions): Session {
   const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed))
   const { mainSession } = options
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
-  const client = new SimWorkerClient(options.spawn, {
-    onFrames: (report) =>
-      report.kind === 'window' ? frames.receiveWindow(report) : frames.receiveFrames(report),
+  const client = new WorkerClient({
+    onReset: (reset) => frames.receiveReset(reset),
+    onFrames: (batch) => frames.receiveFrames(batch),
     onCrash: halt,
   })
   const frames = new FramePlayer(
@@ -54,7 +52,7 @@ export function createSession(options: SessionOptions): Session {
     catchUp,
   )
   const notices = new NoticePublisher(store)
-  const run = new WorkerRunManager(client, store, modes, notices)
+  const run = new WorkerRunManager(client, options.spawn, store, modes, notices)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
 
   let isSeeking = false
@@ -111,19 +109,11 @@ export function createSession(options: SessionOptions): Session {
       await run.opened()
       const at = moment ?? frames.currentPos()
       const response = await client.request({ kind: 'panel', at, query })
-      if (!response.ok) return response
-      assert(
-        response.value.kind === 'panel' && response.value.view.about === query.about,
-        'a panel query gets a response of the same kind',
-      )
-      return ok({ at, view: response.value.view as PanelResponseOf<Q> })
+      return response.ok ? ok({ at, view: response.value as PanelResponseOf<Q> }) : response
     },
-    queryGuide: async <Q extends GuideWorkerQuery>(query: Q) => {
+    query: async (query) => {
       await run.opened()
-      const response = await client.request({ kind: 'guide', query })
-      return response.ok && response.value.kind === 'guide'
-        ? loadStoryLanguage(response.value.view as GuideResponseOf<Q>)
-        : null
+      return client.request(query)
     },
     compare: (change) => {
       const other = String(!recording().config.preVote)
@@ -171,7 +161,7 @@ export function createSession(options: SessionOptions): Session {
       modesSubscription.unsubscribe()
       story.stop()
       if (mainSession === undefined) modes.stop()
-      client.stop({ why: 'no-worker' })
+      client.disconnect()
     },
   }
 
@@ -205,10 +195,10 @@ export function createSession(options: SessionOptions): Session {
     void run.seek({ kind: 'pos', pos: posAtEndOfInstant(at) }).finally(() => (isSeeking = false))
   }
 
-  function halt(crash: SimWorkerCrash): void {
+  function halt(crash: WorkerCrash): void {
     const at = crash.recording === null ? frames.micros() : crash.at
     const last = crash.recording ?? store.getState().run.recording
-    store.setState({ status: { kind: 'halted', claim: crash.claim, at, recording: last } })
+    store.setState({ status: { kind: 'halted', message: crash.message, at, recording: last } })
     if (mainSession === undefined) modes.send({ type: 'HALT' })
   }
 }

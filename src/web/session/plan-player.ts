@@ -114,8 +114,8 @@ export class PlanPlayer {
     const response = run.reportIfError(
       await run.change(() => ({ kind: 'plan', at: frames.actionPos(), goal })),
     )
-    if (!response.ok || response.value.kind !== 'plan') return
-    const { outcome } = response.value
+    if (!response.ok) return
+    const outcome = response.value
     if (outcome.kind === 'impossible')
       return this.notices.show('info', describeObstacle(this.texts, outcome.obstacle), goal.kind === 'show')
     this.stop()

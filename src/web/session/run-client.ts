@@ -1,8 +1,14 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { err, type Result } from '../../base/result.ts'
-import type { SimWorkerClient, WorkerRequestWithoutId } from './engine-client.ts'
-import type { UndoPoint, WorkerResponse, SeekTarget } from '../../model/protocol/messages.ts'
+import type { WorkerClient } from './worker-client.ts'
+import type {
+  RunCommands,
+  UndoPoint,
+  WorkerRequest,
+  WorkerResult,
+  SeekTarget,
+} from '../../model/protocol/messages.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Pos } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
@@ -20,15 +26,14 @@ export interface LoadRecordingOptions {
   readonly isPrivate?: boolean
 }
 
-type PendingResponse = Promise<Result<WorkerResponse, UserError>>
-
 /** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
 export class WorkerRunManager {
   private opening: Promise<void> = Promise.resolve()
   private lastChange: Promise<unknown> = Promise.resolve()
 
   constructor(
-    private readonly client: SimWorkerClient,
+    private readonly client: WorkerClient,
+    private readonly spawn: () => Promise<Worker>,
     private readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
     private readonly notices: NoticePublisher,
@@ -84,12 +89,14 @@ export class WorkerRunManager {
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
   }
 
-  async seek(to: SeekTarget): PendingResponse {
+  async seek(to: SeekTarget): Promise<WorkerResult<'seek'>> {
     return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
   }
 
   /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
-  change(buildRequest: () => WorkerRequestWithoutId): PendingResponse {
+  change<R extends WorkerRequest<keyof RunCommands>>(
+    buildRequest: () => R,
+  ): Promise<WorkerResult<R['kind']>> {
     this.modes.send({ type: 'CHANGE' })
     const turn = Promise.all([this.opening, this.lastChange])
     const response = turn
@@ -102,15 +109,16 @@ export class WorkerRunManager {
   /**
    * Shows a failed response as a notice and returns the response. Worker crashes are reported through `status` instead.
    */
-  reportIfError(response: Result<WorkerResponse, UserError>): Result<WorkerResponse, UserError> {
-    if (!response.ok && this.client.isAlive()) this.notices.showError(response.error)
+  reportIfError<T>(response: Result<T, UserError>): Result<T, UserError> {
+    if (!response.ok && this.client.isConnected) this.notices.showError(response.error)
     return response
   }
 
   private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
     this.store.setState({ status: { kind: 'loading' } })
     try {
-      await this.client.start()
+      this.client.disconnect()
+      this.client.connect(await this.spawn())
     } catch (error) {
       const text = error instanceof Error ? error.message : 'The worker could not be started.'
       this.fail({ why: 'words', text })
@@ -125,7 +133,7 @@ export class WorkerRunManager {
     recording: unknown,
     at: Pos | null,
     undo?: readonly UndoPoint[],
-  ): PendingResponse {
+  ): Promise<WorkerResult<'load'>> {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
     const { inside } = this.store.getState().view

@@ -91,7 +91,6 @@ export function createRunMutationMethods(
       }))
       if (!response.ok) return { stdout: '', stderr: formatUserError(response.error), exit: 2 }
       dismissInvitation()
-      if (response.value.kind !== 'line') return { stdout: '', stderr: '', exit: 0 }
       const { stdout, stderr, exit, seenAt } = response.value
       const isSeen = !watch || typed || (await playUntil(store, modes, () => frames.pos(), seenAt))
       return isSeen ? { stdout, stderr, exit } : { stdout: '', stderr: '', exit: EXIT_INTERRUPTED }

@@ -1,7 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Result } from '../../base/result.ts'
-import type { GuideResponseOf, GuideWorkerQuery } from '../../model/protocol/view/guide.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import type { ComparisonSettingChange } from '../../model/recording/setting-change.ts'
 import type { Pos } from '../../model/position.ts'
@@ -15,6 +14,8 @@ import type { StoryActor } from './machines/story-machine.ts'
 import type { PlayheadMethods } from './time-controls.ts'
 import type { ViewStateMethods } from './view-controls.ts'
 import type { PageNavigator } from './navigation.ts'
+import type { WorkerQuery } from '../../model/protocol/queries.ts'
+import type { WorkerResult } from '../../model/protocol/messages.ts'
 
 /** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
@@ -44,10 +45,8 @@ export interface Session
     query: Q,
     at?: Pos,
   ): Promise<Result<{ readonly at: Pos; readonly view: PanelResponseOf<Q> }, UserError>>
-  /**
-   * Queries the worker about the guide or other runs, leaving the current run unchanged. Resolves to null on failure.
-   */
-  readonly queryGuide: <Q extends GuideWorkerQuery>(query: Q) => Promise<GuideResponseOf<Q> | null>
+  /** Sends one of the `WorkerQueries`, which leave the run unchanged. Its kind determines the type of the response. */
+  readonly query: <Q extends WorkerQuery>(query: Q) => Promise<WorkerResult<Q['kind']>>
   /**
    * Opens the side-by-side comparison with one setting changed (by default, PreVote is toggled). Closes any open story.
    */
@@ -56,7 +55,7 @@ export interface Session
   loaded(): Promise<void>
   /** Starts a new worker with the same recording after a crash. */
   restart(): Promise<void>
-  /** Starts a separate worker, to keep the user's files apart from the simulation. The caller must terminate it. */
+  /** Starts a separate worker, to keep the user's files apart from the simulation. Pass it to a `WorkerClient`, and disconnect that when done. */
   spawnWorker(): Promise<Worker>
 
   /** Shows a notice. `text` must already be in the user's language. */

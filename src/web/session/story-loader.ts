@@ -1,8 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { assert } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import type { GuideResponseOf, GuideWorkerQuery, PlayStoryQuery } from '../../model/protocol/view/guide.ts'
+import type { PlayStoryQuery } from '../../model/protocol/view/guide.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
@@ -17,13 +16,14 @@ import {
   type DueScriptLine,
   type PlayedStory,
 } from '../../model/story/story.ts'
-import type { SimWorkerClient } from './engine-client.ts'
+import type { WorkerClient } from './worker-client.ts'
 import type { StoryLoadRequest } from './machines/story-machine.ts'
 import type { ExerciseGoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
 import { getLanguagePack, tryLoadTranslations } from '../i18n/translator.ts'
-import { loadStoryLanguage } from './load-story-language.ts'
 import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
+import type { Result } from '../../base/result.ts'
+import type { UserError } from '../../model/recording/user-error.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -36,7 +36,7 @@ const GOAL_CHECK_INTERVAL_MS = 200
 /** The parts of a session needed to load stories and check goals. */
 export interface StoryLoaderDeps {
   readonly store: StoreApi<AppState>
-  readonly client: SimWorkerClient
+  readonly client: WorkerClient
   readonly currentPos: () => Pos
   /** Runs a scripted line on behalf of another operator at its position, discarding the run after it. */
   readonly runScriptedLine: (due: DueScriptLine) => Promise<unknown>
@@ -48,8 +48,12 @@ export async function loadAndSimulateStory(
   { source, settings, resumes, randomQuestion, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
-  const play = async (how: Omit<PlayStoryQuery, 'about'>): Promise<PlayedStory> =>
-    (await queryGuide(client, { about: 'story', ...how })).story
+  const play = async (how: PlayStoryQuery): Promise<PlayedStory> => {
+    const played = responseOrThrow(await client.request({ kind: 'play-story', ...how }))
+    // A story's captions and goals are formatted in its own language, which may differ from the page's.
+    await tryLoadTranslations(played.lang)
+    return played
+  }
   if (randomQuestion !== null) {
     await tryLoadTranslations(view.lang)
     const { questions } = getLanguagePack(view.lang).story
@@ -131,10 +135,10 @@ export function monitorExerciseGoal(
       JSON.stringify(recording.config) === JSON.stringify(start.config)
     if (isAlike)
       return {
-        ...(await queryGuide(client, { about: 'goal', text, recording, begins, until })),
+        ...responseOrThrow(await client.request({ kind: 'check-goal', text, recording, begins, until })),
         setupDiffers: false,
       }
-    const { grade } = await queryGuide(client, { about: 'grade', text, recording, until })
+    const grade = responseOrThrow(await client.request({ kind: 'grade-run', text, recording, until }))
     const setupDiffers = grade.differs.length > 0
     return {
       solved: grade.at,
@@ -172,12 +176,8 @@ export function monitorExerciseGoal(
   }
 }
 
-async function queryGuide<Q extends GuideWorkerQuery>(
-  client: SimWorkerClient,
-  query: Q,
-): Promise<GuideResponseOf<Q>> {
-  const response = await client.request({ kind: 'guide', query })
-  if (!response.ok) throw new Error(formatUserError(response.error))
-  assert(response.value.kind === 'guide', 'a guide query gets a guide response')
-  return loadStoryLanguage(response.value.view as GuideResponseOf<Q>)
+/** Returns the worker's response, or throws its error as an English message. */
+function responseOrThrow<T>(result: Result<T, UserError>): T {
+  if (!result.ok) throw new Error(formatUserError(result.error))
+  return result.value
 }

@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { PlayedStoryCaption } from '../../model/story/story.ts'
-import type { SimWorkerClient } from './engine-client.ts'
+import type { WorkerClient } from './worker-client.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import {
   toStoryLoadRequest,
@@ -42,7 +42,7 @@ export function createStoryActor(
   frames: FramePlayer,
   run: WorkerRunManager,
   modes: UiModesActor,
-  client: SimWorkerClient,
+  client: WorkerClient,
 ): StoryActor {
   /** The story run loaded last, and the recording that the store held right after loading it. */
   let loaded: { readonly run: string; readonly as: string } | null = null

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type {
-  WorkerResponse,
-  MessageFromWorker,
-  WorkerRequest,
-  RunResetMessage,
-} from '../../model/protocol/messages.ts'
+import type { MessageFromWorker, WorkerRequest, RunResetMessage } from '../../model/protocol/messages.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from '../../model/protocol/view/console.ts'
 import type { PanelQuery } from '../../model/protocol/view/panel.ts'
 import { Rng } from '../../base/rng.ts'
@@ -16,13 +11,9 @@ import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { WorkerHost } from '../host.ts'
 import * as line from '../run-line.ts'
-import { handleGuideRequest } from '../guide/handle-guide-request.ts'
-import { handleInspectRequest, validateDataDirs } from '../inspect/inspect-chunk.ts'
 import { StorageRecorder } from '../views/storage-steps.ts'
-import { handlePanelQuery } from '../panels/handle-panel-query.ts'
+import { handlePanel } from '../panels/handle-panel-query.ts'
 import { fuzzSeeds } from '../../../tests/support/seeds.ts'
-
-type WithoutRequest<T> = T extends unknown ? Omit<T, 'request'> : never
 
 /** A fake page that drives the worker host in the same thread. */
 class Page {
@@ -33,12 +24,9 @@ class Page {
     chunks: {
       line: () => Promise.resolve(line),
       plan: () => import('../plan/planner.ts'),
-      panel: () => Promise.resolve(handlePanelQuery),
+      panel: () => Promise.resolve(handlePanel),
       storage: () => Promise.resolve(StorageRecorder),
       checkers: () => Promise.resolve([]),
-      inspect: () => Promise.resolve(handleInspectRequest),
-      guide: () => Promise.resolve(handleGuideRequest),
-      dirs: () => Promise.resolve(validateDataDirs),
     },
   })
   private requests = 0
@@ -50,35 +38,31 @@ class Page {
     return page
   }
 
-  get window(): RunResetMessage {
-    const window = this.reports.findLast((report) => report.kind === 'window')
-    if (window?.kind !== 'window') throw new Error('no window')
-    return window
+  get reset(): RunResetMessage {
+    const reset = this.reports.findLast((report) => report.kind === 'reset')
+    if (reset?.kind !== 'reset') throw new Error('no reset')
+    return reset
   }
 
-  async send(
-    question: WithoutRequest<Extract<WorkerRequest, { readonly request: number }>>,
-  ): Promise<WorkerResponse> {
-    const request = ++this.requests
-    this.host.handleMessage({ ...question, request })
+  async send(request: WorkerRequest): Promise<unknown> {
+    const id = ++this.requests
+    this.host.handleMessage({ kind: 'request', id, request })
     for (let i = 0; i < 5; i++) await Promise.resolve()
-    const report = this.reports.find((one) => 'request' in one && one.request === request)
+    const report = this.reports.find((one) => 'id' in one && one.id === id)
     if (report?.kind !== 'done') throw new Error(JSON.stringify(report))
     return report.response
   }
 
   /** Types a line at the current position, or at `at`. */
-  async type(text: string, at: Pos = this.window.pos): Promise<void> {
+  async type(text: string, at: Pos = this.reset.pos): Promise<void> {
     await this.send({ kind: 'line', at, line: text, watch: true, typed: true })
   }
 
-  async queryPanel(query: PanelQuery, at: Pos): Promise<unknown> {
-    const answer = await this.send({ kind: 'panel', at, query })
-    if (answer.kind !== 'panel') throw new Error(answer.kind)
-    return answer.view
+  queryPanel(query: PanelQuery, at: Pos): Promise<unknown> {
+    return this.send({ kind: 'panel', at, query })
   }
 
-  async console(at: Pos = posAtEndOfInstant(this.window.pos.at + 1_000_000)): Promise<ConsoleView> {
+  async console(at: Pos = posAtEndOfInstant(this.reset.pos.at + 1_000_000)): Promise<ConsoleView> {
     return ((await this.queryPanel({ about: 'console' }, at)) as { console: ConsoleView }).console
   }
 
@@ -86,7 +70,7 @@ class Page {
     return formatLines(await this.console(at))
   }
 
-  seek(pos: Pos): Promise<WorkerResponse> {
+  seek(pos: Pos): Promise<unknown> {
     return this.send({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 })
   }
 }
@@ -105,7 +89,7 @@ const atLeader = (): Promise<Page> => Page.open(RUN, seconds(4))
 test('a line prints etcdctl’s output only once the response has arrived', async () => {
   const page = await atLeader()
   await page.type('put a 1')
-  expect(await page.shown(page.window.pos)).toEqual(['put a 1 → waits'])
+  expect(await page.shown(page.reset.pos)).toEqual(['put a 1 → waits'])
   expect(await page.shown()).toEqual(['put a 1 → OK\n0'])
   expect(await page.shown(seconds(3.9))).toEqual([])
 })
@@ -132,7 +116,7 @@ test('a line shows the member it contacted; a removed member is used only if nam
 test('pasted lines run in order, each after the previous one finishes', async () => {
   const page = await atLeader()
   await page.type('put a 1\nput a 2\nget a --print-value-only')
-  expect(await page.shown(page.window.pos)).toEqual([
+  expect(await page.shown(page.reset.pos)).toEqual([
     'put a 1 → waits',
     'put a 2 → queues',
     'get a --print-value-only → queues',
@@ -205,7 +189,7 @@ test('a background watch prints events as they arrive and can be interrupted by 
   expect(await page.shown(seconds(5.9))).toEqual(['watch a & → PUT\na\n1\nlistens', 'put a 1 → OK\n0'])
   await page.type('\u00030', seconds(7))
   expect((await page.shown())[0]).toBe('watch a & → PUT\na\n1\nPUT\na\n2\n130')
-  const ends = page.window.recording.inputs.filter(({ input }) => input.kind === 'interrupt')
+  const ends = page.reset.recording.inputs.filter(({ input }) => input.kind === 'interrupt')
   expect(ends).toHaveLength(1)
 })
 
@@ -222,7 +206,7 @@ test('seeking back shows the earlier terminal, undo removes a line, and a new br
     'put a 2',
     'get a -w json',
   ])
-  await page.send({ kind: 'undo', at: page.window.pos, input: null })
+  await page.send({ kind: 'undo', at: page.reset.pos, input: null })
   expect((await page.shown(seconds(10))).map((line) => line.split(' → ')[0])).toEqual(['put a 1', 'put a 2'])
   await page.send({ kind: 'redo' })
   expect(await page.shown(seconds(10))).toHaveLength(3)
@@ -231,11 +215,11 @@ test('seeking back shows the earlier terminal, undo removes a line, and a new br
 test('a line with several requests is one action, and another action in the middle does not cut it off', async () => {
   const page = await atLeader()
   await page.type('endpoint status --cluster')
-  const { at } = page.window.pos
-  const before = page.window.recording.inputs.length
+  const { at } = page.reset.pos
+  const before = page.reset.recording.inputs.length
   expect(before).toBeGreaterThan(1)
   await page.send({ kind: 'act', at: posAtEndOfInstant(at + 5_000), input: { kind: 'pause', member: 'n1' } })
-  expect(page.window.recording.inputs.some(({ input }) => input.kind === 'pause')).toBe(true)
+  expect(page.reset.recording.inputs.some(({ input }) => input.kind === 'pause')).toBe(true)
   await page.send({
     kind: 'act',
     at: posAtEndOfInstant(at + 10_000),
@@ -244,11 +228,11 @@ test('a line with several requests is one action, and another action in the midd
   const [line] = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines
   expect(line?.exit).toBe(0)
   expect(line?.pieces[0]?.text.match(/3\.7\.4/g)).toHaveLength(3)
-  await page.send({ kind: 'undo', at: page.window.pos, input: null })
-  await page.send({ kind: 'undo', at: page.window.pos, input: null })
-  await page.send({ kind: 'undo', at: page.window.pos, input: null })
-  expect(page.window.recording.inputs).toEqual([])
-  expect(page.window.recording.typed).toBeUndefined()
+  await page.send({ kind: 'undo', at: page.reset.pos, input: null })
+  await page.send({ kind: 'undo', at: page.reset.pos, input: null })
+  await page.send({ kind: 'undo', at: page.reset.pos, input: null })
+  expect(page.reset.recording.inputs).toEqual([])
+  expect(page.reset.recording.typed).toBeUndefined()
 })
 
 test('a recording includes the typed lines, so its terminal looks the same when opened elsewhere', async () => {
@@ -257,11 +241,11 @@ test('a recording includes the typed lines, so its terminal looks the same when 
   await page.type('lease grant 60', seconds(9))
   const shown = await page.shown(seconds(12))
   expect(shown.at(-2)).toMatch(/^put " → .*not closed\n2$/)
-  const saved = parseRecording(JSON.parse(JSON.stringify(recordingToJson(page.window.recording))))
+  const saved = parseRecording(JSON.parse(JSON.stringify(recordingToJson(page.reset.recording))))
   if (!saved.ok) throw new Error(saved.error)
   const other = await Page.open(saved.value, seconds(12))
   expect(await other.shown(seconds(12))).toEqual(shown)
-  expect(other.window.hash).toBe((await page.seek(seconds(12)), page.window.hash))
+  expect(other.reset.hash).toBe((await page.seek(seconds(12)), page.reset.hash))
 })
 
 test('lab-script commands work without a prefix, waits take time, and blank lines do nothing', async () => {
@@ -290,7 +274,7 @@ test('a page script’s line does not wait for the console, and returns its own 
 test('without a quorum a put shows as waiting, then times out like etcdctl with an unknown outcome', async () => {
   const page = await atLeader()
   await page.type('crash n1\ncrash n2\nput a 1')
-  const { at } = page.window.pos
+  const { at } = page.reset.pos
   expect((await page.console(posAtEndOfInstant(at + 4_000_000))).lines.at(-1)?.state).toBe('waits')
   const last = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines.at(-1)
   expect(last).toMatchObject({ exit: 1, pieces: [{ to: 'err', text: 'Error: context deadline exceeded\n' }] })
@@ -304,7 +288,7 @@ test('without a quorum a put shows as waiting, then times out like etcdctl with 
 test('the lifecycle of a put: sent, received, appended, stored by a quorum, committed, applied, acknowledged', async () => {
   const page = await atLeader()
   await page.type('put a 1')
-  const at = posAtEndOfInstant(page.window.pos.at + 1_000_000)
+  const at = posAtEndOfInstant(page.reset.pos.at + 1_000_000)
   const { steps } = (await page.queryPanel({ about: 'life', line: 0, until: 0 }, at)) as {
     steps: readonly RequestLifecycleStep[]
   }

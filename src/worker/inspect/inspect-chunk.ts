@@ -29,9 +29,6 @@ export function handleInspectRequest(request: InspectQuery): Result<InspectRespo
   }
 }
 
-/** Re-exported here because both decompress, and code shared by two lazy chunks would end up in the entry chunk. */
-export { validateDataDirs } from '../../model/data-dirs/parse-data-dirs.ts'
-
 /** Synchronous file reader, available only in workers. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer }
 

@@ -21,6 +21,12 @@ import { buildDbPagesView } from './pages.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { buildWriteStages } from './write-stages.ts'
+import { withRun, type QueryHandler } from '../query-handler.ts'
+
+/** Builds a panel's view of the displayed run. */
+export const handlePanel: QueryHandler<'panel'> = withRun(({ at, query }, run) =>
+  handlePanelQuery(run.simAt(at), query, run.history.revisions, { run, at }),
+)
 
 /**
  * Handles a panel's query against the current simulation state, without modifying it. `origins` lists the entry that

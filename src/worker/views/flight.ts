@@ -6,7 +6,7 @@ import type { Pos, SimMicros } from '../../model/position.ts'
 import type { MessageDropReason } from '../../model/events/sent-event.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
-/** How long a finished flight is still included in a new window, while its trail fades. */
+/** How long a finished flight is still included in a reset, while its trail fades. */
 const LINGER = 1_000_000
 
 type Drop = { readonly at: SimMicros; readonly why: MessageDropReason } | null

@@ -6,49 +6,29 @@ import type { StoryErrorInfo } from '../../story/page.ts'
 import type { ExerciseGrade, PlayedStory } from '../../story/story.ts'
 import type { UserCaption } from '../../story/write-page.ts'
 
-/**
- * A worker query for authoring or reviewing an assignment or story. Every query gets a response, which may be an error
- * message in English.
- */
-export type AuthoringQuery =
-  | { readonly about: 'make-task'; readonly options: AssignmentOptions }
+/** The worker queries for authoring or reviewing an assignment or story. Their errors are in English. */
+export interface AssignmentQueries {
+  'make-assignment': { request: { options: AssignmentOptions }; response: AssignmentDraft }
   /** Builds a story page from a run and its captions, after checking that it plays. */
-  | {
-      readonly about: 'captioned'
-      readonly recording: Recording
-      readonly title: string
-      readonly captions: readonly UserCaption[]
-    }
-  /** Plays the model solution of a page. */
-  | { readonly about: 'solution'; readonly text: string; readonly seed: number }
+  'write-story': {
+    request: { recording: Recording; title: string; captions: readonly UserCaption[] }
+    response: string
+  }
+  /** Plays the model solution of a page. The response is null if it has none. */
+  'play-solution': {
+    request: { text: string; seed: number }
+    response: { recording: Recording; way: AssignmentSolutionSummary } | null
+  }
   /** Summarizes how a user worked through an assignment. `given` is the number of inputs that belong to its setup. */
-  | {
-      readonly about: 'way'
-      readonly text: string
-      readonly recording: Recording
-      readonly given: number
-      readonly begins: Pos
-      readonly until: Pos
-    }
-  /** Grades an attempt, like the `grade` query. */
-  | {
-      readonly about: 'attempt'
-      readonly text: string
-      readonly run: { readonly recording: Recording; readonly until: Pos } | null
-    }
-  /** Plays a draft page and runs all of its checks. */
-  | { readonly about: 'draft'; readonly text: string }
-
-export type AuthoringResponse =
-  | { readonly about: 'make-task'; readonly result: Result<AssignmentDraft> }
-  | { readonly about: 'captioned'; readonly result: Result<string> }
-  | {
-      readonly about: 'solution'
-      readonly result: Result<{
-        readonly recording: Recording
-        readonly way: AssignmentSolutionSummary
-      } | null>
-    }
-  | { readonly about: 'way'; readonly result: Result<AssignmentSolutionSummary> }
-  | { readonly about: 'attempt'; readonly result: Result<ExerciseGrade> }
-  | { readonly about: 'draft'; readonly result: Result<PlayedStory, StoryErrorInfo> }
+  'summarize-attempt': {
+    request: { text: string; recording: Recording; given: number; begins: Pos; until: Pos }
+    response: AssignmentSolutionSummary
+  }
+  /** Grades an attempt, like the `grade-run` query. */
+  'grade-attempt': {
+    request: { text: string; run: { recording: Recording; until: Pos } | null }
+    response: ExerciseGrade
+  }
+  /** Plays a draft page and runs all of its checks. The response is the story, or its first error. */
+  'check-draft': { request: { text: string }; response: Result<PlayedStory, StoryErrorInfo> }
+}

@@ -3,46 +3,13 @@ import type { TraceEvent } from '../../events/trace.ts'
 import type { KeySpaceView } from './keys.ts'
 import type { StorageView } from './storage.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
-import type { DueScriptLine, ExerciseGrade, PlayedStory } from '../../story/story.ts'
-import type { LogTableVerdict } from '../../raft-logs/decide.ts'
-import type { FailoverSettings, FailoverSample } from '../../claims/outage.ts'
+import type { DueScriptLine } from '../../story/story.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { Recording } from '../../recording/recording.ts'
-import type { RunComparisonResult } from '../../claims/run-comparison.ts'
-import type { AuthoringQuery, AuthoringResponse } from './authoring.ts'
 import type { EntryView, Flight, World } from './world.ts'
-
-/**
- * A query that plays guide content in the worker. A story comes back as a recording with the positions of its steps.
- * The displayed run is unchanged until the page sends `load`.
- */
-export type GuideWorkerQuery =
-  | AuthoringQuery
-  | PlayStoryQuery
-  | GoalCheckQuery
-  /** Grades a user's run of an exercise. `text` is the exercise's page. */
-  | {
-      readonly about: 'grade'
-      readonly text: string
-      readonly recording: Recording
-      readonly until: Pos
-    }
-  | CompareRunsQuery
-  /** Measures how long the cluster has no leader after a crash, with one run per seed from `first` to `last`. */
-  | {
-      readonly about: 'outages'
-      readonly settings: FailoverSettings
-      readonly first: number
-      readonly last: number
-    }
-  /** Decides whether a table of logs can happen. It blocks the worker for up to a few seconds. */
-  | { readonly about: 'logs'; readonly text: string }
-  /** Renders a still frame for each step of a played story, for printing. */
-  | { readonly about: 'stills'; readonly story: PlayedStory }
 
 /** A query that plays a story page. On failure, the error names the offending line. */
 export interface PlayStoryQuery {
-  readonly about: 'story'
   readonly text: string
   /** The first seed to try. If the story does not play out as written, the following seeds are tried. */
   readonly seed: number
@@ -57,7 +24,6 @@ export interface PlayStoryQuery {
  * the new part is simulated.
  */
 export interface GoalCheckQuery {
-  readonly about: 'goal'
   /** The source text of the exercise's page. */
   readonly text: string
   readonly recording: Recording
@@ -79,7 +45,6 @@ export interface GoalCheckResult {
 
 /** A query that compares two runs up to `until`. Repeating it is cheap, because only the new part is simulated. */
 export interface CompareRunsQuery {
-  readonly about: 'two-runs'
   readonly a: Recording
   readonly b: Recording
   readonly until: SimMicros
@@ -100,20 +65,3 @@ export interface StillFrame {
   /** The leases and watchers of each running member, by name. Set if the frame has a figure. */
   readonly keySpaces?: Readonly<Partial<Record<string, Pick<KeySpaceView, 'leases' | 'watchers'>>>>
 }
-
-export type AnyGuideResponse =
-  | AuthoringResponse
-  | { readonly about: 'outages'; readonly outages: readonly FailoverSample[] }
-  | { readonly about: 'two-runs'; readonly runs: RunComparisonResult }
-  | { readonly about: 'story'; readonly story: PlayedStory }
-  | ({ readonly about: 'goal' } & GoalCheckResult)
-  | { readonly about: 'grade'; readonly grade: ExerciseGrade }
-  | { readonly about: 'logs'; readonly verdict: LogTableVerdict }
-  /** One still frame per story step. */
-  | { readonly about: 'stills'; readonly stills: readonly StillFrame[] }
-
-/** The response type for a given guide query. */
-export type GuideResponseOf<Q extends GuideWorkerQuery> = Extract<
-  AnyGuideResponse,
-  { readonly about: Q['about'] }
->

@@ -83,7 +83,7 @@ export const appShellTexts = {
   failedTitle: 'The cluster could not start.',
   reload: 'Reload the page',
   haltedTitle: 'The simulation has stopped.',
-  haltedText: (p: { claim: string; at: string }) => `At ${p.at}: ${p.claim}`,
+  haltedText: (p: { message: string; at: string }) => `At ${p.at}: ${p.message}`,
   copyRecording: 'Copy recording',
   recordingCopied: 'Recording copied.',
   notCopied: 'This browser blocked access to the clipboard.',

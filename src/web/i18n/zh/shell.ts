@@ -79,7 +79,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   failedTitle: '集群没能启动。',
   reload: '重新加载页面',
   haltedTitle: '模拟停了。',
-  haltedText: (p) => `在 ${p.at}：“${p.claim}”`,
+  haltedText: (p) => `在 ${p.at}：“${p.message}”`,
   copyRecording: '复制运行记录',
   recordingCopied: '运行记录已复制。',
   notCopied: '这个浏览器不让页面复制。',

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { SimWorkerClient } from '../engine-client.ts'
+import type { WorkerClient } from '../worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { focusSegments } from '../store/playground-focus.ts'
 import {
@@ -58,7 +58,7 @@ export class FramePlayer {
   constructor(
     private readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
-    client: SimWorkerClient,
+    client: WorkerClient,
     /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
     private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
     private readonly mainPlayhead: MainRunPlayhead | null = null,
@@ -212,7 +212,7 @@ export class FramePlayer {
     const first = frames[0]
     if (this.ahead.coarse || first === undefined || comparePos(to, first.pos) < 0 || to.at > simulatedTo)
       return false
-    // A new window covers only its own position, not later steps of the same instant.
+    // A reset covers only its own position, not later steps of the same instant.
     if (frames.length === 1 && comparePos(to, first.pos) > 0) return false
     this.moveTo(to)
     return true
@@ -228,20 +228,20 @@ export class FramePlayer {
   }
 
   /**
-   * Handles a new window from the worker: another run, or another position in it. Ignores windows from an older epoch.
+   * Handles a reset from the worker: another run, or another position in it. Ignores resets from an older epoch.
    */
-  receiveWindow(window: RunResetMessage): void {
-    if (window.epoch < this.store.getState().run.epoch && window.reason !== 'load') return
+  receiveReset(reset: RunResetMessage): void {
+    if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
-    this.jumpHead(window.pos)
+    this.jumpHead(reset.pos)
     this.head.updatePacing(
-      focusSegments(window.segments, this.store.getState().view),
-      window.recording,
+      focusSegments(reset.segments, this.store.getState().view),
+      reset.recording,
       this.hasHolds(),
     )
-    this.ahead.restart(window.pos, false)
+    this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
-    this.store.setState((state) => applyRunReset(state, window))
+    this.store.setState((state) => applyRunReset(state, reset))
     this.keepAhead()
     this.pacing.publish()
   }

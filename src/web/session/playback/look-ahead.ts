@@ -1,4 +1,4 @@
-import type { SimWorkerClient } from '../engine-client.ts'
+import type { WorkerClient } from '../worker-client.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 
 const SECOND = 1_000_000
@@ -11,15 +11,15 @@ export const MAX_UNBATCHED_SPEED = 2
  */
 export class SimulationLookAhead {
   private requestedTo: SimMicros = 0
-  /** Whether the frames of the current window batch several steps each. */
+  /** Whether the frames since the last reset batch several steps each. */
   coarse = false
-  private readonly client: SimWorkerClient
+  private readonly client: WorkerClient
 
-  constructor(client: SimWorkerClient) {
+  constructor(client: WorkerClient) {
     this.client = client
   }
 
-  /** Resets the look-ahead for a new window that starts at `pos`. */
+  /** Resets the look-ahead for a reset that starts at `pos`. */
   restart(pos: Pos, coarse: boolean): void {
     this.requestedTo = pos.at
     this.coarse = coarse

@@ -29,7 +29,7 @@ export interface AppState {
   /** Counts the navigations that need a new history entry. */
   readonly visit: number
   readonly run: RunState
-  /** The displayed moment, updated when the playhead crosses a frame. Null until the first window arrives. */
+  /** The displayed moment, updated when the playhead crosses a frame. Null until the first reset arrives. */
   readonly moment: DisplayedMoment | null
   readonly playback: PlaybackState
   readonly view: UiViewState
@@ -43,7 +43,7 @@ export interface AppState {
 export interface RunState {
   readonly epoch: number
   readonly recording: Recording | null
-  /** Number of recorded inputs at or before the position of the latest window. */
+  /** Number of recorded inputs at or before the position of the latest reset. */
   readonly done: number
   readonly undoable: boolean
   /** The user's own actions in this run. */
@@ -53,7 +53,7 @@ export interface RunState {
   readonly undone: Input | null
   /** The user's latest action in this run, for the "n2 crashed · Undo" line. */
   readonly lastAction: RecordedInput | null
-  /** Frames of the current window in ascending order, each with the world after it. Old frames may be dropped. */
+  /** Frames since the last reset in ascending order, each with the world after it. Old frames may be dropped. */
   readonly frames: readonly PlaybackFrame[]
   readonly flights: ReadonlyMap<number, Flight>
   /** Contents of log entries, keyed by `${index}:${term}`. */
@@ -252,7 +252,7 @@ export type SimulationStatus =
   | { readonly kind: 'ready' }
   | {
       readonly kind: 'halted'
-      readonly claim: string
+      readonly message: string
       readonly at: SimMicros
       readonly recording: Recording | null
     }

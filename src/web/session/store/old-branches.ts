@@ -6,7 +6,7 @@ import type { AbandonedRunBranch, RunState } from './app-state.ts'
 export const MAX_ABANDONED_BRANCHES = 8
 
 /**
- * Returns the old branches after a new window, oldest first, with the run just abandoned as the newest. A branch
+ * Returns the old branches after a reset, oldest first, with the run just abandoned as the newest. A branch
  * contained in the current run or in another branch is dropped.
  */
 export function updateAbandonedBranches(

@@ -82,9 +82,9 @@ function paused(id: number, pos: Pos): TraceEvent {
   return { id, ...pos, cause: -1, kind: 'paused', member: 'n1' }
 }
 
-function windowAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessage {
+function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessage {
   return {
-    kind: 'window',
+    kind: 'reset',
     epoch: 1,
     reason: 'load',
     recording,
@@ -128,9 +128,9 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   }
 }
 
-const loaded = applyRunReset(createInitialAppState(), windowAt({ at: 10, seq: 1 }))
+const loaded = applyRunReset(createInitialAppState(), resetAt({ at: 10, seq: 1 }))
 
-test('a window sets the displayed moment and marks the run ready', () => {
+test('a reset sets the displayed moment and marks the run ready', () => {
   expect(loaded.status.kind).toBe('ready')
   expect(loaded.moment?.hash).toBe('h0')
   expect(loaded.moment?.events.map(({ id }) => id)).toEqual([0])
@@ -162,11 +162,11 @@ test('frames from an older epoch are ignored', () => {
 
 test('the played extent survives seeking back and is reset by acting there', () => {
   const seen = applyPlayheadPos(appendSimFrames(loaded, framesOf()), { at: 20, seq: 1 })
-  const back = applyRunReset(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
+  const back = applyRunReset(seen, resetAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
   expect(back.run.seenTo).toBe(20)
   const acted = applyRunReset(
     back,
-    windowAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act', recording: crashAt(5) }),
+    resetAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act', recording: crashAt(5) }),
   )
   expect(acted.run.seenTo).toBe(5)
 })
@@ -174,34 +174,31 @@ test('the played extent survives seeking back and is reset by acting there', () 
 test('played messages survive seeking back and are cleared when the run changes', () => {
   const flight = { id: 7, sent: { at: 15, seq: 0 } } as Flight
   const seen = applyPlayheadPos(appendSimFrames(loaded, framesOf({ flights: [flight] })), { at: 20, seq: 1 })
-  const back = applyRunReset(seen, windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
+  const back = applyRunReset(seen, resetAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
   expect(back.run.flights.get(7)).toBe(flight)
-  const acted = applyRunReset(back, windowAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act' }))
+  const acted = applyRunReset(back, resetAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act' }))
   expect(acted.run.flights.size).toBe(0)
 })
 
 test('undoing an action after the playhead keeps the played extent up to that action', () => {
   const acted = crashAt(15)
-  const there = applyRunReset(createInitialAppState(), windowAt({ at: 10, seq: 1 }, { recording: acted }))
+  const there = applyRunReset(createInitialAppState(), resetAt({ at: 10, seq: 1 }, { recording: acted }))
   const seen = applyPlayheadPos(appendSimFrames(there, framesOf()), { at: 20, seq: 1 })
-  const back = applyRunReset(
-    seen,
-    windowAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek', recording: acted }),
-  )
-  const undone = applyRunReset(back, windowAt({ at: 5, seq: 1 }, { epoch: 3, reason: 'undo' }))
+  const back = applyRunReset(seen, resetAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek', recording: acted }))
+  const undone = applyRunReset(back, resetAt({ at: 5, seq: 1 }, { epoch: 3, reason: 'undo' }))
   expect(undone.run.seenTo).toBe(15)
   expect(undone.run.branches).toMatchObject([{ recording: acted, seenTo: 20 }])
 })
 
 test('an entry selected by URL without a term gets the term from the member’s log', () => {
   const initial = createInitialAppState({ selection: { kind: 'entry', member: 'n1', index: 2, term: 0 } })
-  const { view } = applyRunReset(initial, windowAt({ at: 10, seq: 1 }))
+  const { view } = applyRunReset(initial, resetAt({ at: 10, seq: 1 }))
   expect(view.selection).toEqual({ kind: 'entry', member: 'n1', index: 2, term: 1 })
 })
 
 test('a selected member that is not in the new run is deselected', () => {
   const initial = createInitialAppState({ selection: { kind: 'member', member: 'n9' } })
-  expect(applyRunReset(initial, windowAt({ at: 10, seq: 1 })).view.selection).toBeNull()
+  expect(applyRunReset(initial, resetAt({ at: 10, seq: 1 })).view.selection).toBeNull()
 })
 
 test('a moment has the same events whether it was reached step by step or in one jump', () => {
@@ -235,7 +232,7 @@ test.each(['act', 'undo', 'redo'] as const)(
       { index: 8, term: 3, kind: 'put', key: 'k', value, subject: '', bytes: 1, member: 'n2' } as const,
     ]
     const ahead = appendSimFrames(loaded, framesOf({ entries: at8('left') }))
-    const forked = applyRunReset(ahead, windowAt({ at: 10, seq: 1 }, { reason }))
+    const forked = applyRunReset(ahead, resetAt({ at: 10, seq: 1 }, { reason }))
     const { entries } = appendSimFrames(forked, framesOf({ entries: at8('taken') })).run
     expect(['n1', 'n2'].map((member) => entries.get('8:3', member)?.value)).toEqual(['taken', 'taken'])
   },

@@ -25,42 +25,42 @@ const MAX_INCREMENTAL_FRAMES = 50
 /** Length above which the event log is trimmed. */
 const EVENT_LOG_TRIM_LENGTH = 4000
 
-/** Applies a new window from the worker, resetting the loaded frames and displaying `window.pos`. */
-export function applyRunReset(state: AppState, window: RunResetMessage): AppState {
+/** Applies a reset from the worker, resetting the loaded frames and displaying `reset.pos`. */
+export function applyRunReset(state: AppState, reset: RunResetMessage): AppState {
   const before = state.run
-  const recent = window.recent.filter(isInEventLog)
+  const recent = reset.recent.filter(isInEventLog)
   const frame: PlaybackFrame = {
-    pos: window.pos,
-    hash: window.hash,
-    eventCount: window.eventCount,
-    world: window.world,
+    pos: reset.pos,
+    hash: reset.hash,
+    eventCount: reset.eventCount,
+    world: reset.world,
     events: recent,
   }
-  const seenTo = Math.max(window.pos.at, playedExtentOf(before, window))
+  const seenTo = Math.max(reset.pos.at, playedExtentOf(before, reset))
   const run: RunState = {
-    epoch: window.epoch,
-    recording: window.recording,
-    done: window.done,
-    undoable: window.undoable,
-    userActions: window.acts,
-    redoable: window.redoable,
-    undone: window.undone,
-    lastAction: lastAction(before, window),
+    epoch: reset.epoch,
+    recording: reset.recording,
+    done: reset.done,
+    undoable: reset.undoable,
+    userActions: reset.acts,
+    redoable: reset.redoable,
+    undone: reset.undone,
+    lastAction: lastAction(before, reset),
     frames: [frame],
     flights: new Map([
       // After a seek within the same run, keep the messages already on the timeline.
-      ...(window.reason === 'seek' ? before.flights : []),
-      ...window.flights.map((flight) => [flight.id, flight] as const),
+      ...(reset.reason === 'seek' ? before.flights : []),
+      ...reset.flights.map((flight) => [flight.id, flight] as const),
     ]),
-    entries: LogEntryStore.EMPTY.with(window.entries).at(window.eventCount),
-    marks: window.marks,
-    eventLog: window.eventLog,
-    segments: focusSegments(window.segments, state.view),
+    entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
+    marks: reset.marks,
+    eventLog: reset.eventLog,
+    segments: focusSegments(reset.segments, state.view),
     // The cutaway keeps its contents while it closes.
-    storage: window.storage.length === 0 && state.view.inside === null ? before.storage : window.storage,
-    simulatedTo: window.pos.at,
+    storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
+    simulatedTo: reset.pos.at,
     seenTo,
-    branches: updateAbandonedBranches(before, window),
+    branches: updateAbandonedBranches(before, reset),
   }
   const moment = momentOf(frame, recent.slice(-MAX_MOMENT_EVENTS))
   return {
@@ -68,8 +68,8 @@ export function applyRunReset(state: AppState, window: RunResetMessage): AppStat
     run,
     moment,
     view: {
-      ...withValidSelection(state, window),
-      ...(window.reason !== 'seek' && { half: null, line: null, stretch: null }),
+      ...withValidSelection(state, reset),
+      ...(reset.reason !== 'seek' && { half: null, line: null, stretch: null }),
     },
     status: { kind: 'ready' },
   }
@@ -237,30 +237,30 @@ function withSegments(segments: RunState['segments'], more: SimFrameBatch['segme
 }
 
 /** Returns the user's latest action, as long as it is still part of the run. */
-function lastAction(before: RunState, window: RunResetMessage): RunState['lastAction'] {
-  if (window.reason === 'load' || window.reason === 'undo') return null
-  if (window.reason === 'seek') return before.lastAction
+function lastAction(before: RunState, reset: RunResetMessage): RunState['lastAction'] {
+  if (reset.reason === 'load' || reset.reason === 'undo') return null
+  if (reset.reason === 'seek') return before.lastAction
   // The first input of a planned action may still be ahead of the playhead.
-  const index = Math.max(window.done - 1, window.reason === 'act' ? (window.acts.at(-1)?.inputs ?? 0) : 0)
-  return window.recording.inputs[index] ?? null
+  const index = Math.max(reset.done - 1, reset.reason === 'act' ? (reset.acts.at(-1)?.inputs ?? 0) : 0)
+  return reset.recording.inputs[index] ?? null
 }
 
 /**
- * Returns how far a window's run has been played: up to its divergence from the previous run or, for a restored branch,
+ * Returns how far a reset's run has been played: up to its divergence from the previous run or, for a restored branch,
  * as far as before.
  */
-function playedExtentOf({ recording, seenTo, branches }: RunState, window: RunResetMessage): number {
-  if (window.reason === 'seek') return seenTo
-  if (window.reason === 'load') return 0
-  const known = window.reason === 'redo' ? findAbandonedBranch(branches, window.recording) : undefined
-  const fork = recording === null ? null : findRecordingDivergence(recording, window.recording)
-  return known?.seenTo ?? Math.min(seenTo, fork?.at ?? window.pos.at)
+function playedExtentOf({ recording, seenTo, branches }: RunState, reset: RunResetMessage): number {
+  if (reset.reason === 'seek') return seenTo
+  if (reset.reason === 'load') return 0
+  const known = reset.reason === 'redo' ? findAbandonedBranch(branches, reset.recording) : undefined
+  const fork = recording === null ? null : findRecordingDivergence(recording, reset.recording)
+  return known?.seenTo ?? Math.min(seenTo, fork?.at ?? reset.pos.at)
 }
 
 /** Clears a selection that does not exist in the new run, and fills in a selected entry's missing term. */
-function withValidSelection(state: AppState, window: RunResetMessage): AppState['view'] {
+function withValidSelection(state: AppState, reset: RunResetMessage): AppState['view'] {
   const { view } = state
-  const selection = resolveSelection(view.selection, window.world)
+  const selection = resolveSelection(view.selection, reset.world)
   return selection === view.selection ? view : { ...view, selection }
 }
 

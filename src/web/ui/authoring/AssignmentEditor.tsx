@@ -27,6 +27,7 @@ import { formatSeconds } from './authoring-texts.ts'
 import { useAssignmentDraft } from './assignment-draft.ts'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
 
 const change = useAssignmentDraft.setState
 /** Number of actions listed on each side of the setup/solution slider. */
@@ -291,17 +292,16 @@ export function AssignmentEditorStrip() {
   const { recording, setupLength, given } = useSetupLength()
   const { waitsForAlert, alert, goal, customGoal, covered, title, description, author, includesSolution } =
     useAssignmentDraft()
-  const { data, isFresh } = useWorkerQuery(
+  const { data: result, isFresh } = useWorkerQuery(
     recording === null
       ? null
       : {
-          about: 'make-task',
+          kind: 'make-assignment',
           options: { recording, setupLength, waitsForAlert, alert, goal, customGoal, covered },
         },
-    session.queryGuide,
+    session.query,
     { debounceMs: 150 },
   )
-  const result = data?.result
   const offer = result?.ok === true ? result.value : null
   useEffect(() => change({ offer }), [offer])
   // The slider position applies only to this run, so reset it on unmount.
@@ -310,7 +310,7 @@ export function AssignmentEditorStrip() {
   const actions = recording?.inputs.length ?? 0
   if (result?.ok === false)
     return (
-      <EditorStatusStrip headline={t('noTask')} note={result.error}>
+      <EditorStatusStrip headline={t('noTask')} note={formatUserError(result.error)}>
         {none}
       </EditorStatusStrip>
     )

@@ -17,6 +17,7 @@ import {
 import { createDraftStore } from './draft-store.ts'
 import { formatSeconds } from './authoring-texts.ts'
 import styles from './Authoring.module.css'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
 
 const useDraft = createDraftStore<{
   readonly title: string
@@ -129,18 +130,21 @@ export function CaptionEditorStrip() {
   const [captions] = useCaptions()
   const title = useDraft((draft) => draft.title.trim()) || t('someStory')
   const recording = useApp(({ run }) => run.recording)
-  const { data, isFresh } = useWorkerQuery(
-    recording === null || captions.length === 0 ? null : { about: 'captioned', recording, title, captions },
-    session.queryGuide,
+  const { data: result, isFresh } = useWorkerQuery(
+    recording === null || captions.length === 0 ? null : { kind: 'write-story', recording, title, captions },
+    session.query,
     { debounceMs: 300 },
   )
-  const result = data?.result
   const page = isFresh && result?.ok === true ? result.value : null
   const stepCount = new Set(captions.map(({ pos }) => `${pos.at} ${pos.seq}`)).size
   return (
     <EditorStatusStrip
       headline={stepCount === 0 ? t('noCaptions') : t('captioned', { n: stepCount })}
-      note={result?.ok === false ? result.error : t(stepCount === 0 ? 'noCaptionsHow' : 'captionedHow')}
+      note={
+        result?.ok === false
+          ? formatUserError(result.error)
+          : t(stepCount === 0 ? 'noCaptionsHow' : 'captionedHow')
+      }
       links={<OpenOrSaveStoryLinks page={page} open={t('playIt')} />}
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />

@@ -62,9 +62,11 @@ function useUserAttempt() {
   const begins = story?.task?.begins ?? START_POS
   const given = story?.runs[0]?.recording.inputs.length ?? 0
   const result = useWorkerQuery(
-    until === null || recording === null ? null : { about: 'way', text, recording, given, begins, until },
-    session.queryGuide,
-  ).data?.result
+    until === null || recording === null
+      ? null
+      : { kind: 'summarize-attempt', text, recording, given, begins, until },
+    session.query,
+  ).data
   const way: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
   return { isViewingSolution, recording, until, way }
 }
@@ -170,8 +172,7 @@ export function ReceivedAssignmentPanel() {
   const context = useStorySelector((now) => now.context)
   const { text, story, resumes } = context
   const { isViewingSolution, recording, until, way } = useUserAttempt()
-  const result = useWorkerQuery({ about: 'solution', text, seed: story?.seed ?? 1 }, session.queryGuide).data
-    ?.result
+  const result = useWorkerQuery({ kind: 'play-solution', text, seed: story?.seed ?? 1 }, session.query).data
   const authorSolution = result?.ok === true ? result.value : null
   const watch = async (run: Recording): Promise<void> => {
     useStashedAttempt.setState({

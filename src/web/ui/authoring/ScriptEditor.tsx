@@ -149,8 +149,8 @@ export function ScriptEditorStrip() {
   const session = useSession()
   const { typed, caret, error } = useDraft()
   const { text, lineOffset, lateSet } = wrapScriptAsStory(typed, t('someScript'), t('scriptEnd'))
-  const { data, isFresh } = useWorkerQuery({ about: 'draft', text }, session.queryGuide, { debounceMs: 600 })
-  const result = data?.result
+  const { data, isFresh } = useWorkerQuery({ kind: 'check-draft', text }, session.query, { debounceMs: 600 })
+  const result = data?.ok === true ? data.value : null
   const story = isFresh && lateSet === null && result?.ok === true ? result.value : null
   const line = typed.slice(0, caret).split('\n').length + lineOffset
   const late = t('lateSet')

@@ -8,6 +8,7 @@ import {
 import { loadStoryMarkdown } from '../../../model/story/load-guide.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import { createDraftStore } from './draft-store.ts'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
 
 /** The submission links that a teacher has pasted, and the grades computed so far. */
 interface ClassGrades {
@@ -51,8 +52,8 @@ async function gradeOf(
 ): Promise<GradedSubmission['grade']> {
   const page = await loadStoryMarkdown(source, session.store.getState().view.lang)
   if (!page.ok) return page
-  const response = await session.queryGuide({ about: 'attempt', text: page.value.text, run })
-  return response?.result ?? err('this run could not be played')
+  const response = await session.query({ kind: 'grade-attempt', text: page.value.text, run })
+  return response.ok ? response : err(formatUserError(response.error))
 }
 
 export const GRADE_OUTCOMES = ['solvedIt', 'partly', 'not', 'uncounted'] as const

@@ -43,13 +43,13 @@ export async function seekToViolationCause(session: Session): Promise<boolean> {
   const a = session.recording()
   const withAllRules = applySettingChange(a, ENABLE_ALL_RULES)
   if (!withAllRules.ok) return false
-  const view = await session.queryGuide({
-    about: 'two-runs',
+  const comparison = await session.query({
+    kind: 'compare-runs',
     a,
     b: withAllRules.value,
     until: session.playhead(),
   })
-  const divergence = view?.runs.divergence ?? null
+  const divergence = comparison.ok ? comparison.value.divergence : null
   if (divergence === null) return false
   session.pause()
   await session.seek(posAtEndOfInstant(divergence.at))

@@ -7,6 +7,7 @@ import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import { getPlaylistLinks } from '../../../model/story/guide.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
 import type { PlayedStory } from '../../../model/story/story.ts'
+import { tryLoadTranslations } from '../../i18n/translator.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {
@@ -34,17 +35,19 @@ export function useHandoutStories(list: string | null): {
       story: PlayedStory | undefined,
       transition: StoryProse | null,
     ): Promise<HandoutStory> => {
-      const stills =
-        story === undefined ? undefined : (await session.queryGuide({ about: 'stills', story }))?.stills
-      if (story === undefined || stills === undefined) throw new Error('the story could not be simulated')
-      return { story, stills, transition }
+      if (story === undefined) throw new Error('the story could not be simulated')
+      const stills = await session.query({ kind: 'story-stills', story })
+      if (!stills.ok) throw new Error('the story could not be drawn')
+      await tryLoadTranslations(story.lang)
+      return { story, stills: stills.value, transition }
     }
     const all =
       guide === null || list === null
         ? [prepare(open ?? undefined, null)]
         : getPlaylistLinks(guide, list).map(async ({ name, below }) => {
             const text = guide.cards.get(name)?.text ?? ''
-            return prepare((await session.queryGuide({ about: 'story', text, seed: 1 }))?.story, below)
+            const played = await session.query({ kind: 'play-story', text, seed: 1 })
+            return prepare(played.ok ? played.value : undefined, below)
           })
     void Promise.all(all).then(
       (made) => !isCanceled && setStories(made),

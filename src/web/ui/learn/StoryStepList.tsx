@@ -28,11 +28,11 @@ export function StoryStepList({ source }: { readonly source: StoryUrlRef }) {
     const play = async (): Promise<readonly string[]> => {
       const found = await loadStoryMarkdown({ kind, id }, lang)
       const played = found.ok
-        ? await session.queryGuide({ about: 'story', text: found.value.text, seed: 1 })
+        ? await session.query({ kind: 'play-story', text: found.value.text, seed: 1 })
         : null
-      return (
-        played?.story.steps.map(({ say, values }) => partsToPlainText(proseToTextParts(say, values, lang))) ??
-        []
+      if (played?.ok !== true) return []
+      return played.value.steps.map(({ say, values }) =>
+        partsToPlainText(proseToTextParts(say, values, lang)),
       )
     }
     void play()

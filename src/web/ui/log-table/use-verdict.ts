@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 
-import type { MessageFromWorker, WorkerRequest } from '../../../model/protocol/messages.ts'
 import type { LogTableVerdict } from '../../../model/raft-logs/decide.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { useSession } from '../../session/session-context.tsx'
+import { WorkerClient } from '../../session/worker-client.ts'
 
 /** Time in milliseconds that the table must stay unchanged before a search starts. */
 const DEBOUNCE_MS = 200
@@ -25,7 +25,7 @@ export function useVerdict(table: LogTable | null): VerdictSearch {
   const [result, setResult] = useState<{ key: string | null; verdict: LogTableVerdict | 'stopped' } | null>(
     null,
   )
-  const idle = useRef<Worker | null>(null)
+  const idle = useRef<WorkerClient | null>(null)
   const verdict = result !== null && result.key === key ? result.verdict : 'searching'
   const isSearching = verdict === 'searching'
   useEffect(() => {
@@ -36,24 +36,15 @@ export function useVerdict(table: LogTable | null): VerdictSearch {
       if (!signal.aborted) setResult({ key, verdict: 'stopped' })
     }
     const run = async (): Promise<void> => {
-      const worker = idle.current ?? (await session.spawnWorker())
+      const client = idle.current ?? new WorkerClient()
       idle.current = null
-      if (signal.aborted) return worker.terminate()
-      signal.addEventListener('abort', () => idle.current !== worker && worker.terminate())
-      const onMessage = ({ data }: MessageEvent<MessageFromWorker>): void => {
-        if (data.kind === 'crashed' || data.kind === 'refused') stop()
-        if (data.kind !== 'done' || data.response.kind !== 'guide' || data.response.view.about !== 'logs')
-          return
-        idle.current = worker
-        setResult({ key, verdict: data.response.view.verdict })
-      }
-      worker.addEventListener('message', onMessage, { signal })
-      worker.addEventListener('error', stop, { signal })
-      worker.postMessage({
-        kind: 'guide',
-        request: 1,
-        query: { about: 'logs', text: key },
-      } satisfies WorkerRequest)
+      if (!client.isConnected) client.connect(await session.spawnWorker())
+      if (signal.aborted) return client.disconnect()
+      signal.addEventListener('abort', () => idle.current !== client && client.disconnect())
+      const response = await client.request({ kind: 'decide-log-table', text: key })
+      if (!response.ok) return stop()
+      idle.current = client
+      setResult({ key, verdict: response.value })
     }
     const timer = setTimeout(() => void run().catch(stop), DEBOUNCE_MS)
     return () => {
@@ -63,7 +54,7 @@ export function useVerdict(table: LogTable | null): VerdictSearch {
   }, [session, key, isSearching])
   useEffect(
     () => () => {
-      idle.current?.terminate()
+      idle.current?.disconnect()
       idle.current = null
     },
     [],

@@ -147,7 +147,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'no-worker':
       return '模拟未运行。'
     case 'worker-stopped':
-      return `模拟停了：“${r.claim}”。`
+      return `模拟停了：“${r.message}”。`
     case 'bad-recording':
       return `这份运行记录读不了，问题是：“${r.problem}”`
     case 'replay-mismatch':

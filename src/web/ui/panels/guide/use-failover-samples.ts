@@ -25,14 +25,14 @@ export function useFailoverSamples(settings: FailoverSettings | null): readonly 
       let outages: readonly FailoverSample[] = []
       for (let first = 1; first <= FAILOVER_SAMPLE_COUNT && !isCanceled; first += BATCH_SIZE) {
         const last = first + BATCH_SIZE - 1
-        const more = await session.queryGuide({
-          about: 'outages',
+        const more = await session.query({
+          kind: 'measure-failovers',
           settings: JSON.parse(key) as FailoverSettings,
           first,
           last,
         })
-        if (more === null || isCanceled) return
-        outages = [...outages, ...more.outages]
+        if (!more.ok || isCanceled) return
+        outages = [...outages, ...more.value]
         setKnown({ key, outages })
       }
     }

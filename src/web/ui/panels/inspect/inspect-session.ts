@@ -17,8 +17,9 @@ import type { Pos, SimMicros } from '../../../../model/position.ts'
 import { recordingToJson } from '../../../../model/recording/recording-json.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { downloadBlob } from '../../kit/download-blob.ts'
-import { InspectWorkerClient } from './inspect-worker-client.ts'
 import type { DataDirDryRun } from './dry-run.ts'
+import { WorkerClient } from '../../../session/worker-client.ts'
+import { formatUserError } from '../../../../model/recording/user-error-text.ts'
 
 /** Simulated time shown before a dry run's first action, so that the user sees the cluster's initial state. */
 const LEAD_IN_MICROS: SimMicros = 300_000
@@ -79,7 +80,7 @@ type ReadResult = Result<InspectDocument['content'], InspectError>
  */
 export class InspectSession {
   state: InspectorState = { documents: [], current: null, problem: null, draft: '' }
-  private readonly workers = new Map<number, InspectWorkerClient>()
+  private readonly workers = new Map<number, WorkerClient>()
   private ids = 0
   private readonly listeners = new Set<() => void>()
   /** The `dataDirs` config value of the run that was created from the user's files, or null if there is no such run. */
@@ -120,9 +121,10 @@ export class InspectSession {
     const worker = await this.session.spawnWorker().catch((error: unknown) => String(error))
     if (typeof worker === 'string') return fail({ kind: 'died', reason: worker })
     if (!this.has(id)) return worker.terminate()
-    const client = new InspectWorkerClient(worker, (reason) => fail({ kind: 'died', reason }))
+    const client = new WorkerClient({ onCrash: ({ message }) => fail({ kind: 'died', reason: message }) })
+    client.connect(worker)
     this.workers.set(id, client)
-    const text = await client.query({ about: 'open-text', files })
+    const text = await queryFiles(client, { about: 'open-text', files })
     if (!text.ok) return fail({ kind: 'refused', reason: text.error })
     const isText = text.value.found || isPasted
     const content = await (isText ? this.readText(id, client) : readDataDirs(client, files))
@@ -134,9 +136,9 @@ export class InspectSession {
   }
 
   /** Reads the text files that the worker has opened, slice by slice, and updates the document's progress. */
-  private async readText(id: number, client: InspectWorkerClient): Promise<ReadResult> {
+  private async readText(id: number, client: WorkerClient): Promise<ReadResult> {
     for (;;) {
-      const response = await client.query({ about: 'read-text' })
+      const response = await queryFiles(client, { about: 'read-text' })
       if (!response.ok) return err({ kind: 'refused', reason: response.error })
       const { progress } = response.value
       if (progress.state === 'reading') {
@@ -187,7 +189,7 @@ export class InspectSession {
   /** Sends a query to the worker of the displayed document. */
   query<Q extends InspectQuery>(request: Q): Promise<Result<InspectResponseOf<Q>>> {
     const worker = this.workers.get(this.state.current?.id ?? 0)
-    return worker === undefined ? Promise.resolve(err('Nothing is open.')) : worker.query(request)
+    return worker === undefined ? Promise.resolve(err('Nothing is open.')) : queryFiles(worker, request)
   }
 
   /** Loads the opened data dirs as the session's run. Returns an error message, or null on success. */
@@ -266,7 +268,7 @@ export class InspectSession {
   }
 
   private stopWorker(id: number): void {
-    this.workers.get(id)?.terminate('The files were closed.')
+    this.workers.get(id)?.disconnect({ why: 'words', text: 'The files were closed.' })
     this.workers.delete(id)
   }
 
@@ -309,11 +311,8 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   }
 }
 
-async function readDataDirs(
-  client: InspectWorkerClient,
-  files: readonly UserOpenedFile[],
-): Promise<ReadResult> {
-  const response = await client.query({ about: 'open', files: filterEtcdFiles(files) })
+async function readDataDirs(client: WorkerClient, files: readonly UserOpenedFile[]): Promise<ReadResult> {
+  const response = await queryFiles(client, { about: 'open', files: filterEtcdFiles(files) })
   if (response.ok) return ok({ kind: 'files', opened: response.value.opened })
   const reason = response.error
   return err(reason === NO_ETCD_FILES ? { kind: 'nothing', reason: '' } : { kind: 'refused', reason })
@@ -346,4 +345,13 @@ function titleFromFiles(files: readonly UserOpenedFile[]): string {
         .map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
         .slice(0, 3)
         .join(', ')
+}
+
+/** Sends a query to the worker that holds a document's files. Errors are in English. */
+async function queryFiles<Q extends InspectQuery>(
+  client: WorkerClient,
+  query: Q,
+): Promise<Result<InspectResponseOf<Q>>> {
+  const response = await client.request({ kind: 'inspect', query })
+  return response.ok ? ok(response.value as InspectResponseOf<Q>) : err(formatUserError(response.error))
 }

@@ -12,7 +12,7 @@ import type { StorageRecorder } from './views/storage-steps.ts'
 
 const RECENT = 200
 
-/** Builds the `window` report: everything the page needs to render the run's current position. */
+/** Builds the `reset` report: everything the page needs to render the run's current position. */
 export function buildRunResetMessage(
   epoch: number,
   reason: RunResetMessage['reason'],
@@ -22,7 +22,7 @@ export function buildRunResetMessage(
 ): RunResetMessage {
   const { sim, history, recording } = run
   return {
-    kind: 'window',
+    kind: 'reset',
     epoch,
     reason,
     recording,

@@ -1,0 +1,18 @@
+import { JSON_FLAG } from '../../node/cli/flags.ts'
+import { inspectCommand } from '../../node/cli/inspect.ts'
+import type { CliCommandSpec } from '../../node/cli/program.ts'
+
+export const inspect: readonly CliCommandSpec[] = [
+  {
+    usage: 'inspect [paths...]',
+    description: 'Analyze real data directories, backups, logs or etcdctl output.',
+    options: {
+      '--plan': 'also print a recovery plan',
+      '--text <file>': 'read logs (more files may follow), an error or etcdctl output; "-" is standard input',
+      '--release <version>': 'etcd release that would start from the files',
+      ...JSON_FLAG,
+    },
+    examples: ['inspect /var/lib/etcd --plan', 'inspect --text etcd.log'],
+    run: inspectCommand,
+  },
+]

@@ -1,0 +1,102 @@
+import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
+import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
+import type { Recording } from '../model/recording/recording.ts'
+import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
+import type * as planner from './plan/planner.ts'
+import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
+import type * as lines from './run-line.ts'
+import type { StorageRecorder } from './views/storage-steps.ts'
+
+/** The worker's lazily loaded code: the handler of each query, and the code that only some commands need. */
+export interface WorkerChunks extends QueryHandlers {
+  /** Runs lab script and etcdctl. */
+  readonly line: typeof lines
+  /** Plans the actions that take several inputs. */
+  readonly plan: typeof planner
+  /** Follows the member that the inside view shows. */
+  readonly storage: typeof StorageRecorder
+  /** The invariant checkers for Raft and etcd. */
+  readonly checkers: readonly InvariantDefinition[]
+  /** Validates the data dirs that a run starts from. */
+  readonly dirs: typeof validateDataDirs
+}
+
+export type ChunkName = keyof WorkerChunks
+
+/** Functions that load chunks. A request fails with `not-loaded` if a loader that it needs is missing or rejects. */
+export type ChunkLoaders = { readonly [Name in ChunkName]?: () => Promise<WorkerChunks[Name]> }
+
+const CORE_LOADERS: ChunkLoaders = {
+  line: () => import('./run-line.ts'),
+  plan: () => import('./plan/planner.ts'),
+  storage: async () => (await import('./views/storage-steps.ts')).StorageRecorder,
+  checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
+  dirs: async () => (await import('../model/data-dirs/parse-data-dirs.ts')).validateDataDirs,
+  panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
+  'play-story': async () => (await import('./guide/story-queries.ts')).handlePlayStory,
+  'grade-run': async () => (await import('./guide/story-queries.ts')).handleGradeRun,
+  'measure-failovers': async () => (await import('./guide/story-queries.ts')).handleMeasureFailovers,
+  'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,
+  'check-goal': async () => (await import('./guide/story-queries.ts')).handleCheckGoal,
+  'compare-runs': async () => (await import('./guide/compare-query.ts')).handleCompareRuns,
+  'decide-log-table': async () => (await import('./guide/log-table-query.ts')).handleDecideLogTable,
+  'make-assignment': async () => (await import('./guide/assignment-queries.ts')).handleMakeAssignment,
+  'write-story': async () => (await import('./guide/assignment-queries.ts')).handleWriteStory,
+  'play-solution': async () => (await import('./guide/assignment-queries.ts')).handlePlaySolution,
+  'summarize-attempt': async () => (await import('./guide/assignment-queries.ts')).handleSummarizeAttempt,
+  'grade-attempt': async () => (await import('./guide/assignment-queries.ts')).handleGradeAttempt,
+  'check-draft': async () => (await import('./guide/assignment-queries.ts')).handleCheckDraft,
+}
+
+/** Returns the loaders of the core and of the given features. */
+export function collectChunkLoaders(features: readonly WorkerFeature[]): ChunkLoaders {
+  const loaders = { ...CORE_LOADERS }
+  for (const feature of features) Object.assign(loaders, feature)
+  return loaders
+}
+
+/** The chunks that each command needs, ignoring `false`. `current` is the recording of the displayed run. */
+const COMMAND_CHUNKS: {
+  readonly [K in keyof RunCommands]: (
+    command: WorkerRequest<K>,
+    current: Recording | null,
+  ) => readonly (ChunkName | false)[]
+} = {
+  load: ({ at, inside, recording: { config } }) => [
+    inside != null && 'storage',
+    config.dataDirs !== undefined && 'dirs',
+    // Unless the first frame can show a violation, the checkers load after it. Imported data dirs are never checked.
+    config.dataDirs === undefined && (at !== null || config.rulesOff.length > 0) && 'checkers',
+  ],
+  open: ({ member }) => [member !== null && 'storage'],
+  seek: () => [],
+  act: (_, current) => [hasConsoleInput(current) && 'line'],
+  plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
+  line: () => ['line'],
+  undo: (_, current) => [hasConsoleInput(current) && 'line'],
+  redo: () => [],
+  return: () => [],
+}
+
+/** Returns true if console commands may still be running. They create inputs, so changing the run must continue them. */
+function hasConsoleInput(recording: Recording | null): boolean {
+  return recording?.typed !== undefined
+}
+
+/** Distinguishes commands from queries. */
+export function isRunCommand(request: WorkerRequest): request is WorkerRequest<keyof RunCommands> {
+  return request.kind in COMMAND_CHUNKS
+}
+
+/** Returns the chunks that must be loaded before a request is handled. A query needs only its handler. */
+export function requiredChunks(request: WorkerRequest, current: Recording | null): readonly ChunkName[] {
+  return isRunCommand(request) ? commandChunks(request, current) : [request.kind]
+}
+
+function commandChunks<K extends keyof RunCommands>(
+  command: WorkerRequest<K>,
+  current: Recording | null,
+): readonly ChunkName[] {
+  const kind: K = command.kind
+  return COMMAND_CHUNKS[kind](command, current).filter((name) => name !== false)
+}

@@ -1,0 +1,30 @@
+import { err, type Result } from '../base/result.ts'
+import { MAX_RUN_MICROS, type Pos } from '../model/position.ts'
+import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
+import type { UserError } from '../model/recording/user-error.ts'
+import type { SeekableRun } from './seekable-run.ts'
+
+/**
+ * Responds to a query of kind `K`. An error may be an English message. An exception stops the worker.
+ * @param run The displayed run, which the handler must not move or change. Null if none is loaded.
+ */
+export type QueryHandler<K extends keyof WorkerQueries> = (
+  query: WorkerQuery<K>,
+  run: SeekableRun | null,
+) => Result<WorkerQueries[K]['response'], UserError | string>
+
+/** Query handlers by kind. */
+export type QueryHandlers = { readonly [K in keyof WorkerQueries]: QueryHandler<K> }
+
+/** A feature's entry in `src/features/worker.ts`: for each kind of query that it declares, a function that loads the handler. */
+export type WorkerFeature = { readonly [K in keyof WorkerQueries]?: () => Promise<QueryHandler<K>> }
+
+/** Wraps the handler of a query about position `at` of the displayed run. The query fails if there is no such position. */
+export function withRun<Query extends { readonly at: Pos }, Response>(
+  handle: (query: Query, run: SeekableRun) => Result<Response, UserError>,
+): (query: Query, run: SeekableRun | null) => Result<Response, UserError> {
+  return (query, run) => {
+    if (run === null) return err({ why: 'no-run' })
+    return query.at.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : handle(query, run)
+  }
+}
