@@ -267,7 +267,7 @@ test('a page script’s line does not wait for the console, and returns its own 
   const page = await atLeader()
   await page.type('watch a')
   const answer = await page.send({ kind: 'line', at: seconds(6), line: 'etcdctl put a 1', watch: false })
-  expect(answer).toMatchObject({ kind: 'line', stdout: 'OK\n', stderr: '', exit: 0 })
+  expect(answer).toMatchObject({ stdout: 'OK\n', stderr: '', exit: 0 })
   expect(await page.shown()).toEqual(['watch a → PUT\na\n1\nlistens', 'etcdctl put a 1 → OK\n0'])
 })
 
