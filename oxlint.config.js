@@ -39,7 +39,9 @@ const REACT_RULES = `
  * The simulator's folders. Their results must be identical in every JavaScript engine, so they may not use clocks,
  * unseeded randomness, locales or inexact math.
  */
-const ENGINE_FILES = ['base', 'model', 'etcd', 'sim', 'worker'].map((name) => `src/${name}/**`)
+const ENGINE_FILES = ['base', 'model', 'etcd', 'sim', 'worker', 'features/*/model', 'features/*/worker'].map(
+  (name) => `src/${name}/**`,
+)
 const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan atan2 random'
 const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
@@ -88,7 +90,7 @@ export default defineConfig({
     },
     { files: ['**/*.config.ts', 'e2e/guide-server.ts'], rules: { 'import/no-default-export': 'off' } },
     {
-      files: ['src/**/*.test.{ts,tsx}', 'tests/**', 'e2e/**'],
+      files: ['src/**/*.test.{ts,tsx}', '**/tests/**', '**/e2e/**'],
       rules: {
         'typescript/no-non-null-assertion': 'off',
         // Playwright requires a destructuring pattern as a fixture's first parameter, even an empty one.

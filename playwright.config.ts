@@ -11,7 +11,7 @@ const V8_FLAGS =
 
 /** Tests the site in `dist/` in Chromium, so build first. */
 export default defineConfig({
-  testDir: 'e2e',
+  testMatch: '**/e2e/*.spec.ts',
   outputDir: 'test-results',
   // Babel would take a minute to transform the engine. `load-typescript.mjs` loads its sources, and this is its bundle.
   build: { external: ['**/etcdscope-*/main.mjs'] },

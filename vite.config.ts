@@ -26,7 +26,7 @@ const SINGLE_STARTUP_CHUNK: Rolldown.CodeSplittingOptions = {
  * faster.
  */
 const NODE_NATIVE_MODULES =
-  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)))\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(i18n|scene)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
 /**
  * One build works everywhere: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
@@ -63,9 +63,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
       onLog(level, log, report) {
-        // English belongs in the startup chunk, although the pattern that loads a language matches it too.
-        const isEnglish =
-          log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('i18n/en/language.ts')
+        // English is bundled with the code that uses it, although the pattern that loads a language matches it too.
+        const isEnglish = log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('i18n/en/')
         if (!isEnglish) report(level, log)
       },
       output: {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 
-import { loadTranslations } from '../src/web/i18n/translator.ts'
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
 import type { StageLayer } from '../src/model/protocol/view/layers.ts'
 import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
@@ -16,6 +15,7 @@ import { readGuide } from '../src/node/cli/read-guide.ts'
 import { STORY_FIGURES } from '../src/web/ui/panels/subject/StoryFigure.tsx'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
+import { loadTranslations } from '../src/web/i18n/texts.ts'
 
 const STAGES = [
   { width: 1366, height: 531 },

@@ -18,7 +18,9 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 const code = files.filter(
   (file) => /\.(ts|tsx|mjs|js|css)$/.test(file) && !file.startsWith('tests/fixtures/'),
 )
-const source = code.filter((file) => /^(src|tests\/support)\//.test(file))
+/** A feature's counterparts of the top-level `e2e/` and `tests/`. */
+const FEATURE_TESTS = /^src\/features\/[^/]+\/(e2e|tests)\//
+const source = code.filter((file) => /^(src|tests\/support)\//.test(file) && !FEATURE_TESTS.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 
 /**
@@ -27,7 +29,7 @@ const read = (file: string): string => readFileSync(root + file, 'utf8')
 const KNOWN_LONG: Readonly<Record<string, number>> = {}
 
 /** Text catalogs and design tokens are exempt from the length limit. */
-const LENGTH_EXEMPT = /(^src\/web\/i18n\/|tokens\.css$)/
+const LENGTH_EXEMPT = /(\/i18n\/|tokens\.css$)/
 
 test('the convention checks find the source files', () => {
   expect(source.length).toBeGreaterThan(20)
@@ -194,10 +196,11 @@ test('only the language folders and the list of languages name a language or con
     new RegExp(`['/.]${translated}\\b|\\b${translated}[:,]`),
   ]
   const found = code
+    .filter((file) => !FEATURE_TESTS.test(file))
     .filter(
       (file) => /^(src|tools)\/.*(?<!\.test)\.(tsx?|mjs)$/.test(file) && !LANGUAGE_EXEMPT.includes(file),
     )
-    .filter((file) => !LANGS.some((lang) => file.startsWith(`src/web/i18n/${lang}/`)))
+    .filter((file) => !LANGS.some((lang) => file.includes(`/i18n/${lang}/`)))
     .flatMap((file) =>
       read(file)
         .split('\n')

@@ -22,9 +22,20 @@ const LAYERS = {
   web: ['i18n', 'scene', 'session', 'ui api', 'boot', 'app'],
 }
 
+/** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */
+const FEATURE_PARTS = {
+  model: ['model', 'model'],
+  worker: ['worker', 'model worker'],
+  embed: ['embed', 'model embed'],
+  i18n: ['web', 'model embed i18n'],
+  web: ['web', 'model i18n web'],
+}
+const REGISTRY = '^src/features/[^/]+$'
+const ENTRY_POINTS = '^src/(web/app|worker|node/cli)/main[.]tsx?$'
+
 const root = fileURLToPath(new URL('..', import.meta.url))
 const anyOf = (names) => `(${names.trim().split(/ +/).join('|')})`
-const pathNot = '[.]test[.]tsx?$'
+const pathNot = '[.]test[.]tsx?$|^src/features/[^/]+/(e2e|tests)/'
 const rules = [
   { name: 'no import cycles, even of types', from: {}, to: { circular: true } },
   {
@@ -33,14 +44,48 @@ const rules = [
     to: { path: '^src/web/ui/panels/[^/]+/', pathNot: '^src/web/ui/panels/$1/' },
   },
   { name: 'only tests import from tests/', from: { path: '^src/', pathNot }, to: { path: '^tests/' } },
-  ...readdirSync(`${root}src`).map((folder) => ({
-    name: `src/${folder} may import only: ${MAY_IMPORT[folder] ?? '(add it to tools/layers.mjs)'}`,
-    from: { path: `^src/${folder}/`, pathNot },
-    // The page imports the URL of the worker's entry point, not its code.
+  {
+    name: 'only its registry line imports a feature',
+    from: { pathNot: '^src/features/' },
+    to: { path: '^src/features/[^/]+/' },
+  },
+  {
+    name: 'only an entry point imports a registry',
+    from: { path: '^src/', pathNot: `${ENTRY_POINTS}|${pathNot}` },
+    to: { path: REGISTRY },
+  },
+  {
+    name: 'features do not import each other',
+    from: { path: '^src/features/([^/]+)/' },
+    to: { path: '^src/features/[^/]+/', pathNot: '^src/features/$1/' },
+  },
+  {
+    name: "a manifest loads its feature's code with import(), so that a first visit does not",
+    from: { path: '^src/features/[^/]+/(web|worker)[.]tsx?$' },
     to: {
-      pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder] ?? ''}`)}(/|$)|^src/worker/main[.]ts$`,
+      path: '^src/features/',
+      pathNot: '/i18n/labels[.]ts$',
+      dynamic: false,
+      dependencyTypesNot: ['type-only'],
+    },
+  },
+  ...Object.entries(FEATURE_PARTS).map(([part, [folder, parts]]) => ({
+    name: `a feature's ${part} may import only src/${folder}, what that may import, and its own ${parts}`,
+    from: { path: `^src/features/[^/]+/${part}[/.]`, pathNot },
+    to: {
+      pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder]}`)}(/|$)|^src/features/[^/]+/${anyOf(parts)}/`,
     },
   })),
+  ...readdirSync(`${root}src`)
+    .filter((folder) => folder !== 'features')
+    .map((folder) => ({
+      name: `src/${folder} may import only: ${MAY_IMPORT[folder] ?? '(add it to tools/layers.mjs)'}`,
+      from: { path: `^src/${folder}/`, pathNot },
+      // The page imports the URL of the worker's entry point, not its code.
+      to: {
+        pathNot: `^(src/|node_modules/)?${anyOf(`${folder} ${MAY_IMPORT[folder] ?? ''}`)}(/|$)|^src/worker/main[.]ts$|${REGISTRY}`,
+      },
+    })),
   ...Object.entries(LAYERS).flatMap(([folder, layers]) =>
     layers.map((layer, i) => ({
       name: `src/${folder} is layered: ${layers.join(' < ')}`,

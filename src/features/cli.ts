@@ -1,5 +1,2 @@
 // The features that add commands to `etcdscope`, one per line. Each exports a list of `CliCommandSpec`.
 export { inspect } from './inspect/cli.ts'
-
-// Keeps this file a module when it lists no features.
-export {}

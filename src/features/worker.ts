@@ -1,5 +1,2 @@
 // The features that add queries to the worker, one per line. Each exports a `WorkerFeature`.
 export { inspect } from './inspect/worker.ts'
-
-// Keeps this file a module when it lists no features.
-export {}

@@ -1,11 +1,16 @@
 import fc from 'fast-check'
+import { beforeAll } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
-import { loadTranslations } from '../../src/web/i18n/translator.ts'
+import '../../src/web/i18n/translator.ts'
 import { caseCount } from '../support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
+import { loadTranslations } from '../../src/web/i18n/texts.ts'
 
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
 
 /** Load all languages up front. A page loads only the one that it shows. */
-await Promise.all(LANGS.map(loadTranslations))
+const loadAllLanguages = async () => void (await Promise.all(LANGS.map(loadTranslations)))
+await loadAllLanguages()
+// A test file's imports may have declared more texts.
+beforeAll(loadAllLanguages)

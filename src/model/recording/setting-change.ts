@@ -58,3 +58,6 @@ export function suggestComparisonSettings(config: ClusterConfig): readonly Compa
     })),
   ]
 }
+
+/** The change that turns every Raft safety rule back on. */
+export const ENABLE_ALL_RULES: ComparisonSettingChange = { key: 'rulesOff', value: '' }

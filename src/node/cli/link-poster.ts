@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs'
 
 import { LANGS } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { parseUrlHash, storyRefFromUrlHash, type UrlHashState } from '../../web/api/url-state.ts'
+import { parseUrlHash, type UrlHashState } from '../../web/api/url-state.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
 import { buildHexPalettes } from '../prerender/palette.ts'
 import { drawRunPoster, drawStepPoster } from '../prerender/poster-scene.ts'
 import { START_POS } from '../../model/position.ts'
@@ -14,6 +13,8 @@ import { serializePoster, type PosterDrawing, type SvgPoster } from '../../web/u
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { drawPlaygroundPoster } from '../prerender/playground-files.ts'
 import { readGuide } from './read-guide.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
+import { storyRefFromUrlHash } from '../../web/session/pages.ts'
 
 /** Renders the poster for the moment that a URL hash opens. */
 export async function renderLinkPoster(hash: string): Promise<Result<SvgPoster>> {

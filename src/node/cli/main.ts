@@ -14,7 +14,7 @@ import { raftLogsCommand } from './raft-logs.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
 import { swarmFuzzCommand } from './swarm.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 
 const CORE_COMMANDS: readonly CliCommandSpec[] = [
   {

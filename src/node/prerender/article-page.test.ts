@@ -7,9 +7,9 @@ import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
 import { ARTICLE_PAGE } from '../../model/story/source.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { partsToPlainText } from '../../web/i18n/text-part.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildArticlePage, listArticleFigures, type FigureAttributes } from './article-page.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 
 /** The 21 claims that the article must show, each with its figure and the words of a caption that makes the point. */
 const CLAIMS: readonly (readonly [claim: string, figure: string, caption: string])[] = [

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
 import { decodePrebuiltStory, formatPrebuiltStoryScript } from '../../web/session/prebuilt-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 
 test.each(LANGS)(
   'the gallery lists the playgrounds, then every story but the drills, once each (%s)',

@@ -11,7 +11,7 @@ import {
 import type { Guide } from '../../model/story/guide.ts'
 import { pageNameToStoryRef } from '../../model/story/source.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
+import { parseBugCatalogPage } from '../../model/story/bug-catalog-page.ts'
 import { html, type SafeHtml } from './html.ts'
 import type { StaticGuidePage } from './page-template.ts'
 

@@ -4,7 +4,6 @@ import { beforeAll, expect, test } from 'vitest'
 import { playBuiltInStory } from '../../../tests/play-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { loadGlossary } from '../../web/i18n/story-texts.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
 import {
   prerenderStoryFiles,
   prerenderGuideIndexFiles,
@@ -14,6 +13,7 @@ import {
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
 import { staticStoryBaseName } from './story-pages.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
 let options: PrerenderOptions

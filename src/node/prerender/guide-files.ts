@@ -9,7 +9,7 @@ import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model
 import { isArticle } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
-import { parseBugCatalogPage } from '../../web/ui/bug-catalog/bug-catalog-page.ts'
+import { parseBugCatalogPage } from '../../model/story/bug-catalog-page.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
 import { buildArticlePage } from './article-page.ts'
@@ -141,7 +141,7 @@ function bugCardFiles(
   const texts = [
     title,
     proseToText(description),
-    getLanguagePack(lang).catalogs.bugCatalog[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
+    getLanguagePack(lang).catalogs.guidePages[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
       releases,
     }),
     String(entry.bug.issue),

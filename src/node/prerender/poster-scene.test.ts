@@ -4,7 +4,6 @@ import { playBuiltInStory, playStoryOrThrow } from '../../../tests/play-story.ts
 import { findMissingSubjects, listWrittenKeys } from '../../../tests/support/caption-subjects.ts'
 import { LANGS } from '../../base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
-import { loadTranslations } from '../../web/i18n/translator.ts'
 import { listDrawnItems, textBox, type Mark } from '../../web/scene/mark.ts'
 import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
@@ -13,6 +12,7 @@ import { listPrerenderedStories } from './guide-files.ts'
 import { drawPlaygroundPoster } from './playground-files.ts'
 import { drawStepPoster } from './poster-scene.ts'
 import { IS_FULL_SCALE, sampleEvery } from '../../../tests/support/scale.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 
 /** The marks that the posters draw themselves, which stand for the page's HTML figures. */
 const FIGURE_IDS = ['figure', 'member', 'about', 'is']

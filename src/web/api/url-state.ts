@@ -1,7 +1,6 @@
 import { fromBase64url } from '../../base/base64url.ts'
 import { toBinaryString } from '../../base/binary-string.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { parseSettingChange } from '../../model/recording/setting-change.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
@@ -17,12 +16,11 @@ import { applyClusterSetting, validateClusterConfig } from '../../model/recordin
 import type { EmbedSettings, UiViewState, AppSelection } from '../session/store/app-state.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
-import { STORY_KINDS, type StoryUrlRef } from '../../model/story/source.ts'
-import { AUTHORING_EDITOR_IDS } from '../session/route.ts'
 import { MAX_STORY_STEP } from '../../embed/element/frame-url.ts'
 import { PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/element/playground.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
 import { LANGS } from '../../base/lang.ts'
+import { storyRefFromUrlHash, getPage, parseRoute, listPages } from '../session/pages.ts'
 
 export { formatUrlHash }
 export type UrlHashState = UrlHashParams
@@ -79,7 +77,7 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
     }
     const read =
       (Object.hasOwn(KEY_PARSERS, key) ? KEY_PARSERS[key] : null) ??
-      (key.startsWith('set.') ? setting(key.slice(4)) : null)
+      (key.startsWith('set.') ? setting(key.slice(4)) : pageKey(key))
     if (read === null) {
       warnings.push(`"${key.slice(0, 40)}" in the URL is unknown and was ignored.`)
       continue
@@ -136,7 +134,10 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
     return { recording: state.recording, at: state.at, warnings, errors: [] }
   }
   // Embeds, comparisons and explicit seeds show the first election, and a story loads its own run.
-  const isPlayground = state.embed === null && state.compared === null && storyRefFromUrlHash(state) === null
+  const isPlayground =
+    state.embed === null &&
+    !getPage(parseRoute(state).page).isSideBySide &&
+    storyRefFromUrlHash(state) === null
   const startsSettled = state.panel === 'members' || (isPlayground && !isCustom)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
@@ -188,16 +189,6 @@ function checkConfig(config: ClusterConfig): Result<unknown> {
   return problem === null ? parseClusterConfig(config) : err(problem)
 }
 
-/** Returns the story that the URL names, or null. */
-export function storyRefFromUrlHash(state: UrlHashState): StoryUrlRef | null {
-  const list = state.playlist === null ? {} : { list: state.playlist }
-  for (const kind of STORY_KINDS) {
-    const id = state[kind]
-    if (id !== null) return { kind, id, ...(kind !== 'story' && list) }
-  }
-  return state.playlist === null ? null : { kind: 'scene', id: '', ...list }
-}
-
 /** Returns the view settings given in the URL. Omitted settings keep the user's preferences. */
 export function viewStateFromUrlHash(state: UrlHashState): Partial<UiViewState> {
   const view: Mutable<Partial<UiViewState>> = {}
@@ -229,10 +220,6 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   __proto__: null as never,
   v: (_draft, value) => (value === '1' ? null : { is: 'other-version' }),
   page: keyParser(parseName, (draft, value) => (draft.page = value)),
-  create: keyParser(oneOf(AUTHORING_EDITOR_IDS), (draft, value) => (draft.editor = value)),
-  logs: keyParser(ok, (draft, value) => (draft.logs = value)),
-  answers: keyParser(oneOf(['0', '1']), (draft, value) => (draft.answers = value === '1')),
-  class: keyParser(integerIn(0, 999_999_999), (draft, value) => (draft.classSeed = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),
   revealed: keyParser(parsePosInRun, (draft, value) => (draft.revealedAt = value)),
   tour: keyParser(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
@@ -267,13 +254,12 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   until: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.until = value)),
   playground: keyParser(oneOf(PLAYGROUND_VIEWS), (draft, value) => (draft.playground = value)),
   present: keyParser(oneOf(['0', '1']), (draft, value) => (draft.present = value === '1')),
-  compare: keyParser(withUrlError(parseSettingChange), (draft, value) => (draft.compared = value)),
   engine: keyParser(parseEngine, (draft, value) => (draft.engine = value)),
   expect: keyParser(withUrlError(parseLinkFingerprint), (draft, value) => (draft.expect = value)),
   allow: keyParser(parseOrigins, (draft, value) => (draft.allow = value)),
 }
 
-/** Every key of the URL hash, except for `set.*`. */
+/** Every key of the URL hash, except for `set.*` and the keys of features' pages. */
 export const URL_KEYS = Object.keys(KEY_PARSERS)
 
 function setting(key: string): KeyParser {
@@ -283,14 +269,28 @@ function setting(key: string): KeyParser {
   }
 }
 
-function oneOf<const T extends string>(options: readonly T[]): (text: string) => UrlParseResult<T> {
+/** Returns the parser of a key that a page declares, or null if none does. */
+function pageKey(key: string): KeyParser | null {
+  const validate = listPages().find(({ keys = {} }) => Object.hasOwn(keys, key))?.keys?.[key]
+  if (validate === undefined) return null
+  return (draft, value) => {
+    const checked = validate(value)
+    if (!checked.ok) return checked.error
+    draft.pageKeys = { ...draft.pageKeys, [key]: value }
+    return null
+  }
+}
+
+/** Returns a parser for a URL value that must be one of `options`. */
+export function oneOf<const T extends string>(options: readonly T[]): (text: string) => UrlParseResult<T> {
   return (text) => {
     const found = options.find((option) => option === text)
     return found === undefined ? err({ is: 'not-one-of', options }) : ok(found)
   }
 }
 
-function integerIn(low: number, high: number): (text: string) => UrlParseResult<number> {
+/** Returns a parser for a URL value that must be an integer from `low` to `high`, inclusive. */
+export function integerIn(low: number, high: number): (text: string) => UrlParseResult<number> {
   return (text) => {
     const value = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN
     return value >= low && value <= high ? ok(value) : err({ is: 'not-integer', min: low, max: high })
@@ -330,7 +330,7 @@ function parseSpeed(text: string): UrlParseResult<'director' | number> {
 }
 
 /** Adapts a parser that fails with a message into one that fails with a `UrlError`. */
-function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => UrlParseResult<T> {
+export function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => UrlParseResult<T> {
   return (text) => {
     const read = parse(text)
     return read.ok ? read : err({ is: 'words', text: read.error })

@@ -1,7 +1,7 @@
 import { type Lang, LANGUAGES } from '../../base/lang.ts'
 import { useEffect, useState } from 'react'
 
-import { loadTranslations, getTranslator, loadedLangOrDefault } from '../i18n/translator.ts'
+import { getTranslator } from '../i18n/translator.ts'
 import { LangContext } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -9,7 +9,10 @@ import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/kit/why-context.tsx'
 import { ElectionAnnouncer } from './ElectionAnnouncer.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { routeSpec } from './routes.tsx'
+import { loadTranslations, loadedLangOrDefault } from '../i18n/texts.ts'
+import { getPage } from '../session/pages.ts'
+import { RunScreen } from './RunScreen.tsx'
+import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
 
 export function App({ session }: { readonly session: Session }) {
   return (
@@ -28,7 +31,10 @@ function Page() {
   return (
     <LangContext value={lang}>
       <ElectionAnnouncer />
-      <WhyCardProvider>{routeSpec(route).render(route)}</WhyCardProvider>
+      <WhyCardProvider>
+        {getPage(route.page).render?.(route) ?? <RunScreen />}
+        <FeatureSlot name="overlay" />
+      </WhyCardProvider>
     </LangContext>
   )
 }

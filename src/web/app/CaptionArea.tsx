@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, use } from 'react'
 
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { StoryMachineState } from '../session/machines/story-machine.ts'
@@ -8,8 +8,8 @@ import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
-import { LazyAuthoringStrip, useAuthoringMode } from './use-authoring-mode.ts'
 import { LinePrompt } from '../ui/stage/LinePrompt.tsx'
+import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
 const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)
 const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.tsx')).TourStrip)
@@ -23,22 +23,18 @@ export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | '
   return manner === 'story' || manner === 'exercise' ? manner : undefined
 }
 
-/** Area below the stage that shows the authoring strip, the open story's caption or the run's live narration. */
+/** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
 export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
-  const mode = useAuthoringMode()
+  const renderCaption = use(TaskPanelContext)?.renderCaption
   const defaultCaption = <DefaultCaption armed={armed} />
-  if (mode === null) return defaultCaption
+  if (renderCaption === undefined) return defaultCaption
   const around = (strip: ReactNode): ReactNode => (
     <Notices>
       {strip}
       {armed && <CaptionAreaToolPrompt />}
     </Notices>
   )
-  return (
-    <LazyAuthoringStrip mode={mode} withNotices={around}>
-      {defaultCaption}
-    </LazyAuthoringStrip>
-  )
+  return renderCaption(defaultCaption, around)
 }
 
 function DefaultCaption({ armed }: { readonly armed: boolean }) {

@@ -1,4 +1,4 @@
-import type { CSSProperties } from 'react'
+import { type CSSProperties, use } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { isStoryNarrating } from '../session/machines/story-machine.ts'
@@ -20,11 +20,11 @@ import styles from './MainLayout.module.css'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 import { StageBody } from './StageBody.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
-import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
 import { useTourPhase } from './use-tour-phase.ts'
 import { useViewport } from './use-viewport.ts'
 import { ViewTabs } from '../ui/stage/ViewTabs.tsx'
+import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
@@ -52,8 +52,8 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const canOpenTimeline = !isPlayground || isDetailsOpen
   // In a low window, as at 200% zoom, the detailed timeline would leave the panel one row.
   const isTimelineOpen = canOpenTimeline && (wantsTimeline ?? (isPlayground && height >= 560))
-  const authoringMode = useAuthoringMode()
-  const isWide = page === 'inspect' || authoringMode === 'grades'
+  const task = use(TaskPanelContext)
+  const isWide = task?.isWide === true
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
   const hasSide = hasPanels || showsWhyCard
   return (
@@ -107,7 +107,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
             <SidePanelBody
               showsWhyCard={showsWhyCard}
               hasSummary={page !== 'story'}
-              hasEvents={storyKind !== 'story' && authoringMode === null}
+              hasEvents={storyKind !== 'story' && task?.renderCaption === undefined}
             />
           )}
         </aside>

@@ -2,7 +2,6 @@ import type { MouseEvent } from 'react'
 
 import { formatHashParams } from '../../base/hash-params.ts'
 import { useT } from '../i18n/use-t.ts'
-import type { Route } from '../session/route.ts'
 import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
@@ -16,26 +15,13 @@ import { SimpleLayoutToggle } from './SimpleLayoutToggle.tsx'
 import { SkipLinks, type SkipTarget } from './SkipLinks.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useShareLink } from './use-share-link.ts'
+import { getPage, parseRoute, listPages } from '../session/pages.ts'
+import type { PageName } from '../session/route.ts'
+import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
 
 const StoryTitle = lazyComponent(async () => (await import('../ui/story/StoryTitle.tsx')).StoryTitle)
-const DrillTitle = lazyComponent(async () => (await import('../ui/drill/DrillTitle.tsx')).DrillTitle)
 
-const SECTIONS = ['playground', 'learn', 'teach', 'inspect'] as const
-type Section = (typeof SECTIONS)[number]
-
-const SECTION_BY_PAGE: Readonly<Record<Route['page'], Section>> = {
-  playground: 'playground',
-  compare: 'playground',
-  learn: 'learn',
-  story: 'learn',
-  bugs: 'learn',
-  teach: 'teach',
-  editor: 'teach',
-  logs: 'teach',
-  inspect: 'inspect',
-}
-
-/** Page header: the logo, the four pages or the open story's title, Share, the language and a menu for the rest. */
+/** Page header: the logo, the main pages or the open story's title, Share, the language and a menu for the rest. */
 export function Header({
   onHelp,
   skipTo = [],
@@ -47,19 +33,19 @@ export function Header({
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const share = useShareLink()
-  const [drill, section] = useApp(({ view, route }) => [view.drill, SECTION_BY_PAGE[route.page]] as const)
+  const [drill, section] = useApp(({ view, route }) => [view.drill, getPage(route.page).section] as const)
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   // On phones, a story or drill title needs the logo's room.
   const hasLogo = !phone || (!isStory && drill === null)
   const canShare = drill?.covered !== true && !isSimple
-  const linkTo = (page: Section) => ({
+  const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,
     onClick: (event: MouseEvent): void => {
       if (event.metaKey || event.ctrlKey || event.shiftKey) return
       // Following the URL would start a new cluster instead of keeping the user's.
       event.preventDefault()
-      session.navigate({ page })
+      session.navigate(parseRoute({ page }))
     },
   })
   return (
@@ -79,14 +65,17 @@ export function Header({
         {isStory ? (
           <StoryTitle phone={phone} />
         ) : drill !== null ? (
-          <DrillTitle />
+          <FeatureSlot name="drill-title" />
         ) : (
           <nav className={styles.pages} aria-label={t('shell.pages')}>
-            {SECTIONS.map((page) => (
-              <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
-                {t(`shell.${page}`)}
-              </a>
-            ))}
+            {listPages().map(
+              ({ page, headerLabel }) =>
+                headerLabel && (
+                  <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
+                    {headerLabel(t.lang)}
+                  </a>
+                ),
+            )}
           </nav>
         )}
         <div className={styles.tools}>

@@ -3,19 +3,16 @@ import { useState } from 'react'
 import { createPortal } from 'react-dom'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useSession } from '../session/session-context.tsx'
 import type { ThemeSetting } from '../session/store/app-state.ts'
-import { setExportRequested, useExportRequested } from '../ui/export/export-request.ts'
-import { LazyExportDialog } from '../ui/export/LazyExportDialog.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
-import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
-import { selectOpenStoryKind } from './CaptionArea.tsx'
-import { selectHasCluster } from './has-cluster.ts'
 import { useSetPreference } from './use-set-preference.ts'
+import { CommandMenuItems } from '../ui/kit/CommandMenuItems.tsx'
+import { selectHasCluster } from '../session/pages.ts'
 
 const EmbedDialog = lazyComponent(
   async () => (await import('../ui/embed-dialog/EmbedDialog.tsx')).EmbedDialog,
@@ -36,12 +33,6 @@ export function HeaderMenu({
   const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
-  const isLoaded = useApp(({ status }) => ['ready', 'halted', 'failed'].includes(status.kind))
-  const isExporting = useExportRequested() && isClusterShown && isLoaded
-  const openExport = (): void => {
-    close()
-    setExportRequested(true)
-  }
   const trigger = (
     <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>
       <Ellipsis size={18} aria-hidden />
@@ -52,20 +43,15 @@ export function HeaderMenu({
       <Menu trigger={trigger}>
         {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
         <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} onExport={openExport} />}
+        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
+        <CommandMenuItems place="menu" />
         <MenuSeparator />
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {isExporting &&
-        createPortal(<LazyExportDialog onClose={() => setExportRequested(false)} />, document.body)}
       {dialog !== null &&
         createPortal(
-          dialog === 'embed' ? (
-            <EmbedDialog onExport={openExport} onClose={close} />
-          ) : (
-            <NewClusterDialog onClose={close} />
-          ),
+          dialog === 'embed' ? <EmbedDialog onClose={close} /> : <NewClusterDialog onClose={close} />,
           document.body,
         )}
     </>
@@ -73,30 +59,16 @@ export function HeaderMenu({
 }
 
 /** Menu items that use the run on screen. */
-function RunItems({ onEmbed, onExport }: { readonly onEmbed: () => void; readonly onExport: () => void }) {
+function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const [isComparing, isPrivate, hasTour] = useApp((state) => [
-    state.route.page === 'compare',
-    state.view.hasPrivateFiles,
-    canRestartTour(state),
-  ])
-  const isExercise = useStorySelector(selectOpenStoryKind) === 'exercise'
+  const [isPrivate, hasTour] = useApp((state) => [state.view.hasPrivateFiles, canRestartTour(state)])
   // Embed code contains a share URL, so it is refused while private files are open.
   const embed = (): void => (isPrivate ? session.showNotice('error', t('shell.privateOpen')) : onEmbed())
   return (
     <>
-      {!isExercise && !isComparing && (
-        <MenuItem title={t('why.playAgain')} onSelect={() => session.compare()}>
-          {t('shell.compare')}
-        </MenuItem>
-      )}
-      {!phone && (
-        <MenuItem title={t('shell.lectureHint')} onSelect={() => setPresentationMode(session, true)}>
-          {t('shell.lecture')}
-        </MenuItem>
-      )}
+      <CommandMenuItems place="run-menu" />{' '}
       {hasTour && (
         <MenuItem title="E" onSelect={() => restartTour(session)}>
           {t('shell.takeTour')}
@@ -108,9 +80,7 @@ function RunItems({ onEmbed, onExport }: { readonly onEmbed: () => void; readonl
           {t('shell.embed')}
         </MenuItem>
       )}
-      <MenuItem title={t('shell.exportHint')} onSelect={onExport}>
-        {t('shell.export')}
-      </MenuItem>
+      <CommandMenuItems place="save-picture" />{' '}
     </>
   )
 }

@@ -7,13 +7,13 @@ import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { ContentPage } from './ContentPage.tsx'
 import { DesktopLayout } from './DesktopLayout.tsx'
-import { selectHasCluster } from './has-cluster.ts'
 import { LazyHelpDialog } from './lazy-help-dialog.ts'
 import { PanelPortalHost, PanelSlot } from './PanelHost.tsx'
 import { PhoneLayout } from './PhoneLayout.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
+import { listFeatures } from '../session/features.ts'
+import { selectHasCluster } from '../session/pages.ts'
 
-const Handout = lazyComponent(async () => (await import('../ui/handout/Handout.tsx')).Handout)
 const LearnPage = lazyComponent(async () => (await import('../ui/learn/LearnPage.tsx')).LearnPage)
 const TeachPage = lazyComponent(async () => (await import('./TeachPage.tsx')).TeachPage)
 
@@ -22,8 +22,6 @@ export function MainLayout() {
   const [help, setHelp] = useState(false)
   const openHelp = (): void => setHelp(true)
   const [page, hasCluster] = useApp((state) => [state.route.page, selectHasCluster(state)])
-  // The handout is rendered here because printing changes the page width, which can remount the layout and its caption.
-  const handout = useApp(({ view }) => view.handout)
   useDropAndPaste()
   return (
     <>
@@ -31,12 +29,11 @@ export function MainLayout() {
         {hasCluster ? (
           <ClusterLayout onHelp={openHelp} />
         ) : (
-          <ContentPage key={page} width={page === 'inspect' ? 'tool' : page === 'learn' ? 'wide' : 'text'}>
+          <ContentPage key={page} width={page === 'learn' ? 'wide' : page === 'teach' ? 'text' : 'tool'}>
             {page === 'learn' ? <LearnPage /> : page === 'teach' ? <TeachPage /> : <PanelSlot />}
           </ContentPage>
         )}
       </PanelPortalHost>
-      {handout !== false && <Handout list={handout === true ? null : handout} />}
       {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
     </>
   )
@@ -49,7 +46,7 @@ function ClusterLayout({ onHelp }: { readonly onHelp: () => void }) {
 }
 
 /**
- * Handles drop and paste. A Markdown story is played; other files open in Inspect, where the browser would otherwise
+ * Handles drop and paste. A Markdown story is played; other files go to the features, where the browser would otherwise
  * navigate to them.
  */
 function useDropAndPaste(): void {
@@ -65,15 +62,12 @@ function useDropAndPaste(): void {
       const [file, other] = data.files
       // Read the items now: they are only valid during the event.
       const entries = [...data.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())
-      const inspect = async (): Promise<void> => {
-        session.navigate({ page: 'inspect' })
-        const { openDroppedFiles } = await import('../ui/panels/inspect/InspectPanel.tsx')
-        await openDroppedFiles(session, entries)
-      }
+      const openFiles = (): void =>
+        listFeatures().forEach(({ onDropFiles }) => void onDropFiles?.(session, entries))
       // A story becomes part of the URL, so other Markdown, such as incident notes, must not be taken for one.
       if (file?.name.endsWith('.md') === true && other === undefined)
-        void file.text().then((text) => (isStory(text) ? openStory(session, text) : inspect()))
-      else void inspect()
+        void file.text().then((text) => (isStory(text) ? openStory(session, text) : openFiles()))
+      else openFiles()
     }
     const paste = (event: ClipboardEvent): void => {
       const text = event.clipboardData?.getData('text/plain') ?? ''

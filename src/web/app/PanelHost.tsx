@@ -1,18 +1,10 @@
 import { createContext, use, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 
-import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
-import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
-import { selectHasCluster } from './has-cluster.ts'
 import styles from './MainLayout.module.css'
-import { LazyAuthoringPanel, useAuthoringMode } from './use-authoring-mode.ts'
-
-const InspectPanel = lazyComponent(
-  async () => (await import('../ui/panels/inspect/InspectPanel.tsx')).InspectPanel,
-)
+import { selectHasCluster } from '../session/pages.ts'
 
 /** Provides the ref callback with which a layout says where to mount the panels. Passing null hides them. */
 const PanelSlotContext = createContext<(slot: HTMLElement | null) => void>(() => undefined)
@@ -27,18 +19,7 @@ export function PanelPortalHost({ children }: { readonly children: ReactNode }) 
     element.className = styles.panelHost ?? ''
     return element
   })
-  const t = useT()
-  const mode = useAuthoringMode()
-  const [isInspecting, hasCluster] = useApp((state) => [
-    state.route.page === 'inspect',
-    selectHasCluster(state),
-  ])
-  const inherited = use(TaskPanelContext)
-  const task = isInspecting
-    ? { title: t('panel.inspect'), body: <InspectPanel /> }
-    : mode === null
-      ? inherited
-      : { title: t(`panel.${mode}`), body: <LazyAuthoringPanel mode={mode} /> }
+  const hasCluster = useApp(selectHasCluster)
   const [shown, show] = useState(false)
   const [move] = useState(() => (slot: HTMLElement | null) => {
     slot?.append(container)
@@ -47,13 +28,7 @@ export function PanelPortalHost({ children }: { readonly children: ReactNode }) 
   return (
     <PanelSlotContext value={move}>
       {children}
-      {shown &&
-        createPortal(
-          <TaskPanelContext value={task}>
-            <PanelTabs isTaskOnly={!hasCluster} />
-          </TaskPanelContext>,
-          container,
-        )}
+      {shown && createPortal(<PanelTabs isTaskOnly={!hasCluster} />, container)}
     </PanelSlotContext>
   )
 }

@@ -1,4 +1,4 @@
-import type { CSSProperties } from 'react'
+import { type CSSProperties, use } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
@@ -20,11 +20,11 @@ import styles from './MainLayout.module.css'
 import { StageBody } from './StageBody.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { useAreaAboveKeyboard } from './use-above-keyboard.ts'
-import { useAuthoringMode } from './use-authoring-mode.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
 import { useTourPhase } from './use-tour-phase.ts'
 import { useViewport } from './use-viewport.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
+import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
 /** Layout for narrow screens. The panel is a bottom sheet below the caption, or sits beside the stage in landscape. */
 export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
@@ -44,7 +44,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const subject = useStorySideView() ?? exerciseFigure
   const isInside = useApp(({ view }) => view.inside !== null)
   useBackgroundPlayback(subject !== null || visibleArea !== null)
-  const authoringMode = useAuthoringMode()
+  const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.
   const sheet = usePaneSize('sheet', sheetBounds(height, storyKind === 'exercise' ? 0.18 : 0.38))
   const hasPanels = page !== 'playground' || isDetailsOpen
@@ -109,7 +109,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           <SidePanelBody
             showsWhyCard={showsWhyCard}
             hasSummary={page === 'playground' && !isHandheld}
-            hasEvents={sheet.value >= 340 && authoringMode === null}
+            hasEvents={sheet.value >= 340 && task?.renderCaption === undefined}
           />
         </aside>
       )}

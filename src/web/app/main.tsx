@@ -1,15 +1,18 @@
 import { createRoot } from 'react-dom/client'
 
-import { loadTranslations } from '../i18n/translator.ts'
+import * as features from '../../features/web.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
 import { sleepWhileOffScreen } from '../session/sleep.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
 import { loadMainLayout } from './RunScreen.tsx'
+import { loadTranslations } from '../i18n/texts.ts'
+import { installFeatures } from '../session/features.ts'
 import './tokens.css'
 import './page.css'
 
+installFeatures(features)
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has a #root')
 const reactRoot = createRoot(root)

@@ -19,8 +19,8 @@ import {
 } from '../session/store/share-state.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
 import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
-import { parseRoute, routeSpec } from './routes.tsx'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
+import { getPage, parseRoute } from '../session/pages.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3
@@ -95,7 +95,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   const defaults = loadViewPreferences()
   const display = <K extends keyof typeof defaults>(key: K): UiViewState[K] | null =>
     opened[key] !== null || view[key] !== defaults[key] ? view[key] : null
-  const spec = routeSpec(route)
+  const spec = getPage(route.page)
   const url: UrlHashParams = {
     ...EMPTY_URL_HASH_PARAMS,
     ...spec.print(route),
@@ -115,7 +115,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   const tour = view.tour?.endedAtAction === null ? view.tour.seenSteps : null
   if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')
     return ''
-  const hasPanelKey = route.page === 'editor' ? view.panel !== 'task' : view.isDetailsOpen
+  const hasPanelKey = spec.opensTaskPanel ? view.panel !== 'task' : view.isDetailsOpen
   const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
   const speed = tour !== null || playback.speed === 'director' ? null : playback.speed

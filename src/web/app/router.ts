@@ -14,7 +14,7 @@ import {
   type UrlDestination,
   type UrlScreenState,
 } from './page-url.ts'
-import { routeSpec } from './routes.tsx'
+import { getPage } from '../session/pages.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
@@ -161,7 +161,7 @@ async function apply(
   isCurrent: () => boolean,
 ): Promise<void> {
   const { store, story } = session
-  const { run } = routeSpec(route)
+  const { run, opensTaskPanel } = getPage(route.page)
   const hasRun = run === 'user' || (run === 'story' && url.recording !== null)
   const undo = undoStackFromHistoryState()
   const load = (): Promise<void> => session.load(recording, at, { undo })
@@ -202,7 +202,7 @@ async function apply(
   if (!isCurrent()) return
   // The previous run may not have had this member, or had another leader.
   if (!isFirst && view.inside !== null) session.setView({ inside: view.inside })
-  if (url.panel !== null && url.embed === null && (run === 'story' || route.page === 'editor'))
+  if (url.panel !== null && url.embed === null && (run === 'story' || (hasRun && opensTaskPanel)))
     session.setView({ panel: url.panel })
   if (run === 'story' && url.selection !== null) session.select(url.selection)
   if (!hasRun) return

@@ -2,8 +2,8 @@ import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { copyText } from '../ui/kit/copy-text.ts'
-import { selectHasCluster } from './has-cluster.ts'
 import { toShareUrl } from './share-url.ts'
+import { selectHasCluster } from '../session/pages.ts'
 
 /** Returns a handler that copies a link to the current moment. If the clipboard is unavailable, it shows the link in a notice. */
 export function useShareLink(): () => void {

@@ -1,5 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import type { catalogs } from './en/catalogs.ts'
+import type { Texts } from './texts.ts'
 
 /** Message catalog for one area of the UI. Each value is a string or a function of named parameters. */
 export type MessageCatalog = Readonly<Record<string, string | ((p: never) => string)>>
@@ -28,4 +29,13 @@ export interface TranslatorOf<C extends MessageCatalog> {
   readonly lang: Lang
 }
 
-export type CatalogTranslator<A extends CatalogName> = TranslatorOf<Catalogs[A]>
+/** A catalog: the name of one in the language pack, or one that loads with the code that uses it. */
+export type CatalogRef = CatalogName | Texts<MessageCatalog>
+
+export type CatalogOf<C extends CatalogRef> = C extends CatalogName
+  ? Catalogs[C]
+  : C extends Texts<infer T extends MessageCatalog>
+    ? T
+    : never
+
+export type CatalogTranslator<C extends CatalogRef> = TranslatorOf<CatalogOf<C>>

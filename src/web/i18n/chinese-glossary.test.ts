@@ -43,7 +43,7 @@ test('the glossary is parsed and its forbidden terms are detected', () => {
 test('no UI or guide text uses a term that the Chinese glossary forbids', () => {
   const under = (folder: string): readonly string[] =>
     readdirSync(fileURLToPath(new URL(folder, import.meta.url)), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /(?<!\.test|README)\.(tsx?|md)$/.test(file))
+      .filter((file) => /(?<!\.test|\.spec|README)\.(tsx?|md)$/.test(file))
       .map((file) => folder + file)
   // Skip vocabulary that users type: search terms and metric names in story scripts.
   const texts = [...under('../../'), ...under('../../../guide/zh/')]

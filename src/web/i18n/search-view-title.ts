@@ -7,11 +7,11 @@ export function formatViewTitle(id: SearchViewId, t: Translator): string {
     case 'inside':
       return t('stage.lookInside')
     case 'log-table':
-      return t('guide.logTable')
     case 'inspect':
     case 'compare':
+      return t(`search.title-${id}`)
     case 'teach':
-      return t(`shell.${id}`)
+      return t('shell.teach')
     case 'log':
     case 'disk':
     case 'keys':

@@ -5,7 +5,8 @@ import type { Guide } from '../../model/story/guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../model/story/source.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import { getLanguagePack, loadTranslations } from './translator.ts'
+import { getLanguagePack } from './translator.ts'
+import { loadTranslations } from './texts.ts'
 
 export interface Glossary {
   readonly lang: Lang

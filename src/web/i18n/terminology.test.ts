@@ -3,9 +3,9 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 /** The UI catalogs of both languages are searched as raw source text. */
-const folder = fileURLToPath(new URL('..', import.meta.url))
+const folder = fileURLToPath(new URL('../..', import.meta.url))
 const texts = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((file) => /^i18n.*\.ts$|^ui.panels.*\b(en|zh)\.ts$/.test(file) && !file.endsWith('.test.ts'))
+  .filter((file) => /\bi18n\b.*\.ts$/.test(file) && !file.endsWith('.test.ts'))
   .map((file) => [file, readFileSync(folder + file, 'utf8')] as const)
 
 test.each([

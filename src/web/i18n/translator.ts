@@ -1,8 +1,17 @@
-import { type Lang, DEFAULT_LANG } from '../../base/lang.ts'
+import { type Lang, LANGS } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
-import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName, TranslatorOf } from './catalog.ts'
-import { language as english } from './en/language.ts'
+import type {
+  MessageCatalog,
+  CatalogTranslator,
+  Catalogs,
+  CatalogName,
+  TranslatorOf,
+  CatalogRef,
+  CatalogOf,
+} from './catalog.ts'
+import { texts as english } from './en/language.ts'
 import type { LanguagePack } from './language.ts'
+import { defineTexts } from './texts.ts'
 
 /** Key of a text in any catalog, in the form `area.key`. */
 export type TranslationKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
@@ -22,64 +31,30 @@ export interface Translator {
   readonly lang: Lang
 }
 
-/**
- * Returns the translator for a language, always the same object. Throws unless the language is English or
- * `loadTranslations` has loaded it.
- */
+/** Returns the core's texts and conventions for a language, or the English ones if it is not loaded. */
+export const getLanguagePack = defineTexts<LanguagePack>(english, (lang) => import(`./${lang}/language.ts`))
+
+const TRANSLATORS = new Map(LANGS.map((lang) => [lang, createTranslator(lang)]))
+
+/** Returns the translator for the catalogs of a language pack, always the same object. */
 export function getTranslator(lang: Lang): Translator {
-  return getLoaded(lang).translator
+  return defined(TRANSLATORS.get(lang), `${lang} is a language`)
 }
 
-/** Returns all texts and conventions of a language, or those of the default language if it is not loaded. */
-export function getLanguagePack(lang: Lang): LanguagePack {
-  return getLoaded(loadedLangOrDefault(lang)).language
-}
-
-/** Returns whether a language's catalogs are loaded, so that `getTranslator` will not throw. */
-export function areTranslationsLoaded(lang: Lang): boolean {
-  return LOADED.has(lang)
-}
-
-/** Loads the catalogs of a language, once. Rejects if loading fails, and can then be retried. */
-export async function loadTranslations(lang: Lang): Promise<void> {
-  if (areTranslationsLoaded(lang)) return
-  // The bundlers expand this pattern into one lazy chunk per language folder.
-  const { language } = (await import(`./${lang}/language.ts`)) as { readonly language: LanguagePack }
-  register(lang, language)
-}
-
-/** Like `loadTranslations`, for callers that can go on with the default language if loading fails. */
-export function tryLoadTranslations(lang: Lang): Promise<void> {
-  return loadTranslations(lang).catch(() => undefined)
-}
-
-/** Returns `lang` if its texts are loaded, or else the default language. */
-export function loadedLangOrDefault(lang: Lang): Lang {
-  return areTranslationsLoaded(lang) ? lang : DEFAULT_LANG
-}
-
-const LOADED = new Map<Lang, { readonly language: LanguagePack; readonly translator: Translator }>()
-register(DEFAULT_LANG, english)
-
-function register(lang: Lang, language: LanguagePack): void {
-  LOADED.set(lang, { language, translator: createTranslator(language.catalogs, lang) })
-}
-
-function getLoaded(lang: Lang) {
-  return defined(LOADED.get(lang), `the texts of ${lang} have been loaded`)
-}
-
-function createTranslator(catalogs: Readonly<Record<string, MessageCatalog>>, lang: Lang): Translator {
+function createTranslator(lang: Lang): Translator {
   const read = (key: string, ...params: readonly unknown[]): string => {
+    const catalogs: Readonly<Record<string, MessageCatalog>> = getLanguagePack(lang).catalogs
     const dot = key.indexOf('.')
     return resolveText(catalogs[key.slice(0, dot)]?.[key.slice(dot + 1)], key, params)
   }
   return Object.assign(read, { lang })
 }
 
-export function createCatalogTranslator<A extends CatalogName>(area: A, lang: Lang): CatalogTranslator<A> {
-  const catalog: MessageCatalog = getLanguagePack(lang).catalogs[area]
-  return translatorOf(catalog as Catalogs[A], lang)
+/** Returns the translation function of one catalog. */
+export function createCatalogTranslator<C extends CatalogRef>(catalog: C, lang: Lang): CatalogTranslator<C> {
+  const ref: CatalogRef = catalog
+  const texts: MessageCatalog = typeof ref === 'string' ? getLanguagePack(lang).catalogs[ref] : ref(lang)
+  return translatorOf(texts as CatalogOf<C>, lang)
 }
 
 /** Returns the translation function of a catalog in `lang`, also of one that loads with its page. */

@@ -2,8 +2,9 @@ import { expect, test } from 'vitest'
 
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
-import { getTranslator, loadTranslations } from './translator.ts'
+import { getTranslator } from './translator.ts'
 import { formatUserErrorZh as inChinese } from './zh/from-model/user-error.ts'
+import { loadTranslations } from './texts.ts'
 
 const member = 'n1'
 const name = 'n1'

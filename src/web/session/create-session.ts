@@ -25,6 +25,7 @@ import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
 import { isStoryMoving, isStoryNarrating } from './machines/story-machine.ts'
 import { followInsideMember } from './inside-member.ts'
+import { getPage } from './pages.ts'
 import type { WorkerCrash } from '../../model/protocol/messages.ts'
 
 /**
@@ -115,10 +116,6 @@ export function createSession(options: SessionOptions): Session {
       await run.opened()
       return client.request(query)
     },
-    compare: (change) => {
-      const other = String(!recording().config.preVote)
-      navigation.navigate({ page: 'compare', change: change ?? { key: 'preVote', value: other } })
-    },
     loaded: () => run.opened(),
     restart: async () => {
       const { status, run: shown } = store.getState()
@@ -138,6 +135,9 @@ export function createSession(options: SessionOptions): Session {
       const { route, view, moment } = store.getState()
       if (view.hasPrivateFiles) throw new Error(PRIVATE_DATA_OPEN_MESSAGE)
       const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
+      const spec = getPage(route.page)
+      // A link to a moment includes the second run, but not an open editor.
+      const pageKeys = (spec.isSideBySide && spec.print(route).pageKeys) ?? {}
       const storyState = story.getSnapshot()
       const { source, suspended } = storyState.context
       const { step } = suspended ?? storyState.context
@@ -145,7 +145,7 @@ export function createSession(options: SessionOptions): Session {
         source !== null && storyState.hasTag('narrating')
           ? formatStoryUrlHash(source, step)
           : formatMomentUrlHash(
-              { view, route },
+              { view, route, pageKeys },
               recording(),
               at ?? frames.currentPos(),
               storyState.hasTag('attempting') ? source : null,

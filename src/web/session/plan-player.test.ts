@@ -15,6 +15,7 @@ import { selectPlaybackMode } from './machines/modes.ts'
 import type { SessionOptions } from './session-options.ts'
 import type { Session } from './session.ts'
 import { selectIsTrafficOn } from './store/traffic.ts'
+import { LEARN_ROUTE } from './route.ts'
 
 const FRAME_MS = 40
 let session: Session
@@ -107,7 +108,7 @@ test('the opened member gives way to the leader when its addition is undone, and
   session.lookInside('n6')
   await session.undo()
   expect(state().view.inside).toBe('n3')
-  session.compare()
+  session.navigate(LEARN_ROUTE)
   expect(state().view.inside).toBeNull()
   await session.step(0, 'event')
 })

@@ -2,7 +2,6 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Result } from '../../base/result.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
-import type { ComparisonSettingChange } from '../../model/recording/setting-change.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
@@ -47,10 +46,6 @@ export interface Session
   ): Promise<Result<{ readonly at: Pos; readonly view: PanelResponseOf<Q> }, UserError>>
   /** Sends one of the `WorkerQueries`, which leave the run unchanged. Its kind determines the type of the response. */
   readonly query: <Q extends WorkerQuery>(query: Q) => Promise<WorkerResult<Q['kind']>>
-  /**
-   * Opens the side-by-side comparison with one setting changed (by default, PreVote is toggled). Closes any open story.
-   */
-  compare(change?: ComparisonSettingChange): void
   /** Resolves when the first run is shown, or has failed to load. */
   loaded(): Promise<void>
   /** Starts a new worker with the same recording after a crash. */

@@ -11,10 +11,11 @@ import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import { createSession } from './create-session.ts'
-import { LEARN_ROUTE, routeToStoryPage } from './route.ts'
+import { LEARN_ROUTE } from './route.ts'
 import type { Session } from './session.ts'
 import { isAwaitingQuizAnswer } from './machines/story-machine.ts'
 import { getOfferedQuizQuestionId, getStoryCaptionAt } from './machines/story-state.ts'
+import { routeToStoryPage } from './pages.ts'
 
 const open: Session[] = []
 afterEach(() => {

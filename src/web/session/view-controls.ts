@@ -38,7 +38,6 @@ export interface ViewStateMethods {
     simplifiesLessons?: boolean
     showsSideView?: boolean
     showsDbPages?: boolean
-    handout?: boolean | string
     isSummaryOpen?: boolean
     selection?: AppSelection | null
     hover?: AppSelection | null

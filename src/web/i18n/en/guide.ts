@@ -26,8 +26,6 @@ export const guideTexts = {
     `Verified against real etcd ${formatList(p.versions)}, with the same responses.`,
   nextScene: 'Next question',
   toShelf: 'Which releases?',
-  logTable: 'Start from these logs',
-  toTable: 'Back to the table',
   toGuide: 'Back to Learn',
   returnScene: 'Back to the story',
   returnLesson: 'Back to the lesson',
@@ -64,7 +62,6 @@ export const guideTexts = {
   counted: (p: { what: string; names: string; n: number; of: number; quorum: number }) =>
     `${p.what}: ${p.n} of ${p.of}${p.names === '' ? '' : ` (${p.names})`}. Quorum: ${p.quorum}.`,
   script: 'How was this set up?',
-  handout: 'Handout',
   scriptHint:
     'A story is a Markdown page whose lab blocks drive the cluster. Copy it, edit it, and paste it into this page to play it.',
   copy: 'Copy',
@@ -101,8 +98,6 @@ export const guideTexts = {
   proof: (p: { at: string }) => `Go to that moment, ${p.at}`,
   hint: 'Hint',
   showEnd: 'Show the end',
-  realFiles: 'A real data dir, backup, log or alert?',
-  inspectThem: 'Inspect it',
   goalReached: 'reached',
   goalOpen: 'open',
   hintOf: (p: { n: number; of: number }) => `Hint ${p.n} of ${p.of}`,
@@ -118,4 +113,5 @@ export const guideTexts = {
   solutionCopied: 'Link to your solution copied.',
   startAgain: 'Start again',
   nextExercise: 'Next exercise',
+  yourName: 'Your name',
 } as const

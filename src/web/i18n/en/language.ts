@@ -30,7 +30,7 @@ import { locale } from './locale.ts'
 import { phrases } from './phrases.ts'
 import { storyWording } from './story.ts'
 
-export const language: LanguagePack = {
+export const texts: LanguagePack = {
   locale,
   phrases,
   catalogs,

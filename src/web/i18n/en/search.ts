@@ -31,4 +31,7 @@ export const searchTexts = {
   'about-members': 'Add, remove and promote members, and see how the quorum changes.',
   'about-console': 'Run etcdctl commands against the simulated cluster.',
   'about-metrics': 'The simulated cluster’s metrics, and the alerts that they trigger.',
+  'title-log-table': 'Start from these logs',
+  'title-inspect': 'Inspect',
+  'title-compare': 'Compare',
 } as const

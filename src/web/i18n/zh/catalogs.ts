@@ -8,27 +8,20 @@ import { pictureTexts } from './picture.ts'
 import { stageTexts } from './stage.ts'
 import { timelineTexts } from './timeline.ts'
 import { whyCardTexts } from './why-card.ts'
-import { authoringTexts } from './authoring.ts'
-import { bugCatalogTexts } from './bug-catalog.ts'
-import { compareTexts } from './compare.ts'
 import { consoleTexts } from './console.ts'
 import { diagnosisTexts } from './diagnosis.ts'
 import { disk } from './disk.ts'
-import { drillTexts } from './drill.ts'
 import { embedDialogTexts } from './embed-dialog.ts'
 import { failoverChartTexts } from './failover-chart.ts'
 import { galleryTexts } from './gallery.ts'
 import { guideTexts } from './guide.ts'
 import { staticGuideTexts } from './guide-pages.ts'
-import { handoutTexts } from './handout.ts'
 import { helpTexts } from './help.ts'
 import { keys } from './keys.ts'
 import { legendTexts } from './legend.ts'
 import { loadingTexts } from './loading.ts'
 import { members } from './members.ts'
-import { metrics } from './metrics.ts'
 import { newClusterTexts } from './new-cluster.ts'
-import { presentationTexts } from './presentation.ts'
 import { searchTexts } from './search.ts'
 import { showMeTexts } from './show-me.ts'
 import { sideBySideTexts } from './side-by-side.ts'
@@ -48,27 +41,20 @@ export const catalogs = {
   panel: panelTexts,
   why: whyCardTexts,
   rules: safetyRuleTexts,
-  authoring: authoringTexts,
-  bugCatalog: bugCatalogTexts,
-  compare: compareTexts,
   console: consoleTexts,
   diagnosis: diagnosisTexts,
   disk,
-  drill: drillTexts,
   embedDialog: embedDialogTexts,
   failoverChart: failoverChartTexts,
   gallery: galleryTexts,
   guide: guideTexts,
   guidePages: staticGuideTexts,
-  handout: handoutTexts,
   help: helpTexts,
   keys,
   legend: legendTexts,
   loading: loadingTexts,
   members,
-  metrics,
   newCluster: newClusterTexts,
-  presentation: presentationTexts,
   search: searchTexts,
   showMe: showMeTexts,
   sideBySide: sideBySideTexts,

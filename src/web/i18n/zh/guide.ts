@@ -25,8 +25,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   playedForReal: (p) => `在真实的 etcd ${p.versions.join('、')} 上也跑过，结果一样。`,
   nextScene: '下一个问题',
   toShelf: '哪些版本有？',
-  logTable: '从这些日志开始',
-  toTable: '返回表格',
   toGuide: '返回学习页',
   returnScene: '回到故事',
   returnLesson: '回到课程',
@@ -62,7 +60,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   counted: (p) =>
     `${p.what}：${p.of} 个中有 ${p.n} 个${p.names === '' ? '' : `（${p.names}）`}，法定人数 ${p.quorum}`,
   script: '这是怎么搭出来的？',
-  handout: '讲义',
   scriptHint:
     '每个故事都是一页 Markdown，其中的 lab 代码块就是集群。复制下来，改一改，再粘贴到这个页面上，它就会播放。',
   copy: '复制',
@@ -99,8 +96,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   proof: (p) => `看看那一刻，${p.at}`,
   hint: '提示',
   showEnd: '直接看结果',
-  realFiles: '手上有真实的数据目录、备份或日志？',
-  inspectThem: '拿来检查',
   goalReached: '做到了',
   goalOpen: '还没做到',
   hintOf: (p) => `提示 ${p.n} / ${p.of}`,
@@ -116,4 +111,5 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   solutionCopied: '已复制，这个链接就是你的解法。',
   startAgain: '重新开始',
   nextExercise: '下一个练习',
+  yourName: '你的名字',
 }

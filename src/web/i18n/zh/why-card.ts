@@ -46,9 +46,7 @@ export const whyCardTexts: TranslatedCatalog<typeof en> = {
   code: '做出决定的代码',
   codeGives: '代入这次运行的数，标出的那一行得到',
   toCause: '回到起因',
-  ruleOn: '和规则都在的那次对比',
   causeHere: '少了那条规则，从这里开始不一样：规则都在的话，接下来是另一回事。',
   noCause: '规则都在，到这里为止也是一样的。',
-  playAgain: '换个条件再来一遍',
   seeIt: '看演示',
 }

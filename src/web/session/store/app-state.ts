@@ -202,10 +202,6 @@ export interface UiViewState {
   readonly tour: TourState | null
   /** State of the on-call drill, or null. While `covered`, the stage is hidden and the user cannot seek. */
   readonly drill: { readonly covered: boolean } | null
-  /**
-   * Whether the open story is shown as a printable handout. A string names a playlist whose stories are all included.
-   */
-  readonly handout: boolean | string
   /** Whether the open story's summary is shown over its last step. */
   readonly isSummaryOpen: boolean
   readonly shortcuts: boolean

@@ -69,7 +69,6 @@ export const DEFAULT_VIEW_STATE: UiViewState = {
   tour: null,
   drill: null,
   showsDbPages: false,
-  handout: false,
   isSummaryOpen: false,
   shortcuts: true,
   hasPrivateFiles: false,

@@ -2,7 +2,6 @@ import { formatHashParams } from '../../../base/hash-params.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { toBase64url } from '../../../base/base64url.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
-import { formatSettingChange, type ComparisonSettingChange } from '../../../model/recording/setting-change.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type { Pos } from '../../../model/position.ts'
@@ -17,17 +16,13 @@ import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EmbedSettings, AppState, AppSelection, PlaybackSpeed, ThemeSetting } from './app-state.ts'
 import type { PanelId } from './panels.ts'
-import type { AuthoringEditorId } from '../route.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface UrlHashParams {
   /** The name of a page that has no keys of its own. */
   readonly page: string | null
-  readonly editor: AuthoringEditorId | null
-  /** The table of logs on the page `logs`, whether its answers are shown, and the seed of a class's exercise. */
-  readonly logs: string | null
-  readonly answers: boolean | null
-  readonly classSeed: number | null
+  /** The keys that belong to a feature's page (see `PageSpec.keys`), as text. */
+  readonly pageKeys: Readonly<Record<string, string | undefined>>
   readonly recording: Recording | null
   /** Id of a guide scene, as in `scene=figure-8`. Lessons work the same way: `lesson=votes&step=3`. */
   readonly scene: string | null
@@ -68,7 +63,6 @@ export interface UrlHashParams {
   readonly motion: 'full' | 'reduced' | null
   readonly embed: EmbedSettings | null
   readonly present: boolean
-  readonly compared: ComparisonSettingChange | null
   /** The etcdscope version that wrote the URL, and the fingerprint of the linked moment in that version. */
   readonly engine: string | null
   readonly expect: ShareLinkFingerprint | null
@@ -78,10 +72,7 @@ export interface UrlHashParams {
 
 export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
-  editor: null,
-  logs: null,
-  answers: null,
-  classSeed: null,
+  pageKeys: {},
   author: null,
   revealedAt: null,
   tour: null,
@@ -108,7 +99,6 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   motion: null,
   embed: null,
   present: false,
-  compared: null,
   engine: null,
   expect: null,
   allow: [],
@@ -121,10 +111,7 @@ export function formatUrlHash(state: UrlHashParams): string {
     if (value !== null) params.append(key, String(value))
   }
   add('page', state.page)
-  add('create', state.editor)
-  add('logs', state.logs)
-  add('answers', state.answers === null ? null : Number(state.answers))
-  add('class', state.classSeed)
+  for (const [key, value] of Object.entries(state.pageKeys)) add(key, value ?? null)
   add('playlist', state.playlist)
   add('scene', state.scene)
   add('lesson', state.lesson)
@@ -156,7 +143,6 @@ export function formatUrlHash(state: UrlHashParams): string {
     if (state.embed.lock !== null) add('lock', state.embed.lock === 'all' ? 1 : state.embed.lock)
   }
   if (state.present) add('present', 1)
-  add('compare', state.compared === null ? null : formatSettingChange(state.compared))
   if (state.allow.length > 0) add('allow', state.allow.join(','))
   add('engine', state.engine)
   add('expect', state.expect === null ? null : formatLinkFingerprint(state.expect))
@@ -219,7 +205,7 @@ export function viewToUrlFields({
  * `expect` the moment's fingerprint, if known.
  */
 export function formatMomentUrlHash(
-  { view, route }: Pick<AppState, 'view' | 'route'>,
+  { view, route, pageKeys }: Pick<AppState, 'view' | 'route'> & Pick<UrlHashParams, 'pageKeys'>,
   recording: Recording,
   at: Pos,
   task: StoryUrlRef | null = null,
@@ -235,7 +221,7 @@ export function formatMomentUrlHash(
     ...viewToUrlFields(view),
     embed,
     present,
-    compared: route.page === 'compare' ? route.change : null,
+    pageKeys,
     play: false,
     ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })

@@ -1,12 +1,11 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { applySettingChange } from '../../../model/recording/setting-change.ts'
+import { applySettingChange, ENABLE_ALL_RULES } from '../../../model/recording/setting-change.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
-
-const ENABLE_ALL_RULES = { key: 'rulesOff', value: '' } as const
+import { useCommands } from '../kit/use-commands.ts'
 
 /**
  * Actions shown under an invariant violation: seek to where the disabled safety rule first mattered, or compare with a
@@ -18,6 +17,7 @@ export function ViolationActions() {
   const hasDisabledRules = useApp(
     ({ run, view }) => view.embed === null && run.recording?.config.rulesOff.length !== 0,
   )
+  const commands = useCommands('violation')
   if (!hasDisabledRules) return null
   const rewind = async (): Promise<void> => {
     session.showNotice('info', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
@@ -26,11 +26,15 @@ export function ViolationActions() {
     <p className={styles.note}>
       <button type="button" className={controls.link} onClick={() => void rewind()}>
         {t('why.toCause')}
-      </button>{' '}
-      ·{' '}
-      <button type="button" className={controls.link} onClick={() => session.compare(ENABLE_ALL_RULES)}>
-        {t('why.ruleOn')}
       </button>
+      {commands.map(({ label, run }) => (
+        <span key={label}>
+          {' · '}
+          <button type="button" className={controls.link} onClick={run}>
+            {label}
+          </button>
+        </span>
+      ))}
     </p>
   )
 }

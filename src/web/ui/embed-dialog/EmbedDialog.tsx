@@ -20,19 +20,13 @@ import {
 } from './embed-options.ts'
 import { EmbedPreview } from './EmbedPreview.tsx'
 import { useEmbedDialogSpec } from './use-embed-content.ts'
+import { CommandButtons } from '../kit/CommandButtons.tsx'
 
 /**
  * Dialog for embedding the open story, the current moment or a playground in another page, with options, a live preview and the code.
  */
-export function EmbedDialog({
-  onExport,
-  onClose,
-}: {
-  readonly onExport: () => void
-  readonly onClose: () => void
-}) {
+export function EmbedDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT('embedDialog')
-  const tAll = useT()
   const page = useT()
   const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
   const content = useEmbedDialogSpec(embedOptions)
@@ -116,9 +110,7 @@ export function EmbedDialog({
           />
           {subject !== 'playground' && (
             <DialogField label={t('still')} hint={t('stillWhat')}>
-              <button type="button" className={controls.button} onClick={onExport}>
-                {tAll('shell.export')}
-              </button>
+              <CommandButtons place="save-picture" className={controls.button} beforeRun={onClose} />
               <button
                 type="button"
                 className={controls.button}

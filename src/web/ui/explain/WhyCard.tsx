@@ -26,6 +26,7 @@ import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { CommandButtons } from '../kit/CommandButtons.tsx'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -99,16 +100,7 @@ export function WhyCard() {
             </button>
           )}
           {isFullPage && (
-            <button
-              type="button"
-              className={`${controls.link} ${styles.see}`}
-              onClick={() => {
-                close()
-                session.compare()
-              }}
-            >
-              {t('why.playAgain')}
-            </button>
+            <CommandButtons place="why-card" className={`${controls.link} ${styles.see}`} beforeRun={close} />
           )}
         </div>
         {code !== null && <DecisionSourceExcerpt key={JSON.stringify(code)} code={code} />}

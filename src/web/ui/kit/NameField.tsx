@@ -4,6 +4,6 @@ import { useT } from '../../i18n/use-t.ts'
 
 /** A text field for the name of a student or an author. */
 export function NameField(props: ComponentProps<'input'>) {
-  const t = useT('authoring')
+  const t = useT('guide')
   return <input aria-label={t('yourName')} placeholder={t('yourName')} autoComplete="name" {...props} />
 }

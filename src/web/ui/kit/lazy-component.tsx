@@ -2,14 +2,18 @@ import { lazy, Suspense, useEffect, useReducer, useState, type ComponentType } f
 
 import { useT } from '../../i18n/use-t.ts'
 import controls from './controls.module.css'
+import { withTranslations } from '../../i18n/texts.ts'
 
 interface BodyProps<P> {
   readonly props: P
   readonly onRetry: () => void
 }
 
-/** `React.lazy` with its own Suspense boundary. Renders nothing while the chunk loads, and an error with a retry button if that fails. */
-export function lazyComponent<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
+/** `React.lazy` with its own Suspense boundary. Renders nothing while the chunk and its texts load, and an error with a retry button if that fails. */
+export function lazyComponent<P extends object>(
+  importComponent: () => Promise<ComponentType<P>>,
+): ComponentType<P> {
+  const load = () => withTranslations(importComponent())
   const createBody = (): ComponentType<BodyProps<P>> =>
     lazy<ComponentType<BodyProps<P>>>(async () => {
       try {

@@ -1,7 +1,20 @@
 import { createContext, type ReactNode } from 'react'
 
-/** The tab title and content of the page's own tool, such as an editor or an incident report. Null if it has none. */
-export const TaskPanelContext = createContext<{
+/** A feature's tool beside the stage, such as an editor or an incident report. It becomes the first panel. */
+export interface TaskPanel {
   readonly title: string
   readonly body: ReactNode
-} | null>(null)
+  /** Whether the side panel starts at its maximum width. */
+  readonly isWide?: boolean
+  /**
+   * Replaces the caption area, and hides the event list.
+   * @param withNotices Wraps content so that the page's notices are shown with it.
+   */
+  readonly renderCaption?: (
+    defaultCaption: ReactNode,
+    withNotices: (content: ReactNode) => ReactNode,
+  ) => ReactNode
+}
+
+/** The page's task panel, or null if it has none. A feature's `LayoutWrapper` provides it. */
+export const TaskPanelContext = createContext<TaskPanel | null>(null)

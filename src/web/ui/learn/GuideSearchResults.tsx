@@ -12,7 +12,7 @@ import { setPendingInspectText } from '../kit/inspect-handoff.ts'
 import { useAccordion } from './Disclosure.tsx'
 import { SearchHitRow } from './SearchHitRow.tsx'
 import styles from './StoryRow.module.css'
-import { InspectFilesLink } from './StoryRow.tsx'
+import { FeatureSlot } from '../kit/FeatureSlot.tsx'
 
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
@@ -58,7 +58,7 @@ function SearchResultList({
       {inspect === 'text' ? (
         <InspectTextLink text={query} />
       ) : (
-        inspect === 'files' && !offersInspect && <InspectFilesLink />
+        inspect === 'files' && !offersInspect && <FeatureSlot name="learn-footer" />
       )}
     </section>
   )

@@ -12,8 +12,9 @@ import { ChapterCard } from './ChapterCard.tsx'
 import { Tile, useAccordion } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
 import { Playlists } from './Playlists.tsx'
-import { InspectFilesLink, StoryList } from './StoryRow.tsx'
+import { StoryList } from './StoryRow.tsx'
 import { useScrollAndFocusRestoration } from './use-scroll-restoration.ts'
+import { FeatureSlot } from '../kit/FeatureSlot.tsx'
 
 const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
@@ -95,7 +96,7 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
         ))}
       </div>
       <Playlists />
-      <InspectFilesLink />
+      <FeatureSlot name="learn-footer" />
     </>
   )
 }

@@ -11,6 +11,7 @@ import { copyText } from '../kit/copy-text.ts'
 import { Dialog } from '../kit/Dialog.tsx'
 import { setPresentationMode } from '../kit/presentation-mode.ts'
 import styles from './PlaylistEditor.module.css'
+import { CommandButtons } from '../kit/CommandButtons.tsx'
 
 /**
  * A dialog in which a teacher picks and orders stories for a custom playlist. The playlist is stored entirely in its
@@ -90,14 +91,7 @@ export function PlaylistEditor({
         <button type="button" className={controls.button} onClick={onClose}>
           {t('close')}
         </button>
-        <button
-          type="button"
-          className={controls.button}
-          disabled={list === ''}
-          onClick={() => session.setView({ handout: list })}
-        >
-          {t('handout')}
-        </button>
+        <CommandButtons place="playlist" playlist={list} className={controls.button} disabled={list === ''} />
         <button
           type="button"
           className={controls.button}

@@ -12,6 +12,8 @@ import { setPresentationMode } from '../kit/presentation-mode.ts'
 import { Tile, useAccordion, type Disclosure } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
 import { StoryList } from './StoryRow.tsx'
+import { listSlotComponents } from '../../session/features.ts'
+import { CommandButtons } from '../kit/CommandButtons.tsx'
 
 const PlaylistEditor = lazyComponent(async () => (await import('./PlaylistEditor.tsx')).PlaylistEditor)
 
@@ -89,16 +91,12 @@ export function PlaylistTile({
         >
           {t('start')}
         </button>
-        <button type="button" className={controls.button} data-opens={card.name} onClick={present}>
-          {t('present')}
-        </button>
-        <button
-          type="button"
-          className={controls.button}
-          onClick={() => session.setView({ handout: card.name })}
-        >
-          {t('handout')}
-        </button>
+        {listSlotComponents('presentation').length > 0 && (
+          <button type="button" className={controls.button} data-opens={card.name} onClick={present}>
+            {t('present')}
+          </button>
+        )}
+        <CommandButtons place="playlist" playlist={card.name} className={controls.button} />
         <button type="button" className={controls.button} onClick={() => setEditing(true)}>
           {t('ownLecture')}
         </button>

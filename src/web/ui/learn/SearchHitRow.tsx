@@ -13,7 +13,7 @@ import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
-import { LOG_TABLE_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
+import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { PANEL_IDS } from '../../session/store/panels.ts'
@@ -23,6 +23,8 @@ import type { useAccordion } from './Disclosure.tsx'
 import { PlaylistTile } from './Playlists.tsx'
 import styles from './StoryRow.module.css'
 import { StoryRow } from './StoryRow.tsx'
+import { getPanelComponent } from '../panels/index.ts'
+import { findFeatureCommand } from '../../session/features.ts'
 
 /** One search result as a list item, labeled by its kind. */
 export function SearchHitRow({
@@ -72,6 +74,7 @@ export function SearchHitRow({
       )
     }
     case 'view':
+      if (!isViewInstalled(hit.id)) return null
       return (
         <DescribedRow
           hit={hit}
@@ -123,9 +126,18 @@ function DescribedRow({
   )
 }
 
+/** Returns false for a view that belongs to a feature that is not installed. */
+function isViewInstalled(id: SearchViewId): boolean {
+  const panels = PANEL_IDS.filter((panel) => getPanelComponent(panel) !== undefined)
+  return (
+    ['teach', 'inside', ...panels, ...SHOW_ME_TOPICS].includes(id) || findFeatureCommand(id) !== undefined
+  )
+}
+
 async function openView(session: Session, id: SearchViewId): Promise<void> {
-  if (id === 'inspect' || id === 'teach') return session.navigate({ page: id })
-  if (id === 'log-table') return session.navigate(LOG_TABLE_ROUTE)
+  if (id === 'teach') return session.navigate({ page: id })
+  const command = findFeatureCommand(id)
+  if (command !== undefined && !command.places.includes('run-menu')) return command.run(session)
   session.navigate(PLAYGROUND_ROUTE)
   // The tour hides the controls that these views need.
   if (session.store.getState().view.tour !== null) await skipTour(session)
@@ -134,6 +146,6 @@ async function openView(session: Session, id: SearchViewId): Promise<void> {
   const topic = SHOW_ME_TOPICS.find((one) => one === id)
   if (panel !== undefined) session.setView({ panel })
   else if (topic !== undefined) await session.showMe(topic)
-  else if (id === 'compare') session.compare()
+  else if (command !== undefined) command.run(session)
   else session.lookInside(selectInsideMember(session.store.getState()))
 }

@@ -13,7 +13,6 @@ import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
-import controls from '../kit/controls.module.css'
 import { useRetainedState } from '../kit/use-retained-state.ts'
 import styles from './StoryRow.module.css'
 import { StoryStepList } from './StoryStepList.tsx'
@@ -89,19 +88,5 @@ export function StoryRow({
       )}
       {isExpanded && <StoryStepList source={source} />}
     </li>
-  )
-}
-
-/** Link to the Inspect page, for users who have data dirs, logs or an alert from a real etcd. */
-export function InspectFilesLink() {
-  const t = useT('guide')
-  const session = useSession()
-  return (
-    <p className={styles.files}>
-      {t('realFiles')}{' '}
-      <button type="button" className={controls.link} onClick={() => session.navigate({ page: 'inspect' })}>
-        {t('inspectThem')}
-      </button>
-    </p>
   )
 }

@@ -8,9 +8,9 @@ import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'
 import { Tab } from '../kit/Tab.tsx'
 import { TaskPanelContext } from '../kit/task-panel-context.ts'
 import { useSideViewTab } from '../kit/use-side-view.ts'
-import { PANEL_COMPONENTS } from './index.ts'
 import { LazyStoryFigure } from './LazyStoryFigure.tsx'
 import styles from './PanelTabs.module.css'
+import { getPanelComponent, PanelBody } from './index.ts'
 
 /** The tab bar of all panels, above the body of the selected one. Fills its container. `isTaskOnly` leaves out the cluster's panels. */
 export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolean }) {
@@ -19,7 +19,9 @@ export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolea
   const wanted = useApp(({ view }) => view.panel)
   const embed = useApp(({ view }) => view.embed)
   const task = use(TaskPanelContext)
-  const pagePanels = PANEL_IDS.filter((id) => (id === 'task' ? task !== null : !isTaskOnly))
+  const pagePanels = PANEL_IDS.filter((id) =>
+    id === 'task' ? task !== null : !isTaskOnly && getPanelComponent(id) !== undefined,
+  )
   // An embed offers only the panels that its URL names.
   const offered = embed === null ? pagePanels : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)
@@ -27,7 +29,6 @@ export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolea
   const activeTab = isSubject ? 'subject' : panel
   const covered = useStorySelector(isClusterHiddenByQuiz) && activeTab !== 'task'
   const titleOf = (id: typeof activeTab): string => (id === 'task' ? (task?.title ?? '') : t(`panel.${id}`))
-  const Body = PANEL_COMPONENTS[panel]
   const ids = subject === null ? offered : (['subject', ...offered] as const)
   const selectTab = (id: typeof activeTab): void =>
     session.setView(id === 'subject' ? { showsSideView: true } : { panel: id })
@@ -66,7 +67,7 @@ export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolea
         ) : isSubject && subject !== null ? (
           <LazyStoryFigure shown={subject} />
         ) : (
-          <Body />
+          <PanelBody id={panel} />
         )}
       </Tabs.Content>
     </Tabs.Root>

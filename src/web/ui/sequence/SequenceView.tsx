@@ -4,8 +4,6 @@ import { useRef, useState } from 'react'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
-import { useT } from '../../i18n/use-t.ts'
-import { LazyExportDialog } from '../export/LazyExportDialog.tsx'
 import { MessageCard } from '../inspector/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
@@ -19,6 +17,7 @@ import { SequenceDiagram, type SequenceDiagramHandle } from './SequenceDiagram.t
 import styles from './SequenceView.module.css'
 import { ZOOM_STEP } from './use-sequence-gestures.ts'
 import { useSequenceModel } from './use-sequence-model.ts'
+import { useCommands } from '../kit/use-commands.ts'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = 680
@@ -40,8 +39,7 @@ export function SequenceView() {
   ])
   const [isUnfolded, setUnfolded] = useState(false)
   const [isSelecting, setSelecting] = useState(false)
-  const [isExporting, setExporting] = useState(false)
-  const exportLabel = useT()('shell.export')
+  const saveCommands = useCommands('save-picture')
   const model = useSequenceModel(isUnfolded || isDemo)
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
@@ -84,14 +82,11 @@ export function SequenceView() {
             onClick={select}
           />
           <Tool label={t.copy} icon={Copy} isLabeled={hasLabels} onClick={() => void copy()} />
-          {isWide && !isEmbedded && (
-            <Tool
-              label={exportLabel}
-              icon={Download}
-              isLabeled={hasLabels}
-              onClick={() => setExporting(true)}
-            />
-          )}
+          {isWide &&
+            !isEmbedded &&
+            saveCommands.map(({ label, run }) => (
+              <Tool key={label} label={label} icon={Download} isLabeled={hasLabels} onClick={run} />
+            ))}
         </div>
       )}
       <div className={styles.body}>
@@ -114,7 +109,6 @@ export function SequenceView() {
           </div>
         )}
       </div>
-      {isExporting && <LazyExportDialog onClose={() => setExporting(false)} />}
       {!isHandheld && <StageFooter docked />}
     </div>
   )

@@ -1,12 +1,10 @@
 import { useMemo } from 'react'
 
-import type { texts } from '../../i18n/en/sequence.ts'
-import { useChunkTexts, useT } from '../../i18n/use-t.ts'
+import { useT, useTexts } from '../../i18n/use-t.ts'
 import type { SequenceTexts } from '../../scene/timeline/sequence-text.ts'
-
-const TEXTS = import.meta.glob<typeof texts>('../../i18n/*/sequence.ts', { eager: true, import: 'texts' })
+import { sequenceTexts } from '../../i18n/sequence-texts.ts'
 
 export function useSequenceTexts(): SequenceTexts {
-  const [chunk, { lang }] = [useChunkTexts(TEXTS), useT()]
+  const [chunk, { lang }] = [useTexts(sequenceTexts), useT()]
   return useMemo(() => ({ ...chunk, lang }), [chunk, lang])
 }

@@ -14,6 +14,7 @@ import {
 } from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
+import { getPage } from '../../session/pages.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -67,7 +68,7 @@ export function useStageControls() {
   const isCluster = !useIsSequenceShown() && !isInside
   const hasDetails = isPlayground && !isEmbedded
   return {
-    hasQuorum: hasActions && !isEmbedded && page !== 'compare' && isCluster,
+    hasQuorum: hasActions && !isEmbedded && !getPage(page).isSideBySide && isCluster,
     hasDetails,
     hasSeat: hasDetails && !phone && isCluster,
     // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.

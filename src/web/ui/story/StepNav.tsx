@@ -49,8 +49,8 @@ export function StoryStepNav({
     story.beforeTask !== true &&
     computeNextStoryPosition(now.context) === null &&
     !now.matches('diverged')
-  const returnsToTable = session.isStoryFromLogTable()
-  const startsOver = isEmbedded && isLast && !hasSummary && !returnsToTable
+  const parent = session.storyParent()?.(t.lang)
+  const startsOver = isEmbedded && isLast && !hasSummary && parent === undefined
   const replays = clip !== undefined && now.matches('here') && isAtClipEnd(now.context, clip)
   const first = clip?.first ?? 0
   const count = Math.min(story?.steps.length ?? 0, (clip?.last ?? Infinity) + 1) - first
@@ -79,7 +79,9 @@ export function StoryStepNav({
                 ? t('next')
                 : isRandomQuestion
                   ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
-                  : t(hasSummary ? 'summary' : returnsToTable ? 'toTable' : nextLabelKey(after))
+                  : hasSummary
+                    ? t('summary')
+                    : (parent?.back ?? t(nextLabelKey(after)))
   return (
     <div className={styles.stepNav}>
       <button

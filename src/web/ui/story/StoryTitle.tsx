@@ -14,6 +14,7 @@ import styles from './StoryTitle.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import { CommandMenuItems } from '../kit/CommandMenuItems.tsx'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {
@@ -24,13 +25,13 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const [isSourceOpen, setSourceOpen] = useState(false)
   const { source, story, text, suspended } = context
   if (source === null) return <div className={styles.title} />
-  const isFromTable = session.isStoryFromLogTable()
-  const toGuide = (): void => session.closeStory(isFromTable ? undefined : LEARN_ROUTE)
+  const parent = session.storyParent()?.(t.lang)
+  const toGuide = (): void => session.closeStory(parent ? undefined : LEARN_ROUTE)
   const close = (): void => session.closeStory()
   const explore = (): void => session.navigate(PLAYGROUND_ROUTE)
   const navItems = buildStoryNavItems(context, guide)
   const title = (suspended?.story ?? story)?.title ?? ''
-  const hasHandout = story !== null && story.task === null && suspended === null
+  const isNarrated = story !== null && story.task === null && suspended === null
   const lessonPosition = formatLessonPosition(source, guide, t)
   const closeButton = (
     <button
@@ -59,10 +60,10 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
           <button
             type="button"
             className={styles.guide}
-            title={t(isFromTable ? 'toTable' : 'toGuide')}
+            title={parent?.back ?? t('toGuide')}
             onClick={toGuide}
           >
-            {t(isFromTable ? 'logTable' : 'guide')}
+            {parent?.title ?? t('guide')}
           </button>
           <span className={styles.slash} aria-hidden="true">
             /
@@ -91,9 +92,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
             </MenuGroup>
           )}
           {story !== null && <MenuItem onSelect={() => setSourceOpen(true)}>{t('script')}</MenuItem>}
-          {hasHandout && (
-            <MenuItem onSelect={() => session.setView({ handout: true })}>{t('handout')}</MenuItem>
-          )}
+          {isNarrated && <CommandMenuItems place="story-menu" />}
           <MenuItem onSelect={explore}>{t('leave')}</MenuItem>
           <MenuItem onSelect={close}>
             <span>
@@ -108,7 +107,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
       </span>
       {!phone && closeButton}
       {/* On a phone, an assignment's start screen has already shown this warning. */}
-      {source.kind === 'story' && !isFromTable && !(phone && story?.task != null) && (
+      {source.kind === 'story' && parent === undefined && !(phone && story?.task != null) && (
         <span className={styles.untrusted}>{t('stranger')}</span>
       )}
       {isSourceOpen && story !== null && (

@@ -40,7 +40,7 @@ export function goToNextStep(session: Session, now: StoryMachineState, guide: Gu
 export function openNextStory(session: Session, next: StoryUrlRef | null): void {
   if (next !== null) return session.openStory(next)
   setPresentationMode(session, false)
-  session.closeStory(session.isStoryFromLogTable() ? undefined : LEARN_ROUTE)
+  session.closeStory(session.storyParent() ? undefined : LEARN_ROUTE)
 }
 
 /** Formats a lesson's position in the course, such as `Lesson 3 of 12`. Null for other stories and within a playlist. */

@@ -1,40 +1,33 @@
 import { useT } from '../../i18n/use-t.ts'
-import { LEARN_ROUTE, type Route } from '../../session/route.ts'
+import { LEARN_ROUTE } from '../../session/route.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { endTour } from './tour-mode.ts'
+import { CommandButtons } from '../kit/CommandButtons.tsx'
 
-/** Buttons that leave the tour for the Learn page or, except on phones, the assignment editor or Inspect. */
+/** Buttons that leave the tour for the Learn page or, except on phones, for a feature. */
 export function TourExitLinks({ className }: { readonly className: string | undefined }) {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const t = useT()
   const session = useSession()
   const ready = useApp(({ moment }) => moment !== null)
-  const leaveFor = (route: Route) => (): void => {
+  const openLearn = (): void => {
     endTour(session)
-    session.navigate(route)
+    session.navigate(LEARN_ROUTE)
   }
   return (
     <>
-      <button type="button" className={className} disabled={!ready} onClick={leaveFor(LEARN_ROUTE)}>
+      <button type="button" className={className} disabled={!ready} onClick={openLearn}>
         {t('shell.lessons')}
       </button>
       {!phone && (
-        <button
-          type="button"
+        <CommandButtons
+          place="tour"
           className={className}
-          title={t('shell.createHint')}
           disabled={!ready}
-          onClick={leaveFor({ page: 'editor', editor: 'assignment' })}
-        >
-          {t('shell.createAssignment')}
-        </button>
-      )}
-      {!phone && (
-        <button type="button" className={className} disabled={!ready} onClick={leaveFor({ page: 'inspect' })}>
-          {t('shell.inspectLogs')}
-        </button>
-      )}
+          beforeRun={() => endTour(session)}
+        />
+      )}{' '}
     </>
   )
 }

@@ -20,6 +20,7 @@ const MIN_COLUMNS = 8
 export function TermsFigure({ world }: FigureProps) {
   const t = useT()
   const session = useSession()
+  const parent = session.storyParent()?.(t.lang)
   const isAttempting = useStorySelector((now) => now.matches('attempting'))
   const campaign = (member: string): void => {
     session.play()
@@ -53,13 +54,13 @@ export function TermsFigure({ world }: FigureProps) {
       <FigureHeading>{t('storyFigure.logs')}</FigureHeading>
       <TermsTable world={world} />
       <p className={styles.note}>{t('storyFigure.termsKey')}</p>
-      {session.isStoryFromLogTable() && (
+      {parent !== undefined && (
         <button
           type="button"
           className={`${controls.link} ${styles.back}`}
           onClick={() => session.closeStory()}
         >
-          {t('guide.toTable')}
+          {parent.back}
         </button>
       )}
     </>

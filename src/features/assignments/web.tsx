@@ -1,0 +1,86 @@
+import type { ReactNode } from 'react'
+import { create } from 'zustand'
+
+import { assignmentLabels } from './i18n/labels.ts'
+import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
+import type { PageSpec } from '../../web/session/pages.ts'
+import { oneOf } from '../../web/api/url-state.ts'
+import type { StoryUrlRef } from '../../model/story/source.ts'
+import { useTexts } from '../../web/i18n/use-t.ts'
+import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
+import { usePlaybackHold } from '../../web/ui/kit/use-playback-hold.ts'
+import { type TaskPanel, TaskPanelContext } from '../../web/ui/kit/task-panel-context.ts'
+import type { WebFeature, FeatureCommand } from '../../web/session/features.ts'
+
+const EDITORS = ['assignment', 'captions', 'script', 'grades'] as const
+
+declare module '../../web/session/route.ts' {
+  interface RouteParams {
+    editor: { readonly editor: (typeof EDITORS)[number] }
+  }
+}
+
+const BriefScreen = lazyComponent(
+  async () => (await import('./web/AssignmentBriefScreen.tsx')).AssignmentBriefScreen,
+)
+const Panel = lazyComponent(async () => (await import('./web/Authoring.tsx')).AuthoringPanel)
+const Strip = lazyComponent(async () => (await import('./web/Authoring.tsx')).AuthoringStrip)
+
+const page: PageSpec<'editor'> = {
+  page: 'editor',
+  section: 'teach',
+  run: 'user',
+  opensTaskPanel: true,
+  keys: { create: oneOf(EDITORS) },
+  parse: ({ pageKeys }) => {
+    const editor = EDITORS.find((one) => one === pageKeys.create)
+    return editor === undefined ? null : { page: 'editor', editor }
+  },
+  print: ({ editor }) => ({ pageKeys: { create: editor } }),
+}
+
+/** The received assignment that the user has started. It outlives the layout, which presentation mode replaces. */
+const useStarted = create<{ readonly source: StoryUrlRef | null }>(() => ({ source: null }))
+
+/** Adds the open editor or a received assignment to the layout. An assignment first shows its instructions, with playback held. */
+function LayoutWrapper({ children }: { readonly children: ReactNode }) {
+  const labels = useTexts(assignmentLabels)
+  const editor = useApp(({ route }) => (route.page === 'editor' ? route.editor : null))
+  const mode = useStorySelector(({ context: { source, story } }) =>
+    source === null ? editor : source.kind === 'story' && story?.task != null ? 'received' : null,
+  )
+  const source = useStorySelector(({ context }) => (context.resumes ? null : context.source))
+  const isWaiting = useStarted().source !== source && source !== null && mode === 'received'
+  usePlaybackHold(isWaiting)
+  if (isWaiting) return <BriefScreen onBegin={() => useStarted.setState({ source })} />
+  const task: TaskPanel | null = mode && {
+    title: labels[`${mode}Tab`],
+    body: <Panel mode={mode} />,
+    isWide: mode === 'grades',
+    renderCaption: (caption, withNotices) => (
+      <Strip mode={mode} withNotices={withNotices}>
+        {caption}
+      </Strip>
+    ),
+  }
+  return <TaskPanelContext value={task}>{children}</TaskPanelContext>
+}
+
+export const assignments: WebFeature = {
+  pages: [page],
+  LayoutWrapper,
+  commands: [
+    ...EDITORS.map((editor): FeatureCommand => ({
+      places: ['teach'],
+      label: (lang) => assignmentLabels(lang)[editor],
+      hint: (lang) => assignmentLabels(lang)[`${editor}About`],
+      run: (session) => session.navigate({ page: 'editor', editor }),
+    })),
+    {
+      places: ['tour'],
+      label: (lang) => assignmentLabels(lang).tourLink,
+      hint: (lang) => assignmentLabels(lang).tourHint,
+      run: (session) => session.navigate({ page: 'editor', editor: 'assignment' }),
+    },
+  ],
+}

@@ -1,0 +1,52 @@
+import { useRef, useState } from 'react'
+
+import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
+import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from './Authoring.tsx'
+import { useTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
+import { Header } from '../../../web/app/Header.tsx'
+import { LazyHelpDialog } from '../../../web/app/lazy-help-dialog.ts'
+import { StageBody } from '../../../web/app/StageBody.tsx'
+import styles from './Authoring.module.css'
+import { FeatureSlot } from '../../../web/ui/kit/FeatureSlot.tsx'
+
+/**
+ * Moves keyboard focus to the console or the first member once either has mounted. Starting an assignment replaces the
+ * screen, which drops focus.
+ */
+function focusWorkspace(): void {
+  const observer = new MutationObserver(() => {
+    const target = document.querySelector<HTMLElement>('main button[data-member], [data-prompt]')
+    if (target === null || document.querySelector(`.${styles.briefScreen}`) !== null) return
+    observer.disconnect()
+    if (document.activeElement === document.body) target.focus({ preventScroll: true })
+  })
+  observer.observe(document.body, { subtree: true, childList: true })
+}
+
+/** Start screen of a received assignment: its instructions and a button to begin. */
+export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => void }) {
+  const session = useSession()
+  const [help, setHelp] = useState(false)
+  const covered = useApp(({ view }) => view.drill !== null)
+  const isReady = useStorySelector((now) => now.hasTag('attempting'))
+  // While the student compares logs, no election timer may run out.
+  const staysPaused = useTermsExercise() !== null
+  const usedPointer = useRef(false)
+  const begin = (): void => {
+    if (!usedPointer.current) focusWorkspace()
+    onBegin()
+    if (staysPaused) session.pause()
+    else session.play()
+  }
+  return (
+    <div className={styles.briefScreen}>
+      <Header onHelp={() => setHelp(true)} />
+      <div inert={!covered}>{covered ? <FeatureSlot name="drill-cover" /> : isReady && <StageBody />}</div>
+      <LazyAssignmentBrief />
+      <footer onPointerDown={() => (usedPointer.current = true)}>
+        <LazyAssignmentBriefStrip onBegin={begin} />
+      </footer>
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+    </div>
+  )
+}

@@ -1,0 +1,187 @@
+import { Check, Copy, X } from 'lucide-react'
+import { useEffect, useRef, type ReactNode, type RefObject } from 'react'
+
+import { useT } from '../../../web/i18n/use-t.ts'
+import { useApp, useSession } from '../../../web/session/session-context.tsx'
+import controls from '../../../web/ui/kit/controls.module.css'
+import styles from './Authoring.module.css'
+import { PLAYGROUND_ROUTE } from '../../../web/session/route.ts'
+import { downloadBlob } from '../../../web/ui/kit/download-blob.ts'
+import { authoringTexts } from '../i18n/authoring-texts.ts'
+import { useCopyLink } from '../../../web/ui/kit/use-copy-link.ts'
+import { storyPageUrl } from '../../../web/ui/kit/page-links.ts'
+
+/** Props of an authoring strip, which replaces the caption area below the stage. */
+export interface AuthoringStripProps {
+  /** The default content of the caption area. */
+  readonly children: ReactNode
+  /** Wraps a strip so that the page's notices are shown with it. */
+  readonly withNotices: (strip: ReactNode) => ReactNode
+}
+
+/** Side panel of an authoring tool, with a heading, a close button and its fields. */
+export function EditorPanelFrame({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children: ReactNode
+}) {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  // Focus the heading so that keyboard users continue from here.
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => {
+    if (document.activeElement?.role !== 'tab') heading.current?.focus()
+  }, [])
+  return (
+    <section className={styles.panel} aria-label={title}>
+      <header>
+        <h2 ref={heading} tabIndex={-1}>
+          {title}
+        </h2>
+        <button
+          type="button"
+          className={controls.quiet}
+          aria-label={t('close')}
+          onClick={() => session.navigate(PLAYGROUND_ROUTE)}
+        >
+          <X size={20} aria-hidden />
+        </button>
+      </header>
+      {children}
+    </section>
+  )
+}
+
+/** Strip below the stage with an authoring tool's status and its primary button. */
+export function EditorStatusStrip({
+  headline,
+  detail = '',
+  note,
+  links,
+  children,
+}: {
+  readonly headline: ReactNode
+  readonly detail?: ReactNode
+  readonly note: ReactNode
+  readonly links?: ReactNode
+  readonly children?: ReactNode
+}) {
+  return (
+    <section className={styles.strip}>
+      <div>
+        <p className={styles.status} data-testid="task-status" aria-live="polite">
+          <b>{headline}</b> {detail}
+        </p>
+        <p className={styles.note} data-testid="task-note">
+          {note}
+        </p>
+        <p className={styles.links}>{links}</p>
+      </div>
+      {children}
+    </section>
+  )
+}
+
+/**
+ * Primary action button with a hint. It is disabled while `onClick` is null. With `autoFocus`, it takes the focus once
+ * enabled.
+ */
+export function PrimaryButton({
+  hint,
+  autoFocus = false,
+  onClick,
+  children,
+  ref,
+}: {
+  readonly ref?: RefObject<HTMLButtonElement | null> | undefined
+  readonly hint?: string
+  readonly autoFocus?: boolean
+  readonly onClick: (() => void) | null
+  readonly children: ReactNode
+}) {
+  const localRef = useRef<HTMLButtonElement>(null)
+  const button = ref ?? localRef
+  const takesFocus = autoFocus && onClick !== null
+  useEffect(() => {
+    if (takesFocus && hasKeyboard()) button.current?.focus()
+  }, [takesFocus, button])
+  return (
+    <p className={styles.primary}>
+      <button
+        ref={button}
+        type="button"
+        className={`${controls.button} ${onClick === null ? '' : controls.solid}`}
+        disabled={onClick === null}
+        onClick={() => onClick?.()}
+      >
+        {children}
+      </button>
+      <span>{hint}</span>
+    </p>
+  )
+}
+
+/** Primary button that copies a link. It is disabled while `link` is null. */
+export function CopyLinkButton({
+  link,
+  label,
+  hint,
+  onCopied,
+  ref,
+}: {
+  readonly ref?: RefObject<HTMLButtonElement | null>
+  readonly link: string | null
+  readonly label?: string
+  readonly hint?: string
+  readonly onCopied?: () => void
+}) {
+  const t = useT(authoringTexts)
+  const [copied, copy] = useCopyLink(onCopied)
+  return (
+    <PrimaryButton
+      ref={ref}
+      hint={hint ?? t('inTheLink')}
+      onClick={link === null ? null : () => void copy(link)}
+    >
+      {copied ? <Check size={20} aria-hidden /> : <Copy size={20} aria-hidden />}
+      <span aria-live="polite">{copied ? t('copied') : (label ?? t('copyLink'))}</span>
+    </PrimaryButton>
+  )
+}
+
+/** Links to open a finished story page in a new tab or save it as Markdown. `open` is the label of the first. */
+export function OpenOrSaveStoryLinks({
+  page,
+  open,
+}: {
+  readonly page: string | null
+  readonly open: string
+}) {
+  const t = useT(authoringTexts)
+  const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
+  if (page === null || isPrivate) return null
+  return (
+    <>
+      <a className={controls.link} href={storyPageUrl(page)} target="_blank" rel="noopener">
+        {open}
+      </a>
+      <button type="button" className={controls.link} onClick={() => downloadTextFile('story.md', page)}>
+        {t('saveMd')}
+      </button>
+    </>
+  )
+}
+
+/**
+ * Returns whether the device probably has a keyboard. On touch screens, moving the focus only draws a ring or opens the
+ * on-screen keyboard.
+ */
+export function hasKeyboard(): boolean {
+  return !matchMedia('(pointer: coarse)').matches
+}
+
+export function downloadTextFile(name: string, text: string): void {
+  downloadBlob(new Blob([text], { type: 'text/plain;charset=utf-8' }), name)
+}

@@ -1,0 +1,304 @@
+import { Check, Download } from 'lucide-react'
+import { useMemo, useState, type KeyboardEvent } from 'react'
+
+import { useT } from '../../../web/i18n/use-t.ts'
+import { formatInputAsCommand } from '../../../model/input/input-text.ts'
+import { useSession } from '../../../web/session/session-context.tsx'
+import {
+  formatGradesCsv,
+  findDuplicateSubmissions,
+  type GradedSubmission,
+} from '../../../model/story/attempts.ts'
+import controls from '../../../web/ui/kit/controls.module.css'
+import {
+  gradeAllSubmissions,
+  getGradeOutcome,
+  GRADE_OUTCOMES,
+  useStudentGrades,
+  type GradeOutcome,
+} from './class-grades.ts'
+import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
+import { formatSeconds } from './authoring-texts.ts'
+import results from './Results.module.css'
+import styles from './Authoring.module.css'
+import { getLanguagePack } from '../../../web/i18n/translator.ts'
+import { authoringTexts } from '../i18n/authoring-texts.ts'
+
+const change = useStudentGrades.setState
+const MAX_LISTED_ACTIONS = 8
+/** Number of rows visible without scrolling. Longer tables get a search field. */
+const VISIBLE_ROWS = 12
+/** Byte order mark, without which Excel does not read the CSV file as UTF-8. */
+const UTF8_BOM = '\ufeff'
+
+export function GradingPanel() {
+  const t = useT(authoringTexts)
+  const { pasted, lines, graded } = useStudentGrades()
+  const classes = new Map<string, GradedSubmission[]>()
+  for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
+  const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
+  return (
+    <EditorPanelFrame title={t('gradeHead')}>
+      {lines === null ? (
+        <textarea
+          className={`${styles.field} ${styles.paste}`}
+          aria-label={t('paste')}
+          placeholder={t('paste')}
+          wrap="off"
+          spellCheck={false}
+          value={pasted}
+          onChange={({ target }) => change({ pasted: target.value })}
+        />
+      ) : (
+        sorted.map(([task, rows], index) => {
+          const isCopy = sorted.slice(0, index).some(([, others]) => titleOf(others) === titleOf(rows))
+          return <AssignmentResults key={task} isCopy={isCopy && titleOf(rows) !== undefined} rows={rows} />
+        })
+      )}
+    </EditorPanelFrame>
+  )
+}
+
+function titleOf(rows: readonly GradedSubmission[]): string | undefined {
+  return rows.flatMap(({ grade }) => (grade.ok ? [grade.value.title] : []))[0]
+}
+
+/**
+ * Results of one assignment: a summary bar and a row per submission. `isCopy` means that more submissions have a
+ * different text under the same title.
+ */
+function AssignmentResults({
+  isCopy,
+  rows,
+}: {
+  readonly isCopy: boolean
+  readonly rows: readonly GradedSubmission[]
+}) {
+  const t = useT(authoringTexts)
+  const [only, setOnly] = useState<GradeOutcome | null>(null)
+  const [search, setSearch] = useState('')
+  const graded = useStudentGrades((now) => now.graded)
+  const same = useMemo(() => findDuplicateSubmissions(graded), [graded])
+  const isListed = (row: GradedSubmission): boolean =>
+    (only ?? getGradeOutcome(row)) === getGradeOutcome(row) &&
+    row.attempt.studentName.toLowerCase().includes(search.trim().toLowerCase())
+  const { title = t('unread'), goals = [] } =
+    rows.flatMap(({ grade }) => (grade.ok ? [grade.value] : []))[0] ?? {}
+  return (
+    <div>
+      <h3>
+        {title} {isCopy && <small>{t('otherText')}</small>}
+      </h3>
+      <div className={results.outcomes}>
+        {GRADE_OUTCOMES.map((outcome) => {
+          const those = rows.filter((row) => getGradeOutcome(row) === outcome)
+          return (
+            those.length > 0 && (
+              <button
+                key={outcome}
+                type="button"
+                data-outcome={outcome}
+                style={{ flexGrow: those.length }}
+                aria-pressed={only === outcome}
+                onClick={() => setOnly(only === outcome ? null : outcome)}
+              >
+                <span>
+                  {those.map((_, index) => (
+                    <i key={index} />
+                  ))}
+                </span>
+                <b>{those.length}</b> {t(outcome)}
+              </button>
+            )
+          )
+        })}
+      </div>
+      <table className={results.grades}>
+        <thead>
+          <tr>
+            <th>
+              {rows.length > VISIBLE_ROWS ? (
+                <input
+                  type="search"
+                  className={styles.field}
+                  aria-label={t('findName')}
+                  placeholder={t('findName')}
+                  value={search}
+                  onChange={({ target }) => setSearch(target.value)}
+                />
+              ) : (
+                t('who')
+              )}
+            </th>
+            {goals.map((goal, index) => (
+              <th key={index}>{getLanguagePack(t.lang).story.formatGoal(goal)}</th>
+            ))}
+            <th>{t('at')}</th>
+            <th>{t('actions')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(
+            (row, index) =>
+              isListed(row) && (
+                <SubmissionRow
+                  key={index}
+                  row={row}
+                  sameAs={graded[same.get(row) ?? -1] ?? null}
+                  goals={goals.length}
+                />
+              ),
+          )}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+function useName(row: GradedSubmission | null): string {
+  const t = useT(authoringTexts)
+  const n = useStudentGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
+  return row === null || row.attempt.studentName === '' ? t('row', { n }) : row.attempt.studentName
+}
+
+function SubmissionRow({
+  row,
+  sameAs,
+  goals,
+}: {
+  readonly row: GradedSubmission
+  readonly sameAs: GradedSubmission | null
+  readonly goals: number
+}) {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const isShown = useStudentGrades(({ shown }) => shown === row)
+  const name = useName(row)
+  const other = useName(sameAs)
+  const { grade, attempt } = row
+  const run = attempt.run.ok && grade.ok ? attempt.run.value : null
+  const why = (key: string): string =>
+    key === 'start' || key === 'cover' || key === 'after' ? t(`broke-${key}`) : t('wasChanged', { key })
+  const show = (): void => {
+    if (run === null || !grade.ok) return
+    const { at, closest, begins, actions } = grade.value
+    // If no part of the goal was reached, the end of the run is the most informative moment.
+    const last = actions > 0 && closest !== null && !closest.parts.includes(true) ? run.until : null
+    change({ shown: row })
+    session.pause()
+    void session.load(
+      run.recording,
+      at ?? last ?? closest?.pos ?? (grade.value.differs.length > 0 ? null : begins),
+    )
+  }
+  return (
+    <tr aria-current={isShown || undefined} data-outcome={getGradeOutcome(row)} onClick={show}>
+      <th scope="row">
+        {run === null ? (
+          name
+        ) : (
+          <button type="button" onKeyDown={handleArrowKeys}>
+            {name}
+          </button>
+        )}
+        {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
+      </th>
+      {!grade.ok || grade.value.closest === null ? (
+        <td colSpan={goals + 2} className={results.why}>
+          {grade.ok ? t('changed', { why: grade.value.differs.map(why).join(', ') }) : grade.error}
+        </td>
+      ) : (
+        <>
+          {Array.from({ length: goals }, (_, index) => (
+            <td key={index}>
+              {grade.value.solved || grade.value.closest?.parts[index] === true ? (
+                <Check size={16} role="img" aria-label={t('met')} />
+              ) : (
+                <span role="img" aria-label={t('unmet')}>
+                  –
+                </span>
+              )}
+            </td>
+          ))}
+          <td>
+            {grade.value.at !== null &&
+              t('seconds', { s: formatSeconds(grade.value.at.at - grade.value.begins.at) })}
+          </td>
+          <td>{grade.value.actions}</td>
+        </>
+      )}
+    </tr>
+  )
+}
+
+/** Moves through the submissions with the up and down arrow keys. */
+function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
+  const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+  if (step === 0) return
+  event.preventDefault()
+  const all = [...(event.currentTarget.closest('tbody')?.querySelectorAll('button') ?? [])]
+  const next = all[all.indexOf(event.currentTarget) + step]
+  next?.focus()
+  next?.click()
+}
+
+export function GradingStrip() {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const { pasted, lines, graded, shown } = useStudentGrades()
+  const who = useName(shown)
+  if (lines === null)
+    return (
+      <EditorStatusStrip headline={t('noLinks')} note={t('staysHere')}>
+        <PrimaryButton onClick={pasted.trim() === '' ? null : () => void gradeAllSubmissions(session)}>
+          {t('grade')}
+        </PrimaryButton>
+      </EditorStatusStrip>
+    )
+  const isDone = graded.length === lines.length
+  const solved = graded.filter((row) => getGradeOutcome(row) === 'solvedIt').length
+  const done = shown === null ? [] : actionsOf(shown).map((one) => t('actionAt', one))
+  const watch = async ({ attempt: { run }, grade }: GradedSubmission): Promise<void> => {
+    if (!run.ok || run.value === null || !grade.ok) return
+    await session.load(run.value.recording, grade.value.begins)
+    session.play(1)
+  }
+  const actions =
+    [...done.slice(0, MAX_LISTED_ACTIONS), ...(done.length > MAX_LISTED_ACTIONS ? ['…'] : [])].join(', ') ||
+    t('didNothing')
+  return (
+    <EditorStatusStrip
+      headline={isDone ? t('graded', { n: solved, of: lines.length }) : ''}
+      detail={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: lines.length })}</span>}
+      note={shown === null ? t('clickRow') : t('onStage', { who, actions })}
+      links={
+        <>
+          {shown !== null && (
+            <button type="button" className={controls.link} onClick={() => void watch(shown)}>
+              {t('fromStart')}
+            </button>
+          )}
+          <button type="button" className={controls.link} onClick={() => change({ lines: null })}>
+            {t('pasteMore')}
+          </button>
+        </>
+      }
+    >
+      <PrimaryButton
+        hint={t('pastedOrder')}
+        onClick={isDone ? () => downloadTextFile('grades.csv', UTF8_BOM + formatGradesCsv(graded)) : null}
+      >
+        <Download size={20} aria-hidden /> {t('saveCsv')}
+      </PrimaryButton>
+    </EditorStatusStrip>
+  )
+}
+
+function actionsOf({ attempt: { run }, grade }: GradedSubmission): readonly { what: string; s: string }[] {
+  if (!run.ok || !grade.ok) return []
+  const { given, begins } = grade.value
+  return (run.value?.recording.inputs.slice(given) ?? []).map(({ input, pos }) => ({
+    what: formatInputAsCommand(input),
+    s: formatSeconds(Math.max(0, pos.at - begins.at)),
+  }))
+}

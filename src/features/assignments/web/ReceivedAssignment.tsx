@@ -1,0 +1,328 @@
+import { useEffect, useRef, useState } from 'react'
+import { create } from 'zustand'
+
+import { proseToTextParts } from '../../../web/i18n/prose-parts.ts'
+import { useT } from '../../../web/i18n/use-t.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { StoryMachineContext } from '../../../web/session/machines/story-state.ts'
+import {
+  useApp,
+  useSession,
+  useStorySelector,
+  useWorldWithoutTimers,
+} from '../../../web/session/session-context.tsx'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
+import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
+import type { AssignmentSolutionSummary } from '../../../model/story/assignment.ts'
+import { parseAuthorName } from '../../../model/story/author-name.ts'
+import type { StoryProse } from '../../../model/story/page.ts'
+import { parseAuthorSolutionStats, toSolutionStats } from '../../../model/story/solution-stats.ts'
+import controls from '../../../web/ui/kit/controls.module.css'
+import { RichText } from '../../../web/ui/kit/RichText.tsx'
+import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../web/ui/kit/use-media.ts'
+import { useTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
+import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
+import { NameField } from '../../../web/ui/kit/NameField.tsx'
+import { TermsFigure, TermsTable } from '../../../web/ui/panels/subject/TermsFigure.tsx'
+import {
+  CopyLinkButton,
+  hasKeyboard,
+  PrimaryButton,
+  EditorStatusStrip,
+  type AuthoringStripProps,
+} from './EditorFrame.tsx'
+import { formatSeconds } from './authoring-texts.ts'
+import { SolutionComparison } from './SolutionComparison.tsx'
+import styles from './Authoring.module.css'
+import { getLanguagePack } from '../../../web/i18n/translator.ts'
+import { authoringTexts } from '../i18n/authoring-texts.ts'
+import { urlWithHash } from '../../../web/ui/kit/page-links.ts'
+
+/** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
+const useStashedAttempt = create<{
+  readonly text: string
+  readonly recording: Recording | null
+  readonly at: Pos
+  readonly ends: Pos | null
+}>(() => ({ text: '', recording: null, at: START_POS, ends: null }))
+
+/** Returns the user's attempt and, once it has ended, its summary. */
+function useUserAttempt() {
+  const session = useSession()
+  const { text, story, solved, revealedAt } = useStorySelector((now) => now.context)
+  const shown = useApp(({ run }) => run.recording)
+  const stash = useStashedAttempt()
+  const isViewingSolution = stash.text === text && stash.recording !== null
+  const recording = isViewingSolution ? stash.recording : shown
+  // The latest goal check may have been of the author's solution.
+  const kept = stash.text === text ? stash.ends : null
+  const now = revealedAt ?? solved
+  const until = isViewingSolution || (now !== null && kept !== null && comparePos(kept, now) > 0) ? kept : now
+  const begins = story?.task?.begins ?? START_POS
+  const given = story?.runs[0]?.recording.inputs.length ?? 0
+  const result = useWorkerQuery(
+    until === null || recording === null
+      ? null
+      : { kind: 'summarize-attempt', text, recording, given, begins, until },
+    session.query,
+  ).data
+  const way: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
+  return { isViewingSolution, recording, until, way }
+}
+
+/** Returns the name of the student who submitted the attempt on screen, if any. */
+function useAuthor(): string | null {
+  return useApp(({ route }) =>
+    route.page === 'story' ? (route.author?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? null) : null,
+  )
+}
+
+/** Renders prose from the assignment's author, with its placeholders filled. */
+function AuthorProse({
+  prose,
+  context,
+}: {
+  readonly prose: StoryProse | null | undefined
+  readonly context: StoryMachineContext
+}) {
+  const { story, captionValues } = context
+  return (
+    <RichText
+      parts={proseToTextParts(
+        prose ?? [],
+        { ...story?.steps[0]?.values, ...captionValues },
+        story?.lang ?? 'en',
+      )}
+    />
+  )
+}
+
+/** Shows every log in full, if the assignment asks for that. */
+function AssignmentLogs({ Figure }: { readonly Figure: typeof TermsTable }) {
+  const world = useWorldWithoutTimers()
+  return useTermsExercise() !== null && world !== null ? <Figure world={world} /> : null
+}
+
+/** Introduction to a received assignment: the author's text, the goal and the available tools. */
+export function AssignmentBrief() {
+  const t = useT(authoringTexts)
+  const context = useStorySelector((now) => now.context)
+  const { story } = context
+  const name = parseAuthorName(context.text)
+  return (
+    <section className={styles.brief}>
+      <small>{name === null ? t('sent') : t('sentBy', { name })}</small>
+      <h2>{story?.title}</h2>
+      <p>
+        <AuthorProse prose={story?.steps[0]?.note} context={context} />
+      </p>
+      <AssignmentLogs Figure={TermsTable} />
+      <dl>
+        {story?.task?.alert != null && (
+          <div>
+            <dt>{t('rings')}</dt>
+            <dd>
+              <code>{story.task.alert}</code>
+            </dd>
+          </div>
+        )}
+        <div>
+          <dt>{t('goal')}</dt>
+          <dd>{story?.task?.goals.map(getLanguagePack(t.lang).story.formatGoal).join(' · ')}</dd>
+        </div>
+        <div>
+          <dt>{t('youHave')}</dt>
+          <dd>{t(story?.task?.covered === true ? 'terminal' : 'everything')}</dd>
+        </div>
+      </dl>
+    </section>
+  )
+}
+
+export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void }) {
+  const t = useT(authoringTexts)
+  const now = useStorySelector((state) => state)
+  const { context } = now
+  const staysPaused = useTermsExercise() !== null
+  return (
+    <EditorStatusStrip
+      headline={<AuthorProse prose={context.story?.steps[0]?.say} context={context} />}
+      detail={t('thenSolved')}
+      note={t('waits')}
+    >
+      <PrimaryButton
+        autoFocus
+        hint={staysPaused ? '' : t('clockStarts')}
+        onClick={now.hasTag('attempting') ? onBegin : null}
+      >
+        {t('begin')}
+      </PrimaryButton>
+    </EditorStatusStrip>
+  )
+}
+
+/** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
+export function ReceivedAssignmentPanel() {
+  const author = useAuthor()
+  // A phone shows the logs in place of the stage.
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const context = useStorySelector((now) => now.context)
+  const { text, story, resumes } = context
+  const { isViewingSolution, recording, until, way } = useUserAttempt()
+  const result = useWorkerQuery({ kind: 'play-solution', text, seed: story?.seed ?? 1 }, session.query).data
+  const authorSolution = result?.ok === true ? result.value : null
+  const watch = async (run: Recording): Promise<void> => {
+    useStashedAttempt.setState({
+      text,
+      recording,
+      at: posAtEndOfInstant(Math.floor(session.playhead())),
+      ends: until,
+    })
+    await session.load(run, story?.task?.begins ?? null)
+    session.play(1)
+  }
+  const authorSummary = authorSolution?.way ?? null
+  const metrics = parseAuthorSolutionStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
+  const solutions = [
+    ...(way === null
+      ? []
+      : [
+          {
+            name: resumes ? (author ?? t('thisRun')) : t('mine'),
+            metrics: toSolutionStats(way),
+            summary: way,
+          },
+        ]),
+    ...(metrics === null || (way === null && !isViewingSolution)
+      ? []
+      : [{ name: t('author'), metrics, summary: authorSummary }]),
+  ]
+  return (
+    <section className={styles.panel} aria-label={story?.title}>
+      <header>
+        <h2>{story?.title}</h2>
+      </header>
+      {!phone && <AssignmentLogs Figure={TermsFigure} />}
+      {solutions.length > 0 ? (
+        <SolutionComparison solutions={solutions} />
+      ) : (
+        <p>
+          <AuthorProse prose={story?.steps[0]?.note} context={context} />
+        </p>
+      )}
+      {way !== null &&
+        story?.task?.solved.map((prose, index) => (
+          <p key={index}>
+            <AuthorProse prose={prose} context={context} />
+          </p>
+        ))}
+      {authorSolution !== null && !isViewingSolution && (
+        <p>
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() => void watch(authorSolution.recording)}
+          >
+            {t('showWay')}
+          </button>
+        </p>
+      )}
+    </section>
+  )
+}
+
+/**
+ * Strip for a received assignment: the normal exercise strip while the user works, and the submission controls once it
+ * has ended.
+ */
+export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const { source, revealedAt } = useStorySelector((now) => now.context)
+  const { isViewingSolution, recording, until, way } = useUserAttempt()
+  const isOver = way !== null && (way.solved !== null || revealedAt !== null)
+  const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
+  const [isCopied, setCopied] = useState(false)
+  const field = useRef<HTMLInputElement>(null)
+  const send = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (!isOver) return
+    session.setView({ panel: 'task' })
+    session.select(null)
+    if (hasKeyboard()) field.current?.focus()
+  }, [session, isOver])
+  const showsTerms = useTermsExercise() !== null
+  useEffect(() => {
+    if (showsTerms) session.setView({ panel: 'task' })
+  }, [session, showsTerms])
+  useEffect(() => () => useStashedAttempt.setState({ text: '', recording: null }), [])
+  const back = async (): Promise<void> => {
+    session.pause()
+    session.setSpeed('director')
+    await session.load(recording, until ?? useStashedAttempt.getState().at)
+    useStashedAttempt.setState({ recording: null })
+  }
+  if (isViewingSolution)
+    return withNotices(
+      <EditorStatusStrip headline={t('watching')} note="">
+        <PrimaryButton onClick={() => void back()}>{t('backToMine')}</PrimaryButton>
+      </EditorStatusStrip>,
+    )
+  if (!isOver) return children
+  const hash = formatUrlHash({
+    ...EMPTY_URL_HASH_PARAMS,
+    story: source?.id ?? null,
+    author: name.trim() || null,
+    recording,
+    at: way.solved ?? until,
+    play: false,
+  })
+  const again = (): void => {
+    useStashedAttempt.setState({ ends: null })
+    setCopied(false)
+    session.story.send({ type: 'AGAIN' })
+  }
+  return withNotices(
+    <EditorStatusStrip
+      headline={t(way.solved === null ? 'notSolved' : 'solved')}
+      detail={
+        way.solved === null
+          ? t('lifted')
+          : t('solvedBy', { n: way.actions.length, s: formatSeconds(way.took) })
+      }
+      note={isCopied ? t('sendHow') : ''}
+      links={
+        <>
+          <NameField
+            ref={field}
+            className={styles.field}
+            maxLength={MAX_STUDENT_NAME_LENGTH}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === 'Enter' && !nativeEvent.isComposing) send.current?.click()
+            }}
+          />
+          <button type="button" className={controls.link} onClick={again}>
+            {t('again')}
+          </button>
+        </>
+      }
+    >
+      <CopyLinkButton
+        ref={send}
+        link={urlWithHash(hash)}
+        label={t('sendBack')}
+        hint={t('sendHint')}
+        onCopied={() => {
+          setCopied(true)
+          writeBrowserStorage('name', name)
+        }}
+      />
+    </EditorStatusStrip>,
+  )
+}

@@ -1,0 +1,178 @@
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+
+import { useT } from '../../../web/i18n/use-t.ts'
+import { useSession } from '../../../web/session/session-context.tsx'
+import type { Session } from '../../../web/session/session.ts'
+import {
+  labLineCompletions,
+  placeholderCompletions,
+  type StoryEditorCompletions,
+} from '../../../model/story/completions.ts'
+import type { StoryErrorInfo } from '../../../model/story/page.ts'
+import controls from '../../../web/ui/kit/controls.module.css'
+import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
+import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
+import { createDraftStore } from './draft-store.ts'
+import { isCaretInLabScript, findMomentAtScriptLine, wrapScriptAsStory } from './script-page.ts'
+import styles from './Authoring.module.css'
+import { authoringTexts } from '../i18n/authoring-texts.ts'
+import { storyPageUrl } from '../../../web/ui/kit/page-links.ts'
+
+const SAMPLE_SCRIPT = `set members=5
+wait until everybody is up
+etcdctl put color red
+crash leader
+wait until somebody leads
+etcdctl get color
+`
+const MAX_SUGGESTIONS = 8
+const NONE: StoryEditorCompletions = { from: 0, words: [] }
+
+interface Draft {
+  readonly typed: string
+  readonly caret: number
+  /** The current error, with its line number relative to the typed text, or null. */
+  readonly error: StoryErrorInfo | null
+  /** Output of the line that the caret is on. */
+  readonly printed: string
+}
+
+const useDraft = createDraftStore<Draft>(
+  'script',
+  { typed: SAMPLE_SCRIPT, caret: SAMPLE_SCRIPT.length, error: null, printed: '' },
+  ['typed', 'caret'],
+)
+
+export function ScriptEditorPanel() {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const { typed, caret, error, printed } = useDraft()
+  const field = useRef<HTMLTextAreaElement>(null)
+  const [{ from, words }, suggest] = useState(NONE)
+  const lines = typed.split('\n')
+  const write = (text: string, at: number): void => {
+    useDraft.setState({ typed: text, caret: at })
+    suggest(NONE)
+    void completionsAt(session, text, at).then(
+      (found) => useDraft.getState().typed === text && suggest(found),
+    )
+  }
+  const accept = (word: string): void => {
+    const area = field.current
+    if (area === null) return
+    area.focus()
+    area.setRangeText(/[=}]$/.test(word) ? word : `${word} `, from, caret, 'end')
+    write(area.value, area.selectionStart)
+  }
+  // Tab accepts the first suggestion. It moves the focus as usual when there is none or after Escape.
+  const press = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') suggest(NONE)
+    if (event.key !== 'Tab' || event.shiftKey || words[0] === undefined) return
+    event.preventDefault()
+    accept(words[0])
+  }
+  return (
+    <EditorPanelFrame title={t('scriptHead')}>
+      <div className={styles.editor}>
+        <ol aria-hidden>
+          {lines.map((_, index) => (
+            <li key={index} data-fault={error?.line === index + 1 || undefined}>
+              {index + 1}
+            </li>
+          ))}
+        </ol>
+        <textarea
+          ref={field}
+          aria-label={t('scriptHead')}
+          aria-invalid={error !== null}
+          rows={lines.length + 1}
+          wrap="off"
+          spellCheck={false}
+          autoCapitalize="off"
+          value={typed}
+          onChange={({ target }) => write(target.value, target.selectionStart)}
+          onSelect={({ currentTarget: { selectionStart } }) => {
+            if (selectionStart === useDraft.getState().caret) return
+            useDraft.setState({ caret: selectionStart })
+            suggest(NONE)
+          }}
+          onKeyDown={press}
+        />
+      </div>
+      {words.length > 0 ? (
+        <p className={styles.under} role="group" aria-label={t('suggestions')}>
+          {words.slice(0, MAX_SUGGESTIONS).map((word, index) => (
+            <button key={word} type="button" className={controls.button} onClick={() => accept(word)}>
+              <code>{word}</code> {index === 0 && <small>Tab</small>}
+            </button>
+          ))}
+        </p>
+      ) : (
+        <pre className={styles.under} data-testid="script-output" tabIndex={printed === '' ? undefined : 0}>
+          {printed}
+        </pre>
+      )}
+    </EditorPanelFrame>
+  )
+}
+
+/**
+ * Returns completions at the caret, with `from` as an offset into the whole text. Most come from the grammar; member
+ * names and etcdctl come from the running cluster.
+ */
+async function completionsAt(
+  session: Session,
+  typed: string,
+  caret: number,
+): Promise<StoryEditorCompletions> {
+  const before = typed.slice(0, caret)
+  const begins = before.lastIndexOf('\n') + 1
+  const line = before.slice(begins)
+  if (line.trim() === '') return NONE
+  let found = isCaretInLabScript(before, typed) ? labLineCompletions(line) : placeholderCompletions(line)
+  if (found === null) {
+    const response = await session.queryPanel({ about: 'completion', text: line, caret: line.length })
+    found = response.ok ? response.value.view.completion : NONE
+  }
+  return { from: begins + found.from, words: found.words }
+}
+
+/**
+ * Status strip of the script editor. Simulates the script once typing pauses and loads the moment of the caret's line onto the stage.
+ */
+export function ScriptEditorStrip() {
+  const t = useT(authoringTexts)
+  const session = useSession()
+  const { typed, caret, error } = useDraft()
+  const { text, lineOffset, lateSet } = wrapScriptAsStory(typed, t('someScript'), t('scriptEnd'))
+  const { data, isFresh } = useWorkerQuery({ kind: 'check-draft', text }, session.query, { debounceMs: 600 })
+  const result = data?.ok === true ? data.value : null
+  const story = isFresh && lateSet === null && result?.ok === true ? result.value : null
+  const line = typed.slice(0, caret).split('\n').length + lineOffset
+  const late = t('lateSet')
+  useEffect(() => {
+    const found =
+      isFresh && result?.ok === false
+        ? { ...result.error, line: Math.max(1, result.error.line - lineOffset) }
+        : null
+    useDraft.setState({ error: lateSet === null ? found : { line: lateSet, text: late } })
+  }, [result, isFresh, lineOffset, lateSet, late])
+  useEffect(() => {
+    const moment = story === null ? null : findMomentAtScriptLine(story, line)
+    useDraft.setState({ printed: moment?.printed ?? '' })
+    if (moment === null) return
+    session.pause()
+    void session.load(moment.recording, moment.pos)
+  }, [session, story, line])
+  const page = story === null || story.steps.length === 0 ? null : text
+  return (
+    <EditorStatusStrip
+      headline={error !== null ? t('faultAt', error) : story === null ? '' : t('plays')}
+      detail={error?.text ?? (story === null ? t('playing') : '')}
+      note={error === null ? t('playsHow') : ''}
+      links={<OpenOrSaveStoryLinks page={page} open={t('playIt')} />}
+    >
+      <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
+    </EditorStatusStrip>
+  )
+}

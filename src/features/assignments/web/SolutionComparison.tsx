@@ -1,0 +1,92 @@
+import { useT } from '../../../web/i18n/use-t.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { AssignmentSolutionSummary } from '../../../model/story/assignment.ts'
+import type { SolutionStats } from '../../../model/story/solution-stats.ts'
+import { formatSeconds } from './authoring-texts.ts'
+import results from './Results.module.css'
+import { authoringTexts } from '../i18n/authoring-texts.ts'
+
+const MAX_LISTED_ACTIONS = 12
+
+export interface ComparedSolution {
+  readonly name: string
+  readonly metrics: SolutionStats
+  /** Details of the solution, or null if the author left it out of the link. */
+  readonly summary: AssignmentSolutionSummary | null
+}
+
+/**
+ * Compares solutions side by side, with their metrics and a timeline for each on a shared scale. It deliberately does
+ * not rank them.
+ */
+export function SolutionComparison({ solutions }: { readonly solutions: readonly ComparedSolution[] }) {
+  const timelines = solutions.flatMap(({ name, summary }) =>
+    summary === null ? [] : [{ name, way: summary }],
+  )
+  const t = useT(authoringTexts)
+  const time = (micros: SimMicros | null): string =>
+    micros === null ? '–' : t('seconds', { s: formatSeconds(micros) })
+  const byWrites = timelines.some(({ way }) => way.service === 'writes')
+  const rows: readonly (readonly [string, (figures: SolutionStats) => string | number])[] = [
+    [t(byWrites ? 'silent' : 'leaderless'), ({ downtime }) => time(downtime)],
+    [t('lines'), ({ lines }) => lines],
+    [t('failed'), ({ failed }) => failed],
+    [t('lost'), ({ lost }) => lost],
+    [t('actions'), ({ actions }) => actions],
+    [t('took'), ({ took }) => time(took)],
+  ]
+  const longest = Math.max(1, ...timelines.map(({ way }) => way.took))
+  const share = (micros: SimMicros): string => `${(100 * micros) / longest}%`
+  return (
+    <>
+      <table className={results.metrics}>
+        <thead>
+          <tr>
+            <td />
+            {solutions.map(({ name }) => (
+              <th key={name}>{name}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([what, of]) => (
+            <tr key={what}>
+              <th scope="row">{what}</th>
+              {solutions.map(({ name, metrics }) => (
+                <td key={name}>{of(metrics)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <div className={results.timelines}>
+        {timelines.map(({ name, way: { took, outages, actions } }) => (
+          <div key={name}>
+            <h3>{name}</h3>
+            <div aria-hidden>
+              <i style={{ width: share(took) }} />
+              {outages.map(({ from, to }) => (
+                <s key={from} style={{ left: share(from), width: share(to - from) }} />
+              ))}
+              {actions.map(({ after }, index) => (
+                <b key={index} style={{ left: share(after) }} />
+              ))}
+            </div>
+            <p>
+              <code>
+                {actions
+                  .slice(0, MAX_LISTED_ACTIONS)
+                  .map(({ text }) => text)
+                  .join(', ')}
+              </code>{' '}
+              {actions.length > MAX_LISTED_ACTIONS && (
+                <small>{t('more', { n: actions.length - MAX_LISTED_ACTIONS })}</small>
+              )}
+            </p>
+          </div>
+        ))}
+        <small>{t(byWrites ? 'noWrites' : 'noLeader')}</small>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,6 @@
+/** Labels of the links to this feature, which every visit loads. */
+export const texts = {
+  title: 'Start from these logs',
+  about: 'Type a table like the paper’s Figure 7. See who can be elected, and whether it can happen.',
+  back: 'Back to the table',
+}

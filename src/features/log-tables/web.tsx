@@ -1,0 +1,60 @@
+import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
+import { type PageSpec, parseRoute } from '../../web/session/pages.ts'
+import { logTableLabels } from './i18n/labels.ts'
+import { ok } from '../../base/result.ts'
+import { oneOf, integerIn } from '../../web/api/url-state.ts'
+import type { WebFeature } from '../../web/session/features.ts'
+
+declare module '../../web/session/route.ts' {
+  interface RouteParams {
+    /** A table of Raft logs, and what follows from it. */
+    logs: {
+      /** The table as text, which may be malformed. Null for the default table. */
+      readonly logs: string | null
+      readonly hidesAnswers: boolean
+      /** If set, the page instead gives each student a table, derived from this number and the student's name. */
+      readonly classSeed: number | null
+      /** The teacher who set that exercise. */
+      readonly author: string | null
+    }
+  }
+}
+
+const LogTableScreen = lazyComponent(async () => (await import('./web/LogTableScreen.tsx')).LogTableScreen)
+
+const page: PageSpec<'logs'> = {
+  page: 'logs',
+  section: 'teach',
+  run: 'none',
+  storyParent: logTableLabels,
+  keys: { logs: ok, answers: oneOf(['0', '1']), class: integerIn(0, 999_999_999) },
+  parse: ({ page, author, pageKeys: { logs = null, answers, class: seed } }) => {
+    if (page !== 'logs' && logs === null) return null
+    const classSeed = seed === undefined ? null : Number(seed)
+    return { page: 'logs', logs, hidesAnswers: answers === '0', classSeed, author }
+  },
+  print: ({ page, logs, hidesAnswers, classSeed, author }) => ({
+    page,
+    author,
+    pageKeys: {
+      logs: logs ?? undefined,
+      answers: hidesAnswers ? '0' : undefined,
+      class: classSeed?.toString(),
+    },
+  }),
+  render: (route) => <LogTableScreen route={route} />,
+}
+
+export const logTables: WebFeature = {
+  pages: [page],
+  commands: [
+    {
+      id: 'log-table',
+      places: ['teach'],
+      order: -1,
+      label: (lang) => logTableLabels(lang).title,
+      hint: (lang) => logTableLabels(lang).about,
+      run: (session) => session.navigate(parseRoute({ page: 'logs' })),
+    },
+  ],
+}

@@ -1,0 +1,12 @@
+/** Labels of the links to this feature, which every visit loads. */
+export const texts = {
+  presentMenu: 'Present',
+  presentHint: 'Presentation mode: a large stage and large captions ( l )',
+  exportMenu: 'Export…',
+  exportHint: 'Save this view as SVG or PNG, or part of the run as a video',
+  handout: 'Handout',
+  present: 'Present',
+  presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
+  export: 'Export for slides',
+  exportAbout: 'Save your run as an SVG, a PNG or a video, with captions.',
+}

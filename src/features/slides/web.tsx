@@ -1,0 +1,88 @@
+import { createPortal } from 'react-dom'
+import { create } from 'zustand'
+
+import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
+import { useApp } from '../../web/session/session-context.tsx'
+import { selectHasCluster } from '../../web/session/pages.ts'
+import type { WebFeature } from '../../web/session/features.ts'
+import { slideLabels } from './i18n/labels.ts'
+import { setPresentationMode } from '../../web/ui/kit/presentation-mode.ts'
+import { PLAYGROUND_ROUTE } from '../../web/session/route.ts'
+
+const ExportDialog = lazyComponent(async () => (await import('./web/export/ExportDialog.tsx')).ExportDialog)
+const Handout = lazyComponent(async () => (await import('./web/handout/Handout.tsx')).Handout)
+
+interface OpenDialogs {
+  /** Outlives a change of page, and takes effect once a cluster is shown. */
+  readonly isExporting: boolean
+  /** The handout of a playlist, or with `list: null` of the open story. */
+  readonly handout: { readonly list: string | null } | null
+}
+
+const useOpenDialogs = create<OpenDialogs>(() => ({ isExporting: false, handout: null }))
+const { setState } = useOpenDialogs
+
+function Dialogs() {
+  const { isExporting, handout } = useOpenDialogs()
+  const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const isLoaded = useApp(({ status }) => ['ready', 'halted', 'failed'].includes(status.kind))
+  return (
+    <>
+      {isExporting &&
+        isClusterShown &&
+        isLoaded &&
+        createPortal(<ExportDialog onClose={() => setState({ isExporting: false })} />, document.body)}
+      {handout !== null && <Handout list={handout.list} onClose={() => setState({ handout: null })} />}
+    </>
+  )
+}
+
+export const slides: WebFeature = {
+  slots: {
+    overlay: Dialogs,
+    presentation: lazyComponent(
+      async () => (await import('./web/presentation/PresentationScreen.tsx')).PresentationScreen,
+    ),
+  },
+  commands: [
+    {
+      places: ['run-menu'],
+      label: (lang) => slideLabels(lang).presentMenu,
+      hint: (lang) => slideLabels(lang).presentHint,
+      when: ({ isPhone }) => !isPhone,
+      run: (session) => setPresentationMode(session, true),
+    },
+    {
+      places: ['save-picture'],
+      label: (lang) => slideLabels(lang).exportMenu,
+      hint: (lang) => slideLabels(lang).exportHint,
+      run: () => setState({ isExporting: true }),
+    },
+    {
+      places: ['story-menu', 'playlist'],
+      label: (lang) => slideLabels(lang).handout,
+      run: (_session, playlist) => setState({ handout: { list: playlist ?? null } }),
+    },
+    {
+      places: ['teach'],
+      order: -2,
+      label: (lang) => slideLabels(lang).present,
+      hint: (lang) => slideLabels(lang).presentAbout,
+      when: ({ isPhone }) => !isPhone,
+      run: (session) => {
+        session.navigate(PLAYGROUND_ROUTE)
+        setPresentationMode(session, true)
+      },
+    },
+    {
+      places: ['teach'],
+      order: -2,
+      label: (lang) => slideLabels(lang).export,
+      hint: (lang) => slideLabels(lang).exportAbout,
+      run: (session) => {
+        session.navigate(PLAYGROUND_ROUTE)
+        setState({ isExporting: true })
+      },
+    },
+  ],
+}

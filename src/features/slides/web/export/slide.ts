@@ -1,0 +1,74 @@
+import type { Lang } from '../../../../base/lang.ts'
+import { formatIdleCaption } from '../../../../web/i18n/captions/idle.ts'
+import { partsToPlainText, type RichTextPart } from '../../../../web/i18n/text-part.ts'
+import type { StageSize } from '../../../../web/scene/layout-constraints.ts'
+import { shapeMark, textMark, type Mark } from '../../../../web/scene/mark.ts'
+import { wrapText } from '../../../../web/scene/text-width.ts'
+import { isStoryNarrating } from '../../../../web/session/machines/story-machine.ts'
+import type { Session } from '../../../../web/session/session.ts'
+import { selectEventCaption } from '../../../../web/ui/captions/frame-caption.ts'
+import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
+import { captionFrameOf } from '../../../../web/ui/captions/use-caption.ts'
+import { getCurrentStoryCaption } from '../../../../web/ui/kit/current-caption.ts'
+
+/** A picture with its caption below it. */
+export interface Slide {
+  readonly marks: readonly Mark[]
+  readonly size: StageSize
+  readonly caption: string
+}
+
+/** The space around the caption, in pixels. */
+const MARGIN = { x: 24, y: 14 }
+const HEADLINE = { size: 22, lineHeight: 29, weight: 660, fill: 'i1' } as const
+const DETAIL = { size: 18, lineHeight: 25, weight: 420, fill: 'i2' } as const
+/** The height in pixels of a caption with a headline and two more lines. */
+export const FIXED_CAPTION_HEIGHT = 2 * MARGIN.y + HEADLINE.lineHeight + 2 * DETAIL.lineHeight
+
+/** Returns the caption at a session's playhead: that of the story's step, the latest event or the cluster's state. */
+export function readCaption(session: Session, lang: Lang): readonly RichTextPart[] {
+  const story = session.story.getSnapshot()
+  const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
+  const frame = captionFrameOf(session)
+  if (step !== null || frame === null) return step?.text ?? []
+  return selectEventCaption(frame, lang)?.parts ?? formatIdleCaption(frame.moment.world, lang, frame.inside)
+}
+
+/**
+ * Puts a caption below a picture.
+ * @param captionHeight The room for the caption in pixels. By default, the slide is as high as its caption needs.
+ */
+export function composeSlide(
+  picture: Pick<Slide, 'marks' | 'size'>,
+  caption: readonly RichTextPart[],
+  captionHeight?: number,
+): Slide {
+  const { width, height: top } = picture.size
+  const { headline, detail } = splitCaption(caption)
+  const lines: Mark[] = []
+  let y = top + MARGIN.y
+  for (const [parts, { lineHeight, ...style }] of [
+    [headline, HEADLINE],
+    [detail, DETAIL],
+  ] as const) {
+    const text = partsToPlainText(parts).trim()
+    // `wrapText` measures the regular weight, which is narrower than the headline's.
+    const room = (width - 2 * MARGIN.x) / (parts === headline ? 1.06 : 1)
+    for (const line of text === '' ? [] : wrapText(text, room, style.size, 12)) {
+      lines.push(textMark('', line, { ...style, anchor: 'start', x: MARGIN.x, y: y + style.size }))
+      y += lineHeight
+    }
+  }
+  const height = top + (captionHeight ?? y + MARGIN.y - top)
+  return {
+    marks: [
+      ...picture.marks,
+      // The stage clips what crosses its lower edge.
+      shapeMark('', `M0 ${top}H${width}V${height}H0Z`, { fill: 'bg0' }),
+      shapeMark('', `M0 ${top}H${width}`, { stroke: 'l1' }),
+      ...lines,
+    ],
+    size: { width, height },
+    caption: partsToPlainText(caption),
+  }
+}

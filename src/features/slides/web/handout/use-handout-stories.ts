@@ -1,0 +1,59 @@
+import { useEffect, useState } from 'react'
+
+import { useGuide } from '../../../../web/i18n/story-texts.ts'
+import { useT } from '../../../../web/i18n/use-t.ts'
+import type { StillFrame } from '../../../../model/protocol/view/guide.ts'
+import { useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
+import { getPlaylistLinks } from '../../../../model/story/guide.ts'
+import type { StoryProse } from '../../../../model/story/page.ts'
+import type { PlayedStory } from '../../../../model/story/story.ts'
+import { tryLoadTranslations } from '../../../../web/i18n/texts.ts'
+
+/** One story of a handout, with its still frames. */
+export interface HandoutStory {
+  readonly story: PlayedStory
+  /** One still frame per step. */
+  readonly stills: readonly StillFrame[]
+  /** In a playlist, the text that introduces the next story, or null. */
+  readonly transition: StoryProse | null
+}
+
+/** Simulates the stories of a playlist, or the open story if `list` is null. `stories` is null until all are ready. */
+export function useHandoutStories(list: string | null): {
+  readonly title: string
+  readonly stories: readonly HandoutStory[] | 'failed' | null
+} {
+  const { lang } = useT()
+  const session = useSession()
+  const guide = useGuide(list === null ? null : lang)
+  const open = useStorySelector(({ context }) => (list === null ? context.story : null))
+  const [stories, setStories] = useState<readonly HandoutStory[] | 'failed' | null>(null)
+  useEffect(() => {
+    if (open === null && guide === null) return
+    let isCanceled = false
+    const prepare = async (
+      story: PlayedStory | undefined,
+      transition: StoryProse | null,
+    ): Promise<HandoutStory> => {
+      if (story === undefined) throw new Error('the story could not be simulated')
+      const stills = await session.query({ kind: 'story-stills', story })
+      if (!stills.ok) throw new Error('the story could not be drawn')
+      await tryLoadTranslations(story.lang)
+      return { story, stills: stills.value, transition }
+    }
+    const all =
+      guide === null || list === null
+        ? [prepare(open ?? undefined, null)]
+        : getPlaylistLinks(guide, list).map(async ({ name, below }) => {
+            const text = guide.cards.get(name)?.text ?? ''
+            const played = await session.query({ kind: 'play-story', text, seed: 1 })
+            return prepare(played.ok ? played.value : undefined, below)
+          })
+    void Promise.all(all).then(
+      (made) => !isCanceled && setStories(made),
+      () => !isCanceled && setStories('failed'),
+    )
+    return () => void (isCanceled = true)
+  }, [session, open, guide, list])
+  return { title: open?.title ?? guide?.cards.get(list ?? '')?.title ?? '', stories }
+}

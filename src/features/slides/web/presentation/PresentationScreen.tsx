@@ -1,0 +1,41 @@
+import { useEffect, useState } from 'react'
+
+import { useSession } from '../../../../web/session/session-context.tsx'
+import { LazyHelpDialog } from '../../../../web/app/lazy-help-dialog.ts'
+import { Notices } from '../../../../web/app/Notices.tsx'
+import { setPresentationMode } from '../../../../web/ui/kit/presentation-mode.ts'
+import styles from './PresentationScreen.module.css'
+import { StageBody } from '../../../../web/app/StageBody.tsx'
+import { useKeyboardShortcuts } from '../../../../web/app/use-keyboard-shortcuts.ts'
+import { useViewport } from '../../../../web/app/use-viewport.ts'
+import { PresentationView } from './PresentationView.tsx'
+
+/** Full-window presentation mode, for projecting to a class. */
+export function PresentationScreen() {
+  const session = useSession()
+  const [help, setHelp] = useState(false)
+  useKeyboardShortcuts(() => setHelp(true))
+  useEffect(() => {
+    // Escape exits fullscreen without firing a key event, so listen for the exit itself.
+    const onFullscreenChange = (): void => {
+      if (document.fullscreenElement !== null) return
+      // If a stage tool is active, Escape was meant to cancel the tool.
+      if (document.querySelector('[data-presentation] [role=toolbar]') === null)
+        return setPresentationMode(session, false)
+      dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }))
+    }
+    document.addEventListener('fullscreenchange', onFullscreenChange)
+    return () => document.removeEventListener('fullscreenchange', onFullscreenChange)
+  }, [session])
+  return (
+    <>
+      <PresentationView {...useViewport()} onLeave={() => setPresentationMode(session, false)}>
+        <StageBody />
+      </PresentationView>
+      <div className={styles.notices}>
+        <Notices />
+      </div>
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,325 @@
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
+
+import { withHashParams } from '../../../../base/hash-params.ts'
+import { partsToPlainText } from '../../../../web/i18n/text-part.ts'
+import { proseToTextParts } from '../../../../web/i18n/prose-parts.ts'
+import { useT } from '../../../../web/i18n/use-t.ts'
+import { selectArmedTool } from '../../../../web/session/machines/modes.ts'
+import {
+  useApp,
+  useUiModeSelector,
+  useSession,
+  useStorySelector,
+} from '../../../../web/session/session-context.tsx'
+import { isStoryNarrating, type StoryMachineState } from '../../../../web/session/machines/story-machine.ts'
+import {
+  getStoryMode,
+  computeNextStoryPosition,
+  getStoryCaptionAt,
+} from '../../../../web/session/machines/story-state.ts'
+import { getPlaylistLinks, type Guide } from '../../../../model/story/guide.ts'
+import { storyRefToPageName } from '../../../../model/story/source.ts'
+import controls from '../../../../web/ui/kit/controls.module.css'
+import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
+import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'
+import { CaptionFigure } from '../../../../web/ui/story/CaptionFigure.tsx'
+import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
+import {
+  goToPreviousStep,
+  goToNextStep,
+  isAtEndOfLastStory,
+} from '../../../../web/ui/story/story-navigation.ts'
+import { canShowCaptionFigure } from '../../../../web/ui/story/can-show-figure.ts'
+import { buildStoryNavItems } from '../../../../web/ui/story/nav-items.ts'
+import { StoryCaption } from '../../../../web/ui/story/StoryCaption.tsx'
+import { useGuideForNavigation } from '../../../../web/ui/story/use-guide-for-navigation.ts'
+import { FaultTools } from './FaultTools.tsx'
+import { planPresentationSidebar } from './sidebar-plan.ts'
+import { PresentationSidebar } from './PresentationSidebar.tsx'
+import { LiveCaption } from './LiveCaption.tsx'
+import { SceneListDialog } from './SceneListDialog.tsx'
+import styles from './PresentationView.module.css'
+import { useCaptionStepper } from './use-caption-stepper.ts'
+import { presentationTexts } from '../../i18n/presentation-texts.ts'
+
+const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
+
+/** Screen size that the style sheet is designed for. On other screens, everything is scaled uniformly. */
+const DESIGN_SIZE = { width: 1366, height: 768 }
+
+/**
+ * Presentation mode: the stage (`children`) at maximum size with one caption below it. A presentation remote, the arrow
+ * keys or a click advance it.
+ */
+export function PresentationView({
+  width,
+  height,
+  onLeave,
+  children,
+}: {
+  readonly width: number
+  readonly height: number
+  readonly onLeave: () => void
+  readonly children: ReactNode
+}) {
+  const t = useT(presentationTexts)
+  const tGuide = useT('guide')
+  const session = useSession()
+  const guide = useGuideForNavigation()
+  const now = useStorySelector((state) => state)
+  const narration = useCaptionStepper(t.lang)
+  const [isHidden, hide] = useState(false)
+  const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
+  /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
+  const [areToolsOpen, setToolsOpen] = useState(false)
+  const armed = useUiModeSelector(selectArmedTool)
+  const isAway = now.matches('diverged')
+  // Play out the fault that the lecturer has injected.
+  useEffect(() => {
+    if (areToolsOpen && isAway) session.play()
+  }, [session, areToolsOpen, isAway])
+  const closeTools = (): void => {
+    session.armTool(null)
+    session.select(null)
+    setToolsOpen(false)
+  }
+  const [isListOpen, setListOpen] = useState(false)
+  const places = buildStoryNavItems(now.context, guide).filter(({ name }) => name !== null)
+  const isNarrating = isStoryNarrating(now)
+  // The simplified view has no logs or tallies beside it.
+  const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
+  const { story } = now.context
+  const caption = getStoryCaptionAt(story, now.context)
+  const sidebarPlan =
+    isSimple || story === null || caption === null || getStoryMode(now.context) !== 'story'
+      ? null
+      : planPresentationSidebar(story, caption)
+  const next = (): void => {
+    if (areToolsOpen) closeTools()
+    if (now.matches('diverged')) session.story.send({ type: 'NEXT' })
+    else if (!isNarrating) narration.next()
+    else if (isAtEndOfLastStory(now, guide)) setBlank('end')
+    else goToNextStep(session, now, guide)
+  }
+  const back = (): void => {
+    if (!isNarrating) narration.back()
+    else goToPreviousStep(session, now, guide)
+  }
+  usePresentationKeys((key) => {
+    if (blank !== null) return () => setBlank(null)
+    switch (key) {
+      case 'b':
+      case '.':
+        return () => setBlank('blank')
+      case 'h':
+        return () => hide(!isHidden)
+      case 'j':
+        return places.length === 0 ? null : () => setListOpen(true)
+      case 'PageDown':
+        return next
+      case 'PageUp':
+        return back
+      case 'ArrowLeft':
+        return isNarrating ? back : null
+      case 'q':
+        return () => setBlank('qr')
+      case 'x':
+        return areToolsOpen ? closeTools : () => setToolsOpen(true)
+      case 'Escape':
+        return armed !== null ? () => session.armTool(null) : areToolsOpen ? closeTools : onLeave
+      case 'l':
+        return onLeave
+      default:
+        return null
+    }
+  })
+  const scale = Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height)
+  const size = { zoom: scale, width: width / scale, height: height / scale }
+  return (
+    <div
+      className={styles.presentation}
+      style={size}
+      data-presentation=""
+      data-hidden={isHidden || undefined}
+    >
+      <div className={styles.content}>
+        <main className={styles.stage} aria-label={t('room')}>
+          <div className={styles.zoomed}>{children}</div>
+          {isNarrating && !areToolsOpen && (
+            <button
+              type="button"
+              className={styles.next}
+              aria-label={t('next')}
+              aria-keyshortcuts="ArrowRight"
+              onClick={next}
+            />
+          )}
+        </main>
+        {sidebarPlan !== null && caption !== null && (
+          <PresentationSidebar now={now} plan={sidebarPlan} sideView={caption.sideView} />
+        )}
+      </div>
+      {areToolsOpen && <FaultTools onDone={closeTools} />}
+      {!isHidden &&
+        !areToolsOpen &&
+        isNarrating &&
+        sidebarPlan === null &&
+        !isSimple &&
+        canShowCaptionFigure(now) && (
+          <div className={styles.row}>
+            <CaptionFigure context={now.context} />
+          </div>
+        )}
+      {!isHidden && (
+        <section
+          className={styles.caption}
+          aria-label={t('room')}
+          data-story={isNarrating ? now.value : undefined}
+        >
+          <SceneHeading
+            now={now}
+            onList={places.length > 1 ? () => setListOpen(true) : null}
+            onBreak={() => setToolsOpen(true)}
+            onCode={() => setBlank('qr')}
+          />
+          {now.context.source?.kind === 'story' && <p className={styles.task}>{tGuide('stranger')}</p>}
+          {!isNarrating && <ExerciseInstructions now={now} />}
+          {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
+          <PlaylistTransition now={now} guide={guide} />
+          {now.matches('diverged') && <p className={styles.task}>{t('away')}</p>}
+        </section>
+      )}
+      <Progress now={now} />
+      <LessonSummary guide={guide} />
+      {isListOpen && <SceneListDialog items={places} onClose={() => setListOpen(false)} />}
+      {blank !== null && (
+        <button type="button" className={styles.blank} onClick={() => setBlank(null)}>
+          {blank === 'qr' ? (
+            <QrCode link={withHashParams(session.link(), { present: null })} />
+          ) : (
+            <span className={blank === 'end' ? styles.end : controls.srOnly}>{t(blank)}</span>
+          )}
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** Shows a scene's title and the presenter's shortcuts on its first step. */
+function SceneHeading({
+  now,
+  onList,
+  onBreak,
+  onCode,
+}: {
+  readonly now: StoryMachineState
+  /** Opens the list of scenes, or null if there is no other scene. */
+  readonly onList: (() => void) | null
+  readonly onBreak: () => void
+  readonly onCode: () => void
+}) {
+  const t = useT(presentationTexts)
+  const { story, step, answer } = now.context
+  if (story === null || step > 0 || answer !== null || !isStoryNarrating(now)) return null
+  return (
+    <p className={`${styles.task} ${styles.question}`}>
+      <b>{story.title}</b>
+      <span>
+        {onList !== null && (
+          <>
+            <button type="button" aria-keyshortcuts="j" onClick={onList}>
+              {t('allScenes')}
+            </button>
+            {' · '}
+          </>
+        )}
+        <button type="button" aria-keyshortcuts="x" onClick={onBreak}>
+          {t('breakIt')}
+        </button>
+        {' · '}
+        <button type="button" aria-keyshortcuts="q" onClick={onCode}>
+          {t('code')}
+        </button>
+      </span>
+    </p>
+  )
+}
+
+/** Shows the transition to the next story of a playlist, below a story's last caption. */
+function PlaylistTransition({
+  now,
+  guide,
+}: {
+  readonly now: StoryMachineState
+  readonly guide: Guide | null
+}) {
+  const { source } = now.context
+  if (
+    source === null ||
+    guide === null ||
+    !now.matches('here') ||
+    computeNextStoryPosition(now.context) !== null
+  )
+    return null
+  const below = getPlaylistLinks(guide, source.list).find(
+    ({ name }) => name === storyRefToPageName(source),
+  )?.below
+  return below == null ? null : (
+    <p className={styles.transition}>{partsToPlainText(proseToTextParts(below, {}, guide.lang))}</p>
+  )
+}
+
+/** Shows an exercise's instructions above the live caption. */
+function ExerciseInstructions({
+  now: {
+    context: { story },
+  },
+}: {
+  readonly now: StoryMachineState
+}) {
+  const [stop] = story?.steps ?? []
+  if (story?.task == null || stop === undefined) return null
+  return (
+    <p className={styles.task}>
+      <b>{story.title}</b> {partsToPlainText(proseToTextParts(stop.say, stop.values, story.lang))}
+    </p>
+  )
+}
+
+/** Story progress bar along the bottom edge of the screen. */
+function Progress({ now }: { readonly now: StoryMachineState }) {
+  const t = useT(presentationTexts)
+  const { story, step } = now.context
+  const of = story?.steps.length ?? 0
+  if (of < 2) return null
+  return (
+    <ol className={styles.progress} aria-label={t('progress', { n: step + 1, of })}>
+      {story?.steps.map(({ line }, index) => (
+        <li key={line} data-place={index < step ? 'before' : index === step ? 'here' : undefined} />
+      ))}
+    </ol>
+  )
+}
+
+/**
+ * Handles presentation keys before all other shortcuts. `getAction` returns a key's action, or null to let the key
+ * through.
+ */
+function usePresentationKeys(getAction: (key: string) => (() => void) | null): void {
+  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+    const { target } = event
+    const isTyped = target instanceof Element && target.closest('input, textarea, select, dialog') !== null
+    // An open glossary card gets the keys, especially Escape.
+    if (isTyped || isOverlayOpen()) return
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const act = getAction(event.key)
+    if (act === null) return
+    event.preventDefault()
+    event.stopPropagation()
+    act()
+  })
+  useEffect(() => {
+    addEventListener('keydown', onKeyDown, { capture: true })
+    return () => removeEventListener('keydown', onKeyDown, { capture: true })
+  }, [])
+}

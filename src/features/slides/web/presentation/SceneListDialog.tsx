@@ -1,0 +1,55 @@
+import { useEffect, useRef, type KeyboardEvent } from 'react'
+
+import { useT } from '../../../../web/i18n/use-t.ts'
+import { useSession } from '../../../../web/session/session-context.tsx'
+import { Dialog } from '../../../../web/ui/kit/Dialog.tsx'
+import type { StoryNavItem } from '../../../../web/ui/story/nav-items.ts'
+import styles from './SceneListDialog.module.css'
+import { presentationTexts } from '../../i18n/presentation-texts.ts'
+
+/**
+ * Dialog that lists a playlist's scenes by name. The arrow keys or a presentation remote move through them, and Enter
+ * opens one.
+ */
+export function SceneListDialog({
+  items,
+  onClose,
+}: {
+  readonly items: readonly StoryNavItem[]
+  readonly onClose: () => void
+}) {
+  const t = useT(presentationTexts)
+  const session = useSession()
+  const list = useRef<HTMLOListElement>(null)
+  useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), [])
+  const move = (event: KeyboardEvent): void => {
+    const offset = KEY_OFFSETS[event.key]
+    if (offset === undefined) return
+    event.preventDefault()
+    const buttons = [...(list.current?.querySelectorAll('button') ?? [])]
+    const at = buttons.findIndex((button) => button === document.activeElement)
+    buttons[(at + offset + buttons.length) % buttons.length]?.focus()
+  }
+  return (
+    <Dialog label={t('places')} className={styles.dialog} onClose={onClose}>
+      <ol ref={list} onKeyDown={move}>
+        {items.map(({ id, name, isCurrent, event }) => (
+          <li key={id}>
+            <button
+              type="button"
+              aria-current={isCurrent ? 'step' : undefined}
+              onClick={() => {
+                onClose()
+                event(session)
+              }}
+            >
+              {name}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </Dialog>
+  )
+}
+
+const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowDown: 1, PageDown: 1, ArrowUp: -1, PageUp: -1 }

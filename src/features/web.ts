@@ -1,0 +1,8 @@
+/** The page's features, one per line. Each exports a `WebFeature`. See README.md. */
+export { assignments } from './assignments/web.tsx'
+export { bugCatalog } from './bug-catalog/web.tsx'
+export { compare } from './compare/web.tsx'
+export { drills } from './drills/web.tsx'
+export { inspect } from './inspect/web.tsx'
+export { logTables } from './log-tables/web.tsx'
+export { slides } from './slides/web.tsx'

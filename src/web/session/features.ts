@@ -1,0 +1,105 @@
+import type { ComponentType, ReactNode } from 'react'
+
+import { type PageSpec, setFeaturePages } from './pages.ts'
+import type { PanelId } from './store/panels.ts'
+import type { Session } from './session.ts'
+import type { Texts } from '../i18n/texts.ts'
+import type { Route } from './route.ts'
+
+/**
+ * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through
+ * `lazyComponent` and `import()`. See `src/features/README.md`.
+ */
+export interface WebFeature {
+  readonly pages?: readonly PageSpec[]
+  readonly commands?: readonly FeatureCommand[]
+  /** Components for panels that the core lists but does not implement. */
+  readonly panels?: Readonly<Partial<Record<PanelId, ComponentType>>>
+  readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>
+  /** Wraps the normal layout, to replace it or to provide a `TaskPanelContext`. The first feature by name is outermost. */
+  readonly LayoutWrapper?: ComponentType<{ readonly children: ReactNode }>
+  /** Opens files and folders that were dropped on the page, other than a story. */
+  readonly onDropFiles?: (
+    session: Session,
+    entries: readonly (FileSystemEntry | File | null)[],
+  ) => Promise<void>
+}
+
+/** A place where the core renders a feature's component. */
+export type SlotName =
+  /** Above every screen, for dialogs. */
+  | 'overlay'
+  /** The whole screen while `view.present` is set. */
+  | 'presentation'
+  /** The end of the Learn page. */
+  | 'learn-footer'
+  /** The header's title, and the hidden stage, during a drill. */
+  | 'drill-title'
+  | 'drill-cover'
+
+/** A place where the core offers commands. */
+export type CommandPlace =
+  /** The header's More menu, on every page. */
+  | 'menu'
+  /** The same menu, while a cluster is shown. */
+  | 'run-menu'
+  /** The menu of a narrated story. */
+  | 'story-menu'
+  /** The Teach page, as a tile. */
+  | 'teach'
+  /** The links that leave the tour. */
+  | 'tour'
+  | 'why-card'
+  /** Below the caption of an invariant violation. */
+  | 'violation'
+  /** Wherever the current picture can be saved. */
+  | 'save-picture'
+  /** A playlist on the Learn or Teach page. */
+  | 'playlist'
+
+/** A button, link or menu item that leads to a feature. */
+export interface FeatureCommand {
+  /** Lets a search result or another feature find this command without importing it. */
+  readonly id?: string
+  readonly places: readonly CommandPlace[]
+  readonly label: Texts<string>
+  /** The tooltip, or the description on a tile. */
+  readonly hint?: Texts<string>
+  /** Commands in one place are sorted by this number. The default is 0. */
+  readonly order?: number
+  /** Returns whether the command is offered now. By default it always is. */
+  readonly when?: (context: {
+    readonly route: Route
+    readonly isPhone: boolean
+    readonly isExercise: boolean
+  }) => boolean
+  /** @param playlist In the place `playlist`, the value of the URL key `playlist`. */
+  readonly run: (session: Session, playlist?: string) => void
+}
+
+let features: readonly WebFeature[] = []
+
+/** Installs the features that a registry exports, sorted by name. Call it before the URL is parsed. */
+export function installFeatures(registry: Readonly<Record<string, WebFeature>>): void {
+  features = Object.keys(registry)
+    .sort()
+    .flatMap((name) => registry[name] ?? [])
+  setFeaturePages(features.flatMap(({ pages = [] }) => pages))
+}
+
+export function listFeatures(): readonly WebFeature[] {
+  return features
+}
+
+export function listCommands(): readonly FeatureCommand[] {
+  return features.flatMap(({ commands = [] }) => commands).sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
+}
+
+/** Returns the command with an ID, or undefined if its feature is not installed. */
+export function findFeatureCommand(id: string): FeatureCommand | undefined {
+  return listCommands().find((command) => command.id === id)
+}
+
+export function listSlotComponents(name: SlotName): readonly ComponentType[] {
+  return features.flatMap(({ slots }) => slots?.[name] ?? [])
+}

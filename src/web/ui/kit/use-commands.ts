@@ -1,0 +1,28 @@
+import { type CommandPlace, listCommands } from '../../session/features.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
+import { getStoryMode } from '../../session/machines/story-state.ts'
+
+/** A feature's command in the user's language, bound to the session. */
+export interface OfferedCommand {
+  readonly label: string
+  readonly hint: string | undefined
+  readonly run: () => void
+}
+
+/** Returns the commands that features offer in a place right now. */
+export function useCommands(place: CommandPlace, playlist?: string): readonly OfferedCommand[] {
+  const { lang } = useT()
+  const session = useSession()
+  const route = useApp((state) => state.route)
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
+  return listCommands()
+    .filter(({ places, when }) => places.includes(place) && when?.({ route, isPhone, isExercise }) !== false)
+    .map(({ label, hint, run }) => ({
+      label: label(lang),
+      hint: hint?.(lang),
+      run: () => run(session, playlist),
+    }))
+}
