@@ -8,7 +8,7 @@ import { defineConfig } from 'vitest/config'
 
 import { bundleScript } from './tools/build/bundle-script.ts'
 import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
-import { codeBlocksPlugin } from './tools/build/code-blocks.ts'
+import * as features from './src/features/build.ts'
 import { bootScriptPlugin } from './tools/build/boot-script.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
@@ -40,7 +40,7 @@ export default defineConfig({
     classicChunksPlugin(['MainLayout']),
     workerFallbackPlugin(),
     customElementPlugin(),
-    codeBlocksPlugin(),
+    ...Object.values<Plugin>(features),
     bootScriptPlugin(),
     devSitePlugin('../src/web/ui/fonts/inter-latin-opsz-normal.woff2'),
   ],
@@ -79,7 +79,7 @@ export default defineConfig({
   server: { host: '127.0.0.1' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],
-    exclude: ['tests/browsers/**', 'tests/conformance/**'],
+    exclude: ['tests/browsers/**', '**/tests/conformance/**'],
     setupFiles: ['tests/runner/setup.ts'],
     environment: 'node',
     testTimeout: 120_000,

@@ -179,13 +179,13 @@ test('an element plays a story from a file, and shows an error if the file is mi
 test('user-supplied markup cannot make the embed load a foreign script', async ({ page, allowNotFound }) => {
   allowNotFound(/uploads\/a$/)
   const docs = await serveEmbedHostPage(
-    `<img name="currentScript" src="/uploads/a">${buildHostPage('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="lease-keepalive"></etcd-scope>')}<script src="etcdscope/etcd-run.js"></script><pre>etcdctl put a 1</pre>`,
+    `<img name="currentScript" src="/uploads/a">${buildHostPage('<etcd-scope scene="../../../uploads/x"></etcd-scope><etcd-scope scene="lease-keepalive"></etcd-scope>')}`,
   )
   const scripts: string[] = []
   page.on('request', (request) => request.resourceType() === 'script' && scripts.push(request.url()))
   await page.goto(docs.url)
-  await page.getByRole('button', { name: /^Run/ }).click()
-  await expect.poll(() => scripts.join()).toMatch(/run\/panels/)
+  await page.locator('etcd-scope').last().getByRole('button').click()
+  await expect.poll(() => scripts.join()).toMatch(/assets\/page/)
   expect(scripts.filter((url) => url.includes('uploads'))).toEqual([])
   await docs.close()
 })

@@ -15,10 +15,8 @@ import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
 import { afterAll, describe, test, type TestContext } from 'vitest'
 
-import { buildDocsMarkdown, runDocsPage } from '../../e2e/docs-pages.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../tools/serve.mjs'
-import { DOCS_PAGE_FIXTURES } from '../docs-pages.ts'
 import {
   BINARY_CACHE_DIR,
   lowerProcessPriority,
@@ -28,10 +26,10 @@ import {
 } from './install.ts'
 import { findPackageProblems } from './package-checks.ts'
 import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
+import type { SiteCheck } from './site-check.ts'
 
 /**
  * Builds documentation sites as `docs/embed.md` describes, with the package that `npm run release` makes, and opens them in a browser.
- * `ETCD_WEBSITE` may name a checkout of etcd's website, whose pages then replace the recorded blocks.
  */
 
 lowerProcessPriority()
@@ -46,23 +44,13 @@ interface Site {
   readonly out: string
   /** Where the generator expects static files, if it cannot read them from the package. */
   readonly assets?: string
-  /** Pages of etcd's documentation to add. At least `minMatching` of their blocks must print the captured output. */
-  readonly blocks?: {
-    pages: readonly string[]
-    folder: string
-    under: string
-    ending?: string
-    minMatching?: number
-  }
   /** Set if the home page embeds three clusters. */
   readonly embeds?: { chinese: string; feed?: string; darken: (page: Page) => Promise<void> }
 }
 
-const ONE_PAGE = ['dev-guide/interacting_v3']
 const SITES: readonly Site[] = [
   {
     name: 'Docusaurus',
-    blocks: { pages: ONE_PAGE, folder: 'docs', under: '' },
     args: ['docusaurus', 'build'],
     out: 'build',
     embeds: {
@@ -77,7 +65,6 @@ const SITES: readonly Site[] = [
   {
     name: 'VitePress',
     assets: 'public',
-    blocks: { pages: ONE_PAGE, folder: '', under: '', ending: '.html' },
     args: ['vitepress', 'build'],
     out: '.vitepress/dist',
     embeds: {
@@ -98,12 +85,6 @@ const SITES: readonly Site[] = [
   },
   {
     name: 'Docsy',
-    blocks: {
-      pages: Object.keys(DOCS_PAGE_FIXTURES),
-      folder: 'content/docs',
-      under: 'docs/',
-      minMatching: 94,
-    },
     program: recentHugoBinary,
     args: ['--quiet', '--minify'],
     out: 'public',
@@ -111,12 +92,21 @@ const SITES: readonly Site[] = [
   {
     name: 'MkDocs',
     assets: 'docs',
-    blocks: { pages: ONE_PAGE, folder: 'docs', under: '' },
     program: mkdocsBinary,
     args: ['build', '--quiet'],
     out: 'site',
   },
 ]
+
+const FEATURE_CHECKS = import.meta.glob<readonly SiteCheck[]>(
+  '../../src/features/*/tests/conformance/site-checks.ts',
+  { eager: true, import: 'SITE_CHECKS' },
+)
+const featureChecksOf = ({ name }: Site): readonly SiteCheck[] =>
+  Object.values(FEATURE_CHECKS)
+    .flat()
+    .filter(({ site }) => site === name)
+const TESTED_SITES = SITES.filter((site) => site.embeds !== undefined || featureChecksOf(site).length > 0)
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const expect = expectSoon.configure({ timeout: 120_000 })
@@ -155,7 +145,7 @@ test('the package is at most 15 MB, has every file that it refers to, and can dr
   expect(readFileSync(join(folder, 'wal.svg'), 'utf8')).toContain('.wal')
 })
 
-describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
+describe.for(TESTED_SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
   const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
@@ -176,22 +166,12 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     )
     return { url, folder, page }
   }
-  const { blocks, embeds } = site
+  const { embeds } = site
 
-  if (blocks !== undefined)
-    test("runs the code blocks of etcd's documentation", async (context) => {
+  for (const check of featureChecksOf(site))
+    test(check.title, async (context) => {
       const { url, page } = await open(context)
-      let asCaptured = 0
-      for (const name of blocks.pages) {
-        await page.goto(`${url}${blocks.under}${pageFileName(name)}${blocks.ending ?? '/'}`)
-        const results = await runDocsPage(page, name)
-        expect(
-          results.filter(({ difference }) => difference !== ''),
-          name,
-        ).toEqual([])
-        asCaptured += results.filter(({ outcome }) => outcome === 'as captured').length
-      }
-      expect(asCaptured).toBeGreaterThanOrEqual(blocks.minMatching ?? 1)
+      await check.run(page, url)
     })
 
   if (embeds === undefined) return
@@ -273,22 +253,12 @@ async function buildSite(
   )
   if (site.assets !== undefined)
     cpSync(join(cwd, 'node_modules/etcdscope/static'), join(cwd, site.assets), { recursive: true })
-  const { pages = [], folder: content = '' } = site.blocks ?? {}
-  mkdirSync(join(cwd, content), { recursive: true })
-  for (const name of pages)
-    writeFileSync(
-      join(cwd, content, `${pageFileName(name)}.md`),
-      buildDocsMarkdown(name, process.env.ETCD_WEBSITE),
-    )
+  for (const check of featureChecksOf(site)) check.addPages(cwd)
   await runAtLowPriority(generator, site.args, { cwd })
   const folder = join(cwd, site.out)
   const served = await serveStaticFiles({ root: folder })
   cleanups.push(() => served.close())
   return { url: served.url, folder }
-}
-
-function pageFileName(page: string): string {
-  return page.replaceAll('/', '-')
 }
 
 /** Starts every embed on the page and returns their frames. */

@@ -8,7 +8,7 @@ const { setupFiles = [], execArgv = [], server = {} } = unit.test ?? {}
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   test: {
-    include: ['tests/conformance/*.test.ts'],
+    include: ['tests/conformance/*.test.ts', 'src/features/*/tests/conformance/*.test.ts'],
     setupFiles: [setupFiles, 'tests/conformance/setup.ts'].flat(),
     execArgv,
     server,

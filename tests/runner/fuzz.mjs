@@ -49,7 +49,7 @@ process.exitCode = exitCodeForTestCounts(total, true)
 
 function explore(seed, scale, filters) {
   const pattern = "from '(fast-check|.*/seeds\\.ts)'"
-  const pathspecs = ['*.test.ts', '*.test.tsx', ':!tests/conformance']
+  const pathspecs = ['*.test.ts', '*.test.tsx', ':!*tests/conformance/*']
   const all = execFileSync('git', ['grep', '-lE', pattern, '--', ...pathspecs], {
     cwd: root,
     encoding: 'utf8',

@@ -1,4 +1,3 @@
-import { checkDocsCommand } from './check-docs.ts'
 import { checkLinearizabilityCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
 import { LANGS } from '../../base/lang.ts'
@@ -142,17 +141,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     options: JSON_FLAG,
     examples: ['check-links content/docs'],
     run: checkLinksCommand,
-  },
-  {
-    usage: 'check-docs [paths...]',
-    description: 'Run the etcdctl examples of a built site, and report outdated output.',
-    options: {
-      ...RELEASE_FLAG,
-      '--strict': 'also fail on output that differs only in its data',
-      ...JSON_FLAG,
-    },
-    examples: ['check-docs public --release 3.6'],
-    run: checkDocsCommand,
   },
   {
     usage: 'check-history [file]',
