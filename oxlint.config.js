@@ -100,7 +100,7 @@ export default defineConfig({
     { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT_RULES, 'react/') },
     {
       files: ENGINE_FILES,
-      excludeFiles: ['**/*.test.ts', 'src/model/{diagnose,search,server-logs}/**'],
+      excludeFiles: ['**/*.test.ts', 'src/model/search/**'],
       rules: {
         'no-restricted-globals': ['error', ...words(HOST_GLOBALS)],
         'no-restricted-properties': [

@@ -40,10 +40,7 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await expect(written).toBeVisible()
 })
 
-test('search loads lazily on the first keystroke, and passes terminal output on to Inspect', async ({
-  page,
-  site,
-}) => {
+test('search loads lazily on the first keystroke, and explains an error', async ({ page, site }) => {
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(request.url()))
   await page.goto(`${site}#page=learn`)
@@ -54,8 +51,6 @@ test('search loads lazily on the first keystroke, and passes terminal output on 
   await page.getByRole('searchbox').fill('Error: etcdserver: too many learner members in cluster')
   await expect(guide.getByText('one learner at a time')).toBeVisible()
   expect(isSearchLoaded()).toBe(true)
-  await guide.getByRole('button', { name: 'Open the text in Inspect' }).click()
-  await expect(page.getByText('etcdctl member promote ID')).toBeVisible()
 })
 
 test('search opens a Show me topic, a panel and the story of a rule, or says that it has no answer', async ({

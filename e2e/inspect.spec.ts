@@ -322,63 +322,28 @@ test('the upgrade check predicts that 3.7 panics on this data dir, reproduces it
   await expect(page).toHaveURL(/#page=inspect$/)
 })
 
-test('pasted endpoint status output is visualized and reproduced with the same names, leader and lag', async ({
+test('a log gets one sentence that points to search, and binary garbage gets another', async ({
   page,
   site,
 }) => {
   await openInspectPanel(page, site)
-  await inspectPanel(page).getByLabel('Or paste what you have')
-    .fill(`10.0.0.1:2379, 8e9e05c52164694d, 3.5.33, 25 kB, false, false, 4, 930, 930,
-10.0.0.2:2379, 91bc3c398fb3c146, 3.5.33, 25 kB, true, false, 4, 942, 942,
-Failed to get the status of endpoint 10.0.0.3:2379 (context deadline exceeded)
-91bc3c398fb3c146, started, east, http://10.0.0.2:2380, http://10.0.0.2:2379, false`)
-  await inspectPanel(page).getByRole('button', { name: 'Analyze' }).click()
-  await expect(inspectPanel(page).getByRole('heading', { level: 2 })).toHaveText(
-    'east leads, and no more members can fail.',
+  await drop(page, 'etcd.log', Buffer.from('{"level":"warn","msg":"slow fdatasync"}'))
+  await expect(page.getByRole('alert')).toContainText('paste it into the search on the Learn page')
+  await drop(
+    page,
+    'etcd.log',
+    Uint8Array.from({ length: 9000 }, (_, i) => (i * 37) % 256),
   )
-  await expect(inspectPanel(page).getByRole('listitem').first()).toContainText('12 entries behind')
-  await inspectPanel(page).getByRole('button', { name: 'Rehearse on this cluster' }).click()
-  await expect(page.getByRole('button', { name: /^east, leader/ })).toBeVisible()
-  await expect(page.getByRole('button', { name: /^m3, down/ })).toBeVisible()
-
-  // The pasted names stay out of the address bar, even after an action.
-  await page.getByRole('button', { name: /^east, leader/ }).click()
-  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
-  await expect(page.getByRole('button', { name: /^east, down/ })).toBeVisible()
-  await page.evaluate('etcdscope.load({ recording: { ...etcdscope.recording(), seed: 2, inputs: [] } })')
-  expect(await page.evaluate('history.state.undo')).toEqual([])
-  await expect(page).toHaveURL(/#page=inspect$/)
+  await expect(page.getByRole('alert')).toHaveText('This is not etcd data (a WAL, a .snap file or a db).')
 })
 
-test('text can be pasted anywhere on the panel, and typed text survives a window resize', async ({
-  page,
-  site,
-}) => {
-  const paste = (text: string): Promise<void> =>
-    page.evaluate((pasted) => {
-      const clipboardData = new DataTransfer()
-      clipboardData.setData('text', pasted)
-      document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
-    }, text)
-  await openInspectPanel(page, site)
-  const box = inspectPanel(page).getByLabel('Or paste what you have')
-  await paste('nothing that etcd says')
-  await expect(inspectPanel(page).getByRole('alert')).toBeVisible()
-  await expect(box).toHaveValue('nothing that etcd says')
-  await page.setViewportSize({ width: 430, height: 932 })
-  await expect(box).toHaveValue('nothing that etcd says')
-  await page.setViewportSize({ width: 932, height: 430 })
-  await expect(box).toHaveValue('nothing that etcd says')
-  await box.fill('')
-  await paste('etcdserver: mvcc: database space exceeded')
-  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-
-  await locatePageLink(page, 'Learn').click()
+test('a search for a full disk survives a window resize, and leads to Inspect', async ({ page, site }) => {
+  await page.goto(`${site}#page=learn`)
   await page.getByRole('searchbox').fill('disk full')
   await page.setViewportSize({ width: 430, height: 932 })
   await expect(page.getByRole('searchbox')).toHaveValue('disk full')
   await page.getByRole('button', { name: 'Inspect it' }).click()
-  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 })
 
 test('opened files keep their view state while another page or another input is shown', async ({
@@ -396,15 +361,12 @@ test('opened files keep their view state while another page or another input is 
   await expect(space).toBeVisible()
 
   await inspectPanel(page).getByRole('button', { name: 'Open another' }).click()
-  await inspectPanel(page)
-    .getByLabel('Or paste what you have')
-    .fill('etcdserver: mvcc: database space exceeded')
-  await inspectPanel(page).getByRole('button', { name: 'Analyze' }).click()
-  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
+  await drop(page, 'other.db', db)
+  await expect(inspectPanel(page).getByRole('tab', { name: 'Verdict', selected: true })).toBeVisible()
   await inspectPanel(page).getByLabel('Open items').selectOption('db')
   await expect(space).toBeVisible()
   await inspectPanel(page).getByRole('button', { name: 'Close files' }).click()
-  await expect(inspectPanel(page).getByRole('heading', { name: /quota/ })).toBeVisible()
-  await inspectPanel(page).getByRole('button', { name: 'Close text' }).click()
+  await expect(inspectPanel(page).getByRole('tab', { name: 'Verdict', selected: true })).toBeVisible()
+  await inspectPanel(page).getByRole('button', { name: 'Close files' }).click()
   await expect(inspectPanel(page).getByRole('button', { name: 'Choose files' })).toBeVisible()
 })

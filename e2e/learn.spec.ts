@@ -171,18 +171,28 @@ test('a story without a figure shows the panels only on request', async ({ page,
   await expect(page.getByRole('tab', { name: 'Console', selected: true })).toBeVisible()
 })
 
-test('closing a story that Inspect suggested returns to the diagnosis', async ({ page, site }) => {
+test('a pasted log lists its messages, survives a story, and stays out of the URL and storage', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#page=learn`)
-  await page.getByRole('searchbox').fill('Error: etcdserver: mvcc: database space exceeded')
-  await page.getByRole('button', { name: 'Open the text in Inspect' }).click()
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: storyTitle('space-quota') })
-    .click()
+  const log = '12:00:00 secret-host slow fdatasync\n'.repeat(500) + '12:00:01 database space exceeded'
+  await page.getByRole('searchbox').evaluate((input, text) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text', text)
+    input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+  }, log)
+  const rows = page.getByRole('main').getByRole('listitem')
+  const expected = [/^database space exceeded1 line.*quota/, /^slow fdatasync500 lines.*fsync/]
+  await expect(rows).toHaveText(expected)
+  await storyButton(page, 'space-quota').click()
   await waitForStep(page)
   await closeStory(page)
-  await expect(page).toHaveURL(/#page=inspect$/)
-  await expect(page.getByRole('heading', { name: /quota/ })).toBeVisible()
+  await expect(rows).toHaveText(expected)
+  await expect(page).toHaveURL(/#page=learn$/)
+  expect(await page.evaluate('JSON.stringify([history.state, localStorage, sessionStorage])')).not.toContain(
+    'secret-host',
+  )
 })
 
 test('a story opened by its URL closes to Learn', async ({ page, site }) => {

@@ -126,8 +126,8 @@ test('the first screen links to the assignment editor', async ({ page, site }) =
 
 test('the first screen links to Inspect', async ({ page, site }) => {
   await page.goto(site)
-  await page.getByRole('button', { name: 'Inspect your logs' }).click()
-  await expect(page.getByLabel('Or paste what you have')).toBeVisible()
+  await page.getByRole('button', { name: 'Inspect your data' }).click()
+  await expect(page.getByRole('button', { name: 'Choose files' })).toBeVisible()
 })
 
 test.describe('with reduced motion', () => {

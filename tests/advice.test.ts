@@ -9,13 +9,10 @@ import { adviceForWarning } from '../src/web/i18n/inspect-report.ts'
 import { buildInspectOverview } from '../src/worker/inspect/opened-view.ts'
 import type { AdviceTexts } from '../src/web/i18n/en/advice.ts'
 import { type AdviceContext, type AdviceStep, buildAdvice } from '../src/model/advice/advice.ts'
-import { adviceForKnownError } from '../src/model/advice/known-error-advice.ts'
 import { REMEDIES, type RemedyId, RISKS } from '../src/model/advice/remedies.ts'
-import { diagnosePastedText } from '../src/model/diagnose/diagnose-text.ts'
-import { KNOWN_ERROR_IDS, KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
 import { describeAdviceStep } from '../src/web/i18n/advice.ts'
 import { inspectTexts } from '../src/web/i18n/en/inspect.ts'
-import { createCatalogTranslator, translatorOf } from '../src/web/i18n/translator.ts'
+import { translatorOf } from '../src/web/i18n/translator.ts'
 
 const REMEDY_IDS = Object.keys(REMEDIES) as RemedyId[]
 const CONTEXTS = ([null, '3.4', '3.5.5', '3.7.4'] as const).flatMap((release) =>
@@ -30,11 +27,8 @@ const idsOf = (steps: readonly AdviceStep[]): readonly RemedyId[] => steps.map((
 
 test('all advice is ordered by risk, backs up first, and covers a single-member cluster', () => {
   for (const context of CONTEXTS) {
-    // Advice for data dirs is some choice of remedies, so try every pair too.
-    const all = [
-      ...KNOWN_ERROR_IDS.map((id) => adviceForKnownError(id, context)),
-      ...REMEDY_IDS.flatMap((a) => REMEDY_IDS.map((b) => buildAdvice([a, b], context))),
-    ]
+    // Advice for data dirs is some choice of remedies, so try every pair.
+    const all = REMEDY_IDS.flatMap((a) => REMEDY_IDS.map((b) => buildAdvice([a, b], context)))
     const unsafe = all.filter((steps) => {
       const risks = steps.map(riskOf)
       const text = steps.map((step) => describeAdviceStep(step)).join(' ')
@@ -51,14 +45,8 @@ test('all advice is ordered by risk, backs up first, and covers a single-member 
 })
 
 test('destructive advice occurs only in remedies that declare their risk', () => {
-  const t = createCatalogTranslator('diagnosis', 'en')
-  const harmless = [
-    ...KNOWN_ERROR_IDS.flatMap((id) => KNOWN_ERRORS[id].nextCommands),
-    ...REMEDY_IDS.filter((id) => riskOf({ id }) <= BACKUP).flatMap((id) => REMEDIES[id].commands),
-  ]
+  const harmless = REMEDY_IDS.filter((id) => riskOf({ id }) <= BACKUP).flatMap((id) => REMEDIES[id].commands)
   expect(harmless.filter((command) => DESTRUCTIVE_COMMAND.test(command))).toEqual([])
-  const meanings = KNOWN_ERROR_IDS.map((id) => t(`says-${id}`))
-  expect(meanings.filter((text) => /\b(remove|restore|wipe) (it|the|this|a)\b/i.test(text))).toEqual([])
 })
 
 test('advice mentions a known bug only to releases that may have it', () => {
@@ -90,28 +78,19 @@ test.each([
   expect(buildRecoveryPlan(opened.value)?.steps[0]?.action).toBe('keep')
 })
 
-test('a torn record gets its advice even in a log framed by k9s', () => {
-  const found = diagnosePastedText(
-    '│ {"level":"fatal","error":"wal: max entry size limit exceeded, recBytes: 634, │',
-  )
-  expect(found.ok && found.value.knownErrors.map(({ id }) => id)).toEqual(['torn-record'])
-})
-
 test('3.4 restores with etcdctl, because it has no etcdutl', () => {
-  const steps = adviceForKnownError('bad-log', { release: '3.4.23', voters: 1 })
+  const steps = buildAdvice(['replace-member', 'force-new-cluster', 'restore-db'], {
+    release: '3.4.23',
+    voters: 1,
+  })
   expect(idsOf(steps)).toEqual(['copy-data-dir', 'restore-db', 'restore-backup'])
   expect(steps[1]?.commands[0]).toMatch(/^etcdctl snapshot restore/)
 })
 
 test('a two-member cluster resyncs its damaged member before anything that needs a majority or loses writes', () => {
-  const stepsFor = (voters: number | null) => idsOf(adviceForKnownError('bad-db', { release: null, voters }))
-  expect(stepsFor(2)).toEqual([
-    'check-db-access',
-    'copy-data-dir',
-    'resync-member',
-    'replace-member',
-    'force-new-cluster',
-  ])
+  const stepsFor = (voters: number | null) =>
+    idsOf(buildAdvice(['replace-member', 'force-new-cluster'], { release: null, voters }))
+  expect(stepsFor(2)).toEqual(['copy-data-dir', 'resync-member', 'replace-member', 'force-new-cluster'])
   expect([null, 1, 3].map((voters) => stepsFor(voters).includes('resync-member'))).toEqual([
     true,
     false,

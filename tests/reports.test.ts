@@ -155,11 +155,7 @@ test('torn-wal-record: 3.5.5 and 3.5.6 exit with the real error, and the advice 
     error: string
   }
   const inspectOn = (release: string) => runInspect('torn-wal-record.tar.gz', '--release', release)
-  const affected = [
-    await inspectOn('3.5.5'),
-    await inspectOn('3.5.6'),
-    await runInspect('torn-wal-record.txt', '--text'),
-  ]
+  const affected = [await inspectOn('3.5.5'), await inspectOn('3.5.6')]
   for (const { text } of affected) expect(text).toContain(error)
   for (const { text } of [...affected, await runInspect('torn-wal-record.tar.gz')]) {
     expect(text).toMatch(/3\.5\.5 and 3\.5\.6 do not start.*3\.5\.7 or newer repairs/)

@@ -19,7 +19,7 @@ import { STORY_METRICS } from '../src/model/story/story-metrics.ts'
 import type { StoryMarkdownBlock, ParsedStoryPage } from '../src/model/story/page.ts'
 import { QUIZ_QUESTION_IDS } from '../src/model/story/questions/question-ids.ts'
 import { generateQuizPage } from '../src/model/story/questions/generate-question.ts'
-import { KNOWN_ERRORS } from '../src/model/diagnose/known-errors.ts'
+import { ETCD_MESSAGES } from '../src/model/search/etcd-messages.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
@@ -73,7 +73,7 @@ test('every page that a story links to exists', () => {
       ...readFileSync(`${root}guide/${lang}/${name}`, 'utf8').matchAll(/\]\(([\w-]+\.md)/g),
     ]),
   )
-  const pasted = Object.values(KNOWN_ERRORS).flatMap(({ scene }) => (scene === null ? [] : [`${scene}.md`]))
+  const pasted = Object.values(ETCD_MESSAGES).flatMap(({ story }) => (story === null ? [] : [`${story}.md`]))
   const lost = [...linked.map(([, name = '']) => name), ...pasted].filter((name) => !names.includes(name))
   expect([...missing, ...lost]).toEqual([])
 })

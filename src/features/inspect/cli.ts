@@ -5,14 +5,13 @@ import type { CliCommandSpec } from '../../node/cli/program.ts'
 export const inspect: readonly CliCommandSpec[] = [
   {
     usage: 'inspect [paths...]',
-    description: 'Analyze real data directories, backups, logs or etcdctl output.',
+    description: 'Analyze real data directories and backups.',
     options: {
       '--plan': 'also print a recovery plan',
-      '--text <file>': 'read logs (more files may follow), an error or etcdctl output; "-" is standard input',
       '--release <version>': 'etcd release that would start from the files',
       ...JSON_FLAG,
     },
-    examples: ['inspect /var/lib/etcd --plan', 'inspect --text etcd.log'],
+    examples: ['inspect /var/lib/etcd --plan'],
     run: inspectCommand,
   },
 ]

@@ -36,11 +36,8 @@ const DEFRAG_BUGS = ['defrags-without-index', 'panics-after-failed-defrag'] as c
 const TABLE = {
   'known-cause': { risk: 'none', commands: [] },
   'compare-hashes': { risk: 'none', commands: ['etcdctl endpoint hashkv --cluster'] },
-  'check-data-dir': { risk: 'none', commands: [] },
-  'check-db-access': { risk: 'none', commands: ['ls -l DIR/member/snap/db'] },
   'free-disk': { risk: 'none', commands: [] },
   'start-others': { risk: 'none', commands: [] },
-  'keep-only-member': { risk: 'none', commands: [] },
   'copy-data-dir': { risk: 'backup', commands: ['cp -a DIR BACKUP_DIR'] },
   'save-snapshot': { risk: 'backup', commands: ['etcdctl snapshot save backup.db'] },
   'start-fixed-release': { risk: 'rewrites-files', commands: [] },
@@ -57,12 +54,6 @@ const TABLE = {
     hazards: ['forgets-compacted-revision', 'compacts-last-tombstone', ...DEFRAG_BUGS],
   },
   disarm: { risk: 'discards-history', isOnline: true, commands: [DISARM] },
-  'remove-member': {
-    risk: 'discards-member',
-    isOnline: true,
-    commands: [REMOVE],
-    ifOnlyMember: 'keep-only-member',
-  },
   // The other member steps down without a majority, and so forgets how much of the log this one had.
   'resync-member': { risk: 'discards-member', commands: [] },
   'replace-member': {
@@ -90,10 +81,6 @@ const TABLE = {
   'restore-file': {
     risk: 'discards-writes',
     commands: ['etcdutl snapshot restore backup.db --data-dir DIR.new'],
-  },
-  'restore-unchecked': {
-    risk: 'discards-writes',
-    commands: ['etcdutl snapshot restore backup.db --skip-hash-check --data-dir DIR.new'],
   },
 } as const
 

@@ -1,6 +1,9 @@
 /** The error for files among which no WAL, snapshot or db was found. */
 export const NO_ETCD_FILES = 'there is no WAL, no .snap file and no db in it'
 
+/** The error for server logs and other text. */
+export const ONLY_TEXT_FILES = 'inspect does not read logs or other text'
+
 /** Keeps the files that are named like etcd's files or like archives. A single file is kept whatever its name. */
 export function filterEtcdFiles<F extends { readonly path: string }>(files: readonly F[]): readonly F[] {
   if (files.length < 2) return files

@@ -21,7 +21,7 @@ export const VIEW_KEYWORDS = {
   ...SHOW_ME_KEYWORDS,
   inside: 'inside view, look inside a member, internals, architecture, storage layout',
   inspect:
-    'inspect, open a data dir, inspect a db file, inspect a wal file, inspect a backup, inspect log files, etcd-dump-logs, incident logs',
+    'inspect, open a data dir, inspect a db file, inspect a wal file, inspect a backup, etcd-dump-logs',
   compare: 'compare, compare two runs, compare settings, side by side',
   teach: 'teach, assignment, homework, grade students, presentation',
   'log-table':

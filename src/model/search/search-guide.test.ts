@@ -6,10 +6,10 @@ import { readGuide } from '../../node/cli/read-guide.ts'
 import { LANGS, detectLang } from '../../base/lang.ts'
 import { texts as en } from '../../web/i18n/en/language.ts'
 import { texts as zh } from '../../web/i18n/zh/language.ts'
-import { diagnosePastedText } from '../diagnose/diagnose-text.ts'
-import { KNOWN_ERRORS, matchKnownError } from '../diagnose/known-errors.ts'
 import { pageNameToStoryRef, storyKey } from '../story/source.ts'
+import { ETCD_MESSAGES } from './etcd-messages.ts'
 import { RULE_KEYWORDS } from './keywords.ts'
+import { matchMessages } from './match-messages.ts'
 import { searchGuide } from './search-guide.ts'
 import { SEARCH_SYNONYMS } from './synonyms.ts'
 import { toSearchTokens } from './tokenize.ts'
@@ -23,7 +23,13 @@ function search(query: string) {
   const idsOf = (kind: string): readonly string[] =>
     hits.filter((hit) => hit.kind === kind).map(({ id }) => id)
   const shown = hits.map(({ kind, id }) => (kind === 'story' ? id : `${kind}:${id}`))
-  return { ...rest, shown, stories: idsOf('story'), terms: idsOf('term') }
+  return {
+    ...rest,
+    messages: rest.messages.map(({ id }) => id),
+    shown,
+    stories: idsOf('story'),
+    terms: idsOf('term'),
+  }
 }
 const linesOf = (fixture: string): readonly string[] =>
   readFileSync(new URL(`../../../tests/fixtures/${fixture}`, import.meta.url), 'utf8')
@@ -125,12 +131,12 @@ test.each(LANGS)('%s: every page except the drills is found by its title', (lang
   expect(lost.map(({ title }) => title)).toEqual([])
 })
 
-test('search and Inspect recognize every etcd client error, however it is wrapped', () => {
+test('recognizes every etcd client error, however it is wrapped', () => {
   const errors = linesOf('client-errors.txt')
   expect(errors).toHaveLength(63)
   for (const error of errors) {
-    const id = matchKnownError(error)
-    if (id === null) throw new Error(`"${error}" is not known`)
+    const id = matchMessages([error])[0]?.id
+    if (id === undefined) throw new Error(`"${error}" is not known`)
     const wrapped = `rpc error: code = Unknown desc = ${error}`
     const logged = { ts: '2026-01-02T03:04:05.1Z', msg: 'retrying of unary invoker failed', error: wrapped }
     for (const text of [
@@ -138,17 +144,16 @@ test('search and Inspect recognize every etcd client error, however it is wrappe
       `E0102 03:04:05.1 1 status.go:71] ${wrapped}`,
       JSON.stringify(logged),
     ]) {
-      expect(diagnosePastedText(text), text).toMatchObject({ value: { knownErrors: [{ id }] } })
-      const { knownErrors, stories } = search(text)
-      expect([knownErrors[0], stories[0] ?? null], text).toEqual([id, KNOWN_ERRORS[id].scene])
+      const { messages, stories } = search(text)
+      expect([messages[0], stories[0] ?? null], text).toEqual([id, ETCD_MESSAGES[id].story])
     }
   }
 })
 
 test('matches an error case-insensitively, and by most of its words', () => {
-  expect(search('Database Space Exceeded').knownErrors).toEqual(['no-space'])
-  expect(search('too many operations').knownErrors).toEqual(['too-many-operations'])
-  expect(search('new leader').knownErrors).toEqual([])
+  expect(search('Database Space Exceeded').messages).toEqual(['no-space'])
+  expect(search('too many operations').messages).toEqual(['too-many-operations'])
+  expect(search('new leader').messages).toEqual([])
 })
 
 test('tokenizing drops IDs, times, addresses and stop words, and normalizes synonyms', () => {
@@ -193,8 +198,8 @@ test('common Chinese queries each find a story', () => {
   expect(query.split(' ').filter((word) => search(word).stories.length === 0)).toEqual([])
 })
 
-test("suggests Inspect only for queries about a real etcd's files or output", () => {
-  const finds = (query: string): boolean => search(query).inspect !== null
+test("suggests Inspect only for queries about a real etcd's files", () => {
+  const finds = (query: string): boolean => search(query).mentionsFiles
   const queries = [
     'data dir',
     'backup',
@@ -208,8 +213,6 @@ test("suggests Inspect only for queries about a real etcd's files or output", ()
   const queriesZh = ['数据目录', '备份', '升级', '起不来', '恢复', '磁盘满了', '断电']
   expect([...queries, ...queriesZh].filter((query) => !finds(query))).toEqual([])
   expect(['quorum', 'leader election', 'pre-vote', '法定人数', '选举过程', '墓碑'].filter(finds)).toEqual([])
-  const status = '10.0.0.1:2379, 8e9e05c52164691d, 3.5.33, 25 kB, true, false, 4, 90, 90,'
-  expect(search(status)).toMatchObject({ inspect: 'text', stories: [] })
 })
 
 /**
@@ -255,7 +258,7 @@ test.each(LANGS)('%s: topics from a typical introduction rank in the top three',
 
 test.each(['qwertyuiop', 'how do I bake sourdough bread', '今天天气怎么样', '((', 'constructor'])(
   'finds nothing for “%s”',
-  (query) => expect(search(query)).toMatchObject({ knownErrors: [], shown: [], inspect: null }),
+  (query) => expect(search(query)).toMatchObject({ messages: [], shown: [], mentionsFiles: false }),
 )
 
 test("the find command returns the page's results, accepts a flag as the query, and fails if nothing matches", async () => {

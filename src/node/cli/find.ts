@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 
 import { defined } from '../../base/assert.ts'
 import { type Lang, detectLang, LANGS, isLang } from '../../base/lang.ts'
+import { err, ok, type Result } from '../../base/result.ts'
 import type { SearchHit } from '../../model/search/documents.ts'
-import { searchGuide } from '../../model/search/search-guide.ts'
-import { searchTexts } from '../../web/i18n/en/search.ts'
+import { ETCD_MESSAGES } from '../../model/search/etcd-messages.ts'
+import { matchMessages, type MessageMatch } from '../../model/search/match-messages.ts'
+import { searchGuide, type SearchResults } from '../../model/search/search-guide.ts'
+import { etcdMessageTexts } from '../../web/i18n/etcd-messages.ts'
 import { formatRuleCitation } from '../../web/i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../web/i18n/search-view-title.ts'
 import { isArticle, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
@@ -13,42 +17,82 @@ import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
 import { getLanguagePack, getTranslator } from '../../web/i18n/translator.ts'
 
-/**
- * One search result. `kind` is `saying` (a known error), `term`, `why` (a why-card's rule), `view`, `playlist`,
- * `article`, or the URL key that opens the story `id`.
- */
+/** One search result. */
 interface SearchRow {
   readonly id: string
+  /** `message`, `term`, `why` (a why-card's rule), `view`, `playlist`, `article`, or the URL key that opens story `id`. */
   readonly kind: string
   readonly title: string
 }
 
-/** Runs `etcdscope find`: prints the results of the app's search, best first. Exits with 1 if there are none. */
+/** A recognized etcd message. Its `title` is its meaning, and `story` names the guide page that shows it. */
+type MessageRow = SearchRow & MessageMatch & { readonly story: string | null }
+
+/** Runs `etcdscope find`: prints the results of the app's search. Exits with 1 if there are none. */
 export function searchGuideCommand(args: ParsedArgs, io: CommandIo): number {
   const given = args.positional.join(' ')
+  const files = args.flags.get('file') ?? []
   const text = given === '-' ? readFileSync(0, 'utf8') : given
-  if (text.trim() === '') return usageError(io, 'find needs a text: a question, a flag, or what etcd printed')
-  const lang = getFlag(args, 'lang') ?? detectLang(text)
+  if ((text.trim() === '') === (files.length === 0))
+    return usageError(io, 'find needs either a text (a question, a flag, or what etcd printed) or --file')
+  const queryLang = detectLang(text)
+  const lang = getFlag(args, 'lang') ?? queryLang
   if (!isLang(lang)) return usageError(io, `--lang is ${LANGS.join(' or ')}, not "${lang}"`)
-  const rows = searchRows(text, lang)
-  if (args.flags.has('json')) io.out(`${JSON.stringify(rows)}\n`)
-  else for (const { id, kind, title } of rows) io.out(`${`${kind} ${id}`.padEnd(36)} ${title}\n`)
-  if (rows.length > 0) return 0
-  io.err(`etcdscope: ${searchTexts.nothing} For output of a real etcd, try \`inspect --text\`.\n`)
-  return 1
+  const results =
+    files.length > 0
+      ? searchLogFiles(files)
+      : ok(searchGuide(text, readGuide(queryLang), getLanguagePack(queryLang)))
+  if (!results.ok) return usageError(io, results.error)
+  const { hits, messages, isOutput } = results.value
+  const hitRows = hits.map((hit) => toRow(hit, lang))
+  const rows = hitRows.toSpliced(1, 0, ...messages.map((message) => toMessageRow(message, lang)))
+  io.out(args.flags.has('json') ? `${JSON.stringify(rows)}\n` : rows.map(formatRow).join(''))
+  const t = getTranslator(lang)
+  if (rows.length === 0) {
+    io.err(`etcdscope: ${t(isOutput ? 'search.noMessages' : 'search.nothing')}\n`)
+    return 1
+  }
+  if (isOutput && !args.flags.has('json')) io.out(`\n${t('search.messagesNote')}\n`)
+  return 0
 }
 
-/** Returns the search results in the app's order, except that known errors come after the first result. */
-function searchRows(text: string, lang: Lang): readonly SearchRow[] {
-  const queryLang = detectLang(text)
-  const { hits, knownErrors } = searchGuide(text, readGuide(queryLang), getLanguagePack(queryLang))
-  const rows = hits.map((hit) => toRow(hit, lang))
-  const t = getTranslator(lang)
-  return [
-    ...rows.slice(0, 1),
-    ...knownErrors.map((id) => ({ id, kind: 'saying', title: t(`diagnosis.says-${id}`) })),
-    ...rows.slice(1),
-  ]
+/** Counts the messages in all the files together. Returns an error if one cannot be read. */
+function searchLogFiles(paths: readonly string[]): Result<SearchResults> {
+  const logs: string[] = []
+  for (const path of paths) {
+    try {
+      logs.push(decodeLog(readFileSync(path === '-' ? 0 : path)))
+    } catch (error) {
+      return err(`${path} cannot be read (${error instanceof Error ? error.message : String(error)})`)
+    }
+  }
+  const messages = matchMessages(logs.flatMap((log) => log.split(/[\n\r]+/)))
+  return ok({ messages, hits: [], isOutput: true, mentionsFiles: false })
+}
+
+/** Decodes UTF-8, gzipped UTF-8, or the UTF-16 that Windows PowerShell writes. Throws if the gzip data is corrupt. */
+function decodeLog(bytes: Buffer): string {
+  const magic = bytes.toString('hex', 0, 2)
+  return magic === '1f8b'
+    ? gunzipSync(bytes).toString()
+    : bytes.toString(magic === 'fffe' ? 'utf16le' : 'utf8')
+}
+
+function formatRow(row: SearchRow | MessageRow): string {
+  if (!('count' in row)) return `${`${row.kind} ${row.id}`.padEnd(36)} ${row.title}\n`
+  const story = row.story === null ? '' : `    story ${row.story}\n`
+  return `${row.count}× ${row.phrase}\n    ${row.title}\n${story}`
+}
+
+function toMessageRow({ id, phrase, count }: MessageMatch, lang: Lang): MessageRow {
+  return {
+    id,
+    kind: 'message',
+    title: etcdMessageTexts(lang)[id],
+    phrase,
+    count,
+    story: ETCD_MESSAGES[id].story,
+  }
 }
 
 function toRow(hit: SearchHit, lang: Lang): SearchRow {

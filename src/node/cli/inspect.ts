@@ -6,14 +6,18 @@ import { printBigJson } from '../../base/big-json.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SpaceUsageView } from '../../model/protocol/view/inspect.ts'
 import { buildInspectOverview } from '../../worker/inspect/opened-view.ts'
-import { getFlag, type ParsedArgs, parseReleaseFlag } from './args.ts'
+import { type ParsedArgs, parseReleaseFlag } from './args.ts'
+import { isTextInput } from '../../worker/inspect/text-input.ts'
 import { buildDbSpaceUsage } from '../../worker/inspect/space.ts'
 import { planAndTestRecovery } from '../../worker/inspect/recovery.ts'
 import { dataDirName, readDataFiles } from './data-files.ts'
+import { openFileByteSource } from './file-source.ts'
 import { formatInspectReport } from './inspect-report.ts'
-import { inspectTextCommand } from './inspect-text.ts'
 import { usageError, withoutControlCharacters, type CommandIo } from './io.ts'
 import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
+
+const TEXT_PROBLEM =
+  'inspect does not read logs or other text: to look up the messages in a log, run `etcdscope find --file FILE`'
 
 /**
  * Runs `etcdscope inspect`: reports what data dirs contain and whether etcd would boot from them. Files are read in
@@ -22,8 +26,6 @@ import { formatRecoveryPlan, recoveryPlanToJson } from './recovery.ts'
 export function inspectCommand(args: ParsedArgs, terminal: CommandIo): number {
   const io = withoutControlCharacters(terminal)
   const paths = args.positional
-  const text = getFlag(args, 'text') ?? (paths[0] === '-' ? '-' : null)
-  if (text !== null) return inspectTextCommand([...new Set([text, ...paths])], args.flags.has('json'), io)
   if (paths.length === 0) return usageError(io, 'inspect needs a data dir, an archive or a file')
   const release = parseReleaseFlag(args)
   if (!release.ok) return usageError(io, release.error)
@@ -55,9 +57,14 @@ function inspectPaths(
   for (const path of paths) {
     const read = readDataFiles(path, open)
     if (typeof read === 'string') return usageError(io, `${path}: ${read}`)
-    if (!read.ok) return reportProblem(io, json, `${path}: ${read.error}`)
+    if (!read.ok) {
+      // A gzipped log fails as an archive.
+      const isText = isTextInput([{ path, source: openFileByteSource(path, open) }])
+      return reportProblem(io, json, isText ? TEXT_PROBLEM : `${path}: ${read.error}`)
+    }
     for (const file of read.value) files.push(file)
   }
+  if (isTextInput(files)) return reportProblem(io, json, TEXT_PROBLEM)
   const opened = openDataDirs(files, dataDirName(paths[0] ?? ''), release)
   if (!opened.ok) return reportProblem(io, json, opened.error)
   const { dirs, verdict, problem, backup } = buildDataDirInspection(opened.value)

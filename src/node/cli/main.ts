@@ -76,9 +76,13 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
   },
   {
     usage: 'find [text...]',
-    description: 'Search the guide for a question, an etcd flag or an error message.',
-    options: { ...LANG_FLAG, ...JSON_FLAG },
-    examples: ['find "two clients hold the same lock"', 'find --snapshot-count'],
+    description: 'Search the guide for a question or an etcd flag, or explain the messages in a log.',
+    options: {
+      '--file <file>': 'list the messages in a log, plain or gzipped; repeatable',
+      ...LANG_FLAG,
+      ...JSON_FLAG,
+    },
+    examples: ['find "two clients hold the same lock"', 'find --snapshot-count', 'find --file etcd.log'],
     acceptsAnyFlag: true,
     run: searchGuideCommand,
   },

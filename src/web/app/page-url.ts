@@ -86,8 +86,7 @@ export interface UrlScreenState {
 }
 
 /**
- * Returns the URL hash, without `#`, that reproduces a screen: the inverse of `urlHashToDestination`. It omits any run that comes from opened files or
- * pasted text.
+ * Returns the URL hash, without `#`, that reproduces a screen: the inverse of `urlHashToDestination`. It omits any run that comes from opened files.
  * @param opened The URL that the page was opened with. Its display settings stay in the URL, with their current values.
  */
 export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashParams): string {

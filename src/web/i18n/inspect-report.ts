@@ -16,11 +16,6 @@ import {
   buildAdvice,
   type RemedyChoice,
 } from '../../model/advice/advice.ts'
-import {
-  CORRUPTION_REMEDIES,
-  NO_SPACE_REMEDIES,
-  TORN_RECORD_REMEDIES,
-} from '../../model/advice/known-error-advice.ts'
 import type { DataDirWarning } from '../../model/data-dirs/dir-warning.ts'
 import { groupRecoveryStepsByMachine, type RecoveryPlan } from '../../model/data-dirs/recovery-plan.ts'
 import { type MinorVersion, MINOR_VERSIONS } from '../../model/releases/releases.ts'
@@ -29,6 +24,19 @@ import type { TranslatorOf } from './catalog.ts'
 import type { inspectTexts } from './en/inspect.ts'
 
 export type InspectTranslator = TranslatorOf<typeof inspectTexts>
+
+const CORRUPTION_REMEDIES: readonly RemedyChoice[] = [
+  'compare-hashes',
+  { id: 'known-cause', bugs: ['saves-index-before-rows', 'defrags-without-index', 'txn-drops-reads'] },
+  'replace-member',
+]
+
+const NO_SPACE_REMEDIES: readonly RemedyChoice[] = ['raise-quota', 'compact', 'disarm']
+
+const TORN_RECORD_REMEDIES: readonly RemedyChoice[] = [
+  'free-disk',
+  { id: 'start-fixed-release', bugs: ['rejects-torn-record'] },
+]
 
 /** A finding about inspected files, with an explanation and the steps that address it. */
 export interface InspectAdvice {

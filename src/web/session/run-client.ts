@@ -22,7 +22,7 @@ import type { Recording } from '../../model/recording/recording.ts'
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
   readonly undo?: readonly UndoPoint[]
-  /** True if the recording comes from files or text opened in Inspect. */
+  /** True if the recording comes from files opened in Inspect. */
   readonly isPrivate?: boolean
 }
 

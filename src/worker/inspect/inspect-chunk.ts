@@ -1,12 +1,12 @@
 import type { ByteSource } from '../../base/byte-source.ts'
-import { err, ok, type Result } from '../../base/result.ts'
+import { err, type Result } from '../../base/result.ts'
+import { filterEtcdFiles, ONLY_TEXT_FILES } from '../../model/data-dirs/filter-etcd-files.ts'
 import type { InspectQuery, InspectResponse, UserOpenedFile } from '../../model/protocol/view/inspect.ts'
-import { DataDirInspector } from './inspector.ts'
-import { readTextFiles, selectTextFiles, type SourceFile } from './read-text-files.ts'
+import { DataDirInspector, type FileToInspect } from './inspector.ts'
+import { isTextInput } from './text-input.ts'
 
 /** Each worker holds one set of open files, for its whole lifetime. */
 const inspector = new DataDirInspector()
-let textReader: ReturnType<typeof readTextFiles> | null = null
 
 /**
  * Handles a request from the Inspect page. Returns an error if a file changed after it was selected, which the browser
@@ -14,15 +14,9 @@ let textReader: ReturnType<typeof readTextFiles> | null = null
  */
 export function handleInspectRequest(request: InspectQuery): Result<InspectResponse> {
   try {
-    if (request.about === 'open') return inspector.open(request.files.map(toSourceFile))
-    if (request.about === 'open-text') {
-      const files = selectTextFiles(request.files.map(toSourceFile))
-      textReader = readTextFiles(files)
-      return ok({ about: 'open-text', found: files.length > 0 })
-    }
-    if (request.about !== 'read-text') return inspector.query(request)
-    const step = textReader?.next().value ?? err('Nothing is open.')
-    return step.ok ? ok({ about: 'read-text', progress: step.value }) : step
+    if (request.about !== 'open') return inspector.query(request)
+    const files = request.files.map(toSourceFile)
+    return isTextInput(files) ? err(ONLY_TEXT_FILES) : inspector.open(filterEtcdFiles(files))
   } catch (error) {
     if (!(error instanceof DOMException)) throw error
     return err(`A file can no longer be read (${error.name}): choose it again.`)
@@ -32,7 +26,7 @@ export function handleInspectRequest(request: InspectQuery): Result<InspectRespo
 /** Synchronous file reader, available only in workers. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer }
 
-function toSourceFile({ path, blob }: UserOpenedFile): SourceFile {
+function toSourceFile({ path, blob }: UserOpenedFile): FileToInspect {
   return { path, source: blobSource(blob as Blob) }
 }
 

@@ -7,7 +7,7 @@ import { extractIfArchive, openDataDirs, type OpenedDataDirs } from '../../etcd/
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
-  DataDirQuery,
+  InspectQuery,
   InspectResponse,
   SimulatedRecoveryPlan,
   DataDirRunOptions,
@@ -56,7 +56,7 @@ export class DataDirInspector {
     return ok({ about: 'open', opened: buildInspectOverview(opened.value) })
   }
 
-  query(request: Exclude<DataDirQuery, { readonly about: 'open' }>): Result<InspectResponse> {
+  query(request: Exclude<InspectQuery, { readonly about: 'open' }>): Result<InspectResponse> {
     const { opened } = this
     if (opened === null) return err('Nothing is open.')
     if (request.about === 'replay') return buildReplay(opened.members, request)

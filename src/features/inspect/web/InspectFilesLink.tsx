@@ -4,7 +4,7 @@ import { useT } from '../../../web/i18n/use-t.ts'
 import { inspectLabels } from '../i18n/labels.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 
-/** Link to the Inspect page, for users who have data dirs, logs or an alert from a real etcd. */
+/** Link to the Inspect page, for users who have data dirs or a backup from a real etcd. */
 export function InspectFilesLink() {
   const t = useT(inspectLabels)
   const session = useSession()

@@ -4,27 +4,13 @@ import type { DataDirWarning } from '../../data-dirs/dir-warning.ts'
 import type { RecordedInput } from '../../recording/recording.ts'
 import type { RecoveryPlan } from '../../data-dirs/recovery-plan.ts'
 import type { MinorVersion, EtcdRelease, ReleaseName } from '../../releases/releases.ts'
-import type { ServerLogReport } from '../../server-logs/log-report.ts'
 
 /**
  * A query from the Inspect page to its dedicated worker, about files that the user opened. The files are private: their
  * contents never enter a link, a message, or any recording other than one the user makes from them. Keys and values are
  * text if printable and `0x…` otherwise; IDs are hex, as etcd prints them.
  */
-export type InspectQuery = DataDirQuery | TextFilesQuery
-
-/** `open-text` selects the text files, and each `read-text` then reads one more slice of them. */
-export type TextFilesQuery =
-  | { readonly about: 'open-text'; readonly files: readonly UserOpenedFile[] }
-  | { readonly about: 'read-text' }
-
-export type TextFilesProgress =
-  /** `fraction` is the share of the files' bytes that has been read, from 0 to 1. */
-  | { readonly state: 'reading'; readonly fraction: number }
-  /** `report` is null if no line is from an etcd server. `text` is the whole input, or empty if that is megabytes long. */
-  | { readonly state: 'done'; readonly report: ServerLogReport | null; readonly text: string }
-
-export type DataDirQuery =
+export type InspectQuery =
   | { readonly about: 'open'; readonly files: readonly UserOpenedFile[] }
   | {
       readonly about: 'records'
@@ -50,9 +36,6 @@ export type DataDirQuery =
   | { readonly about: 'recovery' }
 
 export type InspectResponse =
-  /** `found` is false if none of the files is text, or if a data dir, backup or archive is among them. */
-  | { readonly about: 'open-text'; readonly found: boolean }
-  | { readonly about: 'read-text'; readonly progress: TextFilesProgress }
   | { readonly about: 'open'; readonly opened: InspectedFilesReport }
   | { readonly about: 'records'; readonly records: WalRecordPage }
   | { readonly about: 'record'; readonly card: WalRecordDetails }

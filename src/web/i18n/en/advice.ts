@@ -6,15 +6,9 @@ const steps: Readonly<Record<RemedyId, string>> = {
   'known-cause': 'A bug in etcd may be the cause. Upgrading prevents a repeat, but does not repair the data.',
   'compare-hashes':
     'Compare the members’ hashes at the same revision to find the outlier. If all agree, the alarm was false, as happens up to 3.4.27 and 3.5.9: just disarm it.',
-  'check-data-dir':
-    'Check that --data-dir is the right directory and that its volume is mounted. If the original data still exists, start on it and stop here.',
-  'check-db-access':
-    'Check that etcd may read and write the file, and that no other etcd is using it. If that was the problem, stop here.',
   'free-disk': 'If the disk is full, free up space, but delete nothing in the data directory.',
   'start-others':
     'Start the members that are down, if their disks still exist. This loses nothing, so stop here if it works.',
-  'keep-only-member':
-    'If the cluster has only one member, never remove it: it has the only copy of the data. To grow the cluster, add a learner.',
   'copy-data-dir':
     'Before you change a member, stop it and copy its data directory to a disk with enough room. Leave the others running. If stopping it would cost the cluster its majority, save a snapshot from a healthy member first.',
   'save-snapshot':
@@ -29,7 +23,6 @@ const steps: Readonly<Record<RemedyId, string>> = {
   compact:
     'Compact to the current revision, which discards all history, then defragment. A member serves no requests while it defragments, so a single-member cluster is unavailable.',
   disarm: 'Once the db is below its quota, disarm the alarm.',
-  'remove-member': 'Only if a member is permanently lost and the others form a majority: remove it.',
   'resync-member':
     'Only if there are two voting members and one is intact: keep that one running. The other cannot be removed while it is down, and need not be. Stop it, wait until the intact one reports no leader, and start it on an empty data directory with --initial-cluster-state=existing and both members in --initial-cluster.',
   'replace-member':
@@ -43,8 +36,6 @@ const steps: Readonly<Record<RemedyId, string>> = {
   'restore-backup':
     'As a last resort, if it is the only member or no member is intact, restore your newest backup into a new directory. Later writes are lost.',
   'restore-file': 'Restore it into a new directory. Writes made after the backup are lost.',
-  'restore-unchecked':
-    'Only if the file was copied from a data directory or opened by etcdutl hashkv: restore it without the hash check. Writes made after the backup are lost.',
 }
 
 /** Texts for the steps of advice. They load with the Inspect panel. */

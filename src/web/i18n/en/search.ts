@@ -10,8 +10,11 @@ export const searchTexts = {
   panel: (p: { name: string }) => `${p.name} panel`,
   showMe: (p: { topic: string }) => `Show me: ${p.topic}`,
   seeIt: (p: { title: string }) => `See it happen: ${p.title}`,
-  realText: 'Is this from a real etcd?',
-  inspectText: 'Open the text in Inspect',
+  example: (p: { title: string }) => `See an example: ${p.title}`,
+  lines: (p: { n: number }) => pluralize(p.n, '1 line', `${p.n} lines`),
+  messagesNote:
+    'This is not a diagnosis. Search explains only the messages that it knows, and others may matter more.',
+  noMessages: 'Search knows none of these messages. That says nothing about the health of your cluster.',
 
   'about-heartbeats': 'Watch the leader’s heartbeats reset each follower’s election timer.',
   'about-election': 'Watch a follower time out, request votes and become the leader.',
@@ -21,7 +24,7 @@ export const searchTexts = {
   'about-rotation': 'Watch a WAL segment fill up and the next one begin.',
   'about-snapshot': 'Watch a member take a snapshot.',
   'about-inside': 'One member’s Raft log, WAL, key index and db, as they change.',
-  'about-inspect': 'Open a real data directory, backup or log. Nothing leaves your browser.',
+  'about-inspect': 'Open a real data directory or backup. Nothing leaves your browser.',
   'about-compare': 'Replay a run with one setting changed, side by side with the original.',
   'about-teach': 'Present a cluster, create assignments and grade them.',
   'about-log-table': 'Who can be elected, which entries are safe, and can these logs happen? With Figure 7.',

@@ -6,13 +6,8 @@ export const adviceTexts: AdviceTexts = {
     'known-cause': '原因可能是 etcd 的 bug。升级可以避免再次发生，但不会修复数据。',
     'compare-hashes':
       '比较各成员在同一修订号的哈希，找出不一致的那个。如果全部一致，就是误报（3.4.27、3.5.9 及更早的版本会出现），解除告警即可。',
-    'check-data-dir':
-      '确认 --data-dir 指向正确的目录，存储卷也已挂载。如果原来的数据还在，用它启动即可，不必往下做。',
-    'check-db-access':
-      '确认 etcd 有权读写这个文件，且没有别的 etcd 正在使用它。如果问题出在这里，就不必往下做。',
     'free-disk': '如果磁盘已满，先腾出空间，但不要删除数据目录里的任何文件。',
     'start-others': '如果宕机成员的磁盘还在，先把它们启动起来。这不会丢数据，成功了就不必往下做。',
-    'keep-only-member': '如果集群只有一个成员，千万不要移除它：数据只有这一份。要扩容，先添加学习者。',
     'copy-data-dir':
       '改动一个成员之前，先停止它，把数据目录复制到空间充足的磁盘上。其他成员保持运行。如果停止它会让剩下的成员不再过半，先从正常的成员保存一个快照。',
     'save-snapshot': '先备份：保存一个快照。如果有成员已经停止，也复制它的数据目录。',
@@ -25,7 +20,6 @@ export const adviceTexts: AdviceTexts = {
     compact:
       '压缩到当前修订号（会丢弃全部历史），再整理碎片。成员整理碎片时不处理请求，所以单成员集群会暂时不可用。',
     disarm: 'db 低于配额之后，解除告警。',
-    'remove-member': '仅当某个成员永久丢失，且其余成员过半时：移除它。',
     'resync-member':
       '仅当集群有两个投票成员，且其中一个数据完好时：让完好的成员保持运行。另一个成员宕机期间无法移除，也不需要移除。先停止它，等完好的成员报告 no leader，再用空数据目录和 --initial-cluster-state=existing 启动它，--initial-cluster 中列出这两个成员。',
     'replace-member':
@@ -39,8 +33,6 @@ export const adviceTexts: AdviceTexts = {
     'restore-backup':
       '最后的办法：如果它是唯一的成员，或者没有完好的成员，把最新的备份恢复到新目录。备份之后的写入会丢失。',
     'restore-file': '把它恢复到新目录。备份之后的写入会丢失。',
-    'restore-unchecked':
-      '仅当文件是从数据目录复制的，或被 etcdutl hashkv 打开过时：跳过哈希检查来恢复。备份之后的写入会丢失。',
   },
   bugs: ({ issues, affected, fixed }) => {
     const ranges = affected.map(([first, last]) => (first === last ? first : `${first} 到 ${last}`))

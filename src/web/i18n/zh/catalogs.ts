@@ -9,7 +9,6 @@ import { stageTexts } from './stage.ts'
 import { timelineTexts } from './timeline.ts'
 import { whyCardTexts } from './why-card.ts'
 import { consoleTexts } from './console.ts'
-import { diagnosisTexts } from './diagnosis.ts'
 import { disk } from './disk.ts'
 import { embedDialogTexts } from './embed-dialog.ts'
 import { failoverChartTexts } from './failover-chart.ts'
@@ -42,7 +41,6 @@ export const catalogs = {
   why: whyCardTexts,
   rules: safetyRuleTexts,
   console: consoleTexts,
-  diagnosis: diagnosisTexts,
   disk,
   embedDialog: embedDialogTexts,
   failoverChart: failoverChartTexts,

@@ -207,7 +207,7 @@ export interface UiViewState {
   readonly shortcuts: boolean
   /** Whether the user's private files are open in Inspect. Nothing may leave the tab while they are. */
   readonly hasPrivateFiles: boolean
-  /** True if the run comes from files or text opened in Inspect. It then stays out of the address bar. */
+  /** True if the run comes from files opened in Inspect. It then stays out of the address bar. */
   readonly isRunPrivate: boolean
 }
 

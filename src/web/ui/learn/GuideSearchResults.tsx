@@ -1,16 +1,14 @@
 import { useDeferredValue, useMemo } from 'react'
 
+import { ETCD_MESSAGES } from '../../../model/search/etcd-messages.ts'
 import { searchGuide, type SearchResults } from '../../../model/search/search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
 import { useGlossary, useGuide } from '../../i18n/story-texts.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
-import controls from '../kit/controls.module.css'
-import { setPendingInspectText } from '../kit/inspect-handoff.ts'
 import { useAccordion } from './Disclosure.tsx'
-import { SearchHitRow } from './SearchHitRow.tsx'
+import { MessageRow, SearchHitRow } from './SearchHitRow.tsx'
 import styles from './StoryRow.module.css'
 import { FeatureSlot } from '../kit/FeatureSlot.tsx'
 
@@ -26,58 +24,37 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
     () => searchGuide(deferredQuery, searched, getLanguagePack(searched.lang)),
     [deferredQuery, searched],
   )
-  return <SearchResultList results={results} query={deferredQuery} guide={guide} />
+  return <SearchResultList results={results} guide={guide} />
 }
 
 function SearchResultList({
-  results: { knownErrors, hits, inspect },
-  query,
+  results: { messages, hits, isOutput, mentionsFiles },
   guide,
 }: {
   readonly results: SearchResults
-  readonly query: string
   readonly guide: Guide
 }) {
   const t = useT('search')
-  const means = useT('diagnosis')
   const disclosure = useAccordion('search results')
-  const n = knownErrors.length + hits.length + Number(inspect === 'text' && knownErrors.length === 0)
-  const rows = hits.map((hit) => (
-    <SearchHitRow key={`${hit.kind} ${hit.id}`} hit={hit} guide={guide} disclosure={disclosure} />
-  ))
+  // A message's row already opens its story.
+  const otherHits = hits.filter(
+    (hit) => hit.kind !== 'story' || !messages.some(({ id }) => ETCD_MESSAGES[id].story === hit.id),
+  )
+  const n = messages.length + otherHits.length
   const offersInspect = hits.some(({ kind, id }) => kind === 'view' && id === 'inspect')
   return (
     <section className={styles.results}>
-      <p role="status">{n > 0 ? t('found', { n }) : t('nothing')}</p>
-      {knownErrors.map((id) => (
-        <p key={id} className={styles.explanation}>
-          {means(`says-${id}`)}
-        </p>
-      ))}
-      <ul>{rows}</ul>
-      {inspect === 'text' ? (
-        <InspectTextLink text={query} />
-      ) : (
-        inspect === 'files' && !offersInspect && <FeatureSlot name="learn-footer" />
-      )}
+      <p role="status">{n > 0 ? t('found', { n }) : t(isOutput ? 'noMessages' : 'nothing')}</p>
+      {isOutput && n > 0 && <p>{t('messagesNote')}</p>}
+      <ul>
+        {messages.map((message) => (
+          <MessageRow key={message.id} message={message} guide={guide} />
+        ))}
+        {otherHits.map((hit) => (
+          <SearchHitRow key={`${hit.kind} ${hit.id}`} hit={hit} guide={guide} disclosure={disclosure} />
+        ))}
+      </ul>
+      {mentionsFiles && !offersInspect && <FeatureSlot name="learn-footer" />}
     </section>
-  )
-}
-
-/** Link that opens the search text in the Inspect page for diagnosis. */
-function InspectTextLink({ text }: { readonly text: string }) {
-  const t = useT('search')
-  const session = useSession()
-  const open = (): void => {
-    setPendingInspectText(text)
-    session.navigate({ page: 'inspect' })
-  }
-  return (
-    <p className={styles.files}>
-      {t('realText')}{' '}
-      <button type="button" className={controls.link} onClick={open}>
-        {t('inspectText')}
-      </button>
-    </p>
   )
 }

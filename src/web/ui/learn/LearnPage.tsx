@@ -40,14 +40,17 @@ export function LearnPage() {
           <Search size={18} aria-hidden="true" />
           <input
             type="search"
+            // A pasted log is private: keep it from form history and spelling services.
+            autoComplete="off"
+            spellCheck={false}
             placeholder={t('search')}
             aria-label={t('search')}
             value={query.slice(0, MAX_DISPLAYED_QUERY_LENGTH).replaceAll(/\r?\n/g, ' ')}
             onChange={(event) => setQuery(event.target.value)}
             onPaste={(event) => {
-              // Keep the line breaks of a pasted log or table, which the input would strip.
+              // Keep the line breaks of a pasted log, which the input would strip, and spare it the layout of a huge line.
               const text = event.clipboardData.getData('text').trim()
-              if (!text.includes('\n')) return
+              if (!text.includes('\n') && text.length <= MAX_DISPLAYED_QUERY_LENGTH) return
               event.preventDefault()
               setQuery(text)
             }}

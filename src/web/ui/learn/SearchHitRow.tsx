@@ -3,10 +3,13 @@ import type { ReactNode } from 'react'
 import { SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
 import type { SearchHit } from '../../../model/search/documents.ts'
 import { RULE_KEYWORDS, type SearchViewId } from '../../../model/search/keywords.ts'
+import { ETCD_MESSAGES } from '../../../model/search/etcd-messages.ts'
+import type { MessageMatch } from '../../../model/search/match-messages.ts'
 import type { Guide } from '../../../model/story/guide.ts'
 import { BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { GLOSSARY_TERMS, type StoryStepRef } from '../../../model/story/terms.ts'
 import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
+import { etcdMessageTexts } from '../../i18n/etcd-messages.ts'
 import { formatRuleCitation } from '../../i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../i18n/search-view-title.ts'
 import { getStoryTitle } from '../../i18n/story-texts.ts'
@@ -40,7 +43,6 @@ export function SearchHitRow({
   const session = useSession()
   const { glossary, citedRules } = getLanguagePack(t.lang)
   const demoProps = (demo: StoryStepRef | null) => ({
-    hit,
     onOpen: demo === null ? null : () => session.openStory(demo.source, demo.step),
     link: demo === null ? '' : t('search.seeIt', { title: getStoryTitle(demo.source, guide) }),
   })
@@ -59,7 +61,12 @@ export function SearchHitRow({
     }
     case 'term':
       return (
-        <DescribedRow title={glossary[hit.id].term} {...demoProps(GLOSSARY_TERMS[hit.id])}>
+        <DescribedRow
+          id={`term ${hit.id}`}
+          note={t('search.term')}
+          title={glossary[hit.id].term}
+          {...demoProps(GLOSSARY_TERMS[hit.id])}
+        >
           <RichText parts={fillCaptionTemplate(glossary[hit.id].definition, {}, t.lang)} />
         </DescribedRow>
       )
@@ -68,7 +75,12 @@ export function SearchHitRow({
       const { rule, etcdDifference } = citedRules[hit.id]
       const demo = story === null ? null : { source: pageNameToStoryRef(story), step: 0 }
       return (
-        <DescribedRow title={formatRuleCitation(hit.id, t.lang)} {...demoProps(demo)}>
+        <DescribedRow
+          id={`why ${hit.id}`}
+          note={t('search.why')}
+          title={formatRuleCitation(hit.id, t.lang)}
+          {...demoProps(demo)}
+        >
           {rule} {etcdDifference}
         </DescribedRow>
       )
@@ -77,7 +89,8 @@ export function SearchHitRow({
       if (!isViewInstalled(hit.id)) return null
       return (
         <DescribedRow
-          hit={hit}
+          id={`view ${hit.id}`}
+          note={t('search.view')}
           title={formatViewTitle(hit.id, t)}
           link=""
           onOpen={() => void openView(session, hit.id)}
@@ -88,26 +101,53 @@ export function SearchHitRow({
   }
 }
 
+/** A recognized etcd message as a list item, with its count and meaning. It opens the story that shows it. */
+export function MessageRow({
+  message: { id, phrase, count },
+  guide,
+}: {
+  readonly message: MessageMatch
+  readonly guide: Guide
+}) {
+  const t = useT('search')
+  const session = useSession()
+  const { story } = ETCD_MESSAGES[id]
+  const source = story === null ? null : pageNameToStoryRef(story)
+  return (
+    <DescribedRow
+      id={`message ${id}`}
+      title={<code className={styles.phrase}>{phrase}</code>}
+      note={t('lines', { n: count })}
+      link={source === null ? '' : t('example', { title: getStoryTitle(source, guide) })}
+      onOpen={source === null ? null : () => session.openStory(source)}
+    >
+      {etcdMessageTexts(t.lang)[id]}
+    </DescribedRow>
+  )
+}
+
 /** A result with a description below its title. The whole row is a button, unless there is nothing to open. */
 function DescribedRow({
-  hit,
+  id,
   title,
+  note,
   link,
   onOpen,
   children,
 }: {
-  readonly hit: SearchHit
-  readonly title: string
+  /** Identifies the row, so that it regains focus when the user returns. */
+  readonly id: string
+  readonly title: ReactNode
+  readonly note: string
   /** Says what the row opens, if its title does not. */
   readonly link: string
   readonly onOpen: (() => void) | null
   readonly children: ReactNode
 }) {
-  const t = useT('search')
   const content = (
     <>
       <span>{title}</span>
-      {hit.kind !== 'story' && <small>{t(hit.kind)}</small>}
+      <small>{note}</small>
       <span className={styles.description}>{children}</span>
       {link !== '' && <span className={styles.demo}>{link}</span>}
     </>
@@ -118,7 +158,7 @@ function DescribedRow({
       {onOpen === null ? (
         <div className={className}>{content}</div>
       ) : (
-        <button type="button" className={className} data-opens={`${hit.kind} ${hit.id}`} onClick={onOpen}>
+        <button type="button" className={className} data-opens={id} onClick={onOpen}>
           {content}
         </button>
       )}

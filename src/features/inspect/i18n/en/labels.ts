@@ -1,7 +1,7 @@
 /** Labels of the links to this feature, which every visit loads. */
 export const texts = {
   title: 'Inspect',
-  tourLink: 'Inspect your logs',
-  realFiles: 'A real data dir, backup, log or alert?',
+  tourLink: 'Inspect your data',
+  realFiles: 'A real data dir or backup?',
   inspectThem: 'Inspect it',
 }

@@ -1,27 +1,23 @@
 import { type ChangeEvent, useEffect, useRef } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
-import type { DiagnosisError } from '../../../../model/diagnose/diagnose-text.ts'
 import controls from '../../kit/controls.module.css'
 import { collectPickedFiles } from './collect-files.ts'
 import styles from './InspectPanel.module.css'
-import type { InspectSession, InspectorState, InspectError } from './inspect-session.ts'
-import { PasteTextForm } from './PasteTextForm.tsx'
+import type { InspectSession, InspectorState } from './inspect-session.ts'
 import { useInspectT } from './inspect-texts.ts'
 
 /**
- * The Inspect page while nothing is open: file pickers, a paste box, a privacy note and the error from the last
+ * The Inspect page while nothing is open: file pickers, a privacy note and the error from the last
  * attempt.
  */
 export function InspectEmptyState({
   inspector,
-  state: { problem, draft },
+  state: { problem },
 }: {
   readonly inspector: InspectSession
   readonly state: InspectorState
 }) {
   const t = useInspectT()
-  const pastedT = useT('diagnosis')
   const files = useRef<HTMLInputElement>(null)
   const dir = useRef<HTMLInputElement>(null)
   // React does not support the `webkitdirectory` attribute.
@@ -52,18 +48,13 @@ export function InspectEmptyState({
         <input ref={dir} type="file" hidden multiple aria-label={t('chooseDir')} onChange={handleFiles} />
         <input ref={files} type="file" hidden multiple aria-label={t('chooseFiles')} onChange={handleFiles} />
       </div>
-      <PasteTextForm inspector={inspector} text={draft} />
       {problem !== null && (
         <p role="alert" className={styles.problem}>
-          {isDiagnosisError(problem.kind) ? pastedT(problem.kind) : t(problem.kind)}
+          {t(problem.kind)}
           {problem.reason !== '' && <code>{problem.reason}</code>}
         </p>
       )}
       <p className={styles.note}>{t('staysHere')}</p>
     </div>
   )
-}
-
-function isDiagnosisError(kind: InspectError['kind']): kind is DiagnosisError {
-  return kind === 'unknown' || kind === 'cut' || kind === 'tooLong'
 }

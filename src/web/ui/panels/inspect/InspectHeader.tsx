@@ -6,15 +6,12 @@ import styles from './InspectPanel.module.css'
 import type { InspectSession } from './inspect-session.ts'
 import { useInspectT } from './inspect-texts.ts'
 
-/** Header of the Inspect page: names the open files or text, with controls to switch, close or open more. */
+/** Header of the Inspect page: names the open files, with controls to switch, close or open more. */
 export function InspectHeader({
   inspector,
-  note,
   children,
 }: {
   readonly inspector: InspectSession
-  /** Privacy note that says where the data stays. */
-  readonly note: string
   readonly children?: ReactNode
 }) {
   const t = useInspectT()
@@ -40,18 +37,18 @@ export function InspectHeader({
         </select>
       )}
       <button type="button" className={controls.button} onClick={() => inspector.close()}>
-        {t(current?.isPasted === true ? 'closeText' : 'close')}
+        {t('close')}
       </button>
       <button type="button" className={controls.button} onClick={() => inspector.show(null)}>
         <Plus size={16} aria-hidden /> {t('another')}
       </button>
-      <p className={styles.note}>{note}</p>
+      <p className={styles.note}>{t('stays')}</p>
       {children}
     </div>
   )
 }
 
-/** Buttons that lead from the file picker back to the files and texts that are already open. */
+/** Buttons that lead from the file picker back to the files that are already open. */
 export function OpenDocumentsNav({ inspector }: { readonly inspector: InspectSession }) {
   const t = useInspectT()
   const { documents } = inspector.state

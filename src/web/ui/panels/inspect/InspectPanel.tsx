@@ -1,11 +1,9 @@
 import * as Tabs from 'radix-ui/tabs'
-import { useEffect, useState, useSyncExternalStore } from 'react'
+import { useState, useSyncExternalStore } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { InspectedFilesReport } from '../../../../model/protocol/view/inspect.ts'
 import controls from '../../kit/controls.module.css'
-import { takePendingInspectText } from '../../kit/inspect-handoff.ts'
 import { Tab } from '../../kit/Tab.tsx'
 import { MemberComparison } from './MemberComparison.tsx'
 import styles from './InspectPanel.module.css'
@@ -13,7 +11,6 @@ import { InspectHeader, OpenDocumentsNav } from './InspectHeader.tsx'
 import { type InspectSession, getInspectSession, type InspectNavigationState } from './inspect-session.ts'
 import { InspectKeyHistory } from './InspectKeyHistory.tsx'
 import { InspectEmptyState } from './InspectEmptyState.tsx'
-import { TextReport } from './TextReport.tsx'
 import { WalRecordBrowser } from './WalRecordBrowser.tsx'
 import { DbSpaceUsagePage } from './DbSpaceUsagePage.tsx'
 import { BootVerdictPage } from './BootVerdictPage.tsx'
@@ -27,23 +24,14 @@ import { useInspectT } from './inspect-texts.ts'
  */
 export function InspectPanel() {
   const t = useInspectT()
-  const pastedT = useT('diagnosis')
   const inspector = getInspectSession(useSession())
   const state = useSyncExternalStore(inspector.subscribe, () => inspector.state)
   const { current } = state
-  usePaste(inspector)
-  useEffect(() => {
-    const text = takePendingInspectText()
-    if (text === null) return
-    // Put the text in the text box too, so that it remains there if it cannot be parsed.
-    inspector.setDraft(text)
-    inspector.openText(text)
-  }, [inspector])
   const [over, setOver] = useState(false)
   return (
     <section
       // Keyed by document, so that the next one starts scrolled to the top.
-      key={`${current?.id} ${current?.content.kind}`}
+      key={`${current?.id} ${current?.report === null}`}
       className={styles.panel}
       aria-label={t('inspect')}
       data-over={over || undefined}
@@ -57,44 +45,21 @@ export function InspectPanel() {
           <InspectEmptyState inspector={inspector} state={state} />
         </>
       )}
-      {current?.content.kind === 'reading' && (
+      {current?.report === null && (
         <div className={styles.reading}>
           <p role="status">{t('reading', { names: current.title })}</p>
-          <progress value={current.content.fraction ?? undefined} aria-label={t('asking')} />
+          <progress aria-label={t('asking')} />
           <button type="button" className={controls.button} onClick={() => inspector.close()}>
             {t('stop')}
           </button>
-          {!current.isPasted && <p className={styles.note}>{t('stays')}</p>}
+          <p className={styles.note}>{t('stays')}</p>
         </div>
       )}
-      {current?.content.kind === 'text' && (
-        <>
-          <InspectHeader inspector={inspector} note={current.isPasted ? pastedT('pasteStays') : t('stays')} />
-          <div className={styles.page} tabIndex={0}>
-            <TextReport logs={current.content.logs} diagnosis={current.content.reading} />
-          </div>
-        </>
-      )}
-      {current?.content.kind === 'files' && (
-        <OpenedFiles inspector={inspector} place={current.location} opened={current.content.opened} />
+      {current?.report != null && (
+        <OpenedFiles inspector={inspector} place={current.location} opened={current.report} />
       )}
     </section>
   )
-}
-
-/** Sends text to the Inspect page when it is pasted while no field has focus. */
-function usePaste(inspector: InspectSession): void {
-  useEffect(() => {
-    const handlePaste = (event: ClipboardEvent): void => {
-      const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
-      const text = event.clipboardData?.getData('text') ?? ''
-      if (isInField || event.defaultPrevented || text.trim() === '') return
-      event.preventDefault()
-      inspector.paste(text)
-    }
-    addEventListener('paste', handlePaste)
-    return () => removeEventListener('paste', handlePaste)
-  }, [inspector])
 }
 
 const PAGES = ['verdict', 'records', 'keys', 'space', 'compare'] as const
@@ -125,7 +90,7 @@ function OpenedFiles({
       value={page}
       onValueChange={(one) => inspector.navigate({ page: one as typeof page })}
     >
-      <InspectHeader inspector={inspector} note={t('stays')}>
+      <InspectHeader inspector={inspector}>
         <Tabs.List className={controls.segments} aria-label={t('pages')}>
           {pages.map((one) => (
             <Tab

@@ -1,8 +1,5 @@
 import { err, ok, type Result } from '../../../../base/result.ts'
-import { filterEtcdFiles, NO_ETCD_FILES } from '../../../../model/data-dirs/filter-etcd-files.ts'
-import type { PastedTextDiagnosis } from '../../../../model/diagnose/diagnosis.ts'
-import { type DiagnosisError, diagnosePastedText } from '../../../../model/diagnose/diagnose-text.ts'
-import type { ServerLogReport } from '../../../../model/server-logs/log-report.ts'
+import { NO_ETCD_FILES, ONLY_TEXT_FILES } from '../../../../model/data-dirs/filter-etcd-files.ts'
 import type { Session } from '../../../session/session.ts'
 import type {
   InspectQuery,
@@ -26,22 +23,13 @@ const LEAD_IN_MICROS: SimMicros = 300_000
 /** Dry runs play in real time: their actions are seconds apart, so the whole run takes under a minute. */
 const REAL_TIME_SPEED = 1
 
-/** A set of files or a text that is open on the Inspect page. It stays open until the user closes it. */
+/** A set of files that is open on the Inspect page. It stays open until the user closes it. */
 export interface InspectDocument {
   readonly id: number
   /** Display name in the list of open documents. */
   readonly title: string
-  /** False for files, which mark the session as holding private data while they are open. */
-  readonly isPasted: boolean
-  readonly content: /** `fraction` runs from 0 to 1, and is null where progress is not measured. */
-    | { readonly kind: 'reading'; readonly fraction: number | null }
-    | { readonly kind: 'files'; readonly opened: InspectedFilesReport }
-    /** `logs` describes the server logs in the text, and `reading` its etcdctl output and errors. One may be null. */
-    | {
-        readonly kind: 'text'
-        readonly logs: ServerLogReport | null
-        readonly reading: PastedTextDiagnosis | null
-      }
+  /** The contents of the files, or null while they are being read. */
+  readonly report: InspectedFilesReport | null
   readonly location: InspectNavigationState
 }
 
@@ -62,24 +50,20 @@ export interface InspectorState {
   readonly current: InspectDocument | null
   /** Error from the last attempt to open something, or null. */
   readonly problem: InspectError | null
-  /** Contents of the paste box, kept until they are parsed successfully. */
-  readonly draft: string
 }
 
-/** Why a document could not be opened: its input was rejected or empty, or its worker crashed. */
+/** Why a document could not be opened: its input was rejected, empty or text, or its worker crashed. */
 export interface InspectError {
-  readonly kind: 'refused' | 'nothing' | 'died' | DiagnosisError
+  readonly kind: 'refused' | 'nothing' | 'died' | 'text'
   readonly reason: string
 }
-
-type ReadResult = Result<InspectDocument['content'], InspectError>
 
 /**
  * Holds the documents that are open on the Inspect page. Files are parsed in workers separate from the simulation, so
  * a malicious file cannot stop the cluster. While files are open, the session is marked as holding private data.
  */
 export class InspectSession {
-  state: InspectorState = { documents: [], current: null, problem: null, draft: '' }
+  state: InspectorState = { documents: [], current: null, problem: null }
   private readonly workers = new Map<number, WorkerClient>()
   private ids = 0
   private readonly listeners = new Set<() => void>()
@@ -102,17 +86,12 @@ export class InspectSession {
     if (files.length === 0) return this.fail({ kind: 'nothing', reason: '' })
     const saved = await readSavedRun(files)
     if (saved !== null) return this.play(saved)
-    await this.read(files, titleFromFiles(files), false)
-  }
-
-  /** Diagnoses pasted text and opens it as a document, or reports that it is not recognized. */
-  openText(text: string): void {
-    void this.read([{ path: '', blob: new Blob([text]) }], titleFromText(text), true)
+    await this.read(files)
   }
 
   /** Adds a document and fills it from a new worker. Closing the document cancels the reading. */
-  private async read(files: readonly UserOpenedFile[], title: string, isPasted: boolean): Promise<void> {
-    const id = this.add(title, isPasted)
+  private async read(files: readonly UserOpenedFile[]): Promise<void> {
+    const id = this.add(titleFromFiles(files))
     const fail = (problem: InspectError): void => {
       if (!this.has(id)) return
       this.removeDocument(id)
@@ -124,47 +103,9 @@ export class InspectSession {
     const client = new WorkerClient({ onCrash: ({ message }) => fail({ kind: 'died', reason: message }) })
     client.connect(worker)
     this.workers.set(id, client)
-    const text = await queryFiles(client, { about: 'open-text', files })
-    if (!text.ok) return fail({ kind: 'refused', reason: text.error })
-    const isText = text.value.found || isPasted
-    const content = await (isText ? this.readText(id, client) : readDataDirs(client, files))
-    if (!content.ok) return fail(content.error)
-    if (!this.has(id)) return
-    if (isText) this.stopWorker(id)
-    if (isPasted) this.setDraft('')
-    this.updateDocument(id, { content: content.value })
-  }
-
-  /** Reads the text files that the worker has opened, slice by slice, and updates the document's progress. */
-  private async readText(id: number, client: WorkerClient): Promise<ReadResult> {
-    for (;;) {
-      const response = await queryFiles(client, { about: 'read-text' })
-      if (!response.ok) return err({ kind: 'refused', reason: response.error })
-      const { progress } = response.value
-      if (progress.state === 'reading') {
-        this.updateDocument(id, { content: { kind: 'reading', fraction: progress.fraction } })
-        continue
-      }
-      const { report, text } = progress
-      const reading = diagnosePastedText(text, report)
-      if (!reading.ok && report === null) return err({ kind: reading.error, reason: '' })
-      return ok({ kind: 'text', logs: report, reading: reading.ok ? reading.value : null })
-    }
-  }
-
-  setDraft(draft: string): void {
-    this.setState({ draft })
-  }
-
-  /**
-   * Appends text to the paste box from anywhere in the panel. If the box was empty, the text is diagnosed immediately.
-   */
-  paste(text: string): void {
-    const { draft } = this.state
-    if (text.trim() === '') return
-    this.setDraft(draft + text)
-    if (draft.trim() === '') this.openText(text)
-    else this.show(null)
+    const response = await queryFiles(client, { about: 'open', files })
+    if (response.ok) this.updateDocument(id, { report: response.value.opened })
+    else fail(toInspectError(response.error))
   }
 
   /** Closes the displayed document, terminates its worker, and shows the most recently opened one that remains. */
@@ -251,9 +192,8 @@ export class InspectSession {
     })
   }
 
-  private add(title: string, isPasted: boolean): number {
-    const content = { kind: 'reading', fraction: null } as const
-    const doc: InspectDocument = { id: ++this.ids, title, isPasted, content, location: INITIAL_LOCATION }
+  private add(title: string): number {
+    const doc: InspectDocument = { id: ++this.ids, title, report: null, location: INITIAL_LOCATION }
     this.setState({ documents: [...this.state.documents, doc], current: doc, problem: null })
     return doc.id
   }
@@ -287,15 +227,9 @@ export class InspectSession {
 
   private setState(patch: Partial<InspectorState>): void {
     this.state = { ...this.state, ...patch }
-    const holdsFiles = this.state.documents.some(({ isPasted }) => !isPasted)
-    this.session.setPrivateFilesOpen(holdsFiles || this.isRunningOpenedFiles())
+    this.session.setPrivateFilesOpen(this.state.documents.length > 0 || this.isRunningOpenedFiles())
     for (const listener of this.listeners) listener()
   }
-}
-
-/** Derives a title for pasted text from its first line. */
-function titleFromText(text: string): string {
-  return text.trim().slice(0, 60).split('\n')[0] ?? ''
 }
 
 /** Parses a single `.json` file as a saved run, or returns null. The session validates the contents. */
@@ -311,11 +245,9 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   }
 }
 
-async function readDataDirs(client: WorkerClient, files: readonly UserOpenedFile[]): Promise<ReadResult> {
-  const response = await queryFiles(client, { about: 'open', files: filterEtcdFiles(files) })
-  if (response.ok) return ok({ kind: 'files', opened: response.value.opened })
-  const reason = response.error
-  return err(reason === NO_ETCD_FILES ? { kind: 'nothing', reason: '' } : { kind: 'refused', reason })
+function toInspectError(reason: string): InspectError {
+  if (reason === ONLY_TEXT_FILES) return { kind: 'text', reason: '' }
+  return reason === NO_ETCD_FILES ? { kind: 'nothing', reason: '' } : { kind: 'refused', reason }
 }
 
 const MAX_SAVED_RUN_BYTES = 16 * 1024 * 1024
