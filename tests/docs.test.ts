@@ -7,7 +7,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { main } from '../src/node/cli/main.ts'
 import { parseUrlHash } from '../src/web/api/url-state.ts'
-import { readGuide } from '../src/node/cli/read-guide.ts'
 import { LAB_VERBS } from '../src/model/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../src/model/script/lab-words.ts'
 import { CLUSTER_SETTING_KEYS } from '../src/model/recording/settings.ts'
@@ -81,12 +80,6 @@ test('every URL hash in the docs parses without errors or warnings', () => {
     return warnings.length + errors.length > 0
   })
   expect(wrong).toEqual([])
-})
-
-test('every scene proposed for etcd’s website exists', () => {
-  const names = [...read('docs/etcd-website.md').matchAll(/`([\w-]+)` \|$/gm)].map(([, name = '']) => name)
-  expect(names.length).toBeGreaterThan(10)
-  expect(names.filter((name) => !readGuide('en').cards.has(name))).toEqual([])
 })
 
 test('every lab script verb is documented', () => {

@@ -179,21 +179,6 @@ test('every `show` argument has a figure, is drawn on the stage, or is one of tw
   expect(without).toEqual(['runs', 'logs n1'])
 })
 
-test.each([
-  ['rows', 'revisions'],
-  ['index', 'revisions'],
-  ['tree', 'revisions'],
-  ['life color', 'revisions n1 color'],
-  ['pages n2', 'revisions n2'],
-  ['numbers', 'inside'],
-  ['disk n3', 'wal n3'],
-  ['disks', 'nothing'],
-  ['ends n1 n3', 'log'],
-])('the old `show %s` still works, as `show %s`', (old, current) => {
-  const shown = parseStorySideView(old.split(' '))!
-  expect([shown.view, ...shown.args].join(' ')).toBe(current)
-})
-
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {
   const { world } = buildStoryStillFrames(playBuiltInStory('joint-consensus'))[1]!
   const leaders = world.members.filter(({ role }) => role === 'leader')

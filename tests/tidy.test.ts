@@ -68,9 +68,8 @@ const DIALECT: Readonly<Record<string, string>> = {
   'time-outs?': 'timeout',
 }
 
-/** Lines that must keep such a word: former names that outside scripts use, a token that fuzz seeds depend on, and search keywords. */
-const DIALECT_EXCEPTIONS =
-  /\['mend', |--lens, |=== 'tape'|token : 'anew'|^src\/model\/search\/(tokenize|synonyms)\.ts/
+/** Lines that must keep such a word: a token that fuzz seeds depend on, and search keywords. */
+const DIALECT_EXCEPTIONS = /token : 'anew'|^src\/model\/search\/(tokenize|synonyms)\.ts/
 
 /** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
 function findDialect(text: string): readonly string[] {
@@ -89,9 +88,7 @@ test('the dialect check finds words in prose and in names, but not inside other 
 })
 
 test('code and documentation do not use the old dialect', () => {
-  const docs = files.filter(
-    (file) => file.endsWith('.md') && !/^(guide|tests\/fixtures)\/|^CHANGELOG/.test(file),
-  )
+  const docs = files.filter((file) => file.endsWith('.md') && !/^(guide|tests\/fixtures)\//.test(file))
   const uses = [...code, ...docs]
     .filter((file) => file !== 'tests/tidy.test.ts')
     .flatMap((file) => [file, ...read(file).split('\n')].map((line, i) => ({ where: `${file}:${i}`, line })))

@@ -80,18 +80,12 @@ const VERBS: Readonly<Record<string, (args: readonly string[]) => Parsed>> = {
 /** Matches a shell-style environment variable assignment for etcdctl or the etcd server. */
 const VARIABLE = /^ETCD(CTL)?_([A-Z0-9_]+)=(.*)$/s
 
-/** Former names of verbs, which existing scripts and the tools that drive real clusters still use. */
-const FORMER_VERBS: ReadonlyMap<string | null, string> = new Map([
-  ['mend', 'restore-link'],
-  ['put-back', 'restore-dir'],
-])
-
 /** The verbs that can start a lab script line, other than etcdctl. */
 export const LAB_VERBS: readonly string[] = ['as', SERVER, ...Object.keys(VERBS), ...LAB_INPUT_VERBS]
 
 /** Returns whether a line that starts with this word is meant as lab script, valid or not. */
 export function isLabVerb(word: string): boolean {
-  return beginsCommand(word) || ['printf', 'echo', ...LAB_VERBS, ...FORMER_VERBS.keys()].includes(word)
+  return beginsCommand(word) || ['printf', 'echo', ...LAB_VERBS].includes(word)
 }
 
 /** Parses one lab script line. The error message does not include the line number. */
@@ -119,8 +113,7 @@ export function parseLabScript(text: string): Result<readonly LabScriptLine[]> {
 function parseAction(tokens: readonly LabToken[]): Parsed {
   const [first] = tokens
   if (first === undefined) return ok({ kind: 'nothing' })
-  const word = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
-  const verb = FORMER_VERBS.get(word) ?? word
+  const verb = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
   if (verb === null) return err('a line must start with a verb')

@@ -23,17 +23,6 @@ const SIDE_VIEW_PATTERNS = [
   'releases',
 ] as const
 
-/** Arguments from earlier versions, which users' pages may still have, and what they now mean. */
-const ALIASES: readonly (readonly [RegExp, string])[] = [
-  [/^(rows|index|tree)$/, 'revisions'],
-  [/^life(?= )/, 'revisions n1'],
-  [/^pages(?= )/, 'revisions'],
-  [/^numbers$/, 'inside'],
-  [/^disk(?= )/, 'wal'],
-  [/^disks$/, 'nothing'],
-  [/^ends .*/, 'log'],
-]
-
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'color'] }`. */
 export interface StorySideViewSpec {
   readonly view: string
@@ -45,9 +34,8 @@ export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'nothing', arg
 
 /** Parses the arguments of a `show` line, or returns null for an unknown view. */
 export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
-  const current = ALIASES.reduce((text, [old, now]) => text.replace(old, now), words.join(' ')).split(' ')
   for (const pattern of SIDE_VIEW_PATTERNS) {
-    const args = matchConditionPattern(pattern, current)
+    const args = matchConditionPattern(pattern, words)
     if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
   }
   return null

@@ -190,7 +190,7 @@ test.each(bad)('%s prints one line to stderr and exits with 2', async (_what, ar
 test('--version prints the version, and no command prints the help and exits with 2', async () => {
   expect(await etcdscope('--version')).toEqual({ out: `${ETCDSCOPE_VERSION}\n`, err: '', exit: 0 })
   const { err, exit } = await etcdscope()
-  expect([exit, err]).toEqual([2, expect.stringContaining('check-history')])
+  expect([exit, err]).toEqual([2, expect.stringContaining('check-links')])
 })
 
 test.each(CLI_COMMANDS)(

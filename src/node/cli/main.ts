@@ -1,4 +1,3 @@
-import { checkLinearizabilityCommand } from './check-history.ts'
 import { checkLinksCommand } from './check-links.ts'
 import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
@@ -119,12 +118,10 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
       '--embed <parts>': 'parts of an embed, such as stage+narration',
       '--controls <level>': 'playback controls of an embed: none, play or full',
       '--lock <what>': 'what users of an embed may not do: act, seek, or 1 for both',
-      '--lens, --panel <name>': 'panel to open, such as log, disk or keys (--lens is the former name)',
-      '--signs, --layers <all>': 'ignored: an embed draws what the page draws',
+      '--panel <name>': 'panel to open, such as log, disk or keys',
       '--select <thing>': 'selection, such as member:n2',
       ...LANG_FLAG,
       '--theme <name>': 'light, dark or auto',
-      '--ratio <ratio>': 'ignored: an embed has a fixed height',
       '--base <url>': 'URL at which the site is served; without it, only the # part is printed',
       '--picture <file>': 'write the poster as an SVG file',
       '--html': 'print an <etcd-scope> element',
@@ -145,13 +142,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     options: JSON_FLAG,
     examples: ['check-links content/docs'],
     run: checkLinksCommand,
-  },
-  {
-    usage: 'check-history [file]',
-    description: 'Check a Jepsen or Porcupine history for linearizability.',
-    options: JSON_FLAG,
-    examples: ['check-history history.edn'],
-    run: checkLinearizabilityCommand,
   },
 ]
 

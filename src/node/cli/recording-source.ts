@@ -50,7 +50,6 @@ const LINK_KEYS = [
   'expect',
   'off',
   'release',
-  'layers',
   'compare',
   'create',
   'page',

@@ -25,8 +25,8 @@ export class HistoryEventLinkedList {
 
   constructor(operations: readonly HistoryOperation[]) {
     this.operations = operations.filter((one) => one.end !== null || isWriteOperation(one))
-    this.kinds = this.operations.map(({ end, found, missed, wrote, added, version }) =>
-      end === null ? JSON.stringify({ found, missed, wrote, added, version }) : '',
+    this.kinds = this.operations.map(({ end, found, missed, wrote }) =>
+      end === null ? JSON.stringify({ found, missed, wrote }) : '',
     )
     let bit = 1n
     this.bits = this.operations.map(({ end }) => {
@@ -111,10 +111,7 @@ export class HistoryEventLinkedList {
       if (event % 2 === 1) {
         if (wrote !== undefined) writes.push(this.at(other))
       } else if (found !== undefined)
-        return (
-          this.remaining.mayBecome(value, found) ||
-          writes.some(({ wrote: from = null }) => this.remaining.mayBecome(from, found))
-        )
+        return value === found || writes.some(({ wrote: from = null }) => from === found)
     }
     return true
   }

@@ -52,12 +52,6 @@ test('an operation without a response may take effect at any later time, or neve
   )
 })
 
-test('versions reveal a write whose value was never read', () => {
-  const writes = [op(0, 1, { wrote: 'a', version: 1 }), op(2, 3, { wrote: 'a' })]
-  expect(checkLinearizability([...writes, op(4, 5, { found: 'a', version: 2 })]).verdict).toBe('linearizable')
-  expect(checkLinearizability([...writes, op(4, 5, { found: 'a', version: 1 })]).verdict).toBe('illegal')
-})
-
 test('each key is checked independently', () => {
   const history = [op(0, 1, { wrote: 'a' }), op(2, 3, { key: 'other', found: null })]
   expect(checkLinearizability(history).verdict).toBe('linearizable')
@@ -71,14 +65,10 @@ const READS: fc.Arbitrary<Facts> = fc.oneof(
 const WRITES: fc.Arbitrary<Facts> = fc.oneof(
   VALUES.map((wrote) => ({ wrote })),
   fc.record({ found: VALUES, wrote: VALUES }),
-  fc.constantFrom('a', 'b').map((added) => ({ added })),
 )
-const VERSION = fc.option(fc.integer({ min: 0, max: 3 }), { freq: 1 })
 const OPERATION = fc
-  .tuple(fc.oneof(READS, WRITES), fc.nat(20), fc.option(fc.nat(8)), VERSION)
-  .map(([facts, call, duration, version]) =>
-    op(call, duration === null ? null : call + duration, { ...facts, ...(version !== null && { version }) }),
-  )
+  .tuple(fc.oneof(READS, WRITES), fc.nat(20), fc.option(fc.nat(8)))
+  .map(([facts, call, duration]) => op(call, duration === null ? null : call + duration, facts))
 const HISTORY = fc.array(OPERATION, { minLength: 1, maxLength: 6 })
 const numRuns = caseCount(1500)
 
@@ -86,10 +76,9 @@ describe('compared with a brute-force search,', () => {
   test('the verdict matches, the returned order is valid, and the counterexample has no valid order', () => {
     fc.assert(
       fc.property(HISTORY, (history) => {
-        const countsVersions = history.some(({ version }) => version !== undefined)
         const result = checkLinearizability(history)
-        expect(result.verdict).toBe(hasOrder(history, countsVersions) ? 'linearizable' : 'illegal')
-        if (result.verdict === 'illegal') expect(hasOrder(result.smallest, countsVersions)).toBe(false)
+        expect(result.verdict).toBe(hasOrder(history) ? 'linearizable' : 'illegal')
+        if (result.verdict === 'illegal') expect(hasOrder(result.smallest)).toBe(false)
         if (result.verdict !== 'linearizable') return
         const { order } = result
         expect(history.filter((one) => one.end !== null && !order.includes(one))).toEqual([])
@@ -98,7 +87,7 @@ describe('compared with a brute-force search,', () => {
         )
         expect(
           order.reduce<ModelKeyState | null>(
-            (state, one) => state && applyOperationToKeyState(state, one, countsVersions),
+            (state, one) => state && applyOperationToKeyState(state, one),
             ABSENT_KEY_STATE,
           ),
         ).not.toBeNull()
@@ -111,12 +100,12 @@ describe('compared with a brute-force search,', () => {
     const some = fc.tuple(HISTORY, fc.array(fc.boolean(), { minLength: 6, maxLength: 6 }))
     fc.assert(
       fc.property(some, ([history, chosen]) => {
-        fc.pre(hasOrder(history, false))
+        fc.pre(hasOrder(history))
         const operations = history.toSorted((a, b) => a.call - b.call)
         const { byOperation } = findObservableWrites(operations)
         const left = new Set(operations.filter((_, i) => chosen[i]))
         for (const one of left) for (const source of byOperation.get(one) ?? []) left.add(source)
-        expect(hasOrder([...left], false)).toBe(true)
+        expect(hasOrder([...left])).toBe(true)
       }),
       { numRuns },
     )
@@ -132,13 +121,13 @@ test('10,000 operations from ten clients are checked in a few dozen steps each',
   expect(checkLinearizability(wrong, 640_000)).toMatchObject({ verdict: 'illegal', smallest: { length: 3 } })
 })
 
-function hasOrder(history: readonly HistoryOperation[], countsVersions: boolean): boolean {
+function hasOrder(history: readonly HistoryOperation[]): boolean {
   const canComplete = (left: readonly HistoryOperation[], state: ModelKeyState): boolean => {
     const firstEnd = Math.min(...left.map(({ end }) => end ?? Infinity))
     return (
       firstEnd === Infinity ||
       left.some((one) => {
-        const next = one.call > firstEnd ? null : applyOperationToKeyState(state, one, countsVersions)
+        const next = one.call > firstEnd ? null : applyOperationToKeyState(state, one)
         return (
           next !== null &&
           canComplete(

@@ -51,13 +51,12 @@ function checkKey(operations: readonly HistoryOperation[], steps: number): Linea
   const sources = findObservableWrites(operations)
   const around = findImpossibleRead(sources)
   if (around !== null) return { verdict: 'illegal', smallest: around }
-  const countsVersions = operations.some(({ version }) => version !== undefined)
   const budget = { left: Math.min(steps, INITIAL_STEPS_PER_OPERATION * operations.length) }
-  const firstAttempt = findLinearization(operations, countsVersions, budget)
+  const firstAttempt = findLinearization(operations, budget)
   if (firstAttempt.verdict === 'linearizable') return firstAttempt
   const near = findLocalCounterexample(operations, sources, { left: steps / 4 })
   if (near !== null) return { verdict: 'illegal', smallest: near }
-  const found = findLinearization(operations, countsVersions, { left: steps })
+  const found = findLinearization(operations, { left: steps })
   if (found.verdict !== 'illegal') return found
   return { verdict: 'illegal', smallest: minimizeCounterexample(operations, sources, { left: steps }) }
 }

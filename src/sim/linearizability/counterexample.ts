@@ -1,5 +1,5 @@
 import { minimizeFailingList } from '../../base/minimize-failing.ts'
-import { isWriteOperation, type HistoryOperation } from './operation.ts'
+import type { HistoryOperation } from './operation.ts'
 import { findLinearization, type LinearizationStepBudget } from './search.ts'
 import type { ObservableWritesByOperation } from './sources.ts'
 
@@ -13,7 +13,7 @@ export function findImpossibleRead(sources: ObservableWritesByOperation): readon
   const budget = { left: WINDOW_STEPS }
   for (const one of sources.impossible) {
     const part = withSources([one], sources)
-    if (isIllegal(part, false, budget)) return minimizeCounterexample(part, sources, budget)
+    if (isIllegal(part, budget)) return minimizeCounterexample(part, sources, budget)
   }
   return null
 }
@@ -30,7 +30,7 @@ export function findLocalCounterexample(
   for (let size = WINDOW; size < operations.length; size *= WINDOW) {
     for (let from = 0; from < operations.length && budget.left > 0; from += size / 2) {
       const part = withSources(operations.slice(from, from + size), sources)
-      if (isIllegal(part, false, budget)) return minimizeCounterexample(part, sources, budget)
+      if (isIllegal(part, budget)) return minimizeCounterexample(part, sources, budget)
     }
   }
   return null
@@ -45,25 +45,16 @@ export function minimizeCounterexample(
   sources: ObservableWritesByOperation,
   budget: LinearizationStepBudget,
 ): readonly HistoryOperation[] {
-  const showsWithoutVersions = isIllegal(operations, false, budget)
-  // A version counts all earlier writes, so none can be removed.
-  const supported = (some: readonly HistoryOperation[]): readonly HistoryOperation[] =>
-    showsWithoutVersions
-      ? filterSupported(some, sources)
-      : operations.filter((one) => isWriteOperation(one) || some.includes(one))
-  return supported(
-    minimizeFailingList(operations, (some) => isIllegal(supported(some), !showsWithoutVersions, budget)),
+  const smallest = minimizeFailingList(operations, (some) =>
+    isIllegal(filterSupported(some, sources), budget),
   )
+  return filterSupported(smallest, sources)
 }
 
-function isIllegal(
-  operations: readonly HistoryOperation[],
-  countsVersions: boolean,
-  budget: LinearizationStepBudget,
-): boolean {
+function isIllegal(operations: readonly HistoryOperation[], budget: LinearizationStepBudget): boolean {
   const limit = Math.min(WINDOW_STEPS, budget.left)
   const own = { left: limit }
-  const { verdict } = findLinearization(operations, countsVersions, own)
+  const { verdict } = findLinearization(operations, own)
   budget.left -= operations.length + limit - own.left
   return verdict === 'illegal'
 }

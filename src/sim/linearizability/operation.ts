@@ -1,6 +1,6 @@
 /**
- * One client operation on one key, with what its response reveals about the value. A register is a key that is never
- * deleted. Times come from any clock that the clients share; operations that touch at one instant are concurrent.
+ * One client operation on one key, with what its response reveals about the value.
+ * Times come from any clock that the clients share; operations that touch at one instant are concurrent.
  */
 export interface HistoryOperation {
   readonly client: string
@@ -19,22 +19,17 @@ export interface HistoryOperation {
   readonly missed?: string | null
   /** The value written, or null for a delete. */
   readonly wrote?: string | null
-  /** Text appended to the existing value. */
-  readonly added?: string
-  /** The key's version: the number of writes since it was created, including this one. */
-  readonly version?: number
 }
 
-/** The state of a key at one point. `version` stays 0 if the history has no versions. */
+/** The state of a key at one point. */
 export interface ModelKeyState {
   readonly value: string | null
-  readonly version: number
 }
 
-export const ABSENT_KEY_STATE: ModelKeyState = { value: null, version: 0 }
+export const ABSENT_KEY_STATE: ModelKeyState = { value: null }
 
-export function isWriteOperation({ wrote, added }: HistoryOperation): boolean {
-  return wrote !== undefined || added !== undefined
+export function isWriteOperation({ wrote }: HistoryOperation): boolean {
+  return wrote !== undefined
 }
 
 /**
@@ -44,14 +39,9 @@ export function isWriteOperation({ wrote, added }: HistoryOperation): boolean {
 export function applyOperationToKeyState(
   state: ModelKeyState,
   operation: HistoryOperation,
-  countsVersions: boolean,
 ): ModelKeyState | null {
-  const { found, missed, wrote, added, version } = operation
+  const { found, missed, wrote } = operation
   if (found !== undefined && found !== state.value) return null
   if (missed !== undefined && missed === state.value) return null
-  const value = wrote !== undefined ? wrote : added === undefined ? state.value : (state.value ?? '') + added
-  const written = wrote === null ? 0 : state.version + 1
-  const now = countsVersions && isWriteOperation(operation) ? written : state.version
-  if (countsVersions && version !== undefined && version !== now) return null
-  return value === state.value && now === state.version ? state : { value, version: now }
+  return wrote === undefined || wrote === state.value ? state : { value: wrote }
 }

@@ -14,11 +14,8 @@ interface ValueCounts {
 /** Per-value counts of the operations not yet linearized, used to prune search branches that cannot succeed. */
 export class UnlinearizedOperationCounts {
   private readonly counts = new Map<string | null, ValueCounts>()
-  /** True if the history has appends, in which case written values say little about the values read. */
-  private readonly hasAppends: boolean
 
   constructor(operations: readonly HistoryOperation[]) {
-    this.hasAppends = operations.some(({ added }) => added !== undefined)
     for (const operation of operations) this.count(operation, 1)
   }
 
@@ -36,12 +33,12 @@ export class UnlinearizedOperationCounts {
   wouldLoseValue(value: string | null, { end, found }: HistoryOperation): boolean {
     const count = this.counts.get(value)
     const own = end !== null && found === value ? 1 : 0
-    return !this.hasAppends && count !== undefined && count.writes === 0 && count.reads > own
+    return count !== undefined && count.writes === 0 && count.reads > own
   }
 
   /** Returns true if no remaining operation reads or compares the value that this one writes. */
   isUnobserved({ wrote }: HistoryOperation): boolean {
-    if (wrote === undefined || this.hasAppends) return false
+    if (wrote === undefined) return false
     const count = this.counts.get(wrote)
     return count === undefined || count.reads + count.pendingReads + count.misses === 0
   }
@@ -49,11 +46,6 @@ export class UnlinearizedOperationCounts {
   /** Returns true if a remaining operation reported that the key did not have this value. */
   isAvoided(value: string | null): boolean {
     return (this.counts.get(value)?.misses ?? 0) > 0
-  }
-
-  /** Returns true if a read can return `found` after the key held `value`, with only appends in between. */
-  mayBecome(value: string | null, found: string | null): boolean {
-    return value === found || (this.hasAppends && found !== null && found.startsWith(value ?? ''))
   }
 
   private countsFor(value: string | null): ValueCounts {

@@ -42,13 +42,12 @@ interface Choice {
  */
 export function findLinearization(
   operations: readonly HistoryOperation[],
-  countsVersions: boolean,
   budget: LinearizationStepBudget,
 ): LinearizationSearchResult {
   const timeline = new HistoryEventLinkedList(operations)
   const step = (state: ModelKeyState, operation: HistoryOperation): ModelKeyState | null => {
     budget.left--
-    return applyOperationToKeyState(state, operation, countsVersions)
+    return applyOperationToKeyState(state, operation)
   }
   const tried = new Map<string, bigint[]>()
   const forks: ChoicePoint[] = []
@@ -60,14 +59,14 @@ export function findLinearization(
     timeline.takeAll((operation) => !isWriteOperation(operation) && step(state, operation) === state)
     if (timeline.done.length > count) without = null
     if (timeline.isEmpty) return { verdict: 'linearizable', order: timeline.order() }
-    const key = `${timeline.openKey()} ${state.version}${state.value === null ? '' : `=${state.value}`}`
+    const key = `${timeline.openKey()} ${state.value === null ? '' : `=${state.value}`}`
     const { used } = timeline
     const before = tried.get(key) ?? []
     // A visited state that used a subset of these unanswered operations subsumes this one.
     if (!before.some((fewer) => (fewer & used) === fewer)) {
       tried.set(key, [...before, used])
       forks.push({
-        choices: choicesAt(timeline, state, without, countsVersions, step),
+        choices: choicesAt(timeline, state, without, step),
         done: timeline.done.length,
         tried: 0,
       })
@@ -94,7 +93,6 @@ function choicesAt(
   timeline: HistoryEventLinkedList,
   state: ModelKeyState,
   without: ModelKeyState | null,
-  countsVersions: boolean,
   step: (state: ModelKeyState, operation: HistoryOperation) => ModelKeyState | null,
 ): readonly Choice[] {
   const answered: Choice[] = []
@@ -104,7 +102,7 @@ function choicesAt(
   for (const index of timeline.open()) {
     const operation = timeline.at(index)
     if (operation.end === null) {
-      const isUnobserved = !countsVersions && remaining.isUnobserved(operation)
+      const isUnobserved = remaining.isUnobserved(operation)
       if (isUnobserved && !remaining.isAvoided(state.value)) continue
       const kind = isUnobserved && operation.found === undefined ? 'idle' : timeline.kindOf(index)
       if (kinds.has(kind)) continue
@@ -115,7 +113,7 @@ function choicesAt(
     if (next.value !== state.value && remaining.wouldLoseValue(state.value, operation)) continue
     if (next.value !== state.value && !timeline.canSatisfyNextRead(next.value, index)) continue
     const hidden = without === null ? null : step(without, operation)
-    if (hidden !== null && hidden.value === next.value && hidden.version === next.version) continue
+    if (hidden !== null && hidden.value === next.value) continue
     if (operation.end === null) unanswered.push({ index, next, without: state })
     else answered.push({ index, next, without: null })
   }

@@ -58,9 +58,7 @@ function replacedBefore(
 }
 
 /** Returns true if the operation's response is consistent with this write immediately preceding it. */
-function mayObserve({ found, missed, added }: HistoryOperation, write: HistoryOperation): boolean {
-  if (found !== undefined)
-    return write.added === undefined ? write.wrote === found : (found ?? '').endsWith(write.added)
-  if (missed !== undefined) return write.added !== undefined || write.wrote !== missed
-  return added !== undefined
+function mayObserve({ found, missed }: HistoryOperation, write: HistoryOperation): boolean {
+  if (found !== undefined) return write.wrote === found
+  return missed !== undefined && write.wrote !== missed
 }

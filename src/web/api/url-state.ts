@@ -381,9 +381,7 @@ function parseEmbed(text: string): UrlParseResult<EmbedSettings> {
   if (first !== 'stage') return err({ is: 'no-stage' })
   const parts: EmbedSettings['parts'][number][] = []
   for (const name of rest) {
-    // The values of `embed` are part of the public contract, so the former name still works.
-    const part = name === 'tape' ? 'timeline' : name
-    const known = oneOf(EMBED_PARTS)(part)
+    const known = oneOf(EMBED_PARTS)(name)
     if (!known.ok) return err({ is: 'no-parts', parts: EMBED_PARTS })
     if (!parts.includes(known.value)) parts.push(known.value)
   }
