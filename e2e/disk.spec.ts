@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
 import { advanceTime, tabTo } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
+import { holdHttpRequests } from './hold-requests.ts'
 
 /** Tests the Disk panel: WAL rotation, limits, corrupted bytes, the errors that etcd then reports, and *Show the bytes*. */
 
@@ -76,8 +77,12 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   await page.goto(`${site}#seed=7&members=3&set.workload=0&t=9s&play=0`)
   await readLeaderName(page)
   await expect(link).toHaveCount(0)
+  const releaseStorage = await holdHttpRequests(page, /storage-steps/)
   await page.getByRole('tab', { name: /^Inside/ }).click()
+  // The log is drawn before the worker has reported the WAL, and the link waits for that.
   await expect(page.getByRole('button', { name: /^Raft log entry 8 / })).toBeAttached()
+  await expect(link).toHaveCount(0)
+  releaseStorage()
   await link.click()
   await expect(diskPanel(page).getByRole('region', { name: /^Entry 8, / })).toBeVisible()
 

@@ -13,8 +13,9 @@ import styles from './CaptionBar.module.css'
 export function ShowBytesLink({ event }: { readonly event: TraceEvent | undefined }) {
   const t = useT('stage')
   const session = useSession()
-  const isInside = useApp(({ view }) => view.inside !== null)
-  if (!useStageControls().hasDetails || !isInside) return null
+  // The storage arrives after the view has opened. Until then, a click could not select a record.
+  const hasStorage = useApp((state) => selectStorage(state) !== null)
+  if (!useStageControls().hasDetails || !hasStorage) return null
   return (
     <button
       type="button"
