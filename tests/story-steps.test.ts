@@ -11,7 +11,6 @@ import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { allStoryCaptions } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import { planPresentationSidebar } from '../src/features/slides/web/presentation/sidebar-plan.ts'
 import { storyCommandsUpTo } from '../src/web/ui/panels/subject/figure-data.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
@@ -97,19 +96,6 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
   )
   expect(missing).toEqual([])
 })
-
-test.each(LECTURE)(
-  'in presentation mode, the board of %s keeps its width across the steps of a run',
-  (name) => {
-    const story = playBuiltInStory(name)
-    const kinds = new Map<number, string>()
-    for (const stop of story.steps.filter(({ beside }) => beside === null)) {
-      const has = [...new Set(planPresentationSidebar(story, stop)?.all)].sort().join()
-      expect(has).toBe(kinds.get(stop.run) ?? has)
-      kinds.set(stop.run, has)
-    }
-  },
-)
 
 test("a membership request is labeled with the member's name", () => {
   const t = createCatalogTranslator('picture', 'en')

@@ -18,8 +18,8 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
 const code = files.filter(
   (file) => /\.(ts|tsx|mjs|js|css)$/.test(file) && !file.startsWith('tests/fixtures/'),
 )
-/** A feature's counterparts of the top-level `e2e/` and `tests/`. */
-const FEATURE_TESTS = /^src\/features\/[^/]+\/(e2e|tests)\//
+/** A feature's counterparts of the top-level `bench/`, `e2e/` and `tests/`. */
+const FEATURE_TESTS = /^src\/features\/[^/]+\/(bench|e2e|tests)\//
 const source = code.filter((file) => /^(src|tests\/support)\//.test(file) && !FEATURE_TESTS.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 
@@ -146,7 +146,7 @@ test("no file mentions a registry host or a developer's local path", () => {
 })
 
 test('every file in bench/ is a benchmark that npm run bench can start', async () => {
-  const topics = files.filter((file) => /^bench\/[^/]+\.ts$/.test(file))
+  const topics = files.filter((file) => /(^|\/)bench\/[^/]+\.ts$/.test(file))
   expect(topics.length).toBeGreaterThan(0)
   for (const file of topics) {
     const { run } = (await import(`${root}${file}`)) as { run?: unknown }

@@ -1,21 +1,27 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
 /**
- * Runs every `bench/<topic>.ts` (each exports `run()`), prints a table and writes `bench/latest.json`.
+ * Runs every `bench/<topic>.ts`, including the features' (each exports `run()`), prints a table and writes `bench/latest.json`.
  * `npm run bench -- keys raft` runs only those topics and writes nothing.
  */
 register()
 const root = fileURLToPath(new URL('..', import.meta.url))
 const folder = fileURLToPath(new URL('../bench/', import.meta.url))
 const rows = []
-const topics = readdirSync(folder)
-  .filter((name) => name.endsWith('.ts'))
-  .map((name) => name.slice(0, -3))
-  .sort()
+const files = new Map(
+  ['bench', 'src/features']
+    .flatMap((top) =>
+      readdirSync(root + top, { recursive: true }).map((file) => join(root, top, String(file))),
+    )
+    .filter((file) => basename(dirname(file)) === 'bench' && file.endsWith('.ts'))
+    .map((file) => [basename(file, '.ts'), file]),
+)
+const topics = [...files.keys()].sort()
 const wanted = process.argv.slice(2)
 const unknown = wanted.find((name) => !topics.includes(name))
 if (unknown !== undefined) {
@@ -24,7 +30,7 @@ if (unknown !== undefined) {
 }
 await build({ root, logLevel: 'warn' })
 for (const topic of wanted.length > 0 ? wanted : topics) {
-  const { run } = await import(pathToFileURL(`${folder}${topic}.ts`).href)
+  const { run } = await import(pathToFileURL(files.get(topic) ?? '').href)
   for (const row of await run()) rows.push(report(row))
 }
 if (wanted.length === 0) {

@@ -39,13 +39,6 @@ const CORE_LOADERS: ChunkLoaders = {
   'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,
   'check-goal': async () => (await import('./guide/story-queries.ts')).handleCheckGoal,
   'compare-runs': async () => (await import('./guide/compare-query.ts')).handleCompareRuns,
-  'decide-log-table': async () => (await import('./guide/log-table-query.ts')).handleDecideLogTable,
-  'make-assignment': async () => (await import('./guide/assignment-queries.ts')).handleMakeAssignment,
-  'write-story': async () => (await import('./guide/assignment-queries.ts')).handleWriteStory,
-  'play-solution': async () => (await import('./guide/assignment-queries.ts')).handlePlaySolution,
-  'summarize-attempt': async () => (await import('./guide/assignment-queries.ts')).handleSummarizeAttempt,
-  'grade-attempt': async () => (await import('./guide/assignment-queries.ts')).handleGradeAttempt,
-  'check-draft': async () => (await import('./guide/assignment-queries.ts')).handleCheckDraft,
 }
 
 /** Returns the loaders of the core and of the given features. */

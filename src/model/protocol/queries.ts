@@ -2,10 +2,8 @@ import type { RequestOf } from '../../base/request-client.ts'
 import type { FailoverSample, FailoverSettings } from '../claims/outage.ts'
 import type { RunComparisonResult } from '../claims/run-comparison.ts'
 import type { Pos } from '../position.ts'
-import type { LogTableVerdict } from '../raft-logs/decide.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { ExerciseGrade, PlayedStory } from '../story/story.ts'
-import type { AssignmentQueries } from './view/authoring.ts'
 import type {
   CompareRunsQuery,
   GoalCheckQuery,
@@ -19,7 +17,7 @@ import type { PanelQuery, PanelResponse } from './view/panel.ts'
  * The requests that leave the displayed run unchanged, by kind. The page sends them with `session.query`, and
  * `src/worker/chunks.ts` lists their handlers. A feature adds its own with `declare module`.
  */
-export interface WorkerQueries extends AssignmentQueries {
+export interface WorkerQueries {
   /** Builds a panel's view of the run at position `at`. */
   panel: { request: { at: Pos; query: PanelQuery }; response: PanelResponse }
   'play-story': { request: PlayStoryQuery; response: PlayedStory }
@@ -32,8 +30,6 @@ export interface WorkerQueries extends AssignmentQueries {
     request: { settings: FailoverSettings; first: number; last: number }
     response: readonly FailoverSample[]
   }
-  /** Decides whether a table of logs can happen. It blocks the worker for up to a few seconds. */
-  'decide-log-table': { request: { text: string }; response: LogTableVerdict }
   /** Renders a still frame for each step of a played story, for printing. */
   'story-stills': { request: { story: PlayedStory }; response: readonly StillFrame[] }
 }

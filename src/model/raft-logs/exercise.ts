@@ -1,8 +1,8 @@
 import { Rng } from '../../base/rng.ts'
 import { predictElections, type LogEnd } from './elections.ts'
 import { randomLogTable } from './random-table.ts'
-import { tableScript } from './scripts.ts'
 import { currentTermOf, type LogTable } from './table.ts'
+import { tableScript } from './table-script.ts'
 
 /** An exercise on a table: to pick the right candidate at the first attempt. */
 export interface LogExercise {

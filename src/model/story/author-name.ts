@@ -19,3 +19,6 @@ function cleanName(name: string): string {
     .replaceAll(/[\s\p{Cc}\p{Cf}\p{Cs}]+/gu, ' ')
     .trim()
 }
+
+/** The maximum length of a student's name. */
+export const MAX_STUDENT_NAME_LENGTH = 80

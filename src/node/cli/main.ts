@@ -3,12 +3,10 @@ import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
 import { searchGuideCommand } from './find.ts'
-import { gradeCommand } from './grade.ts'
 import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RELEASE_FLAG, RUN_FLAGS } from './flags.ts'
 import * as features from '../../features/cli.ts'
 import type { CommandIo } from './io.ts'
 import { shareLinkCommand } from './link.ts'
-import { raftLogsCommand } from './raft-logs.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
 import { swarmFuzzCommand } from './swarm.ts'
@@ -84,24 +82,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     examples: ['find "two clients hold the same lock"', 'find --snapshot-count', 'find --file etcd.log'],
     acceptsAnyFlag: true,
     run: searchGuideCommand,
-  },
-  {
-    usage: 'raft-logs [file...]',
-    description: 'Say who can be elected with a table of Raft logs, and whether these logs can happen.',
-    options: { '--script': 'print a lab script that ends in these logs', ...JSON_FLAG },
-    examples: ['raft-logs tests/fixtures/raft-logs/figure-7.txt'],
-    run: raftLogsCommand,
-  },
-  {
-    usage: 'grade [links...]',
-    description: 'Grade submission links for exercises and assignments.',
-    options: {
-      '--file <file>': 'read one submission per line',
-      '--csv': 'print the result as CSV',
-      ...JSON_FLAG,
-    },
-    examples: ['grade --file submissions.txt --csv'],
-    run: gradeCommand,
   },
   {
     usage: 'link [recording-or-story]',

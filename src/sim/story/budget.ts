@@ -1,4 +1,6 @@
 import type { Simulation } from '../cluster/simulation.ts'
+import { type Result, err } from '../../base/result.ts'
+import { StorySyntaxError, formatStoryError } from '../../model/story/page.ts'
 
 /**
  * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on
@@ -84,4 +86,15 @@ export class StoryWorkBudget {
 
 function totalDiskBytes({ members }: Simulation): number {
   return members.reduce((sum, { disk }) => sum + disk.list().reduce((all, file) => all + file.bytes, 0), 0)
+}
+
+/** Runs `work`, and returns an error instead of throwing if it exceeds its budget or meets a syntax error. */
+export function catchBudgetExceeded<T>(work: () => Result<T>): Result<T> {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof StorySyntaxError) return err(formatStoryError(error.info))
+    if (error instanceof WorkBudgetExceededError) return err(error.message)
+    throw error
+  }
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../tests/play-story.ts'
-import { labLineCompletions } from '../../model/story/completions.ts'
 import { allStoryCaptions } from '../../model/story/story.ts'
 import { playStory } from './play-story.ts'
 
@@ -54,10 +53,4 @@ test.each([
 ])('%s is an error', (line, message) => {
   const played = playStory(page(lab(line), 'A caption.'), { seed: 1 })
   expect(played.ok ? '' : played.error.text).toContain(message)
-})
-
-test('the editor completes layer names', () => {
-  expect(labLineCompletions('layers a')?.words).toEqual(['all'])
-  expect(labLineCompletions('layers list l')).toEqual({ from: 12, words: ['log', 'link'] })
-  expect(labLineCompletions('explain sn')?.words).toEqual(['snapshot'])
 })

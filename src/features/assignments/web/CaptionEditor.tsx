@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS } from '../../../model/position.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
-import { MAX_AUTHORED_TEXT_LENGTHS, type UserCaption } from '../../../model/story/write-page.ts'
+import type { UserCaption } from '../model/write-page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
@@ -14,6 +14,7 @@ import styles from './Authoring.module.css'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { storyPageUrl } from '../../../web/ui/kit/page-links.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import { MAX_AUTHORED_TEXT_LENGTHS } from '../../../model/story/format-story.ts'
 
 const useDraft = createDraftStore<{
   readonly title: string

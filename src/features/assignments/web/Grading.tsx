@@ -4,11 +4,7 @@ import { useMemo, useState, type KeyboardEvent } from 'react'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { formatInputAsCommand } from '../../../model/input/input-text.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
-import {
-  formatGradesCsv,
-  findDuplicateSubmissions,
-  type GradedSubmission,
-} from '../../../model/story/attempts.ts'
+import { formatGradesCsv, findDuplicateSubmissions, type GradedSubmission } from '../model/attempts.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import {
   gradeAllSubmissions,

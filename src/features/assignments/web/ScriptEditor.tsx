@@ -7,7 +7,7 @@ import {
   labLineCompletions,
   placeholderCompletions,
   type StoryEditorCompletions,
-} from '../../../model/story/completions.ts'
+} from '../model/completions.ts'
 import type { StoryErrorInfo } from '../../../model/story/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'

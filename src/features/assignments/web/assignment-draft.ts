@@ -1,4 +1,4 @@
-import type { AssignmentDraft, AssignmentOptions } from '../../../model/story/assignment.ts'
+import type { AssignmentDraft, AssignmentOptions } from '../model/assignment.ts'
 import { createDraftStore } from './draft-store.ts'
 
 /** State of the assignment editor. It survives switching panels and reloading. */

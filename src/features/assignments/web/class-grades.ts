@@ -1,10 +1,6 @@
 import { err } from '../../../base/result.ts'
 import type { Session } from '../../../web/session/session.ts'
-import {
-  gradeSubmissionLine,
-  type SubmittedRun,
-  type GradedSubmission,
-} from '../../../model/story/attempts.ts'
+import { gradeSubmissionLine, type SubmittedRun, type GradedSubmission } from '../model/attempts.ts'
 import { loadStoryMarkdown } from '../../../model/story/load-guide.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import { createDraftStore } from './draft-store.ts'

@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState } from 'react'
 
 import { Rng } from '../../../base/rng.ts'
 import { listSafeEntries, predictElections, predictRepair } from '../../../model/raft-logs/elections.ts'
-import { FIGURE_7, FIGURE_8 } from '../../../model/raft-logs/presets.ts'
+import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
 import { randomLogTable } from '../../../model/raft-logs/random-table.ts'
 import {
   commonPrefixLength,

@@ -2,7 +2,6 @@ import { useState, type SyntheticEvent } from 'react'
 
 import { buildLogExercise, studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/attempts.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import { readBrowserStorage, writeBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
@@ -11,6 +10,7 @@ import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/i18n/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/author-name.ts'
 
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
 export function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {

@@ -1,4 +1,4 @@
-import type { LogHistory } from '../../../model/raft-logs/history.ts'
+import type { LogHistory } from '../model/history.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './LogTablePage.module.css'
 import type { VerdictSearch } from './use-verdict.ts'

@@ -4,12 +4,12 @@ import {
   type LogExercise,
   type StudentVariant,
 } from '../../../model/raft-logs/exercise.ts'
-import type { LogHistory } from '../../../model/raft-logs/history.ts'
-import { electionScript, historyScriptParts } from '../../../model/raft-logs/scripts.ts'
+import type { LogHistory } from '../model/history.ts'
+import { electionScript, historyScriptParts } from '../model/scripts.ts'
 import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
 import { formatAuthorName } from '../../../model/story/author-name.ts'
-import { formatStoryMarkdown } from '../../../model/story/write-page.ts'
 import type { LogTableTexts } from '../i18n/en/log-table.ts'
+import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
 
 /** Returns a story in which a server runs for election and, if it wins, repairs the other logs. */
 export function electionStory(table: LogTable, election: PredictedElection, t: LogTableTexts): string {

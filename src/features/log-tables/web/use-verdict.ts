@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
-import type { LogTableVerdict } from '../../../model/raft-logs/decide.ts'
+import type { LogTableVerdict } from '../model/decide.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import { WorkerClient } from '../../../web/session/worker-client.ts'

@@ -1,11 +1,11 @@
-import { formatVerdict, type LogViolation } from '../../../../model/raft-logs/decide.ts'
+import { formatVerdict, type LogViolation } from '../../model/decide.ts'
 import type {
   LogEnd,
   PredictedElection,
   PredictedRepair,
   PredictedVote,
 } from '../../../../model/raft-logs/elections.ts'
-import type { HistoryTerm } from '../../../../model/raft-logs/history.ts'
+import type { HistoryTerm } from '../../model/history.ts'
 import { formatLogTableError, type LogRow } from '../../../../model/raft-logs/table.ts'
 import { formatList, pluralize } from '../../../../web/i18n/en/phrases.ts'
 

@@ -1,0 +1,17 @@
+import type { CliCommandSpec } from '../../node/cli/program.ts'
+import { JSON_FLAG } from '../../node/cli/flags.ts'
+import { gradeCommand } from './node/grade.ts'
+
+export const assignments: readonly CliCommandSpec[] = [
+  {
+    usage: 'grade [links...]',
+    description: 'Grade submission links for exercises and assignments.',
+    options: {
+      '--file <file>': 'read one submission per line',
+      '--csv': 'print the result as CSV',
+      ...JSON_FLAG,
+    },
+    examples: ['grade --file submissions.txt --csv'],
+    run: gradeCommand,
+  },
+]

@@ -1,0 +1,292 @@
+import type { BrowserContext, Locator, Page } from '@playwright/test'
+import { readFile } from 'node:fs/promises'
+
+import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
+import { decompressTextFromUrl, compressTextForUrl } from '../../../model/recording/text-link.ts'
+import {
+  crashAndRestartRecording,
+  sampleSubmissionLinks,
+  sampleAssignmentPage,
+  randomAssignment,
+} from '../tests/random-assignments.ts'
+import { caseCount } from '../../../../tests/support/scale.ts'
+import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
+import { chooseFromMenu, locatePageLink, openPanel } from '../../../../e2e/user-actions.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
+const status = (page: Page) => page.getByTestId('task-status')
+const SLOW = { timeout: 30_000 }
+
+async function create(page: Page, what: string): Promise<void> {
+  await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+  await locatePageLink(page, 'Teach').click()
+  await button(page, what).click()
+}
+
+async function copyLink(page: Page, name: string): Promise<string> {
+  await button(page, name).click(SLOW)
+  await expect(button(page, 'Copied')).toBeVisible()
+  return page.evaluate(() => navigator.clipboard.readText())
+}
+
+async function type(page: Page, ...lines: readonly string[]): Promise<void> {
+  const prompt = page.getByRole('textbox', { name: /command|etcdctl/i })
+  for (const line of lines) {
+    await prompt.fill(line)
+    await prompt.press('Enter')
+  }
+}
+
+async function openInNewPage(context: BrowserContext, link: string): Promise<Page> {
+  const page = await context.newPage()
+  await page.goto(link)
+  return page
+}
+
+const recoveredRun = (site: string): string =>
+  `${site}#t=12s&play=0&r=${encodeRecording(crashAndRestartRecording())}`
+
+test('an assignment is created from a run, solved from its link with the stage covered, submitted and graded', async ({
+  page,
+  context,
+  site,
+}) => {
+  test.slow()
+  await page.goto(recoveredRun(site))
+  await create(page, 'Create an assignment')
+  await expect(status(page)).toContainText('It can be solved.', SLOW)
+  await page.getByLabel('Title').fill('Three are <b>gone</b> {leader}')
+  await page.getByLabel('Include my solution in the link').check()
+  await page.getByLabel('Hide the stage').check()
+  await expect(status(page)).toContainText('It can be solved.', SLOW)
+
+  const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
+  await expect(student.locator('section').getByRole('heading', { level: 2 })).toHaveText(
+    'Three are <b>gone</b> {leader}',
+    SLOW,
+  )
+  await expect(student.locator('[data-covered]')).toBeVisible()
+  await button(student, 'Begin').click(SLOW)
+  await type(student, 'restart n2')
+  await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
+  await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
+  await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
+  const submission = await copyLink(student, 'Copy submission link')
+  await button(student, 'Show the solution').click()
+  await button(student, 'Back to my run').click()
+  await expect(status(student)).toContainText('Solved. It took 1 action', SLOW)
+  await student.close()
+
+  await create(page, 'Grade submissions')
+  await page
+    .getByLabel(/^Paste the links/)
+    .fill([`Ada ${submission}`, ...sampleSubmissionLinks(sampleAssignmentPage(), 13)].join('\n'))
+  await button(page, 'Grade').click()
+  await expect(status(page)).toHaveText(/^\d+ of 14 solved it/, { timeout: 60_000 })
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()])
+  expect(await readFile(await download.path(), 'utf8')).toMatch(
+    /\nAda,Three are <b>gone<\/b> \{leader\},true,\d+(\.\d)?,1,/,
+  )
+  const before = await readTraceHash(page)
+  await button(page, 'Ada').click()
+  await expect(page.getByTestId('task-note')).toHaveText(/^Ada, on the stage: restart n2 \(\d+\.\d s\)$/)
+  await page.getByLabel('Find a name').fill('ada')
+  await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
+  await expect.poll(() => readTraceHash(page)).not.toBe(before)
+})
+
+test('a captioned run opens at the moment the caption was written', async ({ page, context, site }) => {
+  await page.goto(recoveredRun(site))
+  await create(page, 'Write captions')
+  await page.getByLabel(/^Caption at/).fill('All *three* are back.')
+  await page.keyboard.press('Enter')
+  const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
+  await expect(viewer.locator('[data-story=here]')).toContainText('All *three* are back.', SLOW)
+  expect(await readTraceHash(viewer)).toBe(await readTraceHash(page))
+
+  const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
+  expect(await readFile(await saved.path(), 'utf8')).toBe(
+    decompressTextFromUrl(viewer.url().split('story=')[1] ?? '', 1e6),
+  )
+  await button(viewer, 'A run with captions').click()
+  await menuItem(viewer, 'Handout').click()
+  await expect(viewer.getByRole('dialog')).toContainText('All *three* are back.', SLOW)
+  await viewer.keyboard.press('Escape')
+  await chooseFromMenu(viewer, 'More', 'Embed')
+  const code = viewer.getByRole('dialog').locator('textarea, pre').first()
+  await expect(code).toContainText(/story=[^]*<img [^]*All \*three\* are back/, SLOW)
+})
+
+test('the script editor completes words and marks the line with an error, and the console accepts set', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#seed=1&members=3`)
+  await create(page, 'Run a script or a story')
+  await expect(page.getByTestId('script-output')).toContainText('red', SLOW)
+  const field = page.getByRole('textbox', { name: /^A script/ })
+  await field.fill('campaign n1\nwait until n1 le')
+  await expect(page.locator('li[data-fault]')).toHaveText('2', SLOW)
+  await field.press('Tab')
+  await expect(field).toHaveValue('campaign n1\nwait until n1 leads ')
+  await expect(status(page)).toContainText('It runs.', SLOW)
+  await button(page, 'Close').click()
+  await openPanel(page, 'Console')
+  await type(page, 'set members=7')
+  await expect(page.getByText('Started a new cluster with members=7.')).toBeVisible()
+  await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
+})
+
+/**
+ * The unit tests check many more random assignments in Node. These few verify that the page opens them the same way.
+ */
+test('assignments made from random runs open at the same moment as in Node', async ({ page, site }) => {
+  for (let seed = 1, seen = 0; seen < caseCount(5, { quick: 2 }); seed++) {
+    const task = randomAssignment(seed)
+    if (task === null) continue
+    await page.goto(`${site}#${task.hash}`)
+    await expect(button(page, 'Begin')).toBeEnabled(SLOW)
+    await expect.poll(() => readTraceHash(page), { message: `seed ${seed}`, ...SLOW }).toBe(task.traceHash)
+    seen++
+  }
+})
+
+test('a hostile link either plays or shows an error, and makes no third-party requests', async ({
+  page,
+  site,
+}) => {
+  test.slow()
+  const requested: string[] = []
+  page.on('request', (request) => void requested.push(request.url()))
+  const task = (title: string, lines: string): string =>
+    `# ${title}\n\n~~~lab\n${lines}\n~~~\n\nDo it.\n\n${title}\n`
+  const markup =
+    '<img src="https://evil.example/a" onerror="document.title=1"> [a](javascript:alert(1)) ![b](https://evil.example/b)'
+  for (const [text, shown] of [
+    [task(markup, 'at 3s\ngoal n1 is down'), '<img src='],
+    [task('Wrong', 'goal the moon is cheese'), 'there is no condition'],
+    [task('Large', `at 1s\n${'# filler\n'.repeat(230_000)}`), 'or its text is too long'],
+    [task('Endless', 'set members=9\nat 3599s\ngoal n1 is down'), 'too much work to simulate'],
+  ] as const) {
+    await page.goto(`${site}#story=${compressTextForUrl(text)}`)
+    await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })
+    await expect(page.locator('img[src*=evil], a[href*=evil], a[href^=javascript]')).toHaveCount(0)
+  }
+  const heavy = {
+    ...crashAndRestartRecording(),
+    inputs: [],
+    config: { ...defaultAppClusterConfig(7, '3.6'), workload: 1000 },
+  }
+  await page.goto('about:blank')
+  await page.goto(`${site}#t=3600s&r=${encodeRecording(heavy)}`)
+  await expect(page.getByText('more computation to reach than a link is allowed')).toBeVisible({
+    timeout: 90_000,
+  })
+  await page.getByRole('link', { name: 'Start again' }).click()
+  await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+  expect(requested.filter((url) => !url.startsWith(site))).toEqual([])
+})
+
+/** Presses Tab until `target` has focus, and returns the number of presses. */
+async function tabTo(page: Page, target: Locator): Promise<number> {
+  await target.waitFor()
+  for (let tabs = 0; tabs < 80; tabs++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return tabs
+    await page.keyboard.press('Tab')
+  }
+  throw new Error('Tabbing never reached the target.')
+}
+
+async function press(page: Page, target: Locator): Promise<void> {
+  await tabTo(page, target)
+  await page.keyboard.press('Enter')
+}
+
+async function createByKeyboard(page: Page, what: string): Promise<void> {
+  await press(page, locatePageLink(page, 'Teach'))
+  await press(page, button(page, what))
+}
+
+test('by keyboard: an assignment is created, survives a reload, is solved in a few keystrokes and is graded', async ({
+  page,
+  context,
+  site,
+}) => {
+  test.slow()
+  const clipboard = async (from: Page): Promise<string> => {
+    await expect(button(from, 'Copied')).toBeVisible()
+    return from.evaluate(() => navigator.clipboard.readText())
+  }
+  // Use no workload, like the cluster of a first visit.
+  const run = crashAndRestartRecording()
+  await page.goto(
+    `${site}#t=12s&play=0&r=${encodeRecording({ ...run, config: { ...run.config, workload: 0 } })}`,
+  )
+  await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+  await createByKeyboard(page, 'Create an assignment')
+  await tabTo(page, page.getByLabel('Title'))
+  await page.keyboard.type('By keys')
+  await page.reload()
+  await expect(page.getByLabel('Title')).toHaveValue('By keys', SLOW)
+  await press(page, button(page, 'Have an app write continuously'))
+  await expect(page.getByRole('radio', { name: /^writes are answered you/ })).toBeChecked(SLOW)
+  await expect(status(page)).toContainText('It can be solved.', SLOW)
+  await press(page, button(page, 'Copy link'))
+
+  const student = await openInNewPage(context, await clipboard(page))
+  await expect(button(student, 'Begin')).toBeFocused(SLOW)
+  await student.keyboard.press('Enter')
+  await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
+  // Simulate a slow network, on which the action row's chunk loads late.
+  await student.route(/SelectionToolbar/, (route) => void setTimeout(() => void route.continue(), 500))
+  await student.keyboard.press('Enter')
+  await expect(button(student, 'Restart')).toBeFocused()
+  await student.keyboard.press('Enter')
+  await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
+  await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
+  await student.keyboard.type('Ada Müller')
+  await student.keyboard.press('Enter')
+  await expect(button(student, 'Copied')).toBeVisible()
+  const submission = await clipboard(student)
+  await student.close()
+  const again = await openInNewPage(context, submission)
+  await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'], SLOW)
+  await again.close()
+
+  await createByKeyboard(page, 'Grade submissions')
+  await tabTo(page, page.getByLabel(/^Paste the links/))
+  await page.keyboard.insertText(submission)
+  await press(page, button(page, 'Grade'))
+  await expect(status(page)).toHaveText('1 of 1 solved it.', SLOW)
+  await press(page, button(page, 'Ada Müller'))
+  await expect(page.getByTestId('task-note')).toHaveText(
+    /^Ada Müller, on the stage: restart n1 \(\d+\.\d s\)$/,
+  )
+})
+
+test('an assignment’s scheduled actions happen on time, and happen again after an undo', async ({
+  page,
+  site,
+}) => {
+  const text =
+    '# Others\n\n~~~lab\nwait until everybody is up\nafter 200ms crash n3\ngoal n2 is down\n~~~\n\nDo it.\n'
+  const crashes = () =>
+    page.evaluate(
+      'etcdscope.recording().inputs.map(({ pos, input }) => `${pos.at} ${input.kind} ${input.member}`).join()',
+    )
+  await page.goto(`${site}#story=${compressTextForUrl(text)}`)
+  await button(page, 'Begin').click(SLOW)
+  await expect.poll(crashes, SLOW).toMatch(/^\d+ crash n3$/)
+  const first = await crashes()
+  expect(
+    await page.evaluate(
+      'etcdscope.pause(), etcdscope.undo().then(() => etcdscope.recording().inputs.length)',
+    ),
+  ).toBe(0)
+  await page.evaluate('etcdscope.play()')
+  await expect.poll(crashes, SLOW).toBe(first)
+})

@@ -1,0 +1,235 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
+import { parseHashParams } from '../../../base/hash-params.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
+import { ok, err, type Result } from '../../../base/result.ts'
+import { parsePos } from '../../../model/position-text.ts'
+import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../../model/position.ts'
+import { normalizeStudentName, regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
+import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { formatUrlError } from '../../../model/recording/url-error-text.ts'
+import { decodeRecording } from '../../../model/recording/decode-recording.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { decodeStoryFromUrl } from '../../../model/story/guide.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
+import type { ExerciseGrade } from '../../../model/story/story.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/author-name.ts'
+
+/** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
+const AFTER_LAST_INPUT = 10_000_000
+
+/** A student's submission, parsed from a line that the teacher pasted: a link, optionally with a name. */
+export interface StudentSubmission {
+  readonly studentName: string
+  readonly link: string
+  readonly source: StoryUrlRef | null
+  /**
+   * The assignment's ID: its name if built in, or else a hash of its text, so that an edited assignment counts as a
+   * different one. All students' tables from one class link share an ID. '' for none.
+   */
+  readonly task: string
+  /** The submitted run, or null if the link holds only the assignment and no actions. */
+  readonly run: Result<SubmittedRun | null>
+}
+
+export interface SubmittedRun {
+  readonly recording: Recording
+  readonly until: Pos
+}
+
+/** A submission with its grade, shared by the page and the CLI. */
+export interface GradedSubmission {
+  readonly attempt: StudentSubmission
+  readonly grade: Result<ExerciseGrade>
+}
+
+/**
+ * Parses a submission line. The link may precede or follow the name, including in a spreadsheet row. Without a name,
+ * the link's `by` parameter is used.
+ */
+export function parseStudentSubmission(line: string): StudentSubmission {
+  const words = line.split(/[\s"<>]+/)
+  const named = words.findIndex((word) => /[#&](?:story|exercise|drill)=/.test(word))
+  const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
+  const hash = Math.max(0, word.indexOf('#'))
+  const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
+  const link = trimSeparators(word.slice(begins))
+  const keys = parseHashParams(link)
+  const kind = (['exercise', 'drill', 'story'] as const).find((key) => keys.has(key))
+  const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
+  const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
+  const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
+  return resolveStudentVariant({
+    studentName: sanitizeText(studentName.slice(0, MAX_STUDENT_NAME_LENGTH)),
+    link,
+    source,
+    task: source === null ? '' : assignmentId(source),
+    run,
+  })
+}
+
+/**
+ * If a submission is for one student's table of logs, replaces its assignment with the regenerated one. If it came
+ * under another name, both names are shown.
+ */
+function resolveStudentVariant(submission: StudentSubmission): StudentSubmission {
+  const { source, studentName } = submission
+  const page = source?.kind === 'story' ? decodeStoryFromUrl(source) : null
+  const variant = page?.ok === true ? regenerateStudentVariant(page.value.text) : null
+  if (variant === null) return submission
+  const owner = sanitizeText(variant.student)
+  const isOwner = studentName === '' || normalizeStudentName(studentName) === normalizeStudentName(owner)
+  return {
+    ...submission,
+    studentName: isOwner ? owner : `${studentName} (${owner})`,
+    source: { kind: 'story', id: compressTextForUrl(variant.page) },
+    task: `logs-${variant.classSeed}`,
+  }
+}
+
+/** Trims spaces, commas and semicolons from both ends. */
+function trimSeparators(text: string): string {
+  const letters = text.split('')
+  const isText = (letter: string): boolean => !' ,;'.includes(letter)
+  return text.slice(letters.findIndex(isText), letters.findLastIndex(isText) + 1)
+}
+
+/**
+ * Replaces control characters, line separators and bidi overrides with spaces, so that student text is safe to print.
+ */
+export function sanitizeText(text: string): string {
+  return text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/gu, ' ')
+}
+
+/** Parses and grades one submission line. If `grade` throws, only this submission gets an error. */
+export async function gradeSubmissionLine(
+  line: string,
+  grade: (
+    source: StoryUrlRef,
+    run: SubmittedRun | null,
+  ) => Promise<Result<ExerciseGrade>> | Result<ExerciseGrade>,
+): Promise<GradedSubmission> {
+  const attempt = parseStudentSubmission(line)
+  const { source, run } = attempt
+  if (!run.ok || source === null) return { attempt, grade: run.ok ? err('no link') : run }
+  try {
+    return { attempt, grade: await grade(source, run.value) }
+  } catch (error) {
+    return { attempt, grade: err(String(error)) }
+  }
+}
+
+function runOf(r: string | null, t: string | null): StudentSubmission['run'] {
+  if (r === null) return ok(null)
+  const decoded = decodeRecording(r)
+  if (!decoded.ok) return err(formatUrlError(decoded.error))
+  const at = t === null ? ok(null) : parsePos(t)
+  if (!at.ok) return at
+  const recording = decoded.value
+  const last = recording.inputs.at(-1)?.pos ?? posAtEndOfInstant(0)
+  // Grade up to the position at which the link was copied, unless the student had rewound before the last input.
+  const until =
+    at.value !== null && comparePos(at.value, last) > 0
+      ? at.value
+      : posAtEndOfInstant(last.at + AFTER_LAST_INPUT)
+  return ok({ recording, until: until.at > MAX_RUN_MICROS ? posAtEndOfInstant(MAX_RUN_MICROS) : until })
+}
+
+function assignmentId(source: StoryUrlRef): string {
+  if (source.kind !== 'story') return sanitizeText(source.id.slice(0, MAX_STUDENT_NAME_LENGTH))
+  const page = decodeStoryFromUrl(source)
+  const mark = sha256(encodeUtf8(page.ok ? page.value.text : source.id)).subarray(0, 10)
+  return `own-${Array.from(mark, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
+}
+
+/** Returns the simulated seconds from the start of an assignment to its goal, or null if it was not solved. */
+export function secondsToSolve({ at, begins }: ExerciseGrade): number | null {
+  return at === null ? null : Number(((at.at - begins.at) / 1_000_000).toFixed(1))
+}
+
+const INVALID_REASONS: Readonly<Record<string, string>> = {
+  start: 'it does not start from the assignment’s setup',
+  cover: 'it needs more than a terminal',
+  after: 'the scripted events are missing',
+}
+
+/** Returns why a submission is invalid or could not be graded, or '' if it counts. */
+export function describeInvalidSubmission(grade: Result<ExerciseGrade>): string {
+  if (!grade.ok) return sanitizeText(grade.error)
+  return grade.value.differs
+    .map((key) => INVALID_REASONS[key] ?? `${sanitizeText(key)} was changed`)
+    .join(', ')
+}
+
+/**
+ * Maps each submission whose actions exactly match an earlier one, to the microsecond, to that one's index. This rarely
+ * happens by chance, unless both students acted while paused.
+ */
+export function findDuplicateSubmissions(
+  all: readonly GradedSubmission[],
+): ReadonlyMap<GradedSubmission, number> {
+  const first = new Map<string, number>()
+  const same = new Map<GradedSubmission, number>()
+  for (const [index, one] of all.entries()) {
+    const {
+      attempt: { task, run },
+      grade,
+    } = one
+    if (!run.ok || !grade.ok || grade.value.actions === 0) continue
+    const { given, actions } = grade.value
+    const key = JSON.stringify([task, run.value?.recording.inputs.slice(given, given + actions)])
+    const earlier = first.get(key)
+    if (earlier === undefined) first.set(key, index)
+    else same.set(one, earlier)
+  }
+  return same
+}
+
+/** Formats grades as CSV, with one row per submission and one column per goal condition. */
+export function formatGradesCsv(all: readonly GradedSubmission[]): string {
+  const conditions = [
+    ...new Set(all.flatMap(({ grade }) => (grade.ok ? grade.value.goals.map(({ text }) => text) : []))),
+  ]
+  const same = findDuplicateSubmissions(all)
+  const rows = all.map((row) => {
+    const {
+      attempt: { studentName, link, task },
+      grade: result,
+    } = row
+    const earlier = same.get(row)
+    const grade = result.ok ? result.value : null
+    const met = (condition: string): boolean | undefined =>
+      grade?.closest?.parts[grade.goals.findIndex(({ text }) => text === condition)]
+    return [
+      studentName,
+      grade?.title ?? '',
+      grade?.solved ?? false,
+      (grade && secondsToSolve(grade)) ?? '',
+      grade?.actions ?? 0,
+      ...conditions.map((condition) => met(condition) ?? ''),
+      describeInvalidSubmission(result),
+      earlier === undefined ? '' : all[earlier]?.attempt.studentName || `line ${earlier + 1}`,
+      task,
+      link,
+    ]
+  })
+  const head = [
+    'name',
+    'task',
+    'solved',
+    'seconds',
+    'actions',
+    ...conditions,
+    'not counted because',
+    'same run as',
+    'task id',
+    'link',
+  ]
+  return [head, ...rows].map((row) => `${row.map((value) => cell(String(value))).join()}\n`).join('')
+}
+
+function cell(text: string): string {
+  // Prevent formula injection, including in spreadsheets that split cells on semicolons.
+  const plain = sanitizeText(text).replaceAll(/(^|;)(?=[ "]{0,9}[=+@-]|[ "]{10})/g, "$1'")
+  return /[",;]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain
+}

@@ -1,0 +1,101 @@
+import { ANNOTATED_PARTS, STAGE_LAYERS } from '../../../model/protocol/view/layers.ts'
+import { CLUSTER_SETTING_KEYS } from '../../../model/recording/settings.ts'
+import { LAB_VERBS } from '../../../model/script/lab-script.ts'
+import { STORY_MEMBER_PREDICATES } from '../../../model/story/predicates.ts'
+import { STORY_METRICS } from '../../../model/story/story-metrics.ts'
+import { parseConditionSubject } from '../../../model/story/subject.ts'
+import { matchConditionPattern, splitConditionWords } from '../../../model/story/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../../model/story/cluster-conditions.ts'
+import { SHOW_DIRECTIVE_EXAMPLES } from '../../../model/story/side-view.ts'
+
+/** Completion candidates for the end of a line. Each replaces the text from offset `from` onward. */
+export interface StoryEditorCompletions {
+  readonly from: number
+  readonly words: readonly string[]
+}
+
+const VERBS = [
+  'etcdctl',
+  'wait until',
+  'check',
+  'goal',
+  'show',
+  'light',
+  'layers',
+  'explain',
+  'button',
+  'free',
+  'after',
+  'at',
+  ...LAB_VERBS,
+]
+const SUBJECTS = ['somebody', 'everybody', 'nobody', 'the leader', 'n1']
+
+/**
+ * Completes a line in a `lab` block from the grammar tables. Returns null where a cluster is needed, as for member
+ * names and etcdctl arguments.
+ */
+export function labLineCompletions(line: string): StoryEditorCompletions | null {
+  const [, verb, rest = ''] =
+    /^\s*(wait until|check|goal|set|free|show|layers|explain|button) +(.*)$/.exec(line) ?? []
+  if (verb === undefined)
+    return /^\s*[\w-]*$|^\s*wait \w*$/.test(line) ? completeFrom(line, line.trimStart(), VERBS) : null
+  if (verb === 'show') return completeFrom(line, rest, SHOW_DIRECTIVE_EXAMPLES)
+  if (verb === 'layers') {
+    const listed = rest.split(/ +/)
+    const prefix = listed.pop() ?? ''
+    const unused = STAGE_LAYERS.filter((layer) => !listed.includes(layer))
+    return completeFrom(line, prefix, listed.length === 0 ? ['all', ...unused] : unused)
+  }
+  if (verb === 'explain') return completeFrom(line, rest, ANNOTATED_PARTS)
+  if (verb === 'button') return completeFrom(line, rest, ['put color red', 'get color'])
+  if (verb === 'free') return completeFrom(line, rest, CLUSTER_SETTING_KEYS)
+  if (verb === 'set')
+    return completeFrom(
+      line,
+      rest,
+      ['seed', ...CLUSTER_SETTING_KEYS].map((key) => (key === 'etcd-defaults' ? key : `${key}=`)),
+    )
+  const prefix = rest.replace(/^(.* (and|or) +)?(not +)?/, '')
+  const subject = prefix.includes(' ') ? parseConditionSubject(splitConditionWords(prefix) ?? []) : null
+  if (subject === null) {
+    const compared = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
+    return completeFrom(line, prefix, [
+      ...SUBJECTS,
+      ...[...STORY_CLUSTER_CONDITIONS, ...compared].map(({ example }) => example),
+    ])
+  }
+  const typed = subject.rest.join(' ') + (subject.rest.length > 0 && line.endsWith(' ') ? ' ' : '')
+  return completeFrom(
+    line,
+    typed,
+    STORY_MEMBER_PREDICATES.map((row) => fillWithExample(subject.isPlural ? row.plural : row.singular, row)),
+  )
+}
+
+/** Completes a placeholder after an open brace in a caption. */
+export function placeholderCompletions(line: string): StoryEditorCompletions {
+  const [, prefix] = /\{([^{}]*)$/.exec(line) ?? []
+  return completeFrom(
+    line,
+    prefix ?? '',
+    prefix === undefined ? [] : STORY_METRICS.map(({ example }) => `${example}}`),
+  )
+}
+
+/** Fills a pattern's slots with the values from its predicate's example. */
+function fillWithExample(
+  pattern: string,
+  { singular, plural, example }: (typeof STORY_MEMBER_PREDICATES)[number],
+): string {
+  const words = parseConditionSubject(splitConditionWords(example) ?? [])?.rest ?? []
+  const slots = [...(matchConditionPattern(singular, words) ?? matchConditionPattern(plural, words) ?? [])]
+  return pattern.replaceAll(/[A-Z]{2,}/g, (slot) =>
+    slot === 'TEXT' ? `"${slots.shift()}"` : (slots.shift() ?? ''),
+  )
+}
+
+function completeFrom(line: string, prefix: string, all: readonly string[]): StoryEditorCompletions {
+  const words = [...new Set(all)].filter((one) => one.startsWith(prefix) && one !== prefix)
+  return { from: line.length - prefix.length, words }
+}

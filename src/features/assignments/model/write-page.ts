@@ -1,0 +1,130 @@
+import { ok, err, type Result } from '../../../base/result.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
+import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import { configToSetLines } from '../../../model/recording/setting-lines.ts'
+import { applyKeyValueSetting } from '../../../model/recording/settings.ts'
+import { splitGoalSequence } from '../../../model/story/assignment-goals.ts'
+import { formatAuthorName } from '../../../model/story/author-name.ts'
+import type { AssignmentScript } from './assignment.ts'
+import { formatRecordedInputLine } from '../../../model/story/recorded-line.ts'
+import { formatAuthorSolutionStats, type SolutionStats } from './solution-stats.ts'
+import {
+  joinStoryBlocks,
+  formatStoryHeading,
+  formatFencedBlock,
+  escapeMarkdown,
+  MAX_AUTHORED_TEXT_LENGTHS,
+} from '../../../model/story/format-story.ts'
+
+export interface AssignmentPageOptions {
+  /** Formats the sentence that says an alert is firing, including the space that follows it. */
+  readonly formatAlert: (alert: string) => string
+  readonly title: string
+  /** The instruction shown to the student. */
+  readonly assignment: string
+  /** The author's own description. May be empty. */
+  readonly description: string
+  /** The author's name, which students see. */
+  readonly author?: string
+  /** Whether the page includes the solution. */
+  readonly includesSolution: boolean
+  readonly stats: SolutionStats | null
+}
+
+export interface UserCaption {
+  readonly pos: Pos
+  readonly text: string
+}
+
+/** Returns the `set` lines that recreate a run's seed and cluster config, or an error if no such lines exist. */
+export function clusterSetupScriptLines({
+  seed,
+  config,
+}: Pick<Recording, 'seed' | 'config'>): Result<readonly string[]> {
+  // Always pin the release, so that a shared page means the same after the default release changes.
+  let current = defaultClusterConfig(3, config.release)
+  const lines = [`set release=${config.release}`, ...configToSetLines(config, current)]
+  for (const line of lines) {
+    const next = /^set [^\s#'"]+$/.test(line)
+      ? applyKeyValueSetting(current, line.slice('set '.length))
+      : null
+    if (next?.ok === true) current = next.value
+  }
+  const other = Object.entries(config).find(
+    ([key, value]) => JSON.stringify(value) !== JSON.stringify(current[key as keyof typeof current]),
+  )
+  return other === undefined
+    ? ok([`set seed=${seed}`, ...lines])
+    : err(
+        `a story cannot describe the setup of this cluster (${other[0]}): make a new cluster, and do it there`,
+      )
+}
+
+export function inputsToScriptLines(inputs: readonly RecordedInput[]): readonly string[] {
+  return inputs.map(({ pos, input }) => formatRecordedInputLine(pos, input))
+}
+
+/** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
+export function formatAssignmentMarkdown(
+  script: AssignmentScript,
+  {
+    formatAlert,
+    title,
+    assignment,
+    description,
+    author = '',
+    includesSolution,
+    stats,
+  }: AssignmentPageOptions,
+): string {
+  const { beginning, goal, solution, alert, covered } = script
+  const alertText = alert === null || covered ? '' : formatAlert(`\`${alert}\``)
+  const head = [
+    ...(alert !== null && covered ? [`alert: ${alert}`] : []),
+    ...formatAuthorName(author),
+    ...(stats === null ? [] : [formatAuthorSolutionStats(stats)]),
+  ]
+  return joinStoryBlocks([
+    formatStoryHeading(title, head),
+    formatFencedBlock('lab', [
+      ...beginning,
+      ...(covered && alert === null ? ['show only clients'] : []),
+      ...splitGoalSequence(goal).map((one) => `goal ${one}`),
+    ]),
+    alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.words),
+    escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.words),
+    includesSolution ? formatFencedBlock('lab solution', solution) : '',
+  ])
+}
+
+/**
+ * Generates a story page from a run, with one step per caption, ending at the last. Captions at the same position share
+ * a step.
+ */
+export function recordingToStoryMarkdown(
+  run: Recording,
+  title: string,
+  captions: readonly UserCaption[],
+): Result<string> {
+  const cluster = clusterSetupScriptLines(run)
+  if (!cluster.ok) return cluster
+  const parts = [`# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`]
+  let before: Pos | null = null
+  let done = 0
+  for (const { pos, text } of captions.toSorted((a, b) => comparePos(a.pos, b.pos))) {
+    if (before === null || comparePos(before, pos) < 0) {
+      const inputs = run.inputs.slice(done).filter((input) => comparePos(input.pos, pos) < 0)
+      done += inputs.length
+      const lines = [
+        ...(before === null ? cluster.value : []),
+        ...inputsToScriptLines(inputs),
+        formatRecordedInputLine(pos),
+      ]
+      parts.push(formatFencedBlock('lab', lines))
+    }
+    parts.push(escapeMarkdown(text, MAX_AUTHORED_TEXT_LENGTHS.words))
+    before = pos
+  }
+  return ok(joinStoryBlocks(parts))
+}

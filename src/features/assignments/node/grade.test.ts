@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+
+import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import { main } from '../../../node/cli/main.ts'
+import { readGuide } from '../../../node/cli/read-guide.ts'
+
+/** Builds a student's submission link: the exercise's setup followed by `studentLines`, on the given seed. */
+function submissionLink(id: string, studentLines: string, seed: number, settings = {}): string {
+  const [, start = ''] =
+    /```lab\n([^]*?)^goal/m.exec(readGuide('en').cards.get(`exercise-${id}`)?.text ?? '') ?? []
+  const [run] = playStoryOrThrow(
+    `# An attempt\n\n~~~lab\n${start.replace(/^free .*/m, '')}${studentLines}\n~~~`,
+    {
+      seed,
+      settings,
+    },
+  ).runs
+  return `https://etcdscope.example/#v=1&exercise=${id}&r=${run === undefined ? '' : encodeRecording(run.recording)}`
+}
+
+async function grade(...argv: readonly string[]): Promise<{ readonly out: string; readonly exit: number }> {
+  let out = ''
+  const exit = await main(['grade', ...argv], { out: (text) => (out += text), err: () => undefined })
+  return { out, exit }
+}
+
+test('a solution passes on any seed, but a near miss or a changed setting does not', async () => {
+  const solution = 'crash n1\ncrash n2\netcdctl put color red'
+  const nearMiss = `crash n4\n${solution}`
+  const { out, exit } = await grade(
+    `Ada ${submissionLink('fault-tolerance', solution, 7)}`,
+    submissionLink('fault-tolerance', nearMiss, 8),
+    submissionLink('fault-tolerance', solution, 9, { checkQuorum: 'false' }),
+    '--json',
+  )
+  expect(exit).toBe(0)
+  const { solutions } = JSON.parse(out) as { readonly solutions: readonly object[] }
+  expect(solutions).toMatchObject([
+    { who: 'Ada', exercise: 'fault-tolerance', solved: true, actions: 3, differs: [] },
+    { solved: false, actions: 4, differs: [] },
+    { solved: false, at: null, differs: ['checkQuorum'] },
+  ])
+})
+
+test('a setting that the exercise marks as free may be changed', async () => {
+  const { out } = await grade(submissionLink('pre-vote', 'heal', 3, { preVote: 'true' }))
+  expect(out).toMatch(/pre-vote +solved after [\d.]+ s in 1 action\n$/)
+})
+
+test('a link without an exercise is reported and still gets a CSV row', async () => {
+  const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
+  expect(exit).toBe(1)
+  expect(out).toBe(
+    'name,task,solved,seconds,actions,not counted because,same run as,task id,link\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4\n',
+  )
+})

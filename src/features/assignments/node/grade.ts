@@ -1,0 +1,93 @@
+import { ok, type Result } from '../../../base/result.ts'
+import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
+import { formatPos } from '../../../model/position-text.ts'
+import {
+  gradeSubmissionLine,
+  formatGradesCsv,
+  sanitizeText,
+  secondsToSolve,
+  describeInvalidSubmission,
+  type SubmittedRun,
+  type GradedSubmission,
+} from '../model/attempts.ts'
+import { findStoryMarkdown, decodeStoryFromUrl } from '../../../model/story/guide.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
+import type { ExerciseGrade } from '../../../model/story/story.ts'
+import { getFlag, type ParsedArgs } from '../../../node/cli/args.ts'
+import { usageError, type CommandIo } from '../../../node/cli/io.ts'
+import { readGuide } from '../../../node/cli/read-guide.ts'
+import { readTextFile } from '../../../node/cli/recording-source.ts'
+
+interface GradeRow extends Pick<ExerciseGrade, 'solved' | 'actions' | 'differs'> {
+  /** For each condition of the goal, whether it held when the submission came closest to solving it. */
+  readonly parts: readonly boolean[]
+  /** The student's name: the text before the link on its line. */
+  readonly who: string
+  readonly link: string
+  readonly exercise: string | null
+  readonly at: string | null
+  /** Simulated seconds from the start of the assignment to `at`, or null if it was not solved. */
+  readonly seconds: number | null
+  /** Why the submission could not be graded, or null if it was. */
+  readonly problem: string | null
+}
+
+/**
+ * Runs `etcdscope grade`: reports which of the submitted links solve their exercise. Exits with 1 if any cannot be
+ * graded.
+ */
+export async function gradeCommand(args: ParsedArgs, io: CommandIo): Promise<number> {
+  const path = getFlag(args, 'file')
+  const file = path === null ? ok('') : readTextFile(path)
+  if (!file.ok) return usageError(io, file.error)
+  const lines = [...args.positional, ...file.value.split('\n')].map((line) => line.trim())
+  const graded = await Promise.all(
+    lines.filter((line) => line !== '').map((line) => gradeSubmissionLine(line, gradeRun)),
+  )
+  const solutions = graded.map(toGradeRow)
+  if (solutions.length === 0) return usageError(io, 'grade needs links, or --file with one link per line')
+  const { flags } = args
+  if (flags.has('json')) io.out(`${JSON.stringify({ solutions })}\n`)
+  else if (flags.has('csv')) io.out(formatGradesCsv(graded))
+  else io.out(graded.map(formatRow).join(''))
+  return solutions.some(({ problem }) => problem !== null) ? 1 : 0
+}
+
+function gradeRun(source: StoryUrlRef, run: SubmittedRun | null): Result<ExerciseGrade> {
+  const page =
+    source.kind === 'story' ? decodeStoryFromUrl(source) : findStoryMarkdown(readGuide('en'), source)
+  return page.ok ? gradeExerciseAttempt(page.value.text, run) : page
+}
+
+function toGradeRow({ attempt: { studentName, link, task }, grade }: GradedSubmission): GradeRow {
+  const result = grade.ok ? grade.value : null
+  const { solved = false, at = null, actions = 0, differs = [] } = result ?? {}
+  return {
+    who: studentName,
+    link,
+    exercise: task === '' ? null : task,
+    solved,
+    at: at === null ? null : formatPos(at),
+    seconds: result && secondsToSolve(result),
+    actions,
+    differs,
+    parts: result?.closest?.parts ?? [],
+    problem: grade.ok ? null : grade.error,
+  }
+}
+
+function formatRow({ attempt: { studentName, link, task }, grade }: GradedSubmission): string {
+  const name = studentName === '' ? `${link.slice(0, 36)}…` : studentName
+  const outcome =
+    grade.ok && grade.value.differs.length === 0
+      ? formatOutcome(grade.value)
+      : `${grade.ok ? 'does not count: ' : ''}${describeInvalidSubmission(grade)}`
+  return `${sanitizeText(`${name.padEnd(38)} ${task.padEnd(24)} ${outcome}`)}\n`
+}
+
+function formatOutcome(grade: ExerciseGrade): string {
+  const actions = `${grade.actions} ${grade.actions === 1 ? 'action' : 'actions'}`
+  if (grade.solved) return `solved after ${secondsToSolve(grade)?.toFixed(1)} s in ${actions}`
+  const met = grade.goals.filter((_, index) => grade.closest?.parts[index] === true).map(({ text }) => text)
+  return `not solved (${actions})${met.length === 0 ? '' : `; met: ${met.join(', ')}`}`
+}

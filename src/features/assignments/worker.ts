@@ -1,0 +1,45 @@
+import type { AssignmentOptions, AssignmentDraft, AssignmentSolutionSummary } from './model/assignment.ts'
+import type { UserCaption } from './model/write-page.ts'
+import type { Pos } from '../../model/position.ts'
+import type { ExerciseGrade, PlayedStory } from '../../model/story/story.ts'
+import type { Result } from '../../base/result.ts'
+import type { StoryErrorInfo } from '../../model/story/page.ts'
+import type { WorkerFeature } from '../../worker/query-handler.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+
+declare module '../../model/protocol/queries.ts' {
+  interface WorkerQueries {
+    'make-assignment': { request: { options: AssignmentOptions }; response: AssignmentDraft }
+    /** Builds a story page from a run and its captions, after checking that it plays. */
+    'write-story': {
+      request: { recording: Recording; title: string; captions: readonly UserCaption[] }
+      response: string
+    }
+    /** Plays the model solution of a page. The response is null if it has none. */
+    'play-solution': {
+      request: { text: string; seed: number }
+      response: { recording: Recording; way: AssignmentSolutionSummary } | null
+    }
+    /** Summarizes how a user worked through an assignment. `given` is the number of inputs that belong to its setup. */
+    'summarize-attempt': {
+      request: { text: string; recording: Recording; given: number; begins: Pos; until: Pos }
+      response: AssignmentSolutionSummary
+    }
+    /** Grades an attempt, like the `grade-run` query. */
+    'grade-attempt': {
+      request: { text: string; run: { recording: Recording; until: Pos } | null }
+      response: ExerciseGrade
+    }
+    /** Plays a draft page and runs all of its checks. The response is the story, or its first error. */
+    'check-draft': { request: { text: string }; response: Result<PlayedStory, StoryErrorInfo> }
+  }
+}
+
+export const assignments: WorkerFeature = {
+  'make-assignment': async () => (await import('./worker/assignment-queries.ts')).handleMakeAssignment,
+  'write-story': async () => (await import('./worker/assignment-queries.ts')).handleWriteStory,
+  'play-solution': async () => (await import('./worker/assignment-queries.ts')).handlePlaySolution,
+  'summarize-attempt': async () => (await import('./worker/assignment-queries.ts')).handleSummarizeAttempt,
+  'grade-attempt': async () => (await import('./worker/assignment-queries.ts')).handleGradeAttempt,
+  'check-draft': async () => (await import('./worker/assignment-queries.ts')).handleCheckDraft,
+}

@@ -1,0 +1,135 @@
+import type { Page } from '@playwright/test'
+
+import { predictElections } from '../../../model/raft-logs/elections.ts'
+import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
+import { sampleDiagonal } from '../../../../tests/support/scale.ts'
+import { expect, test } from '../../../../e2e/site.ts'
+import { locatePageLink } from '../../../../e2e/user-actions.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const SLOW = { timeout: 30_000 }
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const textField = (page: Page) => page.getByRole('textbox', { name: 'The table as text' })
+const caption = (page: Page) => page.locator('[data-story=here]')
+const figureRows = (page: Page) => page.getByRole('group', { name: 'Logs', exact: true }).locator('tbody tr')
+
+async function copyLink(page: Page, name = 'Copy link'): Promise<string> {
+  await button(page, name).click(SLOW)
+  await expect(button(page, 'Copied')).toBeVisible()
+  return page.evaluate(() => navigator.clipboard.readText())
+}
+
+test('a lecturer types an exam question, fixes a typo, and gets a link with the answers hidden', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#page=teach`)
+  await button(page, 'Start from these logs').click()
+  await button(page, 'Type or paste').click()
+  await page.keyboard.type('a: 1 1 2 2\nb: 1 x')
+  await expect(page.getByRole('alert')).toContainText('Row 2 (b) has "x"')
+  await page.reload()
+  await expect(textField(page)).toHaveValue('a: 1 1 2 2\nb: 1 x')
+  await textField(page).fill('a: 1 1 2 2\nb: 1 1\nc (down): 1 1 2 4\nd: 1 1 3\ne: 1')
+  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
+  await button(page, 'Make it an exercise').click()
+  const link = await copyLink(page)
+
+  await page.goto('about:blank')
+  await page.goto(link)
+  await expect(button(page, 'd, entry 3, term 3')).toBeVisible()
+  await expect(button(page, 'Let a run')).toBeHidden()
+  await button(page, 'Show the answers').click()
+  await expect(page.getByRole('group', { name: 'a', exact: true })).toContainText('Yes, 3 votes')
+  await button(page, 'd rejects a: a’s last term is 2, lower than d’s 3.').hover()
+  await expect(page.getByText('d rejects a: a’s last term is 2')).toBeVisible()
+})
+
+test('cells are edited by keyboard and keypad, and a violation marks its cells', async ({ page, site }) => {
+  await page.goto(`${site}#page=logs&logs=a:1/b:1`)
+  await button(page, 'Append to a').click()
+  await page.keyboard.type('23')
+  await page.keyboard.press('ArrowDown')
+  await button(page, 'Term 1').click()
+  await button(page, 'Term 3').click()
+  await expect(page).toHaveURL(/logs=a:1\+2\+3\/b:1\+1\+3$/)
+  await expect(page.getByRole('status').filter({ hasText: 'cannot happen' })).toContainText(
+    'Log Matching',
+    SLOW,
+  )
+  await expect(page.getByRole('button', { name: /part of the violation/ })).toHaveCount(4)
+  await button(page, 'Figure 8').click()
+  await button(page, 'Restore my table').click()
+  await expect(page).toHaveURL(/logs=a:1\+2\+3\/b:1\+1\+3$/)
+})
+
+test('a search can be canceled and restarted', async ({ page, site }) => {
+  await page.goto(`${site}#page=logs&answers=0`)
+  await button(page, 'Show the answers').waitFor()
+  await page.clock.install()
+  await page.clock.pauseAt(Date.now() + 60_000)
+  await button(page, 'Show the answers').click()
+  await button(page, 'Cancel').click()
+  await page.clock.resume()
+  await button(page, 'Search again').click()
+  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
+})
+
+for (const embed of sampleDiagonal(0, ['', '&embed=stage+narration&controls=play']))
+  test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({
+    page,
+    site,
+  }) => {
+    const next = async (text: string): Promise<void> => {
+      await button(page, 'Next').click()
+      await expect(caption(page)).toContainText(text, SLOW)
+    }
+    await page.goto(`${site}#page=logs&logs=a:1+2/b:1/c:1+3+3${embed}`)
+    await button(page, 'Let a run').click()
+    await expect(caption(page)).toContainText('a is about to start an election', SLOW)
+    await next('a wins the election for term 4')
+    await next('c loses entries 2 and 3')
+    await expect(figureRows(page)).toHaveText([/^a\s*124$/, /^b\s*124$/, /^c\s*124$/])
+    await button(page, 'Back to the table').first().click()
+
+    await button(page, 'Play a history that leads to them').click(SLOW)
+    await expect(caption(page)).toContainText('Every log starts empty', SLOW)
+    for (const text of ['Term 1', 'Term 2', 'Term 3', 'exactly the logs']) await next(text)
+    await expect(figureRows(page)).toHaveText([/^a\s*12$/, /^b\s*1$/, /^c\s*133$/])
+    await button(page, 'Back to the table').last().click()
+    await expect(button(page, 'Let c run')).toBeVisible()
+  })
+
+test('one link gives a student their own table, and the submission is graded', async ({ page, site }) => {
+  test.slow()
+  await page.goto(`${site}#page=logs`)
+  await button(page, 'Make it an exercise').click()
+  await page.getByLabel('A different table for each student').check()
+  await page.getByLabel('Your name').fill('Grace')
+  const link = await copyLink(page)
+  const table = studentLogTable({ classSeed: Number(/class=(\d+)/.exec(link)?.[1]), student: 'Ada' })
+  const right = predictElections(table).find(({ wins, end }) => wins && end.term < 5)?.candidate ?? ''
+
+  await page.goto('about:blank')
+  await page.goto(link)
+  await page.getByLabel('Your name').fill('Ada')
+  await button(page, 'Get my table').click()
+  await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible(SLOW)
+  await button(page, 'Begin').click(SLOW)
+  await expect(figureRows(page)).toHaveText(
+    table.map(({ name, terms }) => new RegExp(`^${name}\\s*${terms.join('')}$`)),
+  )
+  await button(page, `Campaign ${right}`).click()
+  await expect(figureRows(page).getByRole('img')).toBeVisible(SLOW)
+  await button(page, 'Write a key').click()
+  const submission = await copyLink(page, 'Copy submission link')
+
+  await page.goto(`${site}#page=playground`)
+  await locatePageLink(page, 'Teach').click()
+  await button(page, 'Grade submissions').click()
+  await page.getByLabel(/^Paste the links/).fill(submission)
+  await button(page, 'Grade').click()
+  await expect(page.getByTestId('task-status')).toContainText('1 of 1 solved it', SLOW)
+  await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
+})

@@ -1,0 +1,111 @@
+import type { Page } from '@playwright/test'
+import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
+import { readFile } from 'node:fs/promises'
+
+import { serveSite, STRICT_CSP } from '../../../../e2e/servers.ts'
+import { expect, readTraceHash, test } from '../../../../e2e/site.ts'
+
+async function openExport(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'More', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Export…' }).click()
+}
+
+async function save(page: Page, kind: 'SVG' | 'PNG' | 'video'): Promise<{ name: string; bytes: Buffer }> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: `Save ${kind}`, exact: true }).click(),
+  ])
+  return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) }
+}
+
+test('the stage exports as an SVG with all its marks and as a PNG, under a strict CSP', async ({ page }) => {
+  const site = await serveSite({ headers: { 'content-security-policy': STRICT_CSP } })
+  await page.goto(`${site.url}#v=1&t=3s&play=0&select=member:n3`)
+  await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
+
+  await openExport(page)
+  const svg = await save(page, 'SVG')
+  expect(svg.name).toBe('etcdscope-cluster-3.000s.svg')
+  const text = svg.bytes.toString('utf8')
+  const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id)
+  expect(new Set(ids).size).toBe(ids.length)
+  const staticMarkCount = await page.locator('main svg[aria-hidden=true] :is(path, text)').count()
+  expect(ids.length).toBeGreaterThanOrEqual(
+    staticMarkCount - (await page.locator('main button svg path').count()),
+  )
+  for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(ids).toContain(`member:${name}`)
+  expect(ids).toContain('member:n1:timer')
+  expect(ids).toContain('selection')
+  expect(text).not.toMatch(/oklch|var\(/)
+
+  expect(text).toContain('src:url(data:font/woff2;base64,')
+  expect(text).toMatch(/<text [^>]*font-size="22"[^>]*>n3 /)
+
+  const png = await save(page, 'PNG')
+  expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG')
+  const stage = await page.getByTestId('stage').boundingBox()
+  expect(png.bytes.readUInt32BE(16)).toBe(Math.round(2 * (stage?.width ?? 0)))
+  await site.close()
+})
+
+test('the sequence view exports its own marks', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=3s&play=0&view=sequence`)
+  await expect(page.getByTestId('sequence').getByText('n3').first()).toBeVisible()
+  await page.getByRole('button', { name: 'Export…' }).click()
+  await page.getByRole('button', { name: 'From the start' }).click()
+  const { name, bytes } = await save(page, 'SVG')
+  expect(name).toBe('etcdscope-sequence-0.000s-3.000s.svg')
+  const text = bytes.toString('utf8')
+  expect(text).toContain('>n3</text>')
+  expect(text).not.toContain('member:n1:timer')
+})
+
+test('a stretch exports as a video of the announced length, and the page stays where it is', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await openExport(page)
+  await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  const hash = await readTraceHash(page)
+  await page.getByRole('button', { name: 'Save video' }).click()
+  await expect(page.getByRole('progressbar')).toBeVisible()
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByText('Canceled.')).toBeVisible()
+
+  await page.getByLabel('From (seconds)').fill('3.5')
+  await expect(page.getByText('Choose a start and a later end between 0 and 3.000 s.')).toBeVisible()
+  await page.getByLabel('From (seconds)').fill('2.95')
+  await page.getByLabel('To (seconds)').fill('3')
+  await expect(page.getByText('About 2 s of the cluster view')).toBeVisible()
+  const { name, bytes } = await save(page, 'video')
+  expect(name).toMatch(/^etcdscope-cluster-2\.950s-3\.000s\.(mp4|webm)$/)
+  const file = new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS })
+  expect(await (await file.getPrimaryVideoTrack())?.getDisplayWidth()).toBe(1920)
+  expect(Math.round(await file.computeDuration())).toBe(2)
+  expect(await readTraceHash(page)).toBe(hash)
+})
+
+test('a browser without an encoder says so', async ({ page, site }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'))
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await openExport(page)
+  await page.getByRole('button', { name: 'Save video' }).click()
+  await expect(page.getByText('This browser cannot encode video here')).toBeVisible()
+})
+
+test('Teach exports the last election from its crash, with a slider for the image', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
+  await page.evaluate(`etcdscope.act('crash n3').then(() => etcdscope.seek('8s'))`)
+  await page.getByRole('banner').getByText('Teach', { exact: true }).click()
+  await page.getByRole('button', { name: 'Export for slides' }).click()
+  await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(page.getByLabel('From (seconds)')).toHaveValue('2.970')
+  await expect(page.getByRole('dialog').getByRole('img')).toHaveAccessibleName(/election|vote/i)
+  await page.getByRole('slider', { name: 'Moment', exact: true }).press('Home')
+  expect((await save(page, 'PNG')).name).toBe('etcdscope-cluster-2.970s.png')
+})

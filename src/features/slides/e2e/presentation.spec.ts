@@ -1,0 +1,202 @@
+import type { Locator, Page } from '@playwright/test'
+
+import { sampleDiagonal } from '../../../../tests/support/scale.ts'
+import { chooseFromMenu } from '../../../../e2e/user-actions.ts'
+import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
+import { storyTitle } from '../../../../e2e/story-title.ts'
+
+/** Tests presentation mode, and the layout and focus behavior that only the assembled page can show. */
+
+const PAUSED_HASH = 'v=1&t=12s&play=0'
+
+test('Space toggles playback after a tab is clicked, and popovers stay on screen', async ({ page, site }) => {
+  await page.goto(`${site}#${PAUSED_HASH}&panel=members&lang=zh`)
+  const table = page.getByRole('region', { name: '成员及其状态' })
+  await expect(table.getByRole('cell', { name: /^3\.\d+\.\d+$/ })).toHaveCount(5)
+  // No tab widens the panel by itself. At its full width, the table fits.
+  await page.getByRole('separator', { name: '视图宽度' }).press('Home')
+  await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
+
+  await page.getByRole('button', { name: 'English' }).click()
+  await page.getByRole('tab', { name: 'Disk' }).click()
+  await page.keyboard.press('Space')
+  const pauseButton = page
+    .getByRole('group', { name: 'Playback' })
+    .getByRole('button', { name: 'Pause', exact: true })
+  await expect(pauseButton).toBeVisible()
+  await page.keyboard.press('Space')
+  await expect(pauseButton).toHaveCount(0)
+
+  await page.setViewportSize({ width: 940, height: 620 })
+  for (const name of ['Jump to', 'More', 'More actions', 'Crash…']) {
+    await page.getByRole('button', { name, exact: true }).click()
+    await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
+    await page.keyboard.press('Escape')
+  }
+})
+
+test.describe('in presentation mode', () => {
+  test.use({ viewport: { width: 1366, height: 768 } })
+  const caption = (page: Page) => page.locator('[data-presentation] [data-caption]')
+
+  // These have a figure at their last step, but none at their first.
+  for (const name of sampleDiagonal(0, ['data-inconsistency', 'snapshot-restore']))
+    test(`the stage of ${name} has the same width at every step`, async ({ page, site }) => {
+      const widths = new Set<number | undefined>()
+      const figureCounts: number[] = []
+      for (const step of [1, 2, 3, 99]) {
+        await page.goto('about:blank')
+        await page.goto(`${site}#scene=${name}&step=${step}&present=1&motion=reduced`)
+        await expect(page.locator('[data-story=here]')).toBeVisible()
+        widths.add((await page.getByTestId('stage').boundingBox())?.width)
+        const figure = page.locator('[data-presentation] [data-drawn=figure]')
+        if (step === 99) await figure.waitFor()
+        figureCounts.push(await figure.count())
+      }
+      expect([figureCounts[0], figureCounts.at(-1)]).toEqual([0, 1])
+      expect(widths.size).toBe(1)
+    })
+
+  test('a presentation remote steps through a scene, and all text is large enough to read', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(`${site}#scene=up-to-date-log&step=3&motion=reduced`)
+    await expect(page.locator('[data-story=here]')).toBeVisible()
+    await chooseFromMenu(page, 'More', 'Present')
+    await expect(caption(page)).toContainText('for its vote')
+    expect(await findSmallText(page)).toEqual([])
+
+    await caption(page).getByRole('button', { name: 'vote' }).click()
+    await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
+    await page.keyboard.press('Escape')
+    const previousCaption = (await caption(page).textContent()) ?? ''
+    await page.keyboard.press('PageDown')
+    await expect(caption(page)).not.toHaveText(previousCaption)
+    await expect(page).toHaveURL(/#scene=up-to-date-log&step=4&motion=reduced&present=1$/)
+    expect(await findSmallText(page)).toEqual([])
+    await page.keyboard.press('PageUp')
+    await expect(caption(page)).toHaveText(previousCaption)
+
+    await page.keyboard.press('h')
+    await expect(caption(page)).toHaveCount(0)
+    await page.keyboard.press('h')
+    await page.keyboard.press('b')
+    await expect(page.getByRole('button', { name: /^The screen is black/ })).toBeVisible()
+    await page.keyboard.press('PageDown')
+    await expect(caption(page)).toHaveText(previousCaption)
+    await page.keyboard.press('l')
+    await expect(page.locator('[data-presentation]')).toHaveCount(0)
+    await expect(page.getByRole('banner')).toContainText(storyTitle('up-to-date-log'))
+    await expect(page).toHaveURL(/#scene=up-to-date-log&step=3&motion=reduced$/)
+  })
+
+  test('a playlist works with a presentation remote: no caption is skipped, injected faults do not block it, and it can go back', async ({
+    page,
+    site,
+  }) => {
+    const here = page.locator('[data-presentation] [data-story=here]')
+    const coming = page.locator('[data-presentation] [data-story=playing]')
+    await page.goto(`${site}#page=learn`)
+    await page.getByRole('button', { name: storyTitle('raft-lecture') }).click()
+    await page.getByRole('button', { name: 'Present', exact: true }).click()
+    await expect(caption(page)).toContainText('A single server stores')
+
+    await test.step('a transition shows only the author’s caption, and another key press skips to the next step', async () => {
+      await page.keyboard.press('PageDown')
+      await expect(coming.locator('[data-caption]')).toContainText('A single server stores')
+      await page.keyboard.press('PageDown')
+      await expect(caption(page)).toContainText('The server loses power')
+      await expect(page).toHaveURL(/scene=single-server&step=2&present=1$/)
+    })
+    await test.step('a reload stays in presentation mode, and stepping back enters the previous story', async () => {
+      await page.evaluate(() => (location.hash = '#playlist=raft-lecture&scene=two-replicas&present=1'))
+      await page.reload()
+      await expect(caption(page)).toContainText('Two servers store the same data')
+      await page.keyboard.press('PageUp')
+      await expect(caption(page)).toContainText('no such key')
+      await expect(here).toContainText('we need a second one')
+    })
+    await test.step('the presenter crashes a member, and Escape closes only the toolbar', async () => {
+      await page.keyboard.press('x')
+      await page.getByRole('toolbar').getByRole('button', { name: 'Crash' }).click()
+      await page.locator('button[data-member=n1]').click()
+      await expect(page.getByText('Press PageDown to return')).toBeVisible()
+      await page.keyboard.press('Escape')
+      await expect(page.getByRole('toolbar')).toHaveCount(0)
+      await page.keyboard.press('PageDown')
+      await expect(here).toBeVisible()
+      await page.keyboard.press('q')
+      await expect(
+        page.getByRole('img', { name: /#playlist=raft-lecture&scene=single-server&step=4$/ }),
+      ).toBeVisible()
+      await page.keyboard.press('q')
+    })
+    await test.step('the scene menu jumps to any scene', async () => {
+      await page.keyboard.press('j')
+      await page.keyboard.press('ArrowDown')
+      await page.keyboard.press('Enter')
+      await expect(page).toHaveURL(/scene=two-replicas&present=1$/)
+    })
+  })
+
+  test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {
+    await page.goto(`${site}#seed=12&t=1.2s&play=0&present=1`)
+    const captions: string[] = []
+    for (let i = 0; i < 3; i++) {
+      captions.push((await caption(page).textContent()) ?? '')
+      await page.keyboard.press('PageDown')
+      await expect(caption(page)).not.toHaveText(captions[i] ?? '')
+    }
+    expect(new Set(captions).size).toBe(3)
+    const here = await readTraceHash(page)
+    await page.waitForTimeout(400)
+    expect(await readTraceHash(page)).toBe(here)
+    await page.keyboard.press('PageUp')
+    await expect(caption(page)).toHaveText(captions[2] ?? '')
+  })
+})
+
+/** Returns the texts rendered smaller than 26 px. Single digits in messages and votes count as icons and are exempt. */
+function findSmallText(page: Page): Promise<readonly string[]> {
+  return page.locator('[data-presentation]').evaluate((room) => {
+    const zoom = (element: Element): number =>
+      (element as unknown as { currentCSSZoom: number }).currentCSSZoom
+    return [...room.querySelectorAll<HTMLElement | SVGTextElement>('*')].flatMap((element) => {
+      const hasOwnText = [...element.childNodes].some(
+        (node) => node.nodeType === 3 && node.textContent?.trim() !== '',
+      )
+      const isIcon = element instanceof SVGTextElement && /^\d?$/.test(element.textContent ?? '')
+      if (!hasOwnText || isIcon || element.getBoundingClientRect().width < 2) return []
+      const drawn = element instanceof SVGTextElement ? (element.getCTM()?.a ?? 1) : 1
+      const size = Number.parseFloat(getComputedStyle(element).fontSize) * zoom(element) * Math.abs(drawn)
+      return size < 25.5 ? [`${element.textContent ?? ''}: ${size.toFixed(1)} px`] : []
+    })
+  })
+}
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('the Keys and Members panels show three rows below their controls', async ({ page, site }) => {
+    await page.goto(`${site}#${PAUSED_HASH}&panel=members`)
+    const actions = await page.getByRole('region', { name: 'Cluster actions' }).boundingBox()
+    const spaceBelow = async (row: Locator): Promise<number> => {
+      const box = await row.boundingBox()
+      return (actions?.y ?? 0) - (box?.y ?? Infinity) - (box?.height ?? 0)
+    }
+    await expect.poll(() => spaceBelow(page.getByRole('rowheader', { name: 'n3' }))).toBeGreaterThanOrEqual(0)
+    await page.getByRole('tab', { name: 'Keys' }).tap()
+    await expect
+      .poll(() => spaceBelow(page.getByRole('button', { name: /^size/ }).first()))
+      .toBeGreaterThanOrEqual(0)
+  })
+})
+
+async function expectOnScreen(box: Locator): Promise<void> {
+  const margins = await box.evaluate((element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect()
+    return { left, top, right: innerWidth - right, bottom: innerHeight - bottom }
+  })
+  for (const margin of Object.values(margins)) expect(margin).toBeGreaterThanOrEqual(0)
+}

@@ -1,9 +1,0 @@
-import { ok, err } from '../../base/result.ts'
-import { decideLogTable } from '../../model/raft-logs/decide.ts'
-import { formatLogTableError, parseLogTable } from '../../model/raft-logs/table.ts'
-import type { QueryHandler } from '../query-handler.ts'
-
-export const handleDecideLogTable: QueryHandler<'decide-log-table'> = ({ text }) => {
-  const table = parseLogTable(text)
-  return table.ok ? ok(decideLogTable(table.value)) : err(formatLogTableError(table.error))
-}
