@@ -178,14 +178,6 @@ test('the language and the undo stack survive a reload', async ({ page, site }) 
   await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/down/)
 })
 
-test('leaving a drill early leaves its URL, and Back returns to it', async ({ page, site }) => {
-  await page.goto(`${site}#drill=2`)
-  await page.getByRole('banner').getByRole('button', { name: 'On call' }).click()
-  await expect(page).not.toHaveURL(/drill/)
-  await page.goBack()
-  await expect(page.getByRole('banner').getByRole('button', { name: 'On call' })).toBeVisible()
-})
-
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 

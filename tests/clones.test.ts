@@ -1,4 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
@@ -15,19 +14,9 @@ import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
 import { RunAnalyzer } from '../src/worker/run-analyzer.ts'
 import { parseGoldenRecording, readGoldenRecordings } from './recordings/play.ts'
 import { Rehearsal } from '../src/worker/plan/rehearsal.ts'
-import { SymptomTracker } from '../src/worker/panels/drill.ts'
+import { classesWithClone, findCloneables, findUncopiedFields } from './support/clone-fields.ts'
 
 const RECORDINGS = readGoldenRecordings().filter((_, index) => index % 40 === 0)
-
-type Cloneable = Record<string, unknown> & { clone(of?: unknown): Cloneable }
-
-/**
- * A sentinel that returns itself for every property and call, so that it survives any way of copying and can be found
- * in the copy.
- */
-const SENTINEL: unknown = new Proxy(() => SENTINEL, {
-  get: (_, name) => (name === Symbol.toPrimitive ? () => 1 : SENTINEL),
-})
 
 /** Fields that `clone` deliberately does not copy, grouped by reason. */
 const UNCOPIED_FIELDS: readonly string[] = [
@@ -50,11 +39,10 @@ test('every class with a clone method copies all of its fields', () => {
     run.runTo(posAtEndOfInstant(5_000_000))
     return run
   })
-  const all = reachable([
+  const found = findCloneables([
     ...runs,
     new CommittedLog(),
     new AlertEvaluator(),
-    new SymptomTracker(),
     new Rehearsal(
       RecordingPlayer.start({
         version: RECORDING_VERSION,
@@ -64,10 +52,8 @@ test('every class with a clone method copies all of its fields', () => {
       }).sim,
     ),
   ])
-  const found = new Map<string, Cloneable>()
-  for (const object of all) if (isCloneable(object)) found.set(object.constructor.name, object)
   found.delete(ObservedRun.name)
-  expect([...found.keys()].sort()).toEqual(classesWithClone())
+  expect([...found.keys()].sort()).toEqual(classesWithClone('src'))
   expect([...found.values()].flatMap(findUncopiedFields).sort()).toEqual([...UNCOPIED_FIELDS].sort())
 })
 
@@ -116,70 +102,4 @@ class ObservedRun {
   state(): unknown {
     return deepSnapshotObject([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
   }
-}
-
-/** Returns the fields of an object that its `clone` method fails to copy. */
-function findUncopiedFields(object: Cloneable): readonly string[] {
-  return Object.keys(object)
-    .filter((name) => {
-      const was = object[name]
-      const survives = (mark: unknown): boolean => {
-        object[name] = mark
-        try {
-          return isMarked(object.clone(SENTINEL)[name], mark)
-        } catch {
-          return false
-        } finally {
-          object[name] = was
-        }
-      }
-      return typeof was === 'boolean' ? ![true, false].every(survives) : !marksLike(was).some(survives)
-    })
-    .map((name) => `${object.constructor.name}.${name}`)
-}
-
-function marksLike(value: unknown): readonly unknown[] {
-  if (typeof value === 'number') return [4321]
-  if (typeof value === 'bigint') return [4321n]
-  if (typeof value === 'string') return ['marked']
-  if (Array.isArray(value)) return [[SENTINEL]]
-  if (value instanceof Map) return [new Map([[SENTINEL, SENTINEL]])]
-  if (value instanceof Set) return [new Set([SENTINEL])]
-  if (typeof value !== 'object' || value === null) return [SENTINEL]
-  return [SENTINEL, { ...value }, Object.fromEntries(Object.keys(value).map((name) => [name, SENTINEL]))]
-}
-
-/** Returns whether `value` is the sentinel, or a copy that contains only the sentinel. */
-function isMarked(value: unknown, mark: unknown): boolean {
-  if (value === mark || value === SENTINEL) return true
-  if (typeof value !== 'object' || value === null) return false
-  const parts = value instanceof Map || value instanceof Set ? [...value.keys()] : Object.values(value)
-  return parts.length > 0 && parts.every((part) => part === SENTINEL)
-}
-
-function isCloneable(object: object): object is Cloneable {
-  return 'clone' in object && Object.getPrototypeOf(object) !== Object.prototype
-}
-
-function reachable(roots: readonly object[]): ReadonlySet<object> {
-  const found = new Set<object>()
-  const next: unknown[] = [...roots]
-  while (next.length > 0) {
-    const object = next.pop()
-    if (typeof object !== 'object' || object === null || found.has(object)) continue
-    found.add(object)
-    if (object instanceof Map) next.push(...object.keys(), ...object.values())
-    else if (object instanceof Set) next.push(...object)
-    else if (!ArrayBuffer.isView(object)) next.push(...(Object.values(object) as unknown[]))
-  }
-  return found
-}
-
-function classesWithClone(): readonly string[] {
-  return readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts'))
-    .flatMap((path) => readFileSync(`src/${path}`, 'utf8').split(/^(?=(?:export )?class )/m))
-    .filter((text) => /^ {2}clone\(/m.test(text))
-    .flatMap((text) => /^(?:export )?class (\w+)/.exec(text)?.[1] ?? [])
-    .sort()
 }

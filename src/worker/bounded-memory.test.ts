@@ -8,28 +8,15 @@ import type {
   WorkerRequest,
 } from '../model/protocol/messages.ts'
 import type { PanelQuery } from '../model/protocol/view/panel.ts'
-import { defaultClusterConfig } from '../model/recording/config.ts'
-import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
 import { WorkerHost } from './host.ts'
 import { handlePanel } from './panels/handle-panel-query.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from './seekable-run.ts'
 import { sampleEvery } from '../../tests/support/scale.ts'
+import { BUSY, SMALL } from '../../tests/support/evicting-run.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
-
-const BUSY: Recording = {
-  version: RECORDING_VERSION,
-  seed: 7,
-  config: { ...defaultClusterConfig(3), workload: 10 },
-  inputs: [
-    { pos: { at: 10_000_001, seq: 0 }, input: { kind: 'crash', member: 'n1' } },
-    { pos: { at: 20_000_001, seq: 0 }, input: { kind: 'restart', member: 'n1' } },
-  ],
-}
-/** Limits that `BUSY` exceeds several times within two minutes. */
-const SMALL: RunLimits = { ...RUN_LIMITS, events: 8000, history: 5 * SECOND, keyframeBytes: 0 }
 
 /** Loads `BUSY` in a worker host that runs its slices synchronously. */
 function startWorker(limits: RunLimits) {
@@ -85,13 +72,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
       eventLog,
       segments,
     })
-    const queries: readonly PanelQuery[] = [
-      { about: 'drill' },
-      { about: 'write', request: 20 },
-      { about: 'members' },
-      { about: 'metrics', until: 120 * SECOND },
-      { about: 'scrape', member: 'n2' },
-    ]
+    const queries: readonly PanelQuery[] = [{ about: 'write', request: 20 }, { about: 'members' }]
     const seeks = sampleEvery(3, [120, 11, 70, 21, 119]).map((seconds) => ({
       ...shown(seek(at(seconds))),
       panels: queries.map((query) => send({ kind: 'panel', at: at(seconds), query })),

@@ -103,3 +103,8 @@ export function findFeatureCommand(id: string): FeatureCommand | undefined {
 export function listSlotComponents(name: SlotName): readonly ComponentType[] {
   return features.flatMap(({ slots }) => slots?.[name] ?? [])
 }
+
+/** Returns whether a feature provides the on-call screen, which a story that hides its cluster needs. */
+export function canShowDrills(): boolean {
+  return listSlotComponents('drill-cover').length > 0
+}

@@ -41,6 +41,8 @@ export interface PlayheadMethods {
    * A fraction in `to.at` is the phase of that instant's hold.
    */
   seek(to: Pos): Promise<void>
+  /** Returns the position of the playhead, for a query about the displayed moment. */
+  currentPos(): Pos
   /** Pauses playback and moves to the next or previous landmark, such as an election. */
   seekLandmark(direction: 'next' | 'previous', what: JumpToEventKind): Promise<void>
   scrubStart(): void
@@ -91,6 +93,7 @@ export function createPlayheadMethods(
       modes.send({ type: 'PAUSE' })
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
     },
+    currentPos: () => frames.currentPos(),
     seek: (to) => {
       // A jump within the loaded frames must not overtake an earlier seek that the worker is still answering.
       const seeking = lastSeek.then(async () => {

@@ -10,13 +10,11 @@ import { buildConsoleView } from './console.ts'
 import { buildDataDirDownload } from './data-dir.ts'
 import { buildDiskView } from './disk.ts'
 import { buildSequenceData } from './sequence.ts'
-import { buildDrillSymptoms } from './drill.ts'
 import { buildKeysPanelResponse } from './keys.ts'
 import { buildRequestLifecycle } from './request-lifecycle.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import { buildMemberStatusList } from './members.ts'
 import { buildMessageDetails } from './message.ts'
-import { buildMetricsView, renderMetricsEndpointText } from './metrics.ts'
 import { buildDbPagesView } from './pages.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
@@ -74,21 +72,8 @@ export function handlePanelQuery(
       return run === null
         ? err({ why: 'no-run' })
         : ok({ about: 'message', message: buildMessageDetails(run.run, sim, query.id) })
-    case 'metrics':
-      return run === null
-        ? err({ why: 'no-run' })
-        : ok({ about: 'metrics', metrics: buildMetricsView(run, query.until) })
-    case 'scrape':
-      return run === null
-        ? err({ why: 'no-run' })
-        : withMember(sim, query.member, ({ name }) => ({
-            about: 'scrape',
-            text: renderMetricsEndpointText(run, sim, name),
-          }))
     case 'sequence':
       return ok({ about: 'sequence', sequence: buildSequenceData(sim, query, run?.at.at) })
-    case 'drill':
-      return run === null ? err({ why: 'no-run' }) : ok({ about: 'drill', drill: buildDrillSymptoms(run) })
     case 'why':
       return run === null
         ? err({ why: 'no-run' })

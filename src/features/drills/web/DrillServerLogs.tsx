@@ -1,6 +1,6 @@
 import { useT } from '../../../web/i18n/use-t.ts'
 import { useApp } from '../../../web/session/session-context.tsx'
-import type { GroupedLogLine } from '../../../model/protocol/view/drill.ts'
+import type { GroupedLogLine } from '../model/symptoms.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { createMemberIdReplacer } from '../../../web/ui/panels/members/server-lines.ts'
 import styles from './OnCallLayout.module.css'

@@ -1,5 +1,5 @@
 import { useT } from '../../../web/i18n/use-t.ts'
-import type { DrillSymptoms } from '../../../model/protocol/view/drill.ts'
+import type { DrillSymptoms } from '../model/symptoms.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import styles from './OnCallLayout.module.css'
 import { drillTexts } from '../i18n/drill-texts.ts'

@@ -5,8 +5,8 @@ import { proseToTextParts } from '../../../web/i18n/prose-parts.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { selectPlaybackMode } from '../../../web/session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../../web/session/session-context.tsx'
-import type { MetricsChartId } from '../../../model/metrics/charts.ts'
-import type { DrillSymptoms } from '../../../model/protocol/view/drill.ts'
+import type { MetricsChartId } from '../model/charts.ts'
+import type { DrillSymptoms } from '../model/symptoms.ts'
 import { requestConsoleFocus } from '../../../web/ui/kit/console-focus.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/kit/RichText.tsx'
@@ -16,7 +16,7 @@ import { ConsolePanel } from '../../../web/ui/panels/console/ConsolePanel.tsx'
 import { groupAlerts } from './metrics/alert-groups.ts'
 import { describeAlert } from './metrics/AlertList.tsx'
 import { MetricsCharts } from './metrics/MetricsCharts.tsx'
-import { usePanelQuery, usePanelQueryAt } from '../../../web/ui/panels/use-panel-query.ts'
+import { usePlayheadQuery } from '../../../web/ui/panels/use-panel-query.ts'
 import { startFrameLoop } from '../../../web/ui/stage/frame-loop.ts'
 import { DrillStagePlaceholder } from './DrillStagePlaceholder.tsx'
 import type { OnCallDrill } from './drill.ts'
@@ -26,6 +26,7 @@ import { formatMinutesSeconds, createDrillTimeFormatter } from './wall-clock.ts'
 import { DrillWriteStatus } from './DrillWriteStatus.tsx'
 import { drillTexts } from '../i18n/drill-texts.ts'
 import { metricsTexts } from '../i18n/metrics-texts.ts'
+import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
 
 const CHARTS: readonly MetricsChartId[] = ['leader', 'writes', 'puts', 'fsync', 'sends']
 
@@ -38,10 +39,10 @@ export function IncidentDashboard({ drill }: { readonly drill: OnCallDrill }) {
   const now = useApp(({ moment }) => moment?.pos.at ?? alertPos.at)
   const hasApp = useApp(({ run }) => (run.recording?.config.workload ?? 0) > 0)
   const seenTo = useApp(({ run }) => run.seenTo)
-  const response = usePanelQuery({ about: 'drill' })
-  const metrics = usePanelQuery({ about: 'metrics', until: seenTo })
+  const response = usePlayheadQuery('symptoms', (kind, at) => session.query({ kind, at }))
+  const metrics = usePlayheadQuery(seenTo, (until, at) => session.query({ kind: 'metrics', at, until }))
   const clientView = typeof response === 'string' ? null : response
-  const isHealthy = clientView === null ? null : areWritesHealthy(clientView.view.drill)
+  const isHealthy = clientView === null ? null : areWritesHealthy(clientView.view)
   // The stage normally runs the frame loop, but it is hidden here.
   useEffect(() => startFrameLoop(session, () => true), [session])
   // The incident keeps running, so resume after an idle pause.
@@ -66,7 +67,7 @@ export function IncidentDashboard({ drill }: { readonly drill: OnCallDrill }) {
           <DrillStagePlaceholder />
           {clientView !== null && hasApp && (
             <DrillWriteStatus
-              view={clientView.view.drill}
+              view={clientView.view}
               isHealthy={isHealthy}
               now={clientView.at.at}
               clock={clock}
@@ -77,7 +78,7 @@ export function IncidentDashboard({ drill }: { readonly drill: OnCallDrill }) {
         <section className={styles.metrics} hidden={isHidden('metrics')}>
           {metrics !== null && typeof metrics !== 'string' && (
             <MetricsCharts
-              charts={metrics.view.metrics.charts}
+              charts={metrics.view.charts}
               to={Math.max(now, seenTo)}
               tickOrigin={alertPos.at}
               formatTime={(at) => clock(at).slice(0, 5)}
@@ -88,7 +89,7 @@ export function IncidentDashboard({ drill }: { readonly drill: OnCallDrill }) {
         <div className={styles.console} hidden={isHidden('console')}>
           <ConsolePanel note={phone && <ConsoleHint />} />
         </div>
-        <DrillServerLogs lines={clientView?.view.drill.logs ?? []} clock={clock} hidden={isHidden('logs')} />
+        <DrillServerLogs lines={clientView?.view.logs ?? []} clock={clock} hidden={isHidden('logs')} />
         <div className={styles.line}>
           <time>{clock(now)}</time>
           <i />
@@ -148,7 +149,8 @@ function AlertBanner({ drill }: { readonly drill: OnCallDrill }) {
     step: { note, values },
     story,
   } = drill
-  const alertsAtStart = usePanelQueryAt({ about: 'metrics', until: 0 }, alertPos)?.metrics.alerts ?? []
+  const metrics = useWorkerQuery({ kind: 'metrics', at: alertPos, until: 0 }, useSession().query).data
+  const alertsAtStart = metrics?.ok === true ? metrics.value.alerts : []
   const group = groupAlerts(alertsAtStart, alertPos.at).find(({ name }) => name === alert)
   return (
     <section className={styles.alert} role="alert">

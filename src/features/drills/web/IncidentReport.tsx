@@ -16,6 +16,7 @@ import { findFirstMutatingInputPos, buildIncidentTimeline } from './incident-tim
 import styles from './IncidentReport.module.css'
 import { formatMinutesSeconds, createDrillTimeFormatter } from './wall-clock.ts'
 import { drillTexts } from '../i18n/drill-texts.ts'
+import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
 
 /**
  * Report shown after a drill: what went wrong, what the user did and the shortest fix. Each timeline entry seeks to its
@@ -35,7 +36,8 @@ export function IncidentReport({
   const clock = createDrillTimeFormatter(drill)
   const recording = useApp(({ run }) => run.recording)
   const typed = usePanelQueryAt({ about: 'console' }, revealedAt)?.console.lines ?? []
-  const unanswered = usePanelQueryAt({ about: 'drill' }, revealedAt)?.drill.unanswered ?? null
+  const symptoms = useWorkerQuery({ kind: 'symptoms', at: revealedAt }, session.query).data
+  const unanswered = symptoms?.ok === true ? symptoms.value.unanswered : null
   const acted = recording === null ? null : findFirstMutatingInputPos(recording, alertPos)
   const after = (pos: Pos): string => formatMinutesSeconds(pos.at - alertPos.at)
   const steps = [

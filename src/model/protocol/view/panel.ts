@@ -1,7 +1,6 @@
 import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
-import type { DrillSymptoms, DrillQuery } from './drill.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
 import type { KeysPanelResponse, KeysPanelQuery } from './keys.ts'
 import type { DbPagesView, DbPagesQuery } from './pages.ts'
@@ -9,7 +8,6 @@ import type { WhyCardData } from '../../claims/why-card.ts'
 import type { SourceLineDecision } from '../../claims/code-decision.ts'
 import type { MemberStatusList, MemberStatusQuery } from './members.ts'
 import type { MessageDetails, MessageDetailsQuery } from './message.ts'
-import type { MetricsView, MetricsQuery, MetricsScrapeQuery } from './metrics.ts'
 import type { WhyCardQuery } from './why.ts'
 import type { WriteStage } from './write-stages.ts'
 
@@ -31,9 +29,6 @@ export type PanelQuery =
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
   | MemberStatusQuery
   | MessageDetailsQuery
-  | MetricsQuery
-  | MetricsScrapeQuery
-  | DrillQuery
   | SequenceQuery
   | WhyCardQuery
 
@@ -48,11 +43,7 @@ export type PanelResponse =
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'members'; readonly members: MemberStatusList }
   | { readonly about: 'message'; readonly message: MessageDetails | null }
-  | { readonly about: 'metrics'; readonly metrics: MetricsView }
-  /** The member's `/metrics` text, or null if it does not respond. */
-  | { readonly about: 'scrape'; readonly text: string | null }
   | { readonly about: 'sequence'; readonly sequence: SequenceData }
-  | { readonly about: 'drill'; readonly drill: DrillSymptoms }
   /** The why-card and its source line. Each is null if there is nothing to explain. */
   | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: SourceLineDecision | null }
 

@@ -1,5 +1,5 @@
 import type { AlertName } from '../../../../model/metrics/alert-rules.ts'
-import type { MetricsChartId } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId } from '../../model/charts.ts'
 import { pluralize } from '../../../../web/i18n/en/phrases.ts'
 
 /** Preformatted parameters of an alert description: the affected members and the value that triggered it. */

@@ -1,5 +1,5 @@
 import type { AlertName } from '../../../../model/metrics/alert-rules.ts'
-import type { MetricsChartId } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId } from '../../model/charts.ts'
 import type { TranslatedCatalog } from '../../../../web/i18n/catalog.ts'
 import type { AlertTextParams, texts as en } from '../en/metrics.ts'
 

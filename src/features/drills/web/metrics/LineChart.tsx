@@ -1,4 +1,4 @@
-import type { MetricsChartId, ChartData, ChartSeries } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId, ChartData, ChartSeries } from '../../model/charts.ts'
 import { useT } from '../../../../web/i18n/use-t.ts'
 import {
   createYScale,

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react'
 
 import { useT } from '../../../../web/i18n/use-t.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
-import type { MetricsChartId, ChartData as ChartsView, ChartData } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId, ChartData as ChartsView, ChartData } from '../../model/charts.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../../../model/position.ts'
 import { usePlayheadEffect } from '../../../../web/ui/kit/use-playhead-effect.ts'
 import { ChartFrame } from './ChartFrame.tsx'

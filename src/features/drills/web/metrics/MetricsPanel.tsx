@@ -4,7 +4,7 @@ import { ALERT_RULES } from '../../../../model/metrics/alert-rules.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
-import { usePanelQuery } from '../../../../web/ui/panels/use-panel-query.ts'
+import { usePlayheadQuery } from '../../../../web/ui/panels/use-panel-query.ts'
 import { downloadBlob } from '../../../../web/ui/kit/download-blob.ts'
 import { AlertList } from './AlertList.tsx'
 import { MetricsCharts } from './MetricsCharts.tsx'
@@ -15,9 +15,10 @@ import { metricsTexts } from '../../i18n/metrics-texts.ts'
 export function MetricsPanel() {
   const t = useT()
   const m = useT(metricsTexts)
+  const session = useSession()
   const seenTo = useApp(({ run }) => run.seenTo)
   const members = useApp(({ moment }) => moment?.world.members)
-  const response = usePanelQuery({ about: 'metrics', until: seenTo })
+  const response = usePlayheadQuery(seenTo, (until, at) => session.query({ kind: 'metrics', at, until }))
   if (response === null) return <p className={styles.panel}>{t('panel.loading')}</p>
   if (typeof response === 'string')
     return (
@@ -25,7 +26,7 @@ export function MetricsPanel() {
         {response}
       </p>
     )
-  const { charts, alerts } = response.view.metrics
+  const { charts, alerts } = response.view
   const { at } = response.at
   return (
     <section className={styles.panel} aria-label={t('panel.metrics')}>
@@ -74,9 +75,9 @@ function SaveButton({ member }: { readonly member: Name }) {
   const m = useT(metricsTexts)
   const session = useSession()
   const save = async (): Promise<void> => {
-    const response = await session.queryPanel({ about: 'scrape', member })
+    const response = await session.query({ kind: 'scrape', at: session.currentPos(), member })
     if (!response.ok) return session.showError(response.error)
-    const { text } = response.value.view
+    const text = response.value
     if (text === null) return session.showNotice('error', m('silent', { member }))
     downloadBlob(new Blob([text], { type: 'text/plain' }), `${member}-metrics.txt`)
   }

@@ -1,6 +1,6 @@
 import { line, range, scaleLinear } from 'd3'
 
-import type { ChartData, ChartSeries } from '../../../../model/metrics/charts.ts'
+import type { ChartData, ChartSeries } from '../../model/charts.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
 /** Charts use percentage coordinates (0 to 100) and are stretched to fit. */

@@ -4,7 +4,7 @@ import { format } from 'd3'
 import { humanBytes } from '../../../../base/human-bytes.ts'
 import type { CatalogTranslator } from '../../../../web/i18n/catalog.ts'
 import { formatList, formatLocalizedDuration } from '../../../../web/i18n/format.ts'
-import type { MetricsChartId, ChartSeries } from '../../../../model/metrics/charts.ts'
+import type { MetricsChartId, ChartSeries } from '../../model/charts.ts'
 import type { metricsTexts } from '../../i18n/metrics-texts.ts'
 
 export type MetricsTranslator = CatalogTranslator<typeof metricsTexts>

@@ -1,14 +1,12 @@
-import { idToHex } from '../../base/id64.ts'
-import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { buildMetricsCharts } from '../../model/metrics/charts.ts'
-import { formatMetrics } from '../../model/metrics/format-metrics.ts'
-import type { MetricsView } from '../../model/protocol/view/metrics.ts'
-import type { Name } from '../../model/name.ts'
-import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
-import { AlertEvaluator } from '../../model/metrics/alerts.ts'
-import type { MetricsScrape } from '../../model/metrics/metrics-scraper.ts'
-import type { SeekableRun } from '../seekable-run.ts'
-import type { RunWithPosition } from './run-at-moment.ts'
+import { idToHex } from '../../../base/id64.ts'
+import { buildMetricsCharts } from '../model/charts.ts'
+import { formatMetrics } from '../../../model/metrics/format-metrics.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import { AlertEvaluator } from '../../../model/metrics/alerts.ts'
+import type { MetricsScrape } from '../../../model/metrics/metrics-scraper.ts'
+import type { SeekableRun } from '../../../worker/seekable-run.ts'
+import { err, ok } from '../../../base/result.ts'
+import { withRun, type QueryHandler } from '../../../worker/query-handler.ts'
 
 /** Number of columns in a chart, each a few pixels wide. */
 const COLUMNS = 120
@@ -36,17 +34,16 @@ export function scrapeRun(
   return { scrapes, alerts }
 }
 
-export function buildMetricsView({ run, at }: RunWithPosition, until: SimMicros): MetricsView {
+/** Builds the dashboard's charts and alerts. */
+export const handleMetrics: QueryHandler<'metrics'> = withRun(({ at, until }, run) => {
   const { scrapes, alerts } = scrapeRun(run, Math.max(at.at, until))
-  return { charts: buildMetricsCharts(scrapes, COLUMNS), alerts: alerts.at(at.at) }
-}
+  return ok({ charts: buildMetricsCharts(scrapes, COLUMNS), alerts: alerts.at(at.at) })
+})
 
-/** Returns a member's /metrics output at the given position, or null if it is down. */
-export function renderMetricsEndpointText(
-  { run, at }: RunWithPosition,
-  sim: Simulation,
-  member: Name,
-): string | null {
+/** Formats a member's `/metrics` output. Fails if there is no such member. */
+export const handleScrape: QueryHandler<'scrape'> = withRun(({ at, member }, run) => {
+  const sim = run.simAt(at)
+  if (!sim.members.some(({ name }) => name === member)) return err({ why: 'no-member', member })
   const process = run.metrics.at(at).read(at.at).get(member) ?? null
-  return process === null ? null : formatMetrics(process, (name) => idToHex(sim.member(name).id))
-}
+  return ok(process === null ? null : formatMetrics(process, (name) => idToHex(sim.member(name).id)))
+})

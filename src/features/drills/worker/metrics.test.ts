@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 
-import { firingAlerts } from '../../model/metrics/alerts.ts'
-import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { SeekableRun } from '../seekable-run.ts'
+import { firingAlerts } from '../../../model/metrics/alerts.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
+import { SeekableRun } from '../../../worker/seekable-run.ts'
 import { scrapeRun } from './metrics.ts'
 
 const SECOND: SimMicros = 1_000_000

@@ -1,5 +1,5 @@
-import type { GroupedLogLine } from '../../model/protocol/view/drill.ts'
-import type { TraceEventOf } from '../../model/events/trace.ts'
+import type { GroupedLogLine } from '../model/symptoms.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
 
 /** Collects server log lines, merging a member's repeated lines that differ only in their numbers. */
 export class RepeatedLogLineGrouper {

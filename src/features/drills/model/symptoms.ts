@@ -1,11 +1,7 @@
-import type { Name } from '../../name.ts'
-import type { SimMicros } from '../../position.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
 
-/** A query for what an on-call engineer can see of the cluster during a drill. */
-export interface DrillQuery {
-  readonly about: 'drill'
-}
-
+/** The state of the cluster as an on-call engineer sees it during a drill. */
 export interface DrillSymptoms {
   /** The start time of each of the app's pending writes, oldest first. */
   readonly waiting: readonly SimMicros[]

@@ -1,11 +1,15 @@
 import type { Page } from '@playwright/test'
 
-import { sampleDiagonal } from '../tests/support/scale.ts'
-import { locatePageLink, forEachInputDevice } from './user-actions.ts'
-import { findVisualProblems } from './visual-checks.ts'
-import { findUntranslatedText } from './translation-checks.ts'
-import { openVisualTestPage, applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
-import { expect, test } from './site.ts'
+import { sampleDiagonal } from '../../../../tests/support/scale.ts'
+import { locatePageLink, forEachInputDevice } from '../../../../e2e/user-actions.ts'
+import { findVisualProblems } from '../../../../e2e/visual-checks.ts'
+import { findUntranslatedText } from '../../../../e2e/translation-checks.ts'
+import {
+  openVisualTestPage,
+  applyDisplaySettings,
+  type DisplaySettings,
+} from '../../../../e2e/visual-page.ts'
+import { expect, test } from '../../../../e2e/site.ts'
 
 const DISPLAYS: readonly DisplaySettings[] = [
   { width: 1440, height: 900, touch: false, theme: 'light', lang: 'en' },
@@ -85,4 +89,12 @@ test('a drill fits every screen size, before and after the stage is revealed', a
     }
   }
   await page.context().close()
+})
+
+test('leaving a drill early leaves its URL, and Back returns to it', async ({ page, site }) => {
+  await page.goto(`${site}#drill=2`)
+  await page.getByRole('banner').getByRole('button', { name: 'On call' }).click()
+  await expect(page).not.toHaveURL(/drill/)
+  await page.goBack()
+  await expect(page.getByRole('banner').getByRole('button', { name: 'On call' })).toBeVisible()
 })

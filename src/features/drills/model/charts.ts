@@ -1,9 +1,9 @@
-import type { Name } from '../name.ts'
-import type { SimMicros } from '../position.ts'
-import { FAILED_GRPC_CODES } from './alert-rules.ts'
-import { histogramQuantile, type Histogram } from './histogram.ts'
-import type { ProcessMetrics } from './process-metrics.ts'
-import type { MetricsScrape } from './metrics-scraper.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import { FAILED_GRPC_CODES } from '../../../model/metrics/alert-rules.ts'
+import { histogramQuantile, type Histogram } from '../../../model/metrics/histogram.ts'
+import type { ProcessMetrics } from '../../../model/metrics/process-metrics.ts'
+import type { MetricsScrape } from '../../../model/metrics/metrics-scraper.ts'
 
 /**
  * A chart on the metrics dashboard.

@@ -1,23 +1,24 @@
-import type { TraceEvent } from '../../model/events/trace.ts'
-import type { DrillSymptoms } from '../../model/protocol/view/drill.ts'
-import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { SimMicros } from '../../model/position.ts'
-import type { SeekableRun } from '../seekable-run.ts'
-import { TraceFold } from '../trace-fold.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import type { DrillSymptoms } from '../model/symptoms.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { SeekableRun } from '../../../worker/seekable-run.ts'
+import { TraceFold } from '../../../worker/trace-fold.ts'
 import { RepeatedLogLineGrouper } from './folded-lines.ts'
-import type { RunWithPosition } from './run-at-moment.ts'
+import { ok } from '../../../base/result.ts'
+import { withRun, type QueryHandler } from '../../../worker/query-handler.ts'
 
 const MAX_LOG_LINES = 60
 
 const FOLDS = new WeakMap<SeekableRun, TraceFold<SymptomTracker>>()
 
-/** Builds the drill panel's view: the state of the background client's writes and the recent server log lines. */
-export function buildDrillSymptoms({ run, at }: RunWithPosition): DrillSymptoms {
+/** Returns the state of the background client's writes and the recent server log lines. */
+export const handleSymptoms: QueryHandler<'symptoms'> = withRun(({ at }, run) => {
   const fold = FOLDS.get(run) ?? new TraceFold(run, new SymptomTracker())
   FOLDS.set(run, fold)
   const { waiting, writes, logs } = fold.at(at)
-  return { ...writes, waiting: [...waiting.values()], logs: logs.last(MAX_LOG_LINES) }
-}
+  return ok({ ...writes, waiting: [...waiting.values()], logs: logs.last(MAX_LOG_LINES) })
+})
 
 export class SymptomTracker {
   constructor(

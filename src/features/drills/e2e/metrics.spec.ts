@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 
-import { waitForLeader } from './user-actions.ts'
-import { expect, test } from './site.ts'
+import { waitForLeader } from '../../../../e2e/user-actions.ts'
+import { expect, test } from '../../../../e2e/site.ts'
 
 /** Tests the charts and alerts of the Metrics panel. */
 
