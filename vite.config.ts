@@ -12,14 +12,24 @@ import * as features from './src/features/build.ts'
 import { bootScriptPlugin } from './tools/build/boot-script.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
+import { otherLangs, DEFAULT_LANG } from './src/base/lang.ts'
+import { paintWorkerPlugin, RENDERER_CHUNK } from './tools/build/paint-worker.ts'
 
 /**
  * Keeps everything that an entry needs at startup in one chunk. The default splitting produced 60 chunks, which wasted
  * bytes on importing each other.
  */
-const SINGLE_STARTUP_CHUNK: Rolldown.CodeSplittingOptions = {
-  groups: [{ name: 'start', tags: ['$initial'] }],
+const STARTUP_CHUNK: Rolldown.CodeSplittingGroup = {
+  name: 'start',
+  tags: ['$initial'],
+  test: (id) => !id.endsWith('painter.ts'),
 }
+
+/** One chunk per translation for the texts that every visit needs: the language pack and the features' labels. */
+const LANGUAGE_CHUNKS = otherLangs(DEFAULT_LANG).map((lang) => ({
+  name: `lang-${lang}`,
+  test: new RegExp(`i18n.${lang}.(language|labels)[.]ts$`),
+}))
 
 /**
  * Modules that need no Vite transform, directly or through their imports. In tests Node runs them directly, which is
@@ -37,7 +47,8 @@ export default defineConfig({
   plugins: [
     react(),
     guideChunksPlugin(),
-    classicChunksPlugin(['MainLayout']),
+    paintWorkerPlugin(),
+    classicChunksPlugin(['renderer']),
     workerFallbackPlugin(),
     customElementPlugin(),
     ...Object.values<Plugin>(features),
@@ -49,16 +60,15 @@ export default defineConfig({
     plugins: () => [classicChunksPlugin()],
     rolldownOptions: {
       output: {
-        entryFileNames: ({ name }) => `assets/${name === 'main' ? 'worker' : name}-[hash].js`,
+        entryFileNames: 'assets/worker-[hash].js',
         chunkFileNames: 'assets/part-engine-[name]-[hash].js',
-        codeSplitting: SINGLE_STARTUP_CHUNK,
+        codeSplitting: { groups: [STARTUP_CHUNK] },
       },
     },
   },
   build: {
     target: 'es2022',
     modulePreload: false,
-    cssCodeSplit: false,
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
@@ -71,7 +81,7 @@ export default defineConfig({
         format: 'es',
         entryFileNames: 'assets/page-[hash].js',
         chunkFileNames: ({ facadeModuleId }) => `assets/${chunkName(facadeModuleId ?? '')}-[hash].js`,
-        codeSplitting: SINGLE_STARTUP_CHUNK,
+        codeSplitting: { groups: [RENDERER_CHUNK, STARTUP_CHUNK, ...LANGUAGE_CHUNKS] },
       },
     },
   },
@@ -97,10 +107,9 @@ export default defineConfig({
   },
 })
 
-/** Names a lazy chunk after its entry module, or a language's chunk after its folder. */
+/** Names a lazy chunk after its entry module, or the guide's chunk after its folder. */
 function chunkName(moduleId: string): string {
-  const [, lang] = /\/i18n\/([^/]+)\/language\.ts$/.exec(moduleId) ?? []
-  if (lang !== undefined) return `part-lang-${lang}`
+  if (moduleId.endsWith('painter.ts')) return 'painter'
   const [, guideLang, kind] = /\/guide\/([^/]+)\/index\.md\?(pages|loaders)$/.exec(moduleId) ?? []
   if (guideLang !== undefined) return `part-${kind}-${guideLang}`
   return moduleId.endsWith('&alone') ? 'story-[name]' : 'part-[name]'

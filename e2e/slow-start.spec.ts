@@ -64,10 +64,18 @@ test.describe('on a first visit', () => {
     expect(failures.errors.splice(0)).toEqual(['broken'])
   })
 
-  test('a page script that fails to load replaces the poster with an error', async ({ page, site }) => {
-    await page.route('**/assets/page-*.js', (route) => route.abort())
-    await page.goto(site)
-    await expect(page.getByRole('alert')).toContainText('The page could not be loaded.')
-    await expect(page.locator('#poster')).toHaveCount(0)
-  })
+  for (const script of ['page', 'part-renderer'])
+    test(`a ${script} script that fails to load replaces the poster with an error`, async ({
+      page,
+      site,
+      failures,
+    }) => {
+      await page.route(`**/assets/${script}-*.js`, (route) => route.abort())
+      await page.goto(site)
+      await expect(page.getByRole('alert')).toContainText('The page could not be loaded.')
+      await expect(page.locator('#poster')).toHaveCount(0)
+      expect(failures.errors.splice(0)).toEqual(
+        script === 'page' ? [] : [expect.stringContaining('could not be loaded')],
+      )
+    })
 })

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { createServer } from 'node:http'
 import { readFile, stat } from 'node:fs/promises'
 import { extname, join, normalize, resolve, sep } from 'node:path'
@@ -60,7 +61,10 @@ async function handleRequest({ root, prefix, headers, render }, request, respons
       file = join(file, 'index.html')
     const body = await readFile(file).catch(() => render(file.slice(base.length + 1).replaceAll(sep, '/')))
     if (body === null) return fail(response, 404, headers)
-    response.writeHead(200, {
+    // Like any static host, let the browser reuse a file. The page and the paint worker both load the renderer.
+    const etag = `"${createHash('sha1').update(body).digest('hex')}"`
+    response.writeHead(request.headers['if-none-match'] === etag ? 304 : 200, {
+      etag,
       'content-type': MIME_TYPES[extname(file)] ?? 'application/octet-stream',
       ...headers,
     })

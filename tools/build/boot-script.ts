@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 import { bundleScript, contentHashedFileName } from './bundle-script.ts'
 import { DEFAULT_LANG, otherLangs } from '../../src/base/lang.ts'
 
-/** Builds `src/web/boot/main.ts` into a script that runs before the first paint, and adds it and the font preloads to `index.html`. */
+/** Builds `src/web/boot/main.ts` into a script that runs before the first paint, and adds it and the preloads to `index.html`. */
 export function bootScriptPlugin(): Plugin {
   return {
     name: 'first-script',
@@ -24,7 +24,7 @@ export function bootScriptPlugin(): Plugin {
           SCRIPT_URLS: {
             page: urlOf('page'),
             worker: urlOf('worker'),
-            layout: urlOf('part-MainLayout'),
+            renderer: urlOf('part-renderer'),
             tour: urlOf('part-TourStrip'),
             ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`part-lang-${lang}`)])),
           },
@@ -34,6 +34,7 @@ export function bootScriptPlugin(): Plugin {
         const preloads = files
           .filter((name) => /(inter|jetbrains-mono)-latin.*woff2$/.test(name))
           .map((name) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="./${name}">`)
+        preloads.unshift(`<link rel="preload" as="script" href="${urlOf('part-renderer')}">`)
         page.source = String(page.source)
           .replace('<link rel="stylesheet"', `${preloads.join('')}$&`)
           .replace('<body>', `$&<script src="./${fileName}"></script>`)

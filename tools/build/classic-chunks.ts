@@ -8,34 +8,32 @@ import { parseSync, type ESTree, type Plugin, type Rolldown } from 'vite'
  * so the initial load is one script.
  *
  * The source must never reassign a binding that one chunk exports to another after that chunk has run.
- * @param selfContained Names of lazy chunks whose files also get a copy of the chunks that they import, so that they
- *   load in one request.
+ * @param shared Names of chunks that stay in files of their own, so that several entries can use one download.
  */
-export function classicChunksPlugin(selfContained: readonly string[] = []): Plugin {
+export function classicChunksPlugin(shared: readonly string[] = []): Plugin {
   return {
     name: 'classic-parts',
     apply: 'build',
     enforce: 'post',
-    // Classic chunks are not preloaded, so replace Vite's `import()` helper with one that only calls its argument.
     transform: {
       filter: { id: PRELOAD_HELPER },
-      handler: () => ({ code: 'export const __vitePreload = (load) => load()', map: null }),
+      handler: () => ({ code: PRELOAD_HELPER_CODE, map: null }),
     },
-    generateBundle(_options, bundle) {
-      const chunks = Object.values(bundle).filter((output) => output.type === 'chunk')
-      for (const chunk of chunks) chunk.code = toClassicScript(chunk)
-      for (const chunk of chunks.filter(({ name }) => selfContained.includes(name))) {
-        const initial = chunks
+    generateBundle: {
+      // After Vite has listed the style sheets of each `import()`.
+      order: 'post',
+      handler(_options, bundle) {
+        const chunks = Object.values(bundle).filter((output) => output.type === 'chunk')
+        for (const chunk of chunks) chunk.code = toClassicScript(chunk)
+        const inlined = chunks
           .filter(({ isEntry }) => isEntry)
-          .flatMap((entry) => [entry, ...staticImportsOf(entry, bundle)])
-        for (const imported of staticImportsOf(chunk, bundle))
-          if (imported !== chunk && !initial.includes(imported)) chunk.code += imported.code
-      }
-      for (const entry of chunks.filter(({ isEntry }) => isEntry)) {
-        const first = staticImportsOf(entry, bundle)
-        entry.code = `${loaderCode()}${first.map(({ code }) => code).join('')}${entry.code}${startCode(entry.fileName)}\n`
-        for (const { fileName } of first) Reflect.deleteProperty(bundle, fileName)
-      }
+          .flatMap((entry) => {
+            const first = staticImportsOf(entry, bundle).filter(({ name }) => !shared.includes(name))
+            entry.code = `${loaderCode()}${first.map(({ code }) => code).join('')}${entry.code}${startCode(entry.fileName)}\n`
+            return first
+          })
+        for (const { fileName } of inlined) Reflect.deleteProperty(bundle, fileName)
+      },
     },
     transformIndexHtml: {
       order: 'post',
@@ -48,6 +46,30 @@ export function classicChunksPlugin(selfContained: readonly string[] = []): Plug
 }
 
 const PRELOAD_HELPER = /vite\/preload-helper/
+
+/**
+ * Replaces Vite's `import()` helper, whose CORS requests fail on `file://`. It loads a chunk together with its style sheets.
+ * A sheet that failed is requested again by the next import that needs it.
+ */
+const PRELOAD_HELPER_CODE = `
+const sheets = new Map()
+function loadSheet(href) {
+  if (!sheets.has(href) && ![...document.styleSheets].some((sheet) => sheet.href === href))
+    sheets.set(href, new Promise((onload, reject) => {
+      const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload })
+      link.onerror = () => {
+        link.remove()
+        sheets.delete(href)
+        reject(new Error(href + ' could not be loaded.'))
+      }
+      document.head.append(link)
+    }))
+  return sheets.get(href)
+}
+export async function __vitePreload(load, files = [], importer) {
+  const [chunk] = await Promise.all([load(), ...files.map((file) => loadSheet(new URL(file, importer).href))])
+  return chunk
+}`
 
 /**
  * Returns the code that runs the entry. A page is not notified of a rejected promise in its worker, so `reportError`
@@ -70,7 +92,7 @@ function staticImportsOf(
   const first: Rolldown.OutputChunk[] = []
   for (const name of names) {
     const chunk = bundle[name]
-    if (chunk?.type !== 'chunk') throw new Error(`Two entries import ${name}, or it is not a chunk.`)
+    if (chunk?.type !== 'chunk') throw new Error(`${name} is not a chunk.`)
     first.push(chunk)
     for (const needed of chunk.imports) names.add(needed)
   }

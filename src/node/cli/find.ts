@@ -15,7 +15,8 @@ import { isArticle, BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../model/sto
 import { getFlag, type ParsedArgs } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { readGuide } from './read-guide.ts'
-import { getLanguagePack, getTranslator } from '../../web/i18n/translator.ts'
+import { getTranslator } from '../../web/i18n/translator.ts'
+import { referenceTexts } from '../../web/i18n/reference-texts.ts'
 
 /** One search result. */
 interface SearchRow {
@@ -41,7 +42,7 @@ export function searchGuideCommand(args: ParsedArgs, io: CommandIo): number {
   const results =
     files.length > 0
       ? searchLogFiles(files)
-      : ok(searchGuide(text, readGuide(queryLang), getLanguagePack(queryLang)))
+      : ok(searchGuide(text, readGuide(queryLang), referenceTexts(queryLang)))
   if (!results.ok) return usageError(io, results.error)
   const { hits, messages, isOutput } = results.value
   const hitRows = hits.map((hit) => toRow(hit, lang))
@@ -96,7 +97,7 @@ function toMessageRow({ id, phrase, count }: MessageMatch, lang: Lang): MessageR
 }
 
 function toRow(hit: SearchHit, lang: Lang): SearchRow {
-  const { glossary, citedRules } = getLanguagePack(lang)
+  const { glossary, citedRules } = referenceTexts(lang)
   const t = getTranslator(lang)
   const row = (title: string): SearchRow => ({ id: hit.id, kind: hit.kind, title })
   switch (hit.kind) {

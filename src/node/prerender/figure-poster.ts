@@ -21,6 +21,7 @@ import {
   storyCommandsUpTo,
   type NamedRequest,
 } from '../../web/ui/panels/subject/figure-data.ts'
+import { storyFigureTexts } from '../../web/i18n/story-figure-texts.ts'
 
 /** The figure that a story's `show` line asks for, as text: a table, followed by requests and their results. */
 export interface PosterFigure {
@@ -44,7 +45,7 @@ export function buildPosterFigure(
   step: StoryStep,
   still: StillFrame,
 ): PosterFigure | null {
-  const t = createCatalogTranslator('storyFigure', story.lang)
+  const t = createCatalogTranslator(storyFigureTexts, story.lang)
   const { world, keySpaces = {} } = still
   const members = world.members.filter(isVoterOrLearner)
   const names = ['', ...members.map(({ name }) => name)]

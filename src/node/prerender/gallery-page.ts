@@ -14,6 +14,7 @@ import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { parseBugCatalogPage } from '../../model/story/bug-catalog-page.ts'
 import { html, type SafeHtml } from './html.ts'
 import type { StaticGuidePage } from './page-template.ts'
+import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
 
 /** The path at which `docs/embed.md` has authors serve the site. */
 const INSTALL_PATH = '/etcdscope/'
@@ -28,7 +29,7 @@ interface GalleryFigure {
 /** Builds the gallery: every embeddable figure with a preview and its snippets. `gallery.js` makes its buttons work. */
 export function buildGalleryPage(guide: Guide): StaticGuidePage {
   const { lang } = guide
-  const t = createCatalogTranslator('gallery', lang)
+  const t = createCatalogTranslator(galleryTexts, lang)
   const playgrounds = PLAYGROUND_VIEWS.map((view) => ({
     title: t(view),
     attributes: playgroundAttributes(view),
@@ -89,7 +90,7 @@ function listStorySections(guide: Guide) {
 }
 
 function renderFigure({ title, attributes, poster }: GalleryFigure, lang: Lang): SafeHtml {
-  const t = createCatalogTranslator('gallery', lang)
+  const t = createCatalogTranslator(galleryTexts, lang)
   const query = new URLSearchParams(Object.fromEntries(attributes)).toString()
   return html`<article>
     <h3>${title}</h3>

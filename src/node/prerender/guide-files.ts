@@ -18,7 +18,7 @@ import { renderGuidePage } from './page-template.ts'
 import { drawStepPoster } from './poster-scene.ts'
 import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
-import { getLanguagePack } from '../../web/i18n/translator.ts'
+import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** A generated static file, with its path relative to the site root. */
 export interface PrerenderedFile {
@@ -141,7 +141,7 @@ function bugCardFiles(
   const texts = [
     title,
     proseToText(description),
-    getLanguagePack(lang).catalogs.guidePages[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
+    guidePageTexts(lang)[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
       releases,
     }),
     String(entry.bug.issue),

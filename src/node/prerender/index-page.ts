@@ -3,6 +3,7 @@ import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { html } from './html.ts'
 import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { storyHref } from './story-pages.ts'
+import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
 
 /** Builds the guide's index page, which links to every story by section. */
 export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuidePage {
@@ -15,7 +16,7 @@ export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuide
     liveParams: {},
     hasPreviewImage: false,
     body: html` <p class="answer">${t('indexSays')}</p>
-      <p><a href="gallery.html">${createCatalogTranslator('gallery', lang)('link')}</a></p>
+      <p><a href="gallery.html">${createCatalogTranslator(galleryTexts, lang)('link')}</a></p>
       ${groups.map(
         ({ title, links }) =>
           html`<h2>${title}</h2>

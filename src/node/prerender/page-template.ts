@@ -3,11 +3,12 @@ import { type Lang, LANGUAGES, LANGS, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../web/i18n/translator.ts'
 import { html, type SafeHtml } from './html.ts'
+import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
-export type GuidePageTranslator = CatalogTranslator<'guidePages'>
+export type GuidePageTranslator = CatalogTranslator<typeof guidePageTexts>
 
 export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
-  return createCatalogTranslator('guidePages', lang)
+  return createCatalogTranslator(guidePageTexts, lang)
 }
 
 /** Returns the URL with which a static page links to the app. */

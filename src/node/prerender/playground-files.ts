@@ -12,6 +12,7 @@ import { serializePoster, type PosterDrawing } from '../../web/ui/embed-dialog/p
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
 import { drawRunPoster } from './poster-scene.ts'
+import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */
 export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {
@@ -19,7 +20,7 @@ export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDr
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: at, sideView }] })
   return {
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
-    sentence: createCatalogTranslator('guidePages', lang)('playground', { view }),
+    sentence: createCatalogTranslator(guidePageTexts, lang)('playground', { view }),
   }
 }
 

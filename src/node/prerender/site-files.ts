@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { DEFAULT_LANG, LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath, storyPosterPath } from '../../embed/element/frame-url.ts'
 import { loadGlossary } from '../../web/i18n/story-texts.ts'
-import { getTranslator } from '../../web/i18n/translator.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import {
   listPrerenderedStories,
@@ -17,6 +16,7 @@ import { renderGuidePage } from './page-template.ts'
 import { buildHexPalettes } from './palette.ts'
 import { prerenderPlaygroundFiles } from './playground-files.ts'
 import { staticStoryBaseName } from './story-pages.ts'
+import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
 interface Renderer {
@@ -70,7 +70,7 @@ export async function loadPrerenderedSite(site: string | null, fontUrl: string):
   const guide = readGuide(DEFAULT_LANG)
   const anchors = LANGS.map(
     (lang) =>
-      `<a href="guide/${lang}/index.html" lang="${LANGUAGES[lang].tag}">${getTranslator(lang)('guidePages.noscriptLink')}</a>`,
+      `<a href="guide/${lang}/index.html" lang="${LANGUAGES[lang].tag}">${guidePageTexts(lang).noscriptLink}</a>`,
   )
   return {
     options,

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { helpTexts as en } from '../i18n/en/help.ts'
+import type { texts as en } from '../i18n/en/help.ts'
 import { useT } from '../i18n/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
@@ -13,6 +13,7 @@ import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
 import { StageLegend } from './StageLegend.tsx'
 import { useSetPreference } from './use-set-preference.ts'
+import { helpTexts } from '../i18n/help-texts.ts'
 
 interface Shortcut {
   readonly keys: readonly string[]
@@ -56,7 +57,7 @@ const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
-  const tHelp = useT('help')
+  const tHelp = useT(helpTexts)
   const hasKeys = !useMediaQuery(TOUCH_MEDIA_QUERY)
   const title = hasKeys ? t('shell.help') : tHelp('titleTouch')
   return (
@@ -85,7 +86,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Note on which parts follow the selected etcd release and which are simulated. */
 function SimulationNote() {
-  const tHelp = useT('help')
+  const tHelp = useT(helpTexts)
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
     <p className={styles.models}>{tHelp('models', { version: resolveRelease(release) })}</p>
@@ -93,7 +94,7 @@ function SimulationNote() {
 }
 
 function ShortcutList({ title, rows }: { readonly title: string; readonly rows: readonly Shortcut[] }) {
-  const tHelp = useT('help')
+  const tHelp = useT(helpTexts)
   return (
     <section>
       <h3>{title}</h3>
@@ -117,7 +118,7 @@ const THEMES: readonly ThemeSetting[] = ['auto', 'light', 'dark']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
-  const tHelp = useT('help')
+  const tHelp = useT(helpTexts)
   const choose = useSetPreference()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
   const [letters, setLetters] = useState(letterShortcutsSetting.on)

@@ -5,11 +5,8 @@ import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
 import { listFeatures, listSlotComponents } from '../session/features.ts'
 import { useMediaQuery, PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
+import { MainLayout } from './MainLayout.tsx'
 
-/** Loads the normal layout, which an embed does without. On other pages, the boot script has already requested it. */
-export const loadMainLayout = async () => (await import('./MainLayout.tsx')).MainLayout
-
-const MainLayout = lazyComponent(loadMainLayout)
 const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx')).EmbedScreen)
 
 /** Lays out a page that shows a run. Presentation mode and embeds replace the normal layout, which is `children`. */

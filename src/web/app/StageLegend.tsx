@@ -3,10 +3,11 @@ import { buildLegendMember, LEGEND_SIZE } from '../scene/legend.ts'
 import { useWorldWithoutTimers } from '../session/session-context.tsx'
 import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
 import styles from './HelpDialog.module.css'
+import { legendTexts } from '../i18n/legend-texts.ts'
 
 /** Explains the stage, beside a member that is drawn by the same code. */
 export function StageLegend() {
-  const t = useT('legend')
+  const t = useT(legendTexts)
   const world = useWorldWithoutTimers()
   return (
     <section className={styles.legend}>

@@ -6,11 +6,12 @@ import { useT } from '../i18n/use-t.ts'
 import { Playlists } from '../ui/learn/Playlists.tsx'
 import styles from './TeachPage.module.css'
 import { useCommands, type OfferedCommand } from '../ui/kit/use-commands.ts'
+import { galleryTexts } from '../i18n/gallery-texts.ts'
 
 /** The content of the Teach page: the features' tools, which start from the user's run, and the playlists. */
 export function TeachPage() {
   const t = useT('teach')
-  const gallery = useT('gallery')
+  const gallery = useT(galleryTexts)
   const tools = useCommands('teach')
   return (
     <section className={styles.teach}>

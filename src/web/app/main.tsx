@@ -6,9 +6,8 @@ import { sleepWhileOffScreen } from '../session/sleep.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
-import { loadMainLayout } from './RunScreen.tsx'
-import { loadTranslations } from '../i18n/texts.ts'
 import { installFeatures } from '../session/features.ts'
+import { tryLoadTranslations } from '../i18n/texts.ts'
 import './tokens.css'
 import './page.css'
 
@@ -19,7 +18,7 @@ const reactRoot = createRoot(root)
 const session = withEmbedLocks(createSessionFromUrl())
 const render = (): void => reactRoot.render(<App session={session} />)
 const { lang, embed } = session.store.getState().view
-// Render even if a chunk fails to load: the page then reports the error, in English if necessary.
-void Promise.allSettled([loadTranslations(lang), embed === null ? loadMainLayout() : null]).then(render)
+// Render even if the language fails to load: the page then reports the error in English.
+void tryLoadTranslations(lang).then(render)
 removePosterWhenReady(root, session)
 if (embed !== null) sleepWhileOffScreen()

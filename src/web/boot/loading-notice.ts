@@ -7,9 +7,9 @@ const SLOW_AFTER_MS = 8000
 /**
  * Shows a notice while loading takes long, and an error if the page script fails to load or throws while it starts. The notice only informs: nothing is ever
  * canceled for being slow.
- * @param pageScript The `src` attribute of the page script.
+ * @param pageScripts The URLs of the scripts without which the page cannot start.
  */
-export function showNoticeOnSlowLoad(lang: Lang, pageScript: string): void {
+export function showNoticeOnSlowLoad(lang: Lang, pageScripts: readonly string[]): void {
   const notice = Object.assign(document.createElement('p'), { id: 'loading-notice', lang })
   const show = (role: 'status' | 'alert', text: string): void => {
     notice.setAttribute('role', role)
@@ -32,7 +32,8 @@ export function showNoticeOnSlowLoad(lang: Lang, pageScript: string): void {
     'error',
     (event: Event) => {
       const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
-      if (url !== new URL(pageScript, location.href).href || html.dataset.etcdscope !== 'loading') return
+      const isPageScript = pageScripts.some((script) => url === new URL(script, location.href).href)
+      if (!isPageScript || html.dataset.etcdscope !== 'loading') return
       clearTimeout(timer)
       removeLoadingPoster()
       show('alert', getLoadingTexts(lang).failed)

@@ -12,7 +12,7 @@ import { LANGUAGES, LANGS, type Lang } from '../../base/lang.ts'
 
 /** Defined by `tools/build/boot-script.ts`. The default language has no script of its own. */
 declare const SCRIPT_URLS: Readonly<
-  Record<'page' | 'worker' | 'layout' | 'tour', string> & Partial<Record<Lang, string>>
+  Record<'page' | 'renderer' | 'worker' | 'tour', string> & Partial<Record<Lang, string>>
 >
 
 globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
@@ -24,17 +24,16 @@ const view = loadViewPreferences()
 const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
 const story = storyIdFromUrl(params)
 
-// Download it alongside the page script, which would request it only once it runs.
-if (!params.has('embed')) preload(SCRIPT_URLS.layout)
-showNoticeOnSlowLoad(lang, SCRIPT_URLS.page)
+// Download the language alongside the page script, which would request it only once it runs.
+const texts = SCRIPT_URLS[lang]
+if (texts !== undefined) preload(texts)
+showNoticeOnSlowLoad(lang, [SCRIPT_URLS.page, SCRIPT_URLS.renderer])
 if (story !== null) {
   applyThemeAndLanguage()
   showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
 } else if (shouldStartTour()) {
   applyThemeAndLanguage()
   preload(SCRIPT_URLS.tour)
-  const texts = SCRIPT_URLS[lang]
-  if (texts !== undefined) preload(texts)
   showFirstVisitPoster(lang)
 }
 

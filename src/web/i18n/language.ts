@@ -21,13 +21,11 @@ export interface LanguagePack {
   readonly locale: LocaleConventions
   readonly phrases: PhraseFormatters
   readonly catalogs: { readonly [A in keyof Catalogs]: TranslatedCatalog<Catalogs[A]> }
-  readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind
-  readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
   readonly storage: StorageTexts
   readonly facts: {
     readonly [K in ClusterStateClaim['kind']]: StateClaimTemplate<
@@ -35,5 +33,11 @@ export interface LanguagePack {
     >
   }
   readonly story: StoryWording
+}
+
+/** The glossary and the texts of why-cards, which a language folder exports from `reference.ts`. */
+export interface ReferenceTexts {
+  readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
+  readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
   readonly citedRules: Readonly<Record<WhyCardRuleId, WhyCardRuleText>>
 }

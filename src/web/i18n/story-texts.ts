@@ -5,8 +5,7 @@ import type { Guide } from '../../model/story/guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../model/story/source.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import { getLanguagePack } from './translator.ts'
-import { loadTranslations } from './texts.ts'
+import { loadTranslations, withTranslations } from './texts.ts'
 
 export interface Glossary {
   readonly lang: Lang
@@ -14,8 +13,9 @@ export interface Glossary {
 }
 
 export async function loadGlossary(lang: Lang): Promise<Glossary> {
+  const { referenceTexts } = await withTranslations(import('./reference-texts.ts'))
   await loadTranslations(lang)
-  return { lang, terms: getLanguagePack(lang).glossary }
+  return { lang, terms: referenceTexts(lang).glossary }
 }
 
 /**

@@ -1,4 +1,4 @@
-export const consoleTexts = {
+export const texts = {
   transcript: 'Commands and their output',
   empty:
     'A terminal connected to the cluster. Type etcdctl commands, with or without the word etcdctl. Without --endpoints, a command goes to the first running member, whose name appears next to it. Endpoints lists each member’s address.',

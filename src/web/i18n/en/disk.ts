@@ -7,7 +7,7 @@ interface Point {
 
 const entries = (n: number): string => pluralize(n, 'entry', 'entries')
 
-export const disk = {
+export const texts = {
   member: 'Disk to show',
   file: 'File',
   bytes: (p: { bytes: string }) => `${p.bytes} B`,

@@ -48,7 +48,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
   'db-row': 'db row',
 }
 
-export const embedDialogTexts = {
+export const texts = {
   title: 'Embed in your page',
   close: 'Close',
 

@@ -1,4 +1,4 @@
-export const failoverChartTexts = {
+export const texts = {
   title: 'The leader crashes. How long does failover take?',
   legend: 'Each dot is a run. Click one to watch it.',
   real: 'Blue: the first election had no winner. Hollow: real etcd.',

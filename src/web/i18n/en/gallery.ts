@@ -1,5 +1,5 @@
 /** Texts of the static gallery page, and of the links to it. */
-export const galleryTexts = {
+export const texts = {
   link: 'Embed a figure in your own page',
   linkAbout: 'Browse the gallery, and copy a snippet for HTML, Hugo or MDX.',
   title: 'Gallery of figures',

@@ -1,5 +1,5 @@
 /** Texts for the static guide pages, which can be indexed, printed and shared without running the simulation. */
-export const staticGuideTexts = {
+export const texts = {
   home: 'etcdscope, a complete etcd cluster in a browser tab',
   open: 'Open it in etcdscope',
   /** Link to the guide on the page for browsers without JavaScript. */

@@ -1,4 +1,4 @@
-export const helpTexts = {
+export const texts = {
   keysGroupTime: 'Time',
   keysGroupCluster: 'Cluster',
   keySpace: 'Space',

@@ -1,6 +1,6 @@
 import { pluralize } from './phrases.ts'
 
-export const keys = {
+export const texts = {
   title: 'Keys',
   views: 'Key views',
   timeline: 'Timeline',

@@ -15,12 +15,8 @@ import { notableEventLabels } from './captions/notable-event.ts'
 import { catalogs } from './catalogs.ts'
 import { idleCaption } from './captions/idle.ts'
 import { entryStatusCaption } from './captions/entry.ts'
-import { electionExplanations } from './explain/elections.ts'
 import * as facts from './explain/facts.ts'
 import { logExplanations } from './explain/logs.ts'
-import { memberAndClientExplanations } from './explain/machines.ts'
-import { CITED_RULE_TEXTS } from './explain/rules.ts'
-import { glossaryEntries } from './glossary.ts'
 import { clientInputTexts } from './inputs/client.ts'
 import { diskInputTexts } from './inputs/disk.ts'
 import { networkInputTexts } from './inputs/network.ts'
@@ -34,7 +30,6 @@ export const texts: LanguagePack = {
   locale,
   phrases,
   catalogs,
-  glossary: glossaryEntries,
   captions: {
     ...clientCaptions,
     ...diskCaptions,
@@ -55,11 +50,6 @@ export const texts: LanguagePack = {
     ...networkInputTexts,
     ...diskInputTexts,
     ...clientInputTexts,
-  },
-  explanations: {
-    ...electionExplanations,
-    ...logExplanations,
-    ...memberAndClientExplanations,
   },
   storage: storageTexts,
   facts: {
@@ -84,5 +74,4 @@ export const texts: LanguagePack = {
     came: facts.writeOutcomeFact,
   },
   story: storyWording,
-  citedRules: CITED_RULE_TEXTS,
 }

@@ -1,4 +1,4 @@
-export const legendTexts = {
+export const texts = {
   title: 'Legend',
   rows: 'Each disc is a member, and its rows are the last entries of its log. A row is hatched until it is on disk, outlined until it is committed, and then filled with the color of its term. The gauge shows how full the open WAL segment is.',
   ring: 'The ring is the election timer. Heartbeats refill it, and a follower starts an election when it runs out. A leader wears a crown, and gets a ring only while it hears from no majority. A dashed disc is down, or is a learner.',

@@ -1,4 +1,4 @@
-export const newClusterTexts = {
+export const texts = {
   title: 'New cluster',
   members: 'Members',
   membersOf: (p: { n: number; spare: number }) =>

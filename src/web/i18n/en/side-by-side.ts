@@ -1,4 +1,4 @@
-export const sideBySideTexts = {
+export const texts = {
   which: 'Run to show',
   hasBug: 'has the bug',
   hasFix: 'has the fix',

@@ -1,5 +1,5 @@
 /** English strings of the figures that stories display with `show`. */
-export const storyFigure = {
+export const texts = {
   members: 'Members',
   showPicture: 'Show the stage',
   hidePicture: 'Hide the stage',

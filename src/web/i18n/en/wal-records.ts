@@ -1,4 +1,4 @@
-export const walRecordTexts = {
+export const texts = {
   strip: (p: { file: string; records: number; bytes: number }) =>
     `Records of ${p.file}: ${p.records} in ${p.bytes} bytes`,
   diesInCrash: 'lost in a crash',

@@ -6,6 +6,7 @@ import type { WhyCardTemplate, ExplainedClaimKind } from './explanation-template
 import { getLanguagePack } from '../translator.ts'
 import { isStorageEvent } from '../../../model/events/storage-topics.ts'
 import { formatStorageText } from '../captions/storage-caption.ts'
+import { referenceTexts } from '../reference-texts.ts'
 
 /** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
 export function formatWhyCard(
@@ -17,7 +18,8 @@ export function formatWhyCard(
       title: formatStorageText(subject, 'question', lang),
       text: formatStorageText(subject, 'answer', lang),
     }
-  const { explanations, locale } = getLanguagePack(lang)
+  const { explanations } = referenceTexts(lang)
+  const { locale } = getLanguagePack(lang)
   const template = explanations[subject.kind as ExplainedClaimKind] as unknown as WhyCardTemplate<
     Claim['kind']
   >

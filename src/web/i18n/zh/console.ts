@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { consoleTexts as en } from '../en/console.ts'
+import type { texts as en } from '../en/console.ts'
 
-export const consoleTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   transcript: '命令和输出',
   empty:
     '连着这个集群的终端。输入 etcdctl 命令，etcdctl 这个词可以省掉。不加 --endpoints，就问第一个在运行的成员，命令旁边会标明问的是哪个；各成员的地址，看“端点”。',

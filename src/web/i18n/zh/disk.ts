@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { disk as en } from '../en/disk.ts'
+import type { texts as en } from '../en/disk.ts'
 
-export const disk: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   member: '看谁的磁盘',
   file: '文件',
   bytes: (p) => `${p.bytes} B`,

@@ -1,5 +1,5 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { embedDialogTexts as en } from '../en/embed-dialog.ts'
+import type { texts as en } from '../en/embed-dialog.ts'
 import { formatList } from './phrases.ts'
 
 const ITEM_NOUNS: Readonly<Record<string, string>> = {
@@ -14,7 +14,7 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
   'db-row': 'db 行',
 }
 
-export const embedDialogTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   title: '放进你的网页',
   close: '关闭',
 

@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { failoverChartTexts as en } from '../en/failover-chart.ts'
+import type { texts as en } from '../en/failover-chart.ts'
 
-export const failoverChartTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   title: '领导者宕机，多久才有下一个？',
   legend: '一个点是一次运行，点一下就能看。',
   real: '蓝点：第一轮没选出来，又投了一轮。空心：真实 etcd 的三十次宕机。',

@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { galleryTexts as en } from '../en/gallery.ts'
+import type { texts as en } from '../en/gallery.ts'
 
-export const galleryTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   link: '把动态图嵌入你的网页',
   linkAbout: '浏览图库，复制 HTML、Hugo 或 MDX 代码。',
   title: '图库',

@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { staticGuideTexts as en } from '../en/guide-pages.ts'
+import type { texts as en } from '../en/guide-pages.ts'
 
-export const staticGuideTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   home: 'etcdscope：整个 etcd 集群，就在一个浏览器标签页里',
   open: '在 etcdscope 中打开',
   noscriptLink: '问答',

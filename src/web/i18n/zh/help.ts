@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { helpTexts as en } from '../en/help.ts'
+import type { texts as en } from '../en/help.ts'
 
-export const helpTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   keysGroupTime: '时间',
   keysGroupCluster: '集群',
   keySpace: '空格',

@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { keys as en } from '../en/keys.ts'
+import type { texts as en } from '../en/keys.ts'
 
-export const keys: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   title: '键',
   views: '键的视图',
   timeline: '时间线',

@@ -1,7 +1,7 @@
-import type { newClusterTexts as en } from '../en/new-cluster.ts'
+import type { texts as en } from '../en/new-cluster.ts'
 import type { TranslatedCatalog } from '../catalog.ts'
 
-export const newClusterTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   title: '新建集群',
   members: '成员',
   membersOf: (p) => (p.spare === 0 ? `${p.n} 个，一个也不能宕机` : `${p.n} 个，任意 ${p.spare} 个宕机都行`),

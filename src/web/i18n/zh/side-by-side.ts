@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { sideBySideTexts as en } from '../en/side-by-side.ts'
+import type { texts as en } from '../en/side-by-side.ts'
 
-export const sideBySideTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   which: '看哪一次运行',
   hasBug: '有这个 bug',
   hasFix: '已修复',

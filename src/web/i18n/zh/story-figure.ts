@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { storyFigure as english } from '../en/story-figure.ts'
+import type { texts as english } from '../en/story-figure.ts'
 
-export const storyFigure: TranslatedCatalog<typeof english> = {
+export const texts: TranslatedCatalog<typeof english> = {
   members: '成员',
   showPicture: '展开集群图',
   hidePicture: '收起集群图',

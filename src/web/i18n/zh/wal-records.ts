@@ -1,7 +1,7 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { walRecordTexts as en } from '../en/wal-records.ts'
+import type { texts as en } from '../en/wal-records.ts'
 
-export const walRecordTexts: TranslatedCatalog<typeof en> = {
+export const texts: TranslatedCatalog<typeof en> = {
   strip: (p) => `${p.file} 的记录：${p.records} 条，共 ${p.bytes} 字节`,
   diesInCrash: '一断电就没了',
   setAside: '预留的空位',

@@ -11,10 +11,11 @@ import controls from '../kit/controls.module.css'
 import { walRecordTitle, type WalByteViewTranslator } from './bytes-texts.ts'
 import styles from './WalRecordHexDump.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { walRecordTexts } from '../../i18n/wal-records-texts.ts'
 
 /** Shows a WAL record as a hex dump next to its decoded fields. Hovering over either highlights the other. */
 export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) {
-  const t = useT('walRecords')
+  const t = useT(walRecordTexts)
   const [hovered, setHovered] = useState<number | null>(null)
   const { item, bytes, fields } = card
   const term = item.entry?.term ?? item.state?.term ?? item.snapshot?.term ?? 0

@@ -13,6 +13,7 @@ import {
   WAL_STRIP_END_PADDING,
 } from './strip-geometry.ts'
 import { pathBaseName } from '../../i18n/captions/caption-data.ts'
+import { walRecordTexts } from '../../i18n/wal-records-texts.ts'
 
 export interface WalRecordStripProps {
   readonly strip: WalStripView
@@ -43,7 +44,7 @@ export interface WalRecordStripProps {
  */
 export function WalRecordStrip(props: WalRecordStripProps) {
   const { strip, scale, selectedOffset, linked, isPreallocated } = props
-  const t = useT('walRecords')
+  const t = useT(walRecordTexts)
   const id = useId()
   const scroller = useStripScroll(props)
   const width = walStripWidth(strip, scale)
@@ -233,7 +234,7 @@ function StripBackground({
   readonly id: string
   readonly isPreallocated: boolean
 }): ReactNode {
-  const t = useT('walRecords')
+  const t = useT(walRecordTexts)
   const { bytes, durableBytes, broken, items } = strip
   const end = bytes * scale
   const cursor = durableBytes * scale

@@ -1,7 +1,8 @@
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import type { WalRecordGroup, WalStripRecord, WalStripItem } from '../../../model/protocol/view/bytes.ts'
+import type { walRecordTexts } from '../../i18n/wal-records-texts.ts'
 
-export type WalByteViewTranslator = CatalogTranslator<'walRecords'>
+export type WalByteViewTranslator = CatalogTranslator<typeof walRecordTexts>
 
 export function isWalRecordGroup(item: WalStripItem): item is WalRecordGroup {
   return 'records' in item

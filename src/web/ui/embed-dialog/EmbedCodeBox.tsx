@@ -12,10 +12,11 @@ import { useT } from '../../i18n/use-t.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import styles from './EmbedDialog.module.css'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 /** Shows the embed code in a choice of formats, with a copy button. */
 export function EmbedCodeBox({ snippet }: { readonly snippet: EmbedSnippet }) {
-  const t = useT('embedDialog')
+  const t = useT(embedDialogTexts)
   const [kind, setKind] = useState<SnippetFormat>('html')
   /** The code copied last, and whether copying succeeded. */
   const [copied, setCopied] = useState<readonly [code: string, done: boolean] | null>(null)

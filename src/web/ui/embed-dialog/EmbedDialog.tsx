@@ -21,12 +21,13 @@ import {
 import { EmbedPreview } from './EmbedPreview.tsx'
 import { useEmbedDialogSpec } from './use-embed-content.ts'
 import { CommandButtons } from '../kit/CommandButtons.tsx'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 /**
  * Dialog for embedding the open story, the current moment or a playground in another page, with options, a live preview and the code.
  */
 export function EmbedDialog({ onClose }: { readonly onClose: () => void }) {
-  const t = useT('embedDialog')
+  const t = useT(embedDialogTexts)
   const page = useT()
   const [embedOptions, setEmbedOptions] = useState<EmbedOptions>(DEFAULT_EMBED_OPTIONS)
   const content = useEmbedDialogSpec(embedOptions)

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { buildEmbedIframeUrl, EMBED_HEIGHT } from '../../../embed/element/frame-url.ts'
 import { useT } from '../../i18n/use-t.ts'
 import styles from './EmbedDialog.module.css'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 /** Live preview of the embed, in this page's theme and language. */
 export function EmbedPreview({
@@ -12,7 +13,7 @@ export function EmbedPreview({
   readonly attributes: ReadonlyMap<string, string>
   readonly site: string
 }) {
-  const t = useT('embedDialog')
+  const t = useT(embedDialogTexts)
   const url = useDebounced(
     buildEmbedIframeUrl(site, {
       attribute: (name) => attributes.get(name) ?? null,

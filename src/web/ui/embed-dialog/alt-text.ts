@@ -4,6 +4,7 @@ import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../scene/mark.ts'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 const MAX_REVISIONS = 4
 /** The kinds of drawn item that best explain a word of the caption, best first. Other kinds come last. */
@@ -11,7 +12,7 @@ const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal
 
 /** Describes a still frame for people who cannot see it. */
 export function buildAltText({ world, inside }: StillFrame, selected: string | null, lang: Lang): string {
-  const t = createCatalogTranslator('embedDialog', lang)
+  const t = createCatalogTranslator(embedDialogTexts, lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
     const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
@@ -58,7 +59,7 @@ export function addCaptionSubjects(
   marks: readonly Mark[],
   lang: Lang,
 ): string {
-  const t = createCatalogTranslator('embedDialog', lang)
+  const t = createCatalogTranslator(embedDialogTexts, lang)
   const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
   const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
   const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))

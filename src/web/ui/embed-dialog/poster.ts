@@ -12,6 +12,7 @@ import type { Mark, ColorToken } from '../../scene/mark.ts'
 import { buildStillFrameScene } from '../../scene/still-scene.ts'
 import { marksToSvg, marksToSvgElements } from '../../scene/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
 export const POSTER_SIZE: StageSize = { width: 720, height: 480 }
@@ -80,7 +81,7 @@ export function drawStagePoster(
     wide: draw(wideSize),
     narrow: draw(NARROW_POSTER_SIZE),
     alt: buildAltText(still, selected, lang),
-    sentence: caption ?? createCatalogTranslator('embedDialog', lang)('run', { seconds }),
+    sentence: caption ?? createCatalogTranslator(embedDialogTexts, lang)('run', { seconds }),
   }
 }
 

@@ -16,6 +16,7 @@ import { buildHighlights } from '../kit/build-highlights.ts'
 import { createHexColorResolver } from '../stage/print-stage.ts'
 import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
 import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
+import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
 export interface EmbedContent {
@@ -37,7 +38,7 @@ export interface EmbedContent {
  * Returns the current content to embed. Playback is held while the dialog is open, but a story may still be advancing.
  */
 export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
-  const t = useT('embedDialog')
+  const t = useT(embedDialogTexts)
   const { lang } = t
   const session = useSession()
   const moment = useApp((state) => state.moment)

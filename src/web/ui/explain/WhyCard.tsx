@@ -27,6 +27,7 @@ import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
 import { CommandButtons } from '../kit/CommandButtons.tsx'
+import { referenceTexts } from '../../i18n/reference-texts.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -122,7 +123,7 @@ function useCloseOnPlay(close: () => void): void {
 
 function Sources({ why }: { readonly why: WhyCardData }) {
   const t = useT()
-  const { rule, etcdDifference } = getLanguagePack(t.lang).citedRules[why.rule]
+  const { rule, etcdDifference } = referenceTexts(t.lang).citedRules[why.rule]
   const errorMessage = etcdErrorMessage(why.subject)
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : findDisabledPrerequisiteRules(why.rule, config)

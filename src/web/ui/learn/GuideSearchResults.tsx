@@ -4,13 +4,13 @@ import { ETCD_MESSAGES } from '../../../model/search/etcd-messages.ts'
 import { searchGuide, type SearchResults } from '../../../model/search/search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
 import { useGlossary, useGuide } from '../../i18n/story-texts.ts'
-import { getLanguagePack } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { Guide } from '../../../model/story/guide.ts'
 import { useAccordion } from './Disclosure.tsx'
 import { MessageRow, SearchHitRow } from './SearchHitRow.tsx'
 import styles from './StoryRow.module.css'
 import { FeatureSlot } from '../kit/FeatureSlot.tsx'
+import { referenceTexts } from '../../i18n/reference-texts.ts'
 
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
@@ -18,10 +18,10 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
   const deferredQuery = useDeferredValue(query)
   const lang = detectLang(deferredQuery)
   const queryGuide = useGuide(lang)
-  // Loading the glossary loads the whole language pack. Until then, search in the page's language.
+  // Loading the glossary loads all texts of its language. Until then, search in the page's language.
   const searched = useGlossary(lang)?.lang === lang && queryGuide?.lang === lang ? queryGuide : guide
   const results = useMemo(
-    () => searchGuide(deferredQuery, searched, getLanguagePack(searched.lang)),
+    () => searchGuide(deferredQuery, searched, referenceTexts(searched.lang)),
     [deferredQuery, searched],
   )
   return <SearchResultList results={results} guide={guide} />

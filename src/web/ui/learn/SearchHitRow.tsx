@@ -13,7 +13,6 @@ import { etcdMessageTexts } from '../../i18n/etcd-messages.ts'
 import { formatRuleCitation } from '../../i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../i18n/search-view-title.ts'
 import { getStoryTitle } from '../../i18n/story-texts.ts'
-import { getLanguagePack } from '../../i18n/translator.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { PLAYGROUND_ROUTE } from '../../session/route.ts'
@@ -28,6 +27,7 @@ import styles from './StoryRow.module.css'
 import { StoryRow } from './StoryRow.tsx'
 import { getPanelComponent } from '../panels/index.ts'
 import { findFeatureCommand } from '../../session/features.ts'
+import { referenceTexts } from '../../i18n/reference-texts.ts'
 
 /** One search result as a list item, labeled by its kind. */
 export function SearchHitRow({
@@ -41,7 +41,7 @@ export function SearchHitRow({
 }) {
   const t = useT()
   const session = useSession()
-  const { glossary, citedRules } = getLanguagePack(t.lang)
+  const { glossary, citedRules } = referenceTexts(t.lang)
   const demoProps = (demo: StoryStepRef | null) => ({
     onOpen: demo === null ? null : () => session.openStory(demo.source, demo.step),
     link: demo === null ? '' : t('search.seeIt', { title: getStoryTitle(demo.source, guide) }),

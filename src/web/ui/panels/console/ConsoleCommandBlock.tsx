@@ -10,6 +10,7 @@ import { copyText } from '../../kit/copy-text.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './ConsolePanel.module.css'
 import { RequestLifecycle } from './RequestLifecycle.tsx'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /** Output wider than this many columns may need scrolling, so it is made keyboard-focusable. */
 const WIDE_OUTPUT_COLUMNS = 56
@@ -26,7 +27,7 @@ export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
   readonly onSelect: () => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const { text, pieces, number, state } = line
   const open = state !== 'ended' && state !== 'queues'
   const at = formatPos(line.startedAt ?? line.typedAt)
@@ -79,7 +80,7 @@ function Command({
   readonly onSelect: () => void
   readonly title: string
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const session = useSession()
   const { text, sendsRequest, startedAt } = line
   const shown = (
@@ -114,7 +115,7 @@ function Command({
 }
 
 function CommandStatus({ line }: { readonly line: ConsoleLine }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const { state, exit, startedAt } = line
   if (state === 'ended')
     return exit === 0 ? null : <span className={styles.state}>{t('exit', { code: exit ?? 0 })}</span>
@@ -129,7 +130,7 @@ function ElapsedStatus({
   readonly does: 'waits' | 'listens' | 'reads'
   readonly since: SimMicros
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const hundredths = useApp(({ moment }) =>
     Math.max(0, Math.floor(((moment?.pos.at ?? since) - since) / 10_000)),
   )
@@ -142,7 +143,7 @@ function ElapsedStatus({
 }
 
 function CopyButton({ line }: { readonly line: ConsoleLine }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const session = useSession()
   const [copied, setCopied] = useState(false)
   const copy = async (): Promise<void> => {

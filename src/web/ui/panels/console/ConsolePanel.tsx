@@ -11,6 +11,7 @@ import styles from './ConsolePanel.module.css'
 import { ConsoleCommandBlock } from './ConsoleCommandBlock.tsx'
 import { ConsolePrompt } from './ConsolePrompt.tsx'
 import { useSubmitConsoleInput } from './use-console-input.ts'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
 const CONSOLE_QUERY = { about: 'console' } as const
@@ -86,7 +87,7 @@ function Transcript({
   readonly choose: (number: number | null) => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const scrubbing = useUiModeSelector(selectPlaybackMode) === 'scrubbing'
   return (
     <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
@@ -106,7 +107,7 @@ function Transcript({
 }
 
 function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () => void }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   return (
     <button type="button" className={controls.link} onClick={show}>
       {t('showAll', { n })}
@@ -127,7 +128,7 @@ function EmptyConsole({
   readonly locked: boolean
   readonly note: ReactNode
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   // Hide the extra hints during a drill, because many of the commands they mention are unavailable.
   const covered = useApp(({ view }) => view.drill?.covered === true)
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>

@@ -16,6 +16,7 @@ import {
   tabCompletionLabel,
 } from './EndpointList.tsx'
 import { getCommandHistoryEntry, addToCommandHistory } from './command-history.ts'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command, except
@@ -30,7 +31,7 @@ export function ConsolePrompt({
   readonly type: (text: string) => void
   readonly clear: () => void
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const session = useSession()
   const field = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState('')

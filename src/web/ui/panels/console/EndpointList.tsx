@@ -1,6 +1,7 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { ConsoleView, Endpoint } from '../../../../model/protocol/view/console.ts'
 import styles from './ConsolePanel.module.css'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /**
  * Lists each member's client address, because etcdctl uses addresses while the stage shows names. A click inserts the
@@ -13,7 +14,7 @@ export function EndpointList({
   readonly endpoints: readonly Endpoint[]
   readonly onInsert: (address: string) => void
 }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   return (
     <div className={styles.endpoints} role="group" aria-label={t('endpoints')}>
       {endpoints.map((endpoint) => (

@@ -5,13 +5,14 @@ import { comparePos } from '../../../../model/position.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
 import type { ConsoleTranslator } from './console-texts.ts'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /**
  * Lists the steps that a console command's request took through the cluster. Clicking a step seeks to it. Steps after
  * the playhead are listed if they have been played before.
  */
 export function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const session = useSession()
   const until = useApp(({ run }) => run.seenTo)
   const pos = useApp(({ moment }) => moment?.pos ?? null)

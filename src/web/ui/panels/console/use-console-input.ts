@@ -7,6 +7,7 @@ import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { PanelQueryResult } from '../use-panel-query.ts'
+import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /**
  * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback
@@ -26,7 +27,7 @@ const PENDING_SPEED_FACTOR = 20
 export function useSubmitConsoleInput(
   response: PanelQueryResult<{ readonly about: 'console' }> | string | null,
 ): (text: string) => void {
-  const t = useT('console')
+  const t = useT(consoleTexts)
   const session = useSession()
   const queue = useRef<Promise<unknown>>(Promise.resolve())
   /** Epoch of the run after the last command, if that command was entered while paused. Otherwise null. */

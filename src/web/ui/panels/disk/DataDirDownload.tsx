@@ -6,10 +6,11 @@ import type { DataDirExportView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { downloadBlob } from '../../kit/download-blob.ts'
 import styles from './DiskPanel.module.css'
+import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 export function DataDirDownload({ member }: { readonly member: string }) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const session = useSession()
   const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
   const load = async (of: string | null): Promise<void> => {

@@ -25,10 +25,11 @@ import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { describeFileRole, formatFileSize } from './disk-texts.ts'
 import { pickDisplayedMember } from './displayed-member.ts'
 import { SegmentRecords } from './SegmentRecords.tsx'
+import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
 export function DiskPanel() {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const world = useApp(({ moment }) => moment?.world ?? null)
   const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
   const highlights = useCaptionHighlights()
@@ -51,7 +52,7 @@ interface MemberDiskProps {
 }
 
 function MemberDisk({ member, world, selection }: MemberDiskProps) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const session = useSession()
   const [userScale, setUserScale] = useState<number | null>(null)
   const [length, setLength] = useState(1)
@@ -127,7 +128,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
 
 /** Chooses the member. In the inside view, that opens it. */
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const session = useSession()
   const isInside = useApp(({ view }) => view.inside !== null)
   return (
@@ -156,7 +157,7 @@ interface FileSelectProps {
 }
 
 function FileSelect({ files, shown, onSelect }: FileSelectProps) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   return (
     <select
       className={`${controls.select} ${styles.file}`}

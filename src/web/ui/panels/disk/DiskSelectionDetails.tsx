@@ -7,6 +7,7 @@ import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../kit/use-media.ts'
 import { formatThousands, type DiskPanelTranslator } from './disk-texts.ts'
 import styles from './DiskSelectionDetails.module.css'
+import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
 export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView }) {
@@ -33,7 +34,7 @@ function scrollIntoView(element: HTMLElement | null): void {
 }
 
 function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: SnapFileDetails }) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const { at, crc, error, voters, learners, dataBytes, bytes } = snap
   const title = error === null ? t('snapTitle', at) : t('snapRefusedTitle')
   return (
@@ -57,7 +58,7 @@ function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: Sn
 }
 
 function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDetails }) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const { bytes, error, pages, pageSize, txid, revision, buckets } = db
   const size: readonly [string, string] = [t('size'), t('bytes', { bytes: formatThousands(bytes) })]
   const rows: Rows =

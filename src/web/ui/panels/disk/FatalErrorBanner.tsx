@@ -4,6 +4,7 @@ import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { useWhyCard } from '../../kit/why-context.tsx'
 import styles from './DiskPanel.module.css'
+import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** Shows the fatal error with which a member's process exited, as etcd prints it. */
 export function FatalErrorBanner({
@@ -13,7 +14,7 @@ export function FatalErrorBanner({
   readonly disk: DiskFilesView
   readonly member: string
 }) {
-  const t = useT('disk')
+  const t = useT(diskTexts)
   const { open } = useWhyCard()
   const id = disk.fatalError?.event ?? -1
   const event = useApp(({ moment }) => moment?.events.find((one) => one.id === id) ?? null)

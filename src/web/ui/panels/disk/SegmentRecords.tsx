@@ -8,6 +8,8 @@ import { WalRecordStrip } from '../../bytes/WalRecordStrip.tsx'
 import { nextZoomLevel, WAL_STRIP_ZOOM_LEVELS } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './DiskPanel.module.css'
+import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { walRecordTexts } from '../../../i18n/wal-records-texts.ts'
 
 interface SegmentRecordsProps {
   readonly disk: DiskFilesView
@@ -32,8 +34,8 @@ export function SegmentRecords({
   onSelect,
   onLoadFrom,
 }: SegmentRecordsProps) {
-  const t = useT('disk')
-  const b = useT('walRecords')
+  const t = useT(diskTexts)
+  const b = useT(walRecordTexts)
   const session = useSession()
   const linked = useApp(({ view }) => (view.hover?.kind === 'entry' ? view.hover : null))
   const [revealed, setRevealed] = useState<number | null>(null)

@@ -4,8 +4,9 @@ import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import type { DiskFileInfo, DataDirFileRole } from '../../../../model/protocol/view/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
+import type { diskTexts } from '../../../i18n/disk-texts.ts'
 
-export type DiskPanelTranslator = CatalogTranslator<'disk'>
+export type DiskPanelTranslator = CatalogTranslator<typeof diskTexts>
 
 /** Formats a number with comma separators (`64,000,000`), regardless of the browser's locale. */
 export const formatThousands = format(',')

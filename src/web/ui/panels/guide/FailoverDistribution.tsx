@@ -11,6 +11,7 @@ import { useElementSize } from '../../kit/use-size.ts'
 import styles from './FailoverDistribution.module.css'
 import { MEASURED_FAILOVER_SECONDS } from './measured-failovers.ts'
 import { FAILOVER_SAMPLE_COUNT, useFailoverSamples } from './use-failover-samples.ts'
+import { failoverChartTexts } from '../../../i18n/failover-chart-texts.ts'
 
 /** etcd's default settings, with the round-trip time of the page's default network. */
 const DEFAULT_SETTINGS: FailoverSettings = { electionMs: 1000, roundTripMs: 30, preVote: true }
@@ -33,7 +34,7 @@ const ROUNDS_TEXT_WIDTH = 170
  * setting adds a second row for comparison.
  */
 export function FailoverTimePlot() {
-  const t = useT('failoverChart')
+  const t = useT(failoverChartTexts)
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [settings, setSettings] = useState(DEFAULT_SETTINGS)
   const [hoverText, setHoverText] = useState('')
@@ -133,7 +134,7 @@ function SettingSlider({
   readonly value: number
   readonly onChange: (value: number) => void
 }) {
-  const t = useT('failoverChart')
+  const t = useT(failoverChartTexts)
   const text = t('ms', { n: value })
   return (
     <label className={styles.slider}>
@@ -171,7 +172,7 @@ function Row({
   readonly onHover: (text: string) => void
   readonly real?: boolean
 }) {
-  const t = useT('failoverChart')
+  const t = useT(failoverChartTexts)
   const session = useSession()
   const seconds = outages.map(({ micros }) => micros / 1_000_000)
   const measured = real ? MEASURED_FAILOVER_SECONDS : []

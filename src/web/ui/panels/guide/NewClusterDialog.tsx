@@ -17,6 +17,7 @@ import {
   type ClusterFormError,
 } from './cluster-form.ts'
 import styles from './NewClusterDialog.module.css'
+import { newClusterTexts } from '../../../i18n/new-cluster-texts.ts'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
@@ -30,7 +31,7 @@ const UNITS = {
 
 /** A dialog for configuring a new cluster without editing the URL. */
 export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
-  const t = useT('newCluster')
+  const t = useT(newClusterTexts)
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
@@ -133,7 +134,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 }
 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
-  const t = useT('newCluster')
+  const t = useT(newClusterTexts)
   if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
   const { field, min, max } = problem
   return t('notWhole', { field: t(field), least: min, most: max })

@@ -2,6 +2,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { BoltFileView, BoltPageRange } from '../../../../model/protocol/view/pages.ts'
 import styles from './BoltPagesView.module.css'
 import type { KeysPanelTranslator } from './keys-texts.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** Maximum number of squares in the page grid. In a larger file, each square represents several pages. */
 const MAX_SQUARES = 320
@@ -23,7 +24,7 @@ interface Square {
 
 /** Draws all pages of a bbolt file as a grid of squares, in file order. */
 export function BoltPageGrid({ file }: { readonly file: BoltFileView }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const pages = file.used + file.free
   const pagesPerSquare = Math.max(1, Math.ceil(pages / MAX_SQUARES))
   return (

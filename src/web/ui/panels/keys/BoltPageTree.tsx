@@ -7,6 +7,7 @@ import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
 import styles from './BoltPagesView.module.css'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** Lists the rows of a few adjacent leaves of the `key` bucket. */
 export function BoltPageTree({
@@ -18,7 +19,7 @@ export function BoltPageTree({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   if (tree === null) return <p className={styles.note}>{t('treeEmpty')}</p>
   const { pointed, shown, before, leaves, rows } = tree
   const first = shown[0]?.rows[0]
@@ -76,7 +77,7 @@ function Leaf({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { page, count, before, rows } = leaf
   const after = count - before - rows.length
   return (

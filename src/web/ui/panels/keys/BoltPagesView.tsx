@@ -6,6 +6,7 @@ import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './BoltPagesView.module.css'
 import { BoltPageGrid } from './BoltPageGrid.tsx'
 import { BoltPageTree } from './BoltPageTree.tsx'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** Shows a member's bbolt file page by page, and the rows of the leaves around the selected key or the read line. */
 export function BoltPagesView({
@@ -17,7 +18,7 @@ export function BoltPagesView({
   readonly read: number
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const key = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
   const response = usePanelQuery({ about: 'pages', member, focus: read, key })
   if (response === null) return <p className={styles.note}>{t('loading')}</p>
@@ -35,7 +36,7 @@ export function BoltPagesView({
 }
 
 function Sizes({ file }: { readonly file: BoltFileView }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { pageSize, used, free, bytes } = file
   const inUse = used * pageSize
   return (

@@ -14,6 +14,7 @@ import { revisionColumnsThatFit } from './revision-axis.ts'
 import { KeyTimeline } from './KeyTimeline.tsx'
 import { RevisionZoomBar, type RevisionZoom } from './RevisionZoomBar.tsx'
 import { computeKeyTimelineWidths } from './timeline-widths.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 interface ViewProps {
   readonly member: string
@@ -25,7 +26,7 @@ interface ViewProps {
 
 /** The timeline view of the Keys panel: keys by revision, with the read line, watches and leases. */
 export function KeyHistoryTab({ member, prefix, read, onRead, onPages }: ViewProps) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [zoom, setZoom] = useState<RevisionZoom>({ per: 1, from: null })
   const [rows, setRows] = useState({ first: 0, count: 12 })

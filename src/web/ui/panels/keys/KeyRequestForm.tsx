@@ -16,10 +16,11 @@ import {
 } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
 import { TxnFormFields } from './TxnFormFields.tsx'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const session = useSession()
   const locked = useActionsLocked()
   const selected = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
@@ -88,7 +89,7 @@ function Fields({
   readonly read: number
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const key = <TextField label={t('key')} value={draft.key} onChange={(text) => set({ key: text })} />
   const prefix = (
     <label className={styles.check}>

@@ -14,6 +14,7 @@ import { SelectedKeyDetails } from './SelectedKeyDetails.tsx'
 import { createRevisionAxis, revisionCenterX } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 export const KEY_TIMELINE_ROW_HEIGHT = 32
 const LANE_HEIGHT_TOUCH = 44
@@ -38,7 +39,7 @@ export function KeyTimeline({
   readonly onKeyColumns: (columns: number) => void
   readonly onFrom: (from: number | null) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const session = useSession()
   const lane = useMediaQuery('(pointer: coarse)') ? LANE_HEIGHT_TOUCH : KEY_TIMELINE_ROW_HEIGHT
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -168,7 +169,7 @@ function Transactions({
   readonly left: number
   readonly middle: (revision: number) => number
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const ends = new Map<number, readonly [number, number]>()
   for (const [i, { marks }] of space.rows.entries())
     for (const mark of marks) {

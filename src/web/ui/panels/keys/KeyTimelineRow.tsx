@@ -11,6 +11,7 @@ import { clampToRevisionAxis, revisionCenterX, type RevisionAxis, revisionRightX
 import styles from './KeyTimeline.module.css'
 import type { KeysPanelTranslator } from './keys-texts.ts'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 const CHAR_WIDTH = 8.5
 
@@ -41,7 +42,7 @@ export function KeyTimelineRow({
   readonly isTabStop: boolean
   readonly onRead: (revision: number) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const session = useSession()
   const selected = useApp(({ view }) => view.selection?.kind === 'key' && view.selection.key === lane.key)
   const highlighted = useApp(({ view }) => toEntry(view.hover) ?? toEntry(view.selection))
@@ -172,7 +173,7 @@ function Generation({
   readonly axis: RevisionAxis
   readonly space: KeySpaceView
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { created, ended, compacted } = generation
   const begin = revisionCenterX(axis, created) - 12
   const end = ended === null ? revisionRightX(axis, space.revision) - 3 : revisionCenterX(axis, ended) + 12
@@ -254,7 +255,7 @@ function Ruler({
 }
 
 function ReadCell({ lane, width }: { readonly lane: KeyHistoryLane; readonly width: number }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { read } = lane
   if (read === null) {
     return (

@@ -11,6 +11,7 @@ import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
 import { BoltPagesView } from './BoltPagesView.tsx'
 import { KeyHistoryTab } from './KeyHistoryTab.tsx'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** The user's prefix filter and read revision in the Keys panel. A `read` of 0 means the latest revision. */
 export interface KeysPanelState {
@@ -20,7 +21,7 @@ export interface KeysPanelState {
 
 /** The "Keys" panel: one member's key space, as a timeline of revisions or as the pages of its bbolt file. */
 export function KeysPanel() {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const world = useApp((state) => state.moment?.world ?? null)
   const chosen = useApp(({ view }) => (view.selection?.kind === 'member' ? view.selection.member : null))
   const [pages, inside] = useApp(({ view }) => [view.showsDbPages, view.inside] as const)
@@ -123,7 +124,7 @@ function MemberSelect({
   readonly member: string
   readonly onChoose: (name: string) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const session = useSession()
   const names = useApp(({ moment }) => moment?.world.members.map(({ name }) => name).join(' ') ?? '')
   const chosen = useApp(({ view }) => view.selection?.kind === 'member')

@@ -4,10 +4,11 @@ import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useUiModeSelector } from '../../../session/session-context.tsx'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import styles from './KeyRequestForm.module.css'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** Shows the user's last request as an etcdctl command, with its response or error. */
 export function LastClientResponse() {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const last = useApp(({ moment }) =>
     moment?.world.clients
       .find(({ name }) => name === USER_CLIENT_NAME)

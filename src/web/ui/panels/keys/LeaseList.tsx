@@ -3,6 +3,7 @@ import type { KeySpaceView, LeaseView } from '../../../../model/protocol/view/ke
 import { abbreviateLeaseId } from '../../../i18n/text-part.ts'
 import styles from './KeysPanel.module.css'
 import { formatKeyForDisplay, truncateMiddle } from '../key-text.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 const RADIUS = 11.5
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS
@@ -12,7 +13,7 @@ const CIRCUMFERENCE = 2 * Math.PI * RADIUS
  * time.
  */
 export function LeaseList({ space, at }: { readonly space: KeySpaceView; readonly at: number }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   if (space.leases.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('leases')}>

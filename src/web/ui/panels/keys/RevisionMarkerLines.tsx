@@ -11,6 +11,7 @@ import {
   layoutRevisionAxisLabels,
 } from './revision-axis.ts'
 import styles from './KeyTimeline.module.css'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 const FLAG_CHAR_WIDTH = 8
 /** Below this axis width in pixels, flags show only their revision number. */
@@ -35,7 +36,7 @@ export function RevisionMarkerLines({
   readonly onRead: (revision: number) => void
   readonly onFrom: (from: number | null) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const strip = useRef<HTMLDivElement>(null)
   const { revision, compactRevision } = space
   const compacted = compactRevision > 0

@@ -5,6 +5,7 @@ import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './KeysPanel.module.css'
 import { nextRevisionZoomLevel } from './revision-axis.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /**
  * Zoom state of the key timeline. `per` is revisions per column (0 fits all). `from` is the first visible revision
@@ -25,7 +26,7 @@ export function RevisionZoomBar({
   readonly zoom: RevisionZoom
   readonly onZoom: (zoom: RevisionZoom) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { revision, columns } = space
   const { from, per, count } = columns
   const shown = per * count

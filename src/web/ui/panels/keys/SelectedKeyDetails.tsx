@@ -5,6 +5,7 @@ import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
 import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /**
  * Shows the selected key at the read line: its value, create_revision, mod_revision and version, and a link to the log
@@ -19,7 +20,7 @@ export function SelectedKeyDetails({
   readonly lane: KeyHistoryLane
   readonly space: KeySpaceView
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const session = useSession()
   const hover = useApp(({ view }) => (view.hover?.kind === 'entry' ? view.hover : null))
   const hoveredMark = lane.marks.find(

@@ -3,6 +3,7 @@ import controls from '../../kit/controls.module.css'
 import styles from './KeyRequestForm.module.css'
 import type { TxnCompareDraft, RequestDraft, TxnOpDraft } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 const TARGETS: readonly (readonly [TxnCompareDraft['target'], string])[] = [
   ['VALUE', 'value'],
@@ -27,7 +28,7 @@ export function TxnFormFields({
   readonly draft: RequestDraft
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   const { compare } = draft
   const change = (part: Partial<TxnCompareDraft>): void => set({ compare: { ...compare, ...part } })
   return (
@@ -64,7 +65,7 @@ function Op({
   readonly op: TxnOpDraft
   readonly onChange: (op: TxnOpDraft) => void
 }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   return (
     <fieldset>
       <legend>{name}</legend>

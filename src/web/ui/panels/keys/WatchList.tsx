@@ -3,10 +3,11 @@ import type { KeySpaceView, WatcherView } from '../../../../model/protocol/view/
 import styles from './KeysPanel.module.css'
 import { truncateMiddle } from '../key-text.ts'
 import type { KeysPanelTranslator } from './keys-texts.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** Lists the watches on a member, with each one's next revision, the number of events it received, and how it ended. */
 export function WatchList({ space }: { readonly space: KeySpaceView }) {
-  const t = useT('keys')
+  const t = useT(keyPanelTexts)
   if (space.watchers.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('watchers')}>

@@ -5,10 +5,11 @@ import { useStorySelector } from '../../../session/session-context.tsx'
 import { formatRequest, listLatestRequests, listRecentRequests, type NamedRequest } from './figure-data.ts'
 import { FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /** Lists each client's latest requests and its open watches. */
 export function ClientsFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const last = listLatestRequests(world)
   return (
     <>
@@ -32,7 +33,7 @@ export function RecentResponses({ world }: { readonly world: World }) {
 }
 
 function RequestList({ listed, world }: { readonly listed: readonly NamedRequest[]; readonly world: World }) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   // Any live member can report the state of all watches.
   const source = world.members.find(({ status }) => status !== 'down') ?? world.members[0]
   const watchers = useKeySpace(source?.name ?? '')?.watchers

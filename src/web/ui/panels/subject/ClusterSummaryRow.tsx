@@ -4,6 +4,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import { isVoterOrLearner } from './figure-data.ts'
 import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /** Shows the cluster in one row: the leader, the members that are down, and any partition. */
 export function ClusterSummaryRow({
@@ -13,7 +14,7 @@ export function ClusterSummaryRow({
   readonly world: World
   readonly children: ReactNode
 }) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const side = ({ name }: MemberView): number => links.groups?.findIndex((names) => names.includes(name)) ?? 0
   const sorted = members.filter(isVoterOrLearner).sort((a, b) => side(a) - side(b))
   return (

@@ -4,10 +4,11 @@ import { formatKeyForDisplay } from '../key-text.ts'
 import { formatMemberValue, isVoterOrLearner } from './figure-data.ts'
 import { FigureHeading, useKeySpace, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /** Shows the most recently written keys, with each member's value for them. */
 export function KeysFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const members = world.members.filter(isVoterOrLearner)
   const lists = members.filter(({ status }) => status !== 'down').map(({ list }) => list)
   const keys = [...new Set(lists.flatMap(({ items }) => items.map(({ key }) => key)))].sort()
@@ -56,7 +57,7 @@ export function KeysFigure({ world }: FigureProps) {
 
 /** Shows each member's leases: which member counts them down, and how much time is left. */
 export function LeasesFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   return (
     <>
       <FigureHeading aside={t('secondsLeft')}>{t('leases')}</FigureHeading>
@@ -70,7 +71,7 @@ export function LeasesFigure({ world }: FigureProps) {
 }
 
 function MemberLeases({ name }: { readonly name: string }) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const space = useKeySpace(name)
   const at = useApp(({ moment }) => moment?.pos.at ?? 0)
   const leases = space?.leases.slice(0, 2) ?? []

@@ -15,12 +15,13 @@ import { previousCaptionTime, findTruncatedEntries } from '../../kit/truncated-e
 import { isVoterOrLearner } from './figure-data.ts'
 import { FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 const MAX_ROWS = 6
 
 /** Shows the end of each member's log side by side, including the entries truncated since the previous caption. */
 export function LogsFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const [entries, events = []] = useApp(({ run, moment }) => [run.entries, moment?.events])
   const since = useStorySelector(({ context }) => previousCaptionTime(context))
   const highlights = useCaptionHighlights()

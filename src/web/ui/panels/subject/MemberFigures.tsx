@@ -8,13 +8,14 @@ import { isVoterOrLearner } from './figure-data.ts'
 import { FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /**
  * Shows the cluster's members and its quorum size. If members have different configurations, shows each one with the
  * members that use it.
  */
 export function MembershipFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   // Use the leader's configuration for its followers, which are about to receive it.
   const configOf = (one: MemberView): MemberView['voterSets'] =>
     (world.members.find(({ name, role }) => name === one.lead && role === 'leader') ?? one).voterSets
@@ -59,7 +60,7 @@ export function MembershipFigure({ world }: FigureProps) {
 }
 
 function VoterLists({ halves, world }: { readonly halves: readonly VoterSet[]; readonly world: World }) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const lists = halves.map(({ names, quorum }, i) => (
     <div key={i} className={styles.voterSet}>
       <ul className={styles.members}>
@@ -96,7 +97,7 @@ function Member({
   readonly note?: string
   readonly children?: ReactNode
 }) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const { name, status, unstarted, role } = member
   const state = unstarted ? 'unstarted' : status === 'down' ? 'down' : role === 'leader' ? 'leader' : 'up'
   return (
@@ -108,7 +109,7 @@ function Member({
 
 /** Shows which etcd release each member runs. */
 export function ReleasesFigure({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const { memberships, version } = world.cluster
   return (
     <>

@@ -16,6 +16,7 @@ import type { FigureProps } from './figure-parts.tsx'
 import { TermsFigure } from './TermsFigure.tsx'
 import styles from './StoryFigure.module.css'
 import { TerminalFigure } from './TerminalFigure.tsx'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 interface FigureSpec {
   readonly Component: ComponentType<FigureProps>
@@ -49,7 +50,7 @@ export interface StoryFigureProps {
 
 /** The read-only illustration of a story step: one figure, with the latest client responses under it. */
 export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
   const isReady = useStorySelector(({ context }) => context.captionAt !== null || context.story?.task != null)

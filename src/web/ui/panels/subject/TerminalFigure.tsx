@@ -5,12 +5,13 @@ import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import { storyCommandsUpTo } from './figure-data.ts'
 import { FigureHeading } from './figure-parts.tsx'
 import styles from './StoryFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 const MAX_COMMANDS = 3
 
 /** Shows the commands that the story has run. The Console panel shows only those typed by the user. */
 export function TerminalFigure() {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const lines = useStorySelector(({ context }) =>
     context.story === null ? null : getStoryMoment(context).run.lines,
   )

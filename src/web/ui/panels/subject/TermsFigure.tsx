@@ -10,6 +10,7 @@ import { useTermsExercise } from '../../kit/use-side-view.ts'
 import { isVoterOrLearner } from './figure-data.ts'
 import { FigureHeading, type FigureProps } from './figure-parts.tsx'
 import styles from './TermsFigure.module.css'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /** Longer logs show only their end. */
 const MAX_COLUMNS = 64
@@ -51,9 +52,9 @@ export function TermsFigure({ world }: FigureProps) {
     )
   return (
     <>
-      <FigureHeading>{t('storyFigure.logs')}</FigureHeading>
+      <FigureHeading>{storyFigureTexts(t.lang).logs}</FigureHeading>
       <TermsTable world={world} />
-      <p className={styles.note}>{t('storyFigure.termsKey')}</p>
+      <p className={styles.note}>{storyFigureTexts(t.lang).termsKey}</p>
       {parent !== undefined && (
         <button
           type="button"
@@ -69,7 +70,7 @@ export function TermsFigure({ world }: FigureProps) {
 
 /** Shows every log as the Raft paper draws it, with the entries truncated since the previous caption. */
 export function TermsTable({ world }: FigureProps) {
-  const t = useT('storyFigure')
+  const t = useT(storyFigureTexts)
   const events = useApp(({ moment }) => moment?.events) ?? []
   const since = useStorySelector(({ context }) => previousCaptionTime(context))
   const members = world.members.filter(isVoterOrLearner)

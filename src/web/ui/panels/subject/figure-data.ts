@@ -5,6 +5,7 @@ import type { ClientRequestView, MemberView, World } from '../../../../model/pro
 import type { PlayedScriptLine } from '../../../../model/story/story.ts'
 import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
+import type { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 
 /** The content of the story figures. The page renders it as HTML, and posters as SVG. */
 
@@ -61,7 +62,7 @@ function clientRequests({ clients }: World): readonly NamedRequest[] {
 export function formatRequest(
   one: ClientRequestView,
   watchers: readonly WatcherView[],
-  t: CatalogTranslator<'storyFigure'>,
+  t: CatalogTranslator<typeof storyFigureTexts>,
 ): { readonly command: string; readonly output: string; readonly status: string } {
   const { state, what } = one
   const hasNoResponse = state === 'timeout' || state === 'lost' || state === 'unavailable'
