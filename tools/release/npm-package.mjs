@@ -49,7 +49,7 @@ export function buildNpmPackage(folder) {
   cpSync(join(root, 'hugo'), folder, { recursive: true })
   cpSync(join(root, 'docs'), join(folder, 'docs'), {
     recursive: true,
-    filter: (path) => !/decisions$|\.webp$/.test(path),
+    filter: (path) => !/decisions$|recipes\.md$|\.webp$/.test(path),
   })
   // The stories that the docs link to are stored with the CLI.
   for (const file of readdirSync(join(folder, 'docs')).filter((one) => one.endsWith('.md'))) {
