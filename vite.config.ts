@@ -89,7 +89,7 @@ export default defineConfig({
   server: { host: '127.0.0.1' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],
-    exclude: ['tests/browsers/**', '**/tests/conformance/**'],
+    exclude: ['tests/browsers/**', 'tests/features/**', '**/tests/conformance/**'],
     setupFiles: ['tests/runner/setup.ts'],
     environment: 'node',
     testTimeout: 120_000,

@@ -3,14 +3,16 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
+import * as features from '../src/features/web.ts'
 import { main } from '../src/node/cli/main.ts'
 import { parseUrlHash } from '../src/web/api/url-state.ts'
 import { LAB_VERBS } from '../src/model/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../src/model/script/lab-words.ts'
 import { CLUSTER_SETTING_KEYS } from '../src/model/recording/settings.ts'
 import { runDevtoolCli } from './support/devtool.ts'
+import { installFeatures } from '../src/web/session/features.ts'
 
 /** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 
@@ -74,6 +76,8 @@ test('every URL hash in the docs parses without errors or warnings', () => {
   const hashes = documents.flatMap((file) =>
     [...read(file).matchAll(/#((?:v=1|scene=|lesson=)[^\s`"<]*)/g)].map(([, hash = '']) => hash),
   )
+  installFeatures(features)
+  onTestFinished(() => installFeatures({}))
   expect(hashes.length).toBeGreaterThan(8)
   const wrong = hashes.filter((hash) => {
     const { warnings, errors } = parseUrlHash(hash)

@@ -110,9 +110,11 @@ test('file names are kebab-case, or PascalCase for components', () => {
   expect(names.filter((file) => !wellNamed.test(basename(file)))).toEqual([])
 })
 
-test('every folder of the engine has a README', () => {
-  const folders = ['src/etcd', 'src/sim'].flatMap((top) =>
-    readdirSync(root + top).map((name) => `${top}/${name}`),
+test('every feature and every folder of the engine has a README', () => {
+  const folders = ['src/etcd', 'src/sim', 'src/features'].flatMap((top) =>
+    readdirSync(root + top)
+      .filter((name) => !name.includes('.'))
+      .map((name) => `${top}/${name}`),
   )
   expect(folders.filter((folder) => !existsSync(`${root}${folder}/README.md`))).toEqual([])
 })

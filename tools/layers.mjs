@@ -36,6 +36,7 @@ const ENTRY_POINTS = '^src/(web/app|worker|node/cli)/main[.]tsx?$'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const anyOf = (names) => `(${names.trim().split(/ +/).join('|')})`
 const pathNot = '[.]test[.]tsx?$|^src/features/[^/]+/(bench|e2e|tests)/'
+/** @type {import('dependency-cruiser').IRegularForbiddenRuleType[]} */
 const rules = [
   { name: 'no import cycles, even of types', from: {}, to: { circular: true } },
   {

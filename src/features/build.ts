@@ -1,5 +1,2 @@
 // The features that add files to the build, one per line. Each exports a Vite plugin.
 export { codeBlocks } from './code-blocks/build.ts'
-
-// Keeps this file a module when it lists no features.
-export {}

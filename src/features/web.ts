@@ -1,4 +1,4 @@
-/** The page's features, one per line. Each exports a `WebFeature`. See README.md. */
+// The features that add to the page, one per line. Each exports a `WebFeature`.
 export { assignments } from './assignments/web.tsx'
 export { bugCatalog } from './bug-catalog/web.tsx'
 export { compare } from './compare/web.tsx'

@@ -32,6 +32,7 @@ const STAGES = {
   conventions: () => vitest('conventions', 'tests/tidy.test.ts'),
   unit: () => vitest('unit'),
   e2e: playwright,
+  features: () => vitest('features', '--config', 'tests/features/vitest.config.ts'),
   browsers: () => vitest('browsers', '--config', 'tests/browsers/vitest.config.ts'),
   conformance: () => vitest('conformance', '--config', 'tests/conformance/vitest.config.ts'),
 }
@@ -39,7 +40,7 @@ const STATIC = ['types', 'lint', 'format', 'layers', 'build']
 const SUITES = {
   check: [...STATIC, 'conventions'],
   test: [...STATIC, 'unit', 'e2e'],
-  all: [...STATIC, 'unit', 'e2e', 'browsers', 'conformance'],
+  all: [...STATIC, 'unit', 'e2e', 'features', 'browsers', 'conformance'],
 }
 
 if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {

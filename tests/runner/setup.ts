@@ -10,7 +10,7 @@ import { loadTranslations } from '../../src/web/i18n/texts.ts'
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
 
 /** Load all languages up front. A page loads only the one that it shows. */
-const loadAllLanguages = async () => void (await Promise.all(LANGS.map(loadTranslations)))
+const loadAllLanguages = () => Promise.all(LANGS.map(loadTranslations))
 await loadAllLanguages()
 // A test file's imports may have declared more texts.
 beforeAll(loadAllLanguages)

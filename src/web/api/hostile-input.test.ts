@@ -1,7 +1,8 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import * as features from '../../features/web.ts'
 import { MAX_RUN_MICROS } from '../../model/position.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
@@ -10,8 +11,18 @@ import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { createSession } from '../session/create-session.ts'
 import { createPublicApi } from './js-api.ts'
 import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from './url-state.ts'
+import { installFeatures } from '../session/features.ts'
+import { listPages } from '../session/pages.ts'
 
-const KEYS = [...URL_KEYS, ...CLUSTER_SETTING_KEYS.map((key) => `set.${key}`), `set.${'x'.repeat(5000)}`]
+installFeatures(features)
+afterAll(() => installFeatures({}))
+
+const KEYS = [
+  ...URL_KEYS,
+  ...listPages().flatMap(({ keys = {} }) => Object.keys(keys)),
+  ...CLUSTER_SETTING_KEYS.map((key) => `set.${key}`),
+  `set.${'x'.repeat(5000)}`,
+]
 const VALUES = [
   ...['', '0', '1', '5', '-1', '1.5', '1e9', '10000', '9'.repeat(16), 'NaN', 'Infinity', 'true', 'periodic'],
   ...['3601s', '36000s', '999m', '1s+', '__proto__', 'a&seed=9', '%', 'http://[', 'http://a:99999'],

@@ -1,0 +1,90 @@
+import { chromium, expect as expectPage } from '@playwright/test'
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { fileURLToPath } from 'node:url'
+import { expect, test, type TestContext } from 'vitest'
+
+import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
+import { serveStaticFiles } from '../../tools/serve.mjs'
+import { scratchDir } from '../conformance/scratch.ts'
+
+/** Checks that nothing depends on a feature, by deleting it in a copy of the repository. */
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const entries = readdirSync(join(root, 'src/features'), { withFileTypes: true })
+const FEATURES = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
+const REGISTRIES = entries.map(({ name }) => name).filter((name) => name.endsWith('.ts'))
+
+/** Copies the working tree without the folders and registry lines of some features, and returns the copy's path. */
+function copyWithout(features: readonly string[], context: TestContext): string {
+  const copy = scratchDir(context)
+  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  for (const file of files.split('\0'))
+    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(copy, file))
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction')
+  for (const name of features) rmSync(join(copy, 'src/features', name), { recursive: true })
+  for (const registry of REGISTRIES) {
+    const path = join(copy, 'src/features', registry)
+    const lines = readFileSync(path, 'utf8').split('\n')
+    writeFileSync(
+      path,
+      lines.filter((line) => !features.some((name) => line.includes(`./${name}/`))).join('\n'),
+    )
+  }
+  return copy
+}
+
+/** Runs a shell command that must succeed, and returns its standard output. */
+async function run(command: string, cwd: string): Promise<string> {
+  // Vitest sets NODE_ENV to "test", which would make Vite write a development build.
+  const child = spawn(command, { cwd, shell: true, env: { ...process.env, NODE_ENV: undefined } })
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
+  expect(child.exitCode, `${command}\n${stdout}${stderr}`).toBe(0)
+  return stdout
+}
+
+test.for(FEATURES)('without %s, the types check and the page builds', async (name, context) => {
+  const copy = copyWithout([name], context)
+  await run('npm run --silent types', copy)
+  await run('npx vite build --logLevel error', copy)
+})
+
+test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
+  expect(FEATURES).not.toEqual([])
+  const copy = copyWithout(FEATURES, context)
+  await run('npm run --silent types', copy)
+  await run('npm run --silent build', copy)
+  expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
+
+  const site = await serveStaticFiles({ root: join(copy, 'dist') })
+  context.onTestFinished(site.close)
+  const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  context.onTestFinished(() => browser.close())
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
+  const errors: Error[] = []
+  page.on('pageerror', (error) => errors.push(error))
+  const eventually = expectPage.configure({ timeout: 60_000 })
+
+  await page.goto(`${site.url}#page=playground`)
+  const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link')
+  await eventually(links).toHaveText(['Playground', 'Learn', 'Teach'])
+  await eventually(page.getByRole('button', { name: /^n\d, leader, term 2/ })).toBeAttached()
+  await page
+    .getByRole('region', { name: 'Cluster actions' })
+    .getByRole('button', { name: /^Crash/ })
+    .click()
+  await eventually(page.getByRole('button', { name: /^n\d, leader, term [3-9]/ })).toBeAttached()
+
+  await page.goto(`${site.url}#lesson=heartbeats`)
+  await eventually(page.locator('[data-story=here]')).toBeVisible()
+  await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+  await eventually(page).toHaveURL(/step=2/)
+  await eventually(page.locator('[data-story=here]')).toBeVisible()
+  expect(errors).toEqual([])
+})
