@@ -124,12 +124,6 @@ test('the first screen links to the assignment editor', async ({ page, site }) =
   await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
-test('the first screen links to Inspect', async ({ page, site }) => {
-  await page.goto(site)
-  await page.getByRole('button', { name: 'Inspect your data' }).click()
-  await expect(page.getByRole('button', { name: 'Choose files' })).toBeVisible()
-})
-
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { idToHex } from '../src/base/id64.ts'
 import type { DataDirFile } from '../src/etcd/datadir/data-file.ts'
-import type { ParsedMemberDir } from '../src/etcd/datadir/parsed-member.ts'
-import { extractIfArchive, openDataDirs } from '../src/etcd/datadir/inspect.ts'
+import { type ParsedMemberDir, parseMemberDirs } from '../src/etcd/datadir/parsed-member.ts'
+import { extractIfArchive } from '../src/etcd/datadir/archive.ts'
 import { configFromDataDirs } from '../src/etcd/datadir/import-cluster.ts'
 import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
 import { deepSnapshotObject } from './state-snapshot.ts'
@@ -48,9 +48,9 @@ function filesOf(sample: string): readonly DataDirFile[] {
 }
 
 function opened(files: readonly DataDirFile[]): readonly ParsedMemberDir[] {
-  const dirs = openDataDirs(files)
+  const dirs = parseMemberDirs(files)
   if (!dirs.ok) throw new Error(dirs.error)
-  return dirs.value.members
+  return dirs.value
 }
 
 function configOf(files: readonly DataDirFile[], alone: number | null = null): ClusterConfig {

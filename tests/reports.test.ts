@@ -1,12 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { getIdleClusterStatus } from '../src/model/explain/idle-status.ts'
 import { WriteOutcomeIndex } from '../src/model/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../src/worker/views/world.ts'
 import { summarizeQuorum } from '../src/web/ui/stage/quorum-summary.ts'
-import { main } from '../src/node/cli/main.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from './support/play.ts'
 
 /**
@@ -28,19 +26,6 @@ function playReport(report: string, settings = '', members = 3): LabScriptTestRe
 /** Returns the output of each script line that contains the given text. */
 function outputOf({ results }: LabScriptTestResult, line: string): readonly string[] {
   return results.filter((one) => one.line.includes(line)).map(({ stdout, stderr }) => stdout + stderr)
-}
-
-async function runInspect(
-  file: string,
-  ...flags: string[]
-): Promise<{ readonly text: string; readonly exit: number }> {
-  let text = ''
-  const append = (more: string): string => (text += more)
-  const exit = await main(['inspect', ...flags, fileURLToPath(new URL(file, FIXTURES_DIR))], {
-    out: append,
-    err: append,
-  })
-  return { text, exit }
 }
 
 test('a-stuck-leader-believes-that-it-leads: two members report being leader, one in its old term', () => {
@@ -133,37 +118,6 @@ test('stop-then-wipe: the disk is wiped once the process has exited', () => {
   const run = playReport('stop-then-wipe')
   expect(outputOf(run, 'wipe')).toEqual([''])
   expect(outputOf(run, 'restart')[0]).toContain('has already been bootstrapped')
-})
-
-test('a-backup-cut-short: it is reported as truncated, with no advice to skip the hash check', async () => {
-  const { text, exit } = await runInspect('a-backup-cut-short.db')
-  expect([exit, /is truncated/.test(text), /skip-hash|copied from a data dir/.test(text)]).toEqual([
-    1,
-    true,
-    false,
-  ])
-})
-
-test('voters-that-the-db-calls-learners: the mismatch is reported, along with the fatal error on 3.6', async () => {
-  const { text } = await runInspect('voters-that-the-db-calls-learners.tar.gz')
-  expect(text).toContain('a3 and a2 are voters, but are still listed as learners there')
-  expect(text).toMatch(/3\.6 .*\n.*too many learner members in cluster/)
-})
-
-test('torn-wal-record: 3.5.5 and 3.5.6 exit with the real error, and the advice is a newer patch', async () => {
-  const { error } = JSON.parse(readFileSync(new URL('torn-wal-record.txt', FIXTURES_DIR), 'utf8')) as {
-    error: string
-  }
-  const inspectOn = (release: string) => runInspect('torn-wal-record.tar.gz', '--release', release)
-  const affected = [await inspectOn('3.5.5'), await inspectOn('3.5.6')]
-  for (const { text } of affected) expect(text).toContain(error)
-  for (const { text } of [...affected, await runInspect('torn-wal-record.tar.gz')]) {
-    expect(text).toMatch(/3\.5\.5 and 3\.5\.6 do not start.*3\.5\.7 or newer repairs/)
-    expect(text).toMatch(/cp -a .*\n.*Start a fixed patch release.*#15068/)
-    expect(text).not.toMatch(/member remove|snapshot restore|--plan/)
-  }
-  for (const release of ['3.5.4', '3.5.7'])
-    expect((await inspectOn(release)).text).toContain('3.5 and 3.6 start on this disk')
 })
 
 test('every report fixture has a test here, and every other test that the README names exists', () => {

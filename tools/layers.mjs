@@ -9,7 +9,7 @@ const MAY_IMPORT = {
   model: 'base @noble/hashes valibot fflate marked minisearch stemmer',
   etcd: 'base model @noble/hashes fflate',
   sim: 'base model etcd @noble/hashes',
-  worker: 'base model etcd sim fflate',
+  worker: 'base model etcd sim @noble/hashes fflate',
   embed: 'base model',
   web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot uqr mediabunny svg-path-bbox @fontsource-variable',
   node: '.*',

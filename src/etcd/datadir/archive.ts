@@ -21,11 +21,16 @@ const TOO_LARGE =
   'the archive is too large to be unpacked here (2 GB, or 512 MB without zeros): unpack it and open the directory'
 const TRUNCATED_ARCHIVE = 'the archive ends inside a file'
 
+/** Returns the files inside an archive, or the file itself if it is not an archive. */
+export function extractIfArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> {
+  return extractArchive(path, source) ?? ok([{ path, source }])
+}
+
 /**
  * Extracts the files of a `.tar`, `.tar.gz` or `.zip`, or a single gzipped db, which is named after `path`. Returns
  * null if the bytes are not an archive.
  */
-export function extractArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> | null {
+function extractArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> | null {
   const head = source.read(0, 512)
   const other = UNSUPPORTED_FORMATS.find(({ magic }) => magic.every((byte, i) => head[i] === byte))
   if (other !== undefined)

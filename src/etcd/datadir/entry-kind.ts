@@ -37,3 +37,16 @@ function requestKind(request: InternalRaftRequest): string {
   if (request.auth !== undefined) return `v3:${request.auth.call}`
   return request.other?.field === DOWNGRADE_VERSION_TEST ? 'v3:downgrade_version_test' : 'unknown'
 }
+
+const NEWER_ENTRY_KINDS: ReadonlySet<string> = new Set([
+  'v3:cluster_version_set',
+  'v3:cluster_member_attr_set',
+  'v3:downgrade_info_set',
+  'v3:downgrade_version_test',
+  'v3:auth_status',
+])
+
+/** Checks whether an entry kind is release-dependent: some etcd releases do not support it, or it carries a version. */
+export function isEntryKindReleaseDependent(kind: string): boolean {
+  return kind.startsWith('v2:') || NEWER_ENTRY_KINDS.has(kind)
+}

@@ -16,7 +16,7 @@ import { getBucketRows } from './db-file.ts'
 import { type ParsedMemberDir, findMemberName } from './parsed-member.ts'
 import { membershipAtIndex } from './known-members.ts'
 import { walSegmentUsedBytes } from './used-bytes.ts'
-import { detectRelease } from './verdict.ts'
+import { detectRelease } from './detect-release.ts'
 
 const MAX_MEMBERS = 9
 const TOO_LARGE = 'these files are too large to simulate: the limit is 128 MB, not counting WAL padding'

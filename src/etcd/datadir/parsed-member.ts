@@ -1,18 +1,19 @@
-import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
-import type { Result } from '../../base/result.ts'
+import { idToHex, type Id64 } from '../../base/id64.ts'
+import { type Result, err, ok } from '../../base/result.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
-import { EMPTY_HARD_STATE, type Entry } from '../../model/pb/raftpb.ts'
-import { type DbFile, dbToJson, readDb, getBucketRows } from './db-file.ts'
-import { type Json, parseBigJson } from '../../base/big-json.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
+import { type DbFile, readDb, getBucketRows } from './db-file.ts'
 import { classifyEntry } from './entry-kind.ts'
-import { toFileSet, type MemberDir } from './member-dirs.ts'
-import { readSnapFiles, snapDirToJson, type ParsedSnapFile } from './snap-files.ts'
+import { toFileSet, type MemberDir, groupFilesByMember } from './member-dirs.ts'
+import { readSnapFiles, type ParsedSnapFile } from './snap-files.ts'
 import { listWalSegments } from '../wal/segments.ts'
-import { type WalFile, WalRecordIndex, type WalProblem } from '../wal/wal-log.ts'
+import { WalRecordIndex } from '../wal/wal-log.ts'
+import { NO_ETCD_FILES } from '../../model/data-dirs/data-dirs.ts'
+import type { DataDirFile } from './data-file.ts'
 
 /** A member's data directory, parsed as far as possible: WAL, snapshots and backend db. */
 export interface ParsedMemberDir {
@@ -24,7 +25,19 @@ export interface ParsedMemberDir {
   readonly db: Result<DbFile> | null
 }
 
-export function parseMemberDir(dir: MemberDir): ParsedMemberDir {
+/**
+ * Parses all the member directories found in `files`, or returns an error if there is none. `fallback` names a member
+ * whose paths include no directory name.
+ */
+export function parseMemberDirs(
+  files: readonly DataDirFile[],
+  fallback = 'member',
+): Result<readonly ParsedMemberDir[]> {
+  const dirs = groupFilesByMember(files, fallback)
+  return dirs.length === 0 ? err(NO_ETCD_FILES) : ok(dirs.map(parseMemberDir))
+}
+
+function parseMemberDir(dir: MemberDir): ParsedMemberDir {
   const db = dir.snap.get('db')
   const files = toFileSet(dir)
   return {
@@ -33,89 +46,6 @@ export function parseMemberDir(dir: MemberDir): ParsedMemberDir {
     wal: new WalRecordIndex(files, listWalSegments(files), classifyEntry),
     snaps: readSnapFiles(dir.snap),
     db: db === undefined || db.source.size === 0 ? null : readDb(db.source),
-  }
-}
-
-/** Builds the `dirs.<member>` object of the `inspect --json` output. */
-export function memberDirToJson(member: ParsedMemberDir): Json {
-  const { wal, db, dir } = member
-  const { term, vote, commit } = wal.hardState ?? EMPTY_HARD_STATE
-  const problem = db !== null && !db.ok ? { db_problem: db.error } : {}
-  return {
-    cluster_id: idToHex(wal.metadata?.clusterId ?? ID_NONE),
-    member_id: idToHex(wal.metadata?.nodeId ?? ID_NONE),
-    name: findMemberName(member),
-    hardstate: { term, vote: idToHex(vote), commit },
-    entries: entriesToJson(wal),
-    wal: {
-      files: wal.files.map((file) => walFileToJson(wal, file)),
-      snapshot_records: wal.snapshots.map(({ index, term: of }) => ({ index, term: of })),
-      crc_ok: wal.torn === null && wal.corrupt === null,
-      torn: problemLocationToJson(wal.torn),
-      corrupt: wal.corrupt === null ? null : { ...wal.corrupt },
-    },
-    snap: snapDirToJson(dir.snap, member.snaps),
-    db: db?.ok === true ? dbToJson(db.value) : null,
-    ...problem,
-  }
-}
-
-function problemLocationToJson(problem: WalProblem | null): Json {
-  return problem === null ? null : { file: problem.file, offset: problem.offset }
-}
-
-function entriesToJson(wal: WalRecordIndex): Json {
-  const kinds: Record<string, number> = {}
-  const changes: Json[] = []
-  for (let i = 0; i < wal.entries; i++) {
-    const row = wal.entryRow(i)
-    const kind = wal.kind(row)
-    kinds[kind] = (kinds[kind] ?? 0) + 1
-    const entry = kind === 'conf_change' ? wal.entry(row) : null
-    if (entry !== null) changes.push(...confChangeToJson(entry))
-  }
-  return {
-    count: wal.entries,
-    first_index: wal.firstIndex,
-    last_index: wal.lastIndex,
-    last_term: wal.lastTerm,
-    by_kind: kinds,
-    overwritten_records: wal.entryRecords - wal.entries,
-    conf_changes: changes,
-  }
-}
-
-/** Converts a ConfChange entry to JSON. `context` is the JSON that etcd attached, or null if there is none. */
-function confChangeToJson(entry: Entry): Json[] {
-  const change = decodeConfChange(entry.data ?? EMPTY_BYTES)
-  if (!change.ok) return []
-  const { type, nodeId, context } = change.value
-  const json = context === null || context.length === 0 ? null : parseBigJson(decodeUtf8(context))
-  return [{ index: entry.index, type, node: idToHex(nodeId), context: json?.ok === true ? json.value : null }]
-}
-
-function walFileToJson(
-  wal: WalRecordIndex,
-  { name, size, firstRow, rows, validBytes, restIsZero }: WalFile,
-): Json {
-  const types: Record<string, number> = {}
-  let [first, last]: (number | null)[] = [null, null]
-  for (let row = firstRow; row < firstRow + rows; row++) {
-    const type = wal.type(row) ?? 'unknown'
-    types[type] = (types[type] ?? 0) + 1
-    if (type !== 'entry' || wal.recordErrors.has(row)) continue
-    first ??= wal.index(row)
-    last = wal.index(row)
-  }
-  return {
-    name,
-    size,
-    bytes_used: validBytes,
-    rest_is_zero: restIsZero,
-    records: rows,
-    records_by_type: types,
-    first_entry: first ?? null,
-    last_entry: last ?? null,
   }
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 
 import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
-import { extractIfArchive } from './inspect.ts'
+import { extractIfArchive } from './archive.ts'
 
 /**
  * Archives made with GNU `tar -S`, each of one file: 30 runs of 5000 bytes, 100,000 bytes apart, and a hole at the end.

@@ -1,5 +1,5 @@
 import { JSON_FLAG } from '../../node/cli/flags.ts'
-import { inspectCommand } from '../../node/cli/inspect.ts'
+import { inspectCommand } from './node/inspect.ts'
 import type { CliCommandSpec } from '../../node/cli/program.ts'
 
 export const inspect: readonly CliCommandSpec[] = [

@@ -16,7 +16,7 @@ declare module '../../web/session/route.ts' {
   }
 }
 
-const importPanel = () => import('../../web/ui/panels/inspect/InspectPanel.tsx')
+const importPanel = () => import('./web/InspectPanel.tsx')
 const InspectPanel = lazyComponent(async () => (await importPanel()).InspectPanel)
 
 function LayoutWrapper({ children }: { readonly children: ReactNode }) {

@@ -1,4 +1,4 @@
-import type { InspectQuery, InspectResponse } from '../../model/protocol/view/inspect.ts'
+import type { InspectQuery, InspectResponse } from './model/protocol.ts'
 import type { WorkerFeature } from '../../worker/query-handler.ts'
 
 declare module '../../model/protocol/queries.ts' {
@@ -10,7 +10,7 @@ declare module '../../model/protocol/queries.ts' {
 
 export const inspect: WorkerFeature = {
   inspect: async () => {
-    const { handleInspectRequest } = await import('../../worker/inspect/inspect-chunk.ts')
+    const { handleInspectRequest } = await import('./worker/inspect-chunk.ts')
     return ({ query }) => handleInspectRequest(query)
   },
 }

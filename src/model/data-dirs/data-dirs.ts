@@ -50,3 +50,6 @@ export function cacheDataDirs(config: ClusterConfig, dirs: ImportedDataDirs): vo
 
 /** Parsed data dirs per (immutable) config, so that starting a run does not need the lazily loaded parser. */
 const PARSED = new WeakMap<ClusterConfig, ImportedDataDirs>()
+
+/** The error for files among which no WAL, snapshot or db was found. */
+export const NO_ETCD_FILES = 'there is no WAL, no .snap file and no db in it'

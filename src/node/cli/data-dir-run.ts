@@ -2,8 +2,7 @@ import { closeSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
-import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-member.ts'
-import { openDataDirs } from '../../etcd/datadir/inspect.ts'
+import { type ParsedMemberDir, findMemberName, parseMemberDirs } from '../../etcd/datadir/parsed-member.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { dataDirName, readDataFiles } from './data-files.ts'
@@ -25,9 +24,9 @@ export function loadConfigFromDataDirs(
       if (!read.ok) return err(`${path}: ${read.error}`)
       for (const file of read.value) files.push(file)
     }
-    const opened = openDataDirs(files, dataDirName(paths[0] ?? ''))
-    if (!opened.ok) return opened
-    const { members } = opened.value
+    const parsed = parseMemberDirs(files, dataDirName(paths[0] ?? ''))
+    if (!parsed.ok) return parsed
+    const members = parsed.value
     if (alone === null) return configFromDataDirs(members, null)
     const lone = findMemberIndex(members, alone)
     return lone.ok ? configFromDataDirs(members, lone.value) : lone

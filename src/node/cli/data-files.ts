@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
-import { extractIfArchive } from '../../etcd/datadir/inspect.ts'
+import { extractIfArchive } from '../../etcd/datadir/archive.ts'
 import { openFileByteSource } from './file-source.ts'
 
 const MAX_DEPTH = 6

@@ -1,4 +1,4 @@
-import { pickByLang, type Lang } from '../../base/lang.ts'
+import type { Lang } from '../../base/lang.ts'
 import { createContext, use } from 'react'
 
 import type { CatalogTranslator, CatalogRef } from './catalog.ts'
@@ -19,12 +19,4 @@ export function useT(catalog?: CatalogRef): Translator | CatalogTranslator<Catal
 /** Returns texts in the user's language. Use `useT` instead if they form a flat catalog. */
 export function useTexts<T>(texts: Texts<T>): T {
   return texts(use(LangContext))
-}
-
-/**
- * Returns the user's language of texts that load with their component instead of with the catalogs.
- * @param byPath The result of an eager `import.meta.glob` over one file in every language folder.
- */
-export function useChunkTexts<T>(byPath: Readonly<Record<string, T>>): T {
-  return pickByLang(byPath, use(LangContext))
 }

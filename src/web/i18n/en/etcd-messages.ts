@@ -60,7 +60,7 @@ export const texts: Readonly<Record<EtcdMessageId, string>> = {
     'One fsync of the WAL took more than a second. A member cannot acknowledge entries until their fsync completes.',
   'disk-latency-alert': 'The slowest 1% of WAL fsyncs or db commits took longer than the alert’s threshold.',
   'late-heartbeat':
-    'More than two heartbeat intervals passed between the leader’s heartbeats to a follower. etcd mentions overload or a slow disk whatever delayed them.',
+    'More than two heartbeat intervals passed between the leader’s heartbeats to a follower. etcd mentions overload or a slow disk regardless of what delayed them.',
   'slow-request':
     'A request took longer than the warning threshold, 100 ms by default. For a read, this includes waiting for the leader.',
   'grpc-alert': 'The latency or failure rate of client requests exceeded the alert’s threshold.',
