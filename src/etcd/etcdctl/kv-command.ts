@@ -7,9 +7,8 @@ import type {
 } from '../../model/input/client-request.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, id64, ID_NONE, parseId64 } from '../../base/id64.ts'
-import { writePutRequestProto } from '../../model/pb/etcdserverpb-kv.ts'
+import { PUT_REQUEST_SCHEMA } from '../../model/pb/etcdserverpb-kv.ts'
 import { createPutRequest } from '../../model/pb/etcdserverpb.ts'
-import { encodeProto } from '../../model/pb/wire.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
@@ -131,8 +130,7 @@ function encodedPutSize({ key, value, lease, prevKv, ignoreValue, ignoreLease }:
     ignoreValue: ignoreValue ?? false,
     ignoreLease: ignoreLease ?? false,
   }
-  return encodeProto(writePutRequestProto, createPutRequest(encodeUtf8(key), encodeUtf8(value), fields))
-    .length
+  return PUT_REQUEST_SCHEMA.encode(createPutRequest(encodeUtf8(key), encodeUtf8(value), fields)).length
 }
 
 function* get(cmd: EtcdctlInvocation): CommandCoroutine {

@@ -4,12 +4,18 @@ import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { decodeSnapshot, encodeSnapshot } from '../../model/pb/raftpb-codec.ts'
 import type { Snapshot } from '../../model/pb/raftpb.ts'
-import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from '../../model/pb/wire.ts'
+import * as pb from '../../model/pb/schema.ts'
 
 interface SnapFile {
   readonly crc: number
   readonly data: Uint8Array
 }
+
+/** snappb.Snapshot, whose data is an encoded raftpb.Snapshot. */
+const SNAP_FILE_SCHEMA = pb.message<SnapFile>({
+  crc: pb.required(1, 'crc', pb.crc),
+  data: pb.required(2, 'data', pb.bytes),
+})
 
 /**
  * Returns a `.snap` file's name: its term and index in hex. A WAL segment's name starts with a sequence number instead.
@@ -24,12 +30,12 @@ export function isSnapFileName(name: string): boolean {
 
 export function encodeSnapFile(snapshot: Snapshot): Uint8Array {
   const data = encodeSnapshot(snapshot)
-  return encodeProto(writeFile, { crc: crc32c(data), data })
+  return SNAP_FILE_SCHEMA.encode({ crc: crc32c(data), data })
 }
 
 /** Returns the CRC stored in a `.snap` file without verifying it, or 0 if there is none. */
 export function readSnapFileCrc(bytes: Uint8Array): number {
-  const file = decodeProto(readFile, bytes)
+  const file = SNAP_FILE_SCHEMA.decode(bytes)
   return file.ok ? file.value.crc : 0
 }
 
@@ -45,28 +51,13 @@ export function readSnapBytes(file: ByteSource): Uint8Array {
  */
 export function decodeSnapFile(bytes: Uint8Array): Result<Snapshot> {
   if (bytes.length === 0) return err('snap: empty snapshot')
-  const file = decodeProto(readFile, bytes)
+  const file = SNAP_FILE_SCHEMA.decode(bytes)
   if (!file.ok) return file
   const { crc, data } = file.value
   if (data.length === 0 || crc === 0) return err('snap: empty snapshot')
   if (crc32c(data) !== crc) return err('snap: crc mismatch')
   const snapshot = decodeSnapshot(data)
   return snapshot.ok ? ok(snapshot.value) : snapshot
-}
-
-function writeFile(out: ProtoFieldWriter, file: SnapFile): void {
-  out.number(1, file.crc).bytes(2, file.data)
-}
-
-function readFile(fields: ProtoWireReader): SnapFile {
-  let crc = 0
-  let data: Uint8Array = EMPTY_BYTES
-  while (fields.next()) {
-    if (fields.field === 1) crc = fields.number()
-    else if (fields.field === 2) data = fields.bytes()
-    else fields.skip()
-  }
-  return { crc, data }
 }
 
 function hex(value: number): string {

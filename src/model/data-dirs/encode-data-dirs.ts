@@ -2,14 +2,8 @@ import { deflateSync } from 'fflate'
 
 import { toBase64url } from '../../base/base64url.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { encodeProto, type ProtoFieldWriter } from '../pb/wire.ts'
-import {
-  type DataDirFileBytes,
-  type DataDirMember,
-  type ImportedDataDirs,
-  MEMBERSHIP_STATUSES,
-} from './data-dirs.ts'
-import { MAX_DATA_DIRS_BYTES } from './parse-data-dirs.ts'
+import type { ImportedDataDirs } from './data-dirs.ts'
+import { DATA_DIRS_SCHEMA, MAX_DATA_DIRS_BYTES } from './parse-data-dirs.ts'
 
 /** Maximum length of the encoded string. Recording files are read only up to 16 MB. */
 const MAX_ENCODED_LENGTH = 12 * 1024 * 1024
@@ -23,20 +17,6 @@ export function encodeDataDirs(dirs: ImportedDataDirs): Result<string> {
     0,
   )
   if (bytes > MAX_DATA_DIRS_BYTES) return err(TOO_LARGE)
-  const text = toBase64url(deflateSync(encodeProto(writeDirs, dirs)))
+  const text = toBase64url(deflateSync(DATA_DIRS_SCHEMA.encode(dirs)))
   return text.length > MAX_ENCODED_LENGTH ? err(TOO_LARGE) : ok(text)
-}
-
-function writeDirs(out: ProtoFieldWriter, dirs: ImportedDataDirs): void {
-  out.id(1, dirs.clusterId).number(2, dirs.confChangeIndex).string(3, dirs.forceNewClusterMember)
-  out.records(4, writeMember, dirs.members)
-}
-
-function writeMember(out: ProtoFieldWriter, member: DataDirMember): void {
-  out.string(1, member.name).id(2, member.id).number(3, MEMBERSHIP_STATUSES.indexOf(member.membership))
-  out.bool(4, member.unstarted).records(5, writeFile, member.files)
-}
-
-function writeFile(out: ProtoFieldWriter, { path, bytes }: DataDirFileBytes): void {
-  out.string(1, path).bytes(2, bytes)
 }

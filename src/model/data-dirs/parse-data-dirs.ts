@@ -1,7 +1,7 @@
 import { fromBase64url } from '../../base/base64url.ts'
-import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import { ID_NONE } from '../../base/id64.ts'
 import { err, type Result } from '../../base/result.ts'
-import { decodeProto, type ProtoWireReader } from '../pb/wire.ts'
+import * as pb from '../pb/schema.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 import {
   type DataDirFileBytes,
@@ -16,6 +16,27 @@ import type { Name } from '../input/input.ts'
 /** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
 export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024
 
+const FILE_SCHEMA = pb.message<DataDirFileBytes>({
+  path: pb.required(1, 'path', pb.string),
+  bytes: pb.required(2, 'bytes', pb.bytes),
+})
+
+const MEMBER_SCHEMA = pb.message<DataDirMember>({
+  name: pb.required(1, 'name', pb.string),
+  id: pb.required(2, 'id', pb.id),
+  membership: pb.required(3, 'membership', pb.enumOf(MEMBERSHIP_STATUSES)),
+  unstarted: pb.required(4, 'unstarted', pb.bool),
+  files: pb.repeated(5, 'files', FILE_SCHEMA),
+})
+
+/** The format of data dirs in a recording, before compression. This message is ours, not etcd's. */
+export const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
+  clusterId: pb.required(1, 'cluster_id', pb.id),
+  confChangeIndex: pb.required(2, 'conf_change_index', pb.int),
+  forceNewClusterMember: pb.required(3, 'force_new_cluster_member', pb.string),
+  members: pb.repeated(4, 'members', MEMBER_SCHEMA),
+})
+
 const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
 
 /** Parses and validates the output of `encodeDataDirs` for the given member names, using bounded memory. */
@@ -23,7 +44,7 @@ export function parseDataDirs(text: string, names: readonly Name[]): Result<Impo
   const bytes = fromBase64url(text)
   const message = bytes === null ? 'broken' : inflateBounded(bytes, MAX_DATA_DIRS_BYTES + METADATA_BYTES)
   if (typeof message === 'string') return err(DAMAGED_MESSAGE)
-  const dirs = decodeProto(readDirs, message)
+  const dirs = DATA_DIRS_SCHEMA.decode(message)
   if (!dirs.ok) return err(DAMAGED_MESSAGE)
   const { members, forceNewClusterMember } = dirs.value
   const isValid =
@@ -56,51 +77,4 @@ export function validateDataDirs(config: ClusterConfig): string | null {
   const dirs = parseDataDirs(config.dataDirs, names)
   if (dirs.ok) cacheDataDirs(config, dirs.value)
   return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
-}
-
-function readDirs(fields: ProtoWireReader): ImportedDataDirs {
-  const dirs = {
-    clusterId: ID_NONE,
-    confChangeIndex: 0,
-    forceNewClusterMember: '',
-    members: [] as DataDirMember[],
-  }
-  while (fields.next()) {
-    if (fields.field === 1) dirs.clusterId = fields.id()
-    else if (fields.field === 2) dirs.confChangeIndex = fields.number()
-    else if (fields.field === 3) dirs.forceNewClusterMember = fields.string()
-    else if (fields.field === 4) dirs.members.push(fields.record(readMember))
-    else fields.skip()
-  }
-  return dirs
-}
-
-function readMember(fields: ProtoWireReader): DataDirMember {
-  let [name, id, membership, unstarted]: [Name, Id64, DataDirMember['membership'], boolean] = [
-    '',
-    ID_NONE,
-    'voter',
-    false,
-  ]
-  const files: DataDirFileBytes[] = []
-  while (fields.next()) {
-    if (fields.field === 1) name = fields.string()
-    else if (fields.field === 2) id = fields.id()
-    else if (fields.field === 3) membership = fields.oneOf(MEMBERSHIP_STATUSES)
-    else if (fields.field === 4) unstarted = fields.bool()
-    else if (fields.field === 5) files.push(fields.record(readFile))
-    else fields.skip()
-  }
-  return { name, id, membership, unstarted, files }
-}
-
-function readFile(fields: ProtoWireReader): DataDirFileBytes {
-  let path = ''
-  let bytes: Uint8Array = new Uint8Array(0)
-  while (fields.next()) {
-    if (fields.field === 1) path = fields.string()
-    else if (fields.field === 2) bytes = fields.bytes()
-    else fields.skip()
-  }
-  return { path, bytes }
 }

@@ -1,12 +1,5 @@
-import {
-  EMPTY_PERMISSION,
-  type Permission,
-  readUserAddOptionsProto,
-  readPermissionProto,
-  writeUserAddOptionsProto,
-  writePermissionProto,
-} from './authpb.ts'
-import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
+import { type Permission, PERMISSION_SCHEMA, USER_ADD_OPTIONS_SCHEMA } from './authpb.ts'
+import * as pb from './schema.ts'
 
 /** An auth request in a log entry. Fields that its `call` does not use have their zero value. */
 export interface AuthRequest {
@@ -25,8 +18,22 @@ export interface AuthRequest {
   readonly perm: Permission
 }
 
-/** A field of an auth request message. `key` and `rangeEnd` refer to those of `perm`. */
-type AuthField = Exclude<keyof AuthRequest, 'call'> | 'key' | 'rangeEnd'
+/** The fields of all auth request messages. `key` and `rangeEnd` are stored in an `AuthRequest`'s `perm`. */
+type AuthFields = Omit<AuthRequest, 'call'> & Pick<Permission, 'key' | 'rangeEnd'>
+type AuthField = keyof AuthFields
+
+/** Declares each field, given its number, which differs between calls. */
+const FIELDS: { readonly [Key in AuthField]: (number: number) => pb.Property<AuthFields[Key]> } = {
+  name: (number) => pb.implicit(number, 'name', pb.string),
+  role: (number) => pb.implicit(number, 'role', pb.string),
+  password: (number) => pb.implicit(number, 'password', pb.string),
+  hashedPassword: (number) => pb.implicit(number, 'hashedPassword', pb.string),
+  noPassword: (number) => pb.required(number, 'options', USER_ADD_OPTIONS_SCHEMA),
+  simpleToken: (number) => pb.implicit(number, 'simple_token', pb.string),
+  perm: (number) => pb.required(number, 'perm', PERMISSION_SCHEMA),
+  key: (number) => pb.implicit(number, 'key', pb.bytes),
+  rangeEnd: (number) => pb.implicit(number, 'range_end', pb.bytes),
+}
 
 /** For each auth call, its field number in InternalRaftRequest and its own fields, numbered from 1. */
 const CALLS = {
@@ -66,46 +73,24 @@ export function createAuthRequest(
     hashedPassword: '',
     noPassword: false,
     simpleToken: '',
-    perm: EMPTY_PERMISSION,
+    perm: PERMISSION_SCHEMA.zero,
     ...fields,
     call,
   }
 }
 
-/** Writes an auth request as a field of the enclosing InternalRaftRequest. */
-export function writeAuthRequestProto(out: ProtoFieldWriter, request: AuthRequest): void {
-  const [field, parts] = CALLS[request.call]
-  out.record(field, writeParts(parts), request)
-}
+/** The fields of InternalRaftRequest that hold auth requests. */
+export const AUTH_REQUEST_ONEOF = pb.oneof<AuthRequest>(
+  AUTH_RPC_PROTO_FIELDS.map(([call, [number, fields]]) =>
+    pb.variant(number, call, callSchema(fields), {
+      wrap: ({ perm = PERMISSION_SCHEMA.zero, key = perm.key, rangeEnd = perm.rangeEnd, ...rest }) =>
+        createAuthRequest(call, { ...rest, perm: { ...perm, key, rangeEnd } }),
+      unwrap: (request: AuthRequest) => (request.call === call ? { ...request, ...request.perm } : undefined),
+    }),
+  ),
+)
 
-/** Reads the current field of an InternalRaftRequest as an auth request, or returns null if it is not one. */
-export function readAuthRequestProto(fields: ProtoWireReader): AuthRequest | null {
-  const found = AUTH_RPC_PROTO_FIELDS.find(([, [field]]) => field === fields.field)
-  return found === undefined ? null : fields.record((inner) => readParts(inner, found[0], found[1][1]))
-}
-
-function writeParts(parts: readonly AuthField[]): (out: ProtoFieldWriter, request: AuthRequest) => void {
-  return (out, request) => {
-    for (const [i, part] of parts.entries()) {
-      if (part === 'noPassword') out.record(i + 1, writeUserAddOptionsProto, request.noPassword)
-      else if (part === 'perm') out.record(i + 1, writePermissionProto, request.perm)
-      else if (part === 'key' || part === 'rangeEnd') out.bytesIfSet(i + 1, request.perm[part])
-      else out.stringIfSet(i + 1, request[part])
-    }
-  }
-}
-
-function readParts(fields: ProtoWireReader, call: AuthRpcName, parts: readonly AuthField[]): AuthRequest {
-  let request = createAuthRequest(call)
-  while (fields.next()) {
-    const part = parts[fields.field - 1]
-    if (part === undefined) fields.skip()
-    else if (part === 'noPassword')
-      request = { ...request, noPassword: fields.record(readUserAddOptionsProto) }
-    else if (part === 'perm') request = { ...request, perm: fields.record(readPermissionProto) }
-    else if (part === 'key' || part === 'rangeEnd')
-      request = { ...request, perm: { ...request.perm, [part]: fields.bytes() } }
-    else request = { ...request, [part]: fields.string() }
-  }
-  return request
+/** Returns the schema of a message that has the given fields, numbered from 1. */
+function callSchema(fields: readonly AuthField[]): pb.Schema<Partial<AuthFields>> {
+  return pb.message<object>(Object.fromEntries(fields.map((field, i) => [field, FIELDS[field](i + 1)])))
 }

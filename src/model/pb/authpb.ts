@@ -1,5 +1,4 @@
-import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
+import * as pb from './schema.ts'
 
 /** Users, roles and permissions as stored in etcd's backend (authpb). */
 
@@ -30,66 +29,31 @@ export interface AuthRole {
   readonly permissions: readonly Permission[]
 }
 
-export const EMPTY_PERMISSION: Permission = { permType: 'READ', key: EMPTY_BYTES, rangeEnd: EMPTY_BYTES }
+export const PERMISSION_SCHEMA = pb.message<Permission>({
+  permType: pb.implicit(1, 'permType', pb.enumOf(PERMISSION_TYPES)),
+  key: pb.implicit(2, 'key', pb.bytes),
+  rangeEnd: pb.implicit(3, 'range_end', pb.bytes),
+})
 
-export function writeUserProto(out: ProtoFieldWriter, { name, password, roles, noPassword }: AuthUser): void {
-  out.stringIfSet(1, name).bytesIfSet(2, encodeUtf8(password))
-  for (const role of roles) out.string(3, role)
-  out.record(4, writeUserAddOptionsProto, noPassword)
-}
+/** authpb.UserAddOptions, represented by its only field. */
+export const USER_ADD_OPTIONS_SCHEMA = pb.mapped(
+  pb.message<{ noPassword: boolean }>({
+    noPassword: pb.implicit(1, 'no_password', pb.bool),
+  }),
+  {
+    fromWire: ({ noPassword }) => noPassword,
+    toWire: (noPassword: boolean) => ({ noPassword }),
+  },
+)
 
-export function readUserProto(fields: ProtoWireReader): AuthUser {
-  let user: AuthUser = { name: '', password: '', roles: [], noPassword: false }
-  while (fields.next()) {
-    if (fields.field === 1) user = { ...user, name: fields.string() }
-    else if (fields.field === 2) user = { ...user, password: decodeUtf8(fields.bytes()) }
-    else if (fields.field === 3) user = { ...user, roles: [...user.roles, fields.string()] }
-    else if (fields.field === 4) user = { ...user, noPassword: fields.record(readUserAddOptionsProto) }
-    else fields.skip()
-  }
-  return user
-}
+export const USER_SCHEMA = pb.message<AuthUser>({
+  name: pb.implicit(1, 'name', pb.string),
+  password: pb.implicit(2, 'password', pb.string),
+  roles: pb.repeated(3, 'roles', pb.string),
+  noPassword: pb.required(4, 'options', USER_ADD_OPTIONS_SCHEMA),
+})
 
-export function writeRoleProto(out: ProtoFieldWriter, { name, permissions }: AuthRole): void {
-  out.stringIfSet(1, name).records(2, writePermissionProto, permissions)
-}
-
-export function readRoleProto(fields: ProtoWireReader): AuthRole {
-  let name = ''
-  const permissions: Permission[] = []
-  while (fields.next()) {
-    if (fields.field === 1) name = fields.string()
-    else if (fields.field === 2) permissions.push(fields.record(readPermissionProto))
-    else fields.skip()
-  }
-  return { name, permissions }
-}
-
-export function writePermissionProto(out: ProtoFieldWriter, { permType, key, rangeEnd }: Permission): void {
-  out.numberIfSet(1, PERMISSION_TYPES.indexOf(permType)).bytesIfSet(2, key).bytesIfSet(3, rangeEnd)
-}
-
-export function readPermissionProto(fields: ProtoWireReader): Permission {
-  let { permType, key, rangeEnd } = EMPTY_PERMISSION
-  while (fields.next()) {
-    if (fields.field === 1) permType = fields.oneOf(PERMISSION_TYPES)
-    else if (fields.field === 2) key = fields.bytes()
-    else if (fields.field === 3) rangeEnd = fields.bytes()
-    else fields.skip()
-  }
-  return { permType, key, rangeEnd }
-}
-
-/** Writes authpb.UserAddOptions, whose only field is `no_password`. */
-export function writeUserAddOptionsProto(out: ProtoFieldWriter, noPassword: boolean): void {
-  out.boolIfSet(1, noPassword)
-}
-
-export function readUserAddOptionsProto(fields: ProtoWireReader): boolean {
-  let noPassword = false
-  while (fields.next()) {
-    if (fields.field === 1) noPassword = fields.bool()
-    else fields.skip()
-  }
-  return noPassword
-}
+export const ROLE_SCHEMA = pb.message<AuthRole>({
+  name: pb.implicit(1, 'name', pb.string),
+  permissions: pb.repeated(2, 'keyPermission', PERMISSION_SCHEMA),
+})

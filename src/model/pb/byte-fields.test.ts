@@ -3,16 +3,10 @@ import { expect, test } from 'vitest'
 
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64 } from '../../base/id64.ts'
-import { dissectProtoMessage } from './byte-fields.ts'
-import { encodeInternalRaftRequest } from './etcdserverpb-codec.ts'
-import {
-  entryProtoSchema,
-  INTERNAL_RAFT_REQUEST_SCHEMA,
-  WAL_METADATA_SCHEMA,
-  walRecordSchema,
-} from './field-map.ts'
-import { encodeEntry } from './raftpb-codec.ts'
-import { encodeWalMetadata, encodeWalRecord } from './walpb.ts'
+import { dissectProtoMessage, withPayload } from './byte-fields.ts'
+import { encodeInternalRaftRequest, INTERNAL_RAFT_REQUEST_SCHEMA } from './etcdserverpb-codec.ts'
+import { encodeEntry, ENTRY_SCHEMA } from './raftpb-codec.ts'
+import { encodeWalMetadata, encodeWalRecord, WAL_METADATA_SCHEMA, WAL_RECORD_SCHEMA } from './walpb.ts'
 
 const put = (key: string, value: string): Uint8Array =>
   encodeInternalRaftRequest({
@@ -35,7 +29,11 @@ const entryRecord = (key: string, value: string): Uint8Array =>
     data: encodeEntry({ type: 'EntryNormal', term: 40, index: 33, data: put(key, value) }),
   })
 
-const PUT_RECORD = walRecordSchema(entryProtoSchema(INTERNAL_RAFT_REQUEST_SCHEMA))
+const PUT_RECORD = withPayload(
+  WAL_RECORD_SCHEMA,
+  'data',
+  withPayload(ENTRY_SCHEMA, 'Data', INTERNAL_RAFT_REQUEST_SCHEMA),
+)
 
 test('dissects an entry down to its key and value, using the field names of the .proto files', () => {
   const fields = dissectProtoMessage(entryRecord('b', '15'), PUT_RECORD)

@@ -1,5 +1,5 @@
 import { equalBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { ProtoFieldKind, ProtoMessageSchema } from './field-map.ts'
+import type { Display, Layout } from './schema.ts'
 
 /**
  * A byte range of an encoded protobuf message, with its field name and value. An embedded message covers only its tag
@@ -17,18 +17,28 @@ export interface ProtoFieldByteRange {
 const MAX_VALUE_LENGTH = 160
 
 /**
- * Splits protobuf bytes into fields, named according to `fields`. Any undecodable remainder becomes one unnamed field.
+ * Splits protobuf bytes into fields, named according to `layout`. Any undecodable remainder becomes one unnamed field.
  * Never throws.
  */
 export function dissectProtoMessage(
   bytes: Uint8Array,
-  fields: ProtoMessageSchema,
+  layout: Layout,
   from = 0,
   depth = 0,
 ): ProtoFieldByteRange[] {
   const out: ProtoFieldByteRange[] = []
-  walk(bytes, fields, { at: 0, end: bytes.length, depth, base: from, out })
+  walk(bytes, layout, { at: 0, end: bytes.length, depth, base: from, out })
   return out
+}
+
+/** Returns a layout that labels the bytes field `name` as the message `payload`. With null, the field stays opaque. */
+export function withPayload(layout: Layout, name: string, payload: Layout | null): Layout {
+  if (payload === null) return layout
+  const labels = new Map(layout.labels)
+  for (const [number, label] of layout.labels) {
+    if (label.name === name) labels.set(number, { name, type: { display: payload } })
+  }
+  return { labels }
 }
 
 interface Cursor {
@@ -40,36 +50,38 @@ interface Cursor {
   readonly out: ProtoFieldByteRange[]
 }
 
-function walk(bytes: Uint8Array, fields: ProtoMessageSchema, cursor: Cursor): void {
+function walk(bytes: Uint8Array, layout: Layout, cursor: Cursor): void {
   while (cursor.at < cursor.end) {
     const start = cursor.at
-    if (!readField(bytes, fields, cursor)) {
+    if (!readField(bytes, layout, cursor)) {
       emitField(cursor, start, cursor.end, '', formatBytes(bytes.subarray(start, cursor.end)))
       return
     }
   }
 }
 
-function readField(bytes: Uint8Array, fields: ProtoMessageSchema, cursor: Cursor): boolean {
+function readField(bytes: Uint8Array, layout: Layout, cursor: Cursor): boolean {
   const start = cursor.at
   const tag = varint(bytes, cursor.at, cursor.end)
   if (tag === null) return false
   const number = Number(tag.value >> 3n)
-  const [name, kind] = fields[number] ?? [`field ${number}`, 'text' as const]
+  const label = layout.labels.get(number)
+  const name = label?.name ?? `field ${number}`
+  const display = label?.type.display ?? 'text'
   const head = varint(bytes, tag.end, cursor.end)
   if (head === null) return false
   switch (Number(tag.value & 7n)) {
     case 0:
-      emitField(cursor, start, head.end, name, numberText(head.value, kind))
+      emitField(cursor, start, head.end, name, numberText(head.value, display))
       cursor.at = head.end
       return true
     case 2: {
       const end = head.end + Number(head.value)
       if (end > cursor.end) return false
-      if (typeof kind === 'object' && !Array.isArray(kind)) {
+      if (typeof display === 'object' && 'labels' in display) {
         emitField(cursor, start, head.end, name, `${Number(head.value)} B`)
         const inner = { at: head.end, end, depth: cursor.depth + 1, base: cursor.base, out: cursor.out }
-        walk(bytes, kind as ProtoMessageSchema, inner)
+        walk(bytes, display, inner)
       } else emitField(cursor, start, end, name, formatBytes(bytes.subarray(head.end, end)))
       cursor.at = end
       return true
@@ -89,11 +101,12 @@ function emitField(
   out.push({ from: base + from, to: base + to, depth, name, value })
 }
 
-function numberText(value: bigint, kind: ProtoFieldKind): string {
-  if (kind === 'hex') return value.toString(16)
-  if (kind === 'crc') return value.toString(16).padStart(8, '0')
-  if (kind === 'bool') return value === 0n ? 'false' : 'true'
-  if (Array.isArray(kind)) return `${value} ${(kind as readonly string[])[Number(value)] ?? ''}`.trimEnd()
+function numberText(value: bigint, display: Display): string {
+  if (display === 'hex') return value.toString(16)
+  if (display === 'crc') return value.toString(16).padStart(8, '0')
+  if (display === 'bool') return value === 0n ? 'false' : 'true'
+  if (Array.isArray(display))
+    return `${value} ${(display as readonly string[])[Number(value)] ?? ''}`.trimEnd()
   return BigInt.asIntN(64, value).toString()
 }
 

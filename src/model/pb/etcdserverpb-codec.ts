@@ -1,6 +1,6 @@
-import { ID_NONE } from '../../base/id64.ts'
+import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
-import { readAuthRequestProto, writeAuthRequestProto } from './auth-request.ts'
+import { AUTH_REQUEST_ONEOF } from './auth-request.ts'
 import {
   ALARM_ACTIONS,
   ALARM_TYPES,
@@ -15,31 +15,125 @@ import {
   type LeaseRevokeRequest,
   type V2Request,
   type RequestHeader,
-  createV2PutRequest,
 } from './etcdserverpb.ts'
 import {
-  readDeleteRangeProto,
-  readPutRequestProto,
-  readRangeRequestProto,
-  readTxnRequestProto,
-  writeDeleteRangeProto,
-  writePutRequestProto,
-  writeRangeRequestProto,
-  writeTxnRequestProto,
+  DELETE_RANGE_REQUEST_SCHEMA,
+  PUT_REQUEST_SCHEMA,
+  RANGE_REQUEST_SCHEMA,
+  TXN_REQUEST_SCHEMA,
 } from './etcdserverpb-kv.ts'
-import { decodeProto, encodeProto, type ProtoWireReader, type ProtoFieldWriter } from './wire.ts'
+import * as pb from './schema.ts'
 
 /**
  * Codecs for etcdserverpb messages, matching etcd 3.4's bytes: proto3 for v3 requests, and proto2 with all fields for
  * v2.
  */
 
-export const encodeInternalRaftRequest = (request: InternalRaftRequest): Uint8Array =>
-  encodeProto(writeInternal, request)
-export const decodeInternalRaftRequest = (bytes: Uint8Array): Result<InternalRaftRequest> =>
-  decodeProto(readInternal, bytes)
-export const encodeV2Request = (request: V2Request): Uint8Array => encodeProto(writeV2Request, request)
-export const decodeV2Request = (bytes: Uint8Array): Result<V2Request> => decodeProto(readV2Request, bytes)
+export const V2_REQUEST_SCHEMA = pb.message<V2Request>({
+  id: pb.required(1, 'ID', pb.id),
+  method: pb.required(2, 'Method', pb.string),
+  path: pb.required(3, 'Path', pb.string),
+  val: pb.required(4, 'Val', pb.string),
+  dir: pb.required(5, 'Dir', pb.bool),
+  prevValue: pb.required(6, 'PrevValue', pb.string),
+  prevIndex: pb.required(7, 'PrevIndex', pb.int),
+  prevExist: pb.nullable(8, 'PrevExist', pb.bool),
+  expiration: pb.required(9, 'Expiration', pb.int),
+  wait: pb.required(10, 'Wait', pb.bool),
+  since: pb.required(11, 'Since', pb.int),
+  recursive: pb.required(12, 'Recursive', pb.bool),
+  sorted: pb.required(13, 'Sorted', pb.bool),
+  quorum: pb.required(14, 'Quorum', pb.bool),
+  time: pb.required(15, 'Time', pb.int),
+  stream: pb.required(16, 'Stream', pb.bool),
+  refresh: pb.nullable(17, 'Refresh', pb.bool),
+})
+
+const HEADER_SCHEMA = pb.message<RequestHeader>({
+  id: pb.implicit(1, 'ID', pb.id),
+  username: pb.implicit(2, 'username', pb.string),
+  authRevision: pb.implicit(3, 'auth_revision', pb.int),
+})
+
+const COMPACTION_SCHEMA = pb.message<CompactionRequest>({
+  revision: pb.implicit(1, 'revision', pb.int),
+  physical: pb.implicit(2, 'physical', pb.bool),
+})
+
+const LEASE_GRANT_SCHEMA = pb.message<LeaseGrantRequest>({
+  ttl: pb.implicit(1, 'TTL', pb.int),
+  id: pb.implicit(2, 'ID', pb.id),
+})
+
+const LEASE_REVOKE_SCHEMA = pb.message<LeaseRevokeRequest>({
+  id: pb.implicit(1, 'ID', pb.id),
+})
+
+const CHECKPOINT_SCHEMA = pb.message<LeaseCheckpoint>({
+  id: pb.implicit(1, 'ID', pb.id),
+  remainingTtl: pb.implicit(2, 'remaining_TTL', pb.int),
+})
+
+const LEASE_CHECKPOINT_SCHEMA = pb.message<{ checkpoints: readonly LeaseCheckpoint[] }>({
+  checkpoints: pb.repeated(1, 'checkpoints', CHECKPOINT_SCHEMA),
+})
+
+const ALARM_SCHEMA = pb.message<AlarmRequest>({
+  action: pb.implicit(1, 'action', pb.enumOf(ALARM_ACTIONS)),
+  memberId: pb.implicit(2, 'memberID', pb.id),
+  alarm: pb.implicit(3, 'alarm', pb.enumOf(ALARM_TYPES)),
+})
+
+const VERSION_SET_SCHEMA = pb.message<ClusterVersionSetRequest>({
+  ver: pb.implicit(1, 'ver', pb.string),
+})
+
+type Attributes = Omit<ClusterMemberAttrSetRequest, 'memberId'>
+
+const ATTRIBUTES_SCHEMA = pb.message<Attributes>({
+  name: pb.implicit(1, 'name', pb.string),
+  clientURLs: pb.repeated(2, 'client_urls', pb.string),
+})
+
+const MEMBER_ATTR_SET_SCHEMA = pb.mapped(
+  pb.message<{ memberId: Id64; attributes: Attributes }>({
+    memberId: pb.implicit(1, 'member_ID', pb.id),
+    attributes: pb.required(2, 'member_attributes', ATTRIBUTES_SCHEMA),
+  }),
+  {
+    fromWire: ({ memberId, attributes }): ClusterMemberAttrSetRequest => ({ memberId, ...attributes }),
+    toWire: ({ memberId, ...attributes }) => ({ memberId, attributes }),
+  },
+)
+
+const DOWNGRADE_INFO_SET_SCHEMA = pb.message<DowngradeInfoSetRequest>({
+  enabled: pb.implicit(1, 'enabled', pb.bool),
+  ver: pb.implicit(2, 'ver', pb.string),
+})
+
+export const INTERNAL_RAFT_REQUEST_SCHEMA = pb.message<InternalRaftRequest>({
+  id: pb.implicit(1, 'ID', pb.id),
+  v2: pb.optional(2, 'v2', V2_REQUEST_SCHEMA),
+  range: pb.optional(3, 'range', RANGE_REQUEST_SCHEMA),
+  put: pb.optional(4, 'put', PUT_REQUEST_SCHEMA),
+  deleteRange: pb.optional(5, 'delete_range', DELETE_RANGE_REQUEST_SCHEMA),
+  txn: pb.optional(6, 'txn', TXN_REQUEST_SCHEMA),
+  compaction: pb.optional(7, 'compaction', COMPACTION_SCHEMA),
+  leaseGrant: pb.optional(8, 'lease_grant', LEASE_GRANT_SCHEMA),
+  leaseRevoke: pb.optional(9, 'lease_revoke', LEASE_REVOKE_SCHEMA),
+  alarm: pb.optional(10, 'alarm', ALARM_SCHEMA),
+  leaseCheckpoint: pb.optional(11, 'lease_checkpoint', LEASE_CHECKPOINT_SCHEMA),
+  header: pb.implicit(100, 'header', HEADER_SCHEMA, isEmptyHeader),
+  auth: AUTH_REQUEST_ONEOF,
+  other: pb.unknownFrom(1000),
+  clusterVersionSet: pb.optional(1300, 'cluster_version_set', VERSION_SET_SCHEMA),
+  clusterMemberAttrSet: pb.optional(1301, 'cluster_member_attr_set', MEMBER_ATTR_SET_SCHEMA),
+  downgradeInfoSet: pb.optional(1302, 'downgrade_info_set', DOWNGRADE_INFO_SET_SCHEMA),
+})
+
+export const { encode: encodeInternalRaftRequest, decode: decodeInternalRaftRequest } =
+  INTERNAL_RAFT_REQUEST_SCHEMA
+export const { encode: encodeV2Request, decode: decodeV2Request } = V2_REQUEST_SCHEMA
 
 /** The decoded payload of a normal log entry. */
 export type EntryPayload =
@@ -58,265 +152,6 @@ export function decodeEntryPayload(data: Uint8Array | null): Result<EntryPayload
   return v2.ok ? ok({ kind: 'v2', request: v2.value }) : v2
 }
 
-type Writable<T> = { -readonly [K in keyof T]: T[K] }
-
-function writeInternal(out: ProtoFieldWriter, request: InternalRaftRequest): void {
-  const { header, auth, other } = request
-  out
-    .idIfSet(1, request.id)
-    .record(2, writeV2Request, request.v2)
-    .record(3, writeRangeRequestProto, request.range)
-  out.record(4, writePutRequestProto, request.put).record(5, writeDeleteRangeProto, request.deleteRange)
-  out.record(6, writeTxnRequestProto, request.txn).record(7, writeCompaction, request.compaction)
-  out.record(8, writeLeaseGrant, request.leaseGrant).record(9, writeLeaseRevoke, request.leaseRevoke)
-  out.record(10, writeAlarm, request.alarm).record(11, writeLeaseCheckpoint, request.leaseCheckpoint)
-  const hasHeader = header.id !== ID_NONE || header.username !== '' || header.authRevision !== 0
-  if (hasHeader) out.record(100, writeHeader, header)
-  if (auth !== undefined) writeAuthRequestProto(out, auth)
-  if (other !== undefined) out.bytes(other.field, other.bytes)
-  out.record(1300, writeVersionSet, request.clusterVersionSet)
-  out.record(1301, writeAttrSet, request.clusterMemberAttrSet)
-  out.record(1302, writeDowngrade, request.downgradeInfoSet)
-}
-
-function readInternal(fields: ProtoWireReader): InternalRaftRequest {
-  const out: Writable<InternalRaftRequest> = {
-    header: NO_HEADER,
-    id: ID_NONE,
-  }
-  while (fields.next()) {
-    if (fields.field === 1) out.id = fields.id()
-    else if (fields.field === 2) out.v2 = fields.record(readV2Request)
-    else if (fields.field === 3) out.range = fields.record(readRangeRequestProto)
-    else if (fields.field === 4) out.put = fields.record(readPutRequestProto)
-    else if (fields.field === 5) out.deleteRange = fields.record(readDeleteRangeProto)
-    else if (fields.field === 6) out.txn = fields.record(readTxnRequestProto)
-    else if (fields.field === 7) out.compaction = fields.record(readCompaction)
-    else if (fields.field === 8) out.leaseGrant = fields.record(readLeaseGrant)
-    else if (fields.field === 9) out.leaseRevoke = fields.record(readLeaseRevoke)
-    else if (fields.field === 10) out.alarm = fields.record(readAlarm)
-    else if (fields.field === 11) out.leaseCheckpoint = fields.record(readLeaseCheckpoint)
-    else if (fields.field === 100) out.header = fields.record(readHeader)
-    else if (fields.field === 1300) out.clusterVersionSet = fields.record(readVersionSet)
-    else if (fields.field === 1301) out.clusterMemberAttrSet = fields.record(readAttrSet)
-    else if (fields.field === 1302) out.downgradeInfoSet = fields.record(readDowngrade)
-    else if (fields.field >= 1000) readNewer(fields, out)
-    else fields.skip()
-  }
-  return out
-}
-
-function readNewer(fields: ProtoWireReader, out: Writable<InternalRaftRequest>): void {
-  const auth = readAuthRequestProto(fields)
-  if (auth !== null) out.auth = auth
-  else out.other = { field: fields.field, bytes: fields.bytes() }
-}
-
-const NO_HEADER: RequestHeader = { id: ID_NONE, username: '', authRevision: 0 }
-
-function writeHeader(out: ProtoFieldWriter, header: RequestHeader): void {
-  out.idIfSet(1, header.id).stringIfSet(2, header.username).numberIfSet(3, header.authRevision)
-}
-
-function readHeader(fields: ProtoWireReader): RequestHeader {
-  let { id, username, authRevision } = NO_HEADER
-  while (fields.next()) {
-    if (fields.field === 1) id = fields.id()
-    else if (fields.field === 2) username = fields.string()
-    else if (fields.field === 3) authRevision = fields.number()
-    else fields.skip()
-  }
-  return { id, username, authRevision }
-}
-
-function writeCompaction(out: ProtoFieldWriter, request: CompactionRequest): void {
-  out.numberIfSet(1, request.revision).boolIfSet(2, request.physical)
-}
-
-function readCompaction(fields: ProtoWireReader): CompactionRequest {
-  let revision = 0
-  let physical = false
-  while (fields.next()) {
-    if (fields.field === 1) revision = fields.number()
-    else if (fields.field === 2) physical = fields.bool()
-    else fields.skip()
-  }
-  return { revision, physical }
-}
-
-function writeLeaseGrant(out: ProtoFieldWriter, request: LeaseGrantRequest): void {
-  out.numberIfSet(1, request.ttl).idIfSet(2, request.id)
-}
-
-function readLeaseGrant(fields: ProtoWireReader): LeaseGrantRequest {
-  let ttl = 0
-  let id = ID_NONE
-  while (fields.next()) {
-    if (fields.field === 1) ttl = fields.number()
-    else if (fields.field === 2) id = fields.id()
-    else fields.skip()
-  }
-  return { ttl, id }
-}
-
-function writeLeaseRevoke(out: ProtoFieldWriter, request: LeaseRevokeRequest): void {
-  out.idIfSet(1, request.id)
-}
-
-function readLeaseRevoke(fields: ProtoWireReader): LeaseRevokeRequest {
-  let id = ID_NONE
-  while (fields.next()) {
-    if (fields.field === 1) id = fields.id()
-    else fields.skip()
-  }
-  return { id }
-}
-
-function writeLeaseCheckpoint(
-  out: ProtoFieldWriter,
-  request: { readonly checkpoints: readonly LeaseCheckpoint[] },
-): void {
-  out.records(1, writeCheckpoint, request.checkpoints)
-}
-
-function readLeaseCheckpoint(fields: ProtoWireReader): { checkpoints: LeaseCheckpoint[] } {
-  const checkpoints: LeaseCheckpoint[] = []
-  while (fields.next()) {
-    if (fields.field === 1) checkpoints.push(fields.record(readCheckpoint))
-    else fields.skip()
-  }
-  return { checkpoints }
-}
-
-function writeCheckpoint(out: ProtoFieldWriter, checkpoint: LeaseCheckpoint): void {
-  out.idIfSet(1, checkpoint.id).numberIfSet(2, checkpoint.remainingTtl)
-}
-
-function readCheckpoint(fields: ProtoWireReader): LeaseCheckpoint {
-  let id = ID_NONE
-  let remainingTtl = 0
-  while (fields.next()) {
-    if (fields.field === 1) id = fields.id()
-    else if (fields.field === 2) remainingTtl = fields.number()
-    else fields.skip()
-  }
-  return { id, remainingTtl }
-}
-
-function writeAlarm(out: ProtoFieldWriter, request: AlarmRequest): void {
-  out.numberIfSet(1, ALARM_ACTIONS.indexOf(request.action)).idIfSet(2, request.memberId)
-  out.numberIfSet(3, ALARM_TYPES.indexOf(request.alarm))
-}
-
-function readAlarm(fields: ProtoWireReader): AlarmRequest {
-  let action: AlarmRequest['action'] = 'GET'
-  let memberId = ID_NONE
-  let alarm: AlarmRequest['alarm'] = 'NONE'
-  while (fields.next()) {
-    if (fields.field === 1) action = fields.oneOf(ALARM_ACTIONS)
-    else if (fields.field === 2) memberId = fields.id()
-    else if (fields.field === 3) alarm = fields.oneOf(ALARM_TYPES)
-    else fields.skip()
-  }
-  return { action, memberId, alarm }
-}
-
-function writeVersionSet(out: ProtoFieldWriter, request: ClusterVersionSetRequest): void {
-  out.stringIfSet(1, request.ver)
-}
-
-function readVersionSet(fields: ProtoWireReader): ClusterVersionSetRequest {
-  let ver = ''
-  while (fields.next()) {
-    if (fields.field === 1) ver = fields.string()
-    else fields.skip()
-  }
-  return { ver }
-}
-
-function writeAttrSet(out: ProtoFieldWriter, request: ClusterMemberAttrSetRequest): void {
-  out.idIfSet(1, request.memberId).record(2, writeAttributes, request)
-}
-
-function readAttrSet(fields: ProtoWireReader): ClusterMemberAttrSetRequest {
-  let memberId = ID_NONE
-  let attributes: Attributes = { name: '', clientURLs: [] }
-  while (fields.next()) {
-    if (fields.field === 1) memberId = fields.id()
-    else if (fields.field === 2) attributes = fields.record(readAttributes)
-    else fields.skip()
-  }
-  return { memberId, ...attributes }
-}
-
-type Attributes = Omit<ClusterMemberAttrSetRequest, 'memberId'>
-
-function writeAttributes(out: ProtoFieldWriter, { name, clientURLs }: Attributes): void {
-  out.stringIfSet(1, name)
-  for (const url of clientURLs) out.string(2, url)
-}
-
-function readAttributes(fields: ProtoWireReader): Attributes {
-  let name = ''
-  const clientURLs: string[] = []
-  while (fields.next()) {
-    if (fields.field === 1) name = fields.string()
-    else if (fields.field === 2) clientURLs.push(fields.string())
-    else fields.skip()
-  }
-  return { name, clientURLs }
-}
-
-function writeDowngrade(out: ProtoFieldWriter, request: DowngradeInfoSetRequest): void {
-  out.boolIfSet(1, request.enabled).stringIfSet(2, request.ver)
-}
-
-function readDowngrade(fields: ProtoWireReader): DowngradeInfoSetRequest {
-  let enabled = false
-  let ver = ''
-  while (fields.next()) {
-    if (fields.field === 1) enabled = fields.bool()
-    else if (fields.field === 2) ver = fields.string()
-    else fields.skip()
-  }
-  return { enabled, ver }
-}
-
-function writeV2Request(out: ProtoFieldWriter, request: V2Request): void {
-  out.id(1, request.id).string(2, request.method).string(3, request.path).string(4, request.val)
-  out.bool(5, request.dir).string(6, request.prevValue).number(7, request.prevIndex)
-  if (request.prevExist !== null) out.bool(8, request.prevExist)
-  out.number(9, request.expiration).bool(10, request.wait).number(11, request.since)
-  out.bool(12, request.recursive).bool(13, request.sorted).bool(14, request.quorum)
-  out.number(15, request.time).bool(16, request.stream)
-  if (request.refresh !== null) out.bool(17, request.refresh)
-}
-
-function readV2Request(fields: ProtoWireReader): V2Request {
-  const out: Writable<V2Request> = { ...createV2PutRequest(ID_NONE, '', ''), method: '' }
-  while (fields.next()) {
-    if (fields.field === 1) out.id = fields.id()
-    else if (fields.field === 2) out.method = fields.string()
-    else if (fields.field === 3) out.path = fields.string()
-    else if (fields.field === 4) out.val = fields.string()
-    else if (fields.field === 5) out.dir = fields.bool()
-    else if (fields.field === 6) out.prevValue = fields.string()
-    else if (fields.field === 7) out.prevIndex = fields.number()
-    else if (fields.field === 8) out.prevExist = fields.bool()
-    else readV2RequestRest(fields, out)
-  }
-  return out
-}
-
-function readV2RequestRest(fields: ProtoWireReader, out: Writable<V2Request>): void {
-  if (fields.field === 9) out.expiration = fields.number()
-  else if (fields.field === 10) out.wait = fields.bool()
-  else if (fields.field === 11) out.since = fields.number()
-  else if (fields.field === 12) out.recursive = fields.bool()
-  else if (fields.field === 13) out.sorted = fields.bool()
-  else if (fields.field === 14) out.quorum = fields.bool()
-  else if (fields.field === 15) out.time = fields.number()
-  else if (fields.field === 16) out.stream = fields.bool()
-  else if (fields.field === 17) out.refresh = fields.bool()
-  else fields.skip()
+function isEmptyHeader({ id, username, authRevision }: RequestHeader): boolean {
+  return id === ID_NONE && username === '' && authRevision === 0
 }

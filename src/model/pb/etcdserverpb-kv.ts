@@ -4,178 +4,130 @@ import {
   COMPARE_RESULTS,
   type Compare,
   type DeleteRangeRequest,
-  createDeleteRangeRequest,
   type PutRequest,
-  createPutRequest,
   type RangeRequest,
-  createRangeRequest,
   type RequestOp,
   SORT_ORDERS,
   SORT_TARGETS,
   type TxnRequest,
 } from './etcdserverpb.ts'
-import type { ProtoWireReader, ProtoFieldWriter } from './wire.ts'
+import * as pb from './schema.ts'
 
-/** Codecs for the KV requests inside an InternalRaftRequest (proto3). */
+/** Schemas of the KV requests inside an InternalRaftRequest (proto3). */
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] }
+export const PUT_REQUEST_SCHEMA = pb.message<PutRequest>({
+  key: pb.implicit(1, 'key', pb.bytes),
+  value: pb.implicit(2, 'value', pb.bytes),
+  lease: pb.implicit(3, 'lease', pb.id),
+  prevKv: pb.implicit(4, 'prev_kv', pb.bool),
+  ignoreValue: pb.implicit(5, 'ignore_value', pb.bool),
+  ignoreLease: pb.implicit(6, 'ignore_lease', pb.bool),
+})
 
-export function writePutRequestProto(out: ProtoFieldWriter, request: PutRequest): void {
-  out.bytesIfSet(1, request.key).bytesIfSet(2, request.value).idIfSet(3, request.lease)
-  out.boolIfSet(4, request.prevKv).boolIfSet(5, request.ignoreValue).boolIfSet(6, request.ignoreLease)
-}
+export const DELETE_RANGE_REQUEST_SCHEMA = pb.message<DeleteRangeRequest>({
+  key: pb.implicit(1, 'key', pb.bytes),
+  rangeEnd: pb.implicit(2, 'range_end', pb.bytes),
+  prevKv: pb.implicit(3, 'prev_kv', pb.bool),
+})
 
-export function readPutRequestProto(fields: ProtoWireReader): PutRequest {
-  const out: Mutable<PutRequest> = createPutRequest(EMPTY_BYTES, EMPTY_BYTES)
-  while (fields.next()) {
-    if (fields.field === 1) out.key = fields.bytes()
-    else if (fields.field === 2) out.value = fields.bytes()
-    else if (fields.field === 3) out.lease = fields.id()
-    else if (fields.field === 4) out.prevKv = fields.bool()
-    else if (fields.field === 5) out.ignoreValue = fields.bool()
-    else if (fields.field === 6) out.ignoreLease = fields.bool()
-    else fields.skip()
-  }
-  return out
-}
+export const RANGE_REQUEST_SCHEMA = pb.message<RangeRequest>({
+  key: pb.implicit(1, 'key', pb.bytes),
+  rangeEnd: pb.implicit(2, 'range_end', pb.bytes),
+  limit: pb.implicit(3, 'limit', pb.int),
+  revision: pb.implicit(4, 'revision', pb.int),
+  sortOrder: pb.implicit(5, 'sort_order', pb.enumOf(SORT_ORDERS)),
+  sortTarget: pb.implicit(6, 'sort_target', pb.enumOf(SORT_TARGETS)),
+  serializable: pb.implicit(7, 'serializable', pb.bool),
+  keysOnly: pb.implicit(8, 'keys_only', pb.bool),
+  countOnly: pb.implicit(9, 'count_only', pb.bool),
+  minModRevision: pb.implicit(10, 'min_mod_revision', pb.int),
+  maxModRevision: pb.implicit(11, 'max_mod_revision', pb.int),
+  minCreateRevision: pb.implicit(12, 'min_create_revision', pb.int),
+  maxCreateRevision: pb.implicit(13, 'max_create_revision', pb.int),
+})
 
-export function writeDeleteRangeProto(out: ProtoFieldWriter, request: DeleteRangeRequest): void {
-  out.bytesIfSet(1, request.key).bytesIfSet(2, request.rangeEnd).boolIfSet(3, request.prevKv)
-}
-
-export function readDeleteRangeProto(fields: ProtoWireReader): DeleteRangeRequest {
-  const out: Mutable<DeleteRangeRequest> = createDeleteRangeRequest(EMPTY_BYTES)
-  while (fields.next()) {
-    if (fields.field === 1) out.key = fields.bytes()
-    else if (fields.field === 2) out.rangeEnd = fields.bytes()
-    else if (fields.field === 3) out.prevKv = fields.bool()
-    else fields.skip()
-  }
-  return out
-}
-
-export function writeRangeRequestProto(out: ProtoFieldWriter, request: RangeRequest): void {
-  out.bytesIfSet(1, request.key).bytesIfSet(2, request.rangeEnd)
-  out.numberIfSet(3, request.limit).numberIfSet(4, request.revision)
-  out.numberIfSet(5, SORT_ORDERS.indexOf(request.sortOrder))
-  out.numberIfSet(6, SORT_TARGETS.indexOf(request.sortTarget))
-  out.boolIfSet(7, request.serializable).boolIfSet(8, request.keysOnly).boolIfSet(9, request.countOnly)
-  out.numberIfSet(10, request.minModRevision).numberIfSet(11, request.maxModRevision)
-  out.numberIfSet(12, request.minCreateRevision).numberIfSet(13, request.maxCreateRevision)
-}
-
-export function readRangeRequestProto(fields: ProtoWireReader): RangeRequest {
-  const out: Mutable<RangeRequest> = createRangeRequest(EMPTY_BYTES)
-  while (fields.next()) {
-    if (fields.field === 1) out.key = fields.bytes()
-    else if (fields.field === 2) out.rangeEnd = fields.bytes()
-    else if (fields.field === 3) out.limit = fields.number()
-    else if (fields.field === 4) out.revision = fields.number()
-    else if (fields.field === 5) out.sortOrder = fields.oneOf(SORT_ORDERS)
-    else if (fields.field === 6) out.sortTarget = fields.oneOf(SORT_TARGETS)
-    else if (fields.field === 7) out.serializable = fields.bool()
-    else if (fields.field === 8) out.keysOnly = fields.bool()
-    else if (fields.field === 9) out.countOnly = fields.bool()
-    else if (fields.field === 10) out.minModRevision = fields.number()
-    else if (fields.field === 11) out.maxModRevision = fields.number()
-    else if (fields.field === 12) out.minCreateRevision = fields.number()
-    else if (fields.field === 13) out.maxCreateRevision = fields.number()
-    else fields.skip()
-  }
-  return out
-}
-
-export function writeTxnRequestProto(out: ProtoFieldWriter, request: TxnRequest): void {
-  out.records(1, writeCompare, request.compare)
-  out.records(2, writeOp, request.success).records(3, writeOp, request.failure)
-}
-
-export function readTxnRequestProto(fields: ProtoWireReader): TxnRequest {
-  const compare: Compare[] = []
-  const success: RequestOp[] = []
-  const failure: RequestOp[] = []
-  while (fields.next()) {
-    if (fields.field === 1) compare.push(fields.record(readCompare))
-    else if (fields.field === 2) success.push(fields.record(readOp))
-    else if (fields.field === 3) failure.push(fields.record(readOp))
-    else fields.skip()
-  }
-  return { compare, success, failure }
-}
-
-function writeOp(out: ProtoFieldWriter, op: RequestOp): void {
-  switch (op.kind) {
-    case 'range':
-      out.record(1, writeRangeRequestProto, op.request)
-      break
-    case 'put':
-      out.record(2, writePutRequestProto, op.request)
-      break
-    case 'deleteRange':
-      out.record(3, writeDeleteRangeProto, op.request)
-      break
-    case 'txn':
-      out.record(4, writeTxnRequestProto, op.request)
-  }
-}
-
-function readOp(fields: ProtoWireReader): RequestOp {
-  let op: RequestOp = { kind: 'range', request: createRangeRequest(EMPTY_BYTES) }
-  while (fields.next()) {
-    if (fields.field === 1) op = { kind: 'range', request: fields.record(readRangeRequestProto) }
-    else if (fields.field === 2) op = { kind: 'put', request: fields.record(readPutRequestProto) }
-    else if (fields.field === 3) op = { kind: 'deleteRange', request: fields.record(readDeleteRangeProto) }
-    else if (fields.field === 4) op = { kind: 'txn', request: fields.record(readTxnRequestProto) }
-    else fields.skip()
-  }
-  return op
-}
-
-/**
- * Compare targets in protobuf enum order. The value of target k goes in field 4 + k, and is written even if it is 0.
- */
+/** Compare targets in protobuf enum order. */
 const TARGETS = ['VERSION', 'CREATE', 'MOD', 'VALUE', 'LEASE'] as const
 
-function writeCompare(out: ProtoFieldWriter, compare: Compare): void {
-  const { target } = compare
-  const kind = TARGETS.indexOf(target.kind)
-  out.numberIfSet(1, COMPARE_RESULTS.indexOf(compare.result)).numberIfSet(2, kind).bytesIfSet(3, compare.key)
-  switch (target.kind) {
-    case 'VALUE':
-      out.bytes(7, target.value)
-      break
-    case 'LEASE':
-      out.id(8, target.value)
-      break
-    default:
-      out.number(4 + kind, target.value)
-  }
-  out.bytesIfSet(64, compare.rangeEnd)
+interface WireCompare extends Omit<Compare, 'target'> {
+  readonly kind: Compare['target']['kind']
+  readonly target?: Compare['target']
 }
 
-/**
- * Reads a Compare. The target is taken from whichever value field is present; the `target` field is only a fallback.
- */
-function readCompare(fields: ProtoWireReader): Compare {
-  let result: Compare['result'] = 'EQUAL'
-  let key: Uint8Array = EMPTY_BYTES
-  let rangeEnd: Uint8Array = EMPTY_BYTES
-  let kind: Compare['target']['kind'] = 'VERSION'
-  let target: Compare['target'] | null = null
-  while (fields.next()) {
-    if (fields.field === 1) result = fields.oneOf(COMPARE_RESULTS)
-    else if (fields.field === 2) kind = fields.oneOf(TARGETS)
-    else if (fields.field === 3) key = fields.bytes()
-    else if (fields.field === 4) target = { kind: 'VERSION', value: fields.number() }
-    else if (fields.field === 5) target = { kind: 'CREATE', value: fields.number() }
-    else if (fields.field === 6) target = { kind: 'MOD', value: fields.number() }
-    else if (fields.field === 7) target = { kind: 'VALUE', value: fields.bytes() }
-    else if (fields.field === 8) target = { kind: 'LEASE', value: fields.id() }
-    else if (fields.field === 64) rangeEnd = fields.bytes()
-    else fields.skip()
-  }
-  return { result, key, rangeEnd, target: target ?? zeroOf(kind) }
-}
+/** The target is taken from whichever value field is present. The `target` enum is only a fallback. */
+const COMPARE_SCHEMA = pb.mapped<WireCompare, Compare>(
+  pb.message<WireCompare>({
+    result: pb.implicit(1, 'result', pb.enumOf(COMPARE_RESULTS)),
+    kind: pb.implicit(2, 'target', pb.enumOf(TARGETS)),
+    key: pb.implicit(3, 'key', pb.bytes),
+    target: pb.oneof<Compare['target']>([
+      pb.variant(4, 'version', pb.int, {
+        wrap: (value) => ({ kind: 'VERSION', value }),
+        unwrap: (target) => (target.kind === 'VERSION' ? target.value : undefined),
+      }),
+      pb.variant(5, 'create_revision', pb.int, {
+        wrap: (value) => ({ kind: 'CREATE', value }),
+        unwrap: (target) => (target.kind === 'CREATE' ? target.value : undefined),
+      }),
+      pb.variant(6, 'mod_revision', pb.int, {
+        wrap: (value) => ({ kind: 'MOD', value }),
+        unwrap: (target) => (target.kind === 'MOD' ? target.value : undefined),
+      }),
+      pb.variant(7, 'value', pb.bytes, {
+        wrap: (value) => ({ kind: 'VALUE', value }),
+        unwrap: (target) => (target.kind === 'VALUE' ? target.value : undefined),
+      }),
+      pb.variant(8, 'lease', pb.id, {
+        wrap: (value) => ({ kind: 'LEASE', value }),
+        unwrap: (target) => (target.kind === 'LEASE' ? target.value : undefined),
+      }),
+    ]),
+    rangeEnd: pb.implicit(64, 'range_end', pb.bytes),
+  }),
+  {
+    fromWire: ({ result, key, rangeEnd, kind, target = zeroOf(kind) }) => ({ result, key, rangeEnd, target }),
+    toWire: (compare) => ({ ...compare, kind: compare.target.kind }),
+  },
+)
+
+/** An operation with no request decodes as an empty range request. */
+const REQUEST_OP_SCHEMA = pb.mapped(
+  pb.message<{ op?: RequestOp }>({
+    op: pb.oneof<RequestOp>([
+      pb.variant(1, 'request_range', RANGE_REQUEST_SCHEMA, {
+        wrap: (request) => ({ kind: 'range', request }),
+        unwrap: (op) => (op.kind === 'range' ? op.request : undefined),
+      }),
+      pb.variant(2, 'request_put', PUT_REQUEST_SCHEMA, {
+        wrap: (request) => ({ kind: 'put', request }),
+        unwrap: (op) => (op.kind === 'put' ? op.request : undefined),
+      }),
+      pb.variant(3, 'request_delete_range', DELETE_RANGE_REQUEST_SCHEMA, {
+        wrap: (request) => ({ kind: 'deleteRange', request }),
+        unwrap: (op) => (op.kind === 'deleteRange' ? op.request : undefined),
+      }),
+      pb.variant(
+        4,
+        'request_txn',
+        pb.lazy(() => TXN_REQUEST_SCHEMA),
+        {
+          wrap: (request) => ({ kind: 'txn', request }),
+          unwrap: (op) => (op.kind === 'txn' ? op.request : undefined),
+        },
+      ),
+    ]),
+  }),
+  {
+    fromWire: ({ op }): RequestOp => op ?? { kind: 'range', request: RANGE_REQUEST_SCHEMA.zero },
+    toWire: (op) => ({ op }),
+  },
+)
+
+export const TXN_REQUEST_SCHEMA: pb.Schema<TxnRequest> = pb.message<TxnRequest>({
+  compare: pb.repeated(1, 'compare', COMPARE_SCHEMA),
+  success: pb.repeated(2, 'success', REQUEST_OP_SCHEMA),
+  failure: pb.repeated(3, 'failure', REQUEST_OP_SCHEMA),
+})
 
 function zeroOf(kind: Compare['target']['kind']): Compare['target'] {
   if (kind === 'VALUE') return { kind, value: EMPTY_BYTES }

@@ -1,5 +1,5 @@
-import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
-import { decodeProto, type ProtoWireReader } from './wire.ts'
+import { decodeUtf8 } from '../../base/bytes.ts'
+import * as pb from './schema.ts'
 
 /** The identifying metadata of a value stored by Kubernetes, without its contents. */
 export type KubeValue =
@@ -30,46 +30,34 @@ export function parseKubeValue(value: Uint8Array): KubeValue | null {
 
 const MAX_JSON_BYTES = 1024 * 1024
 
-/** Parses a `runtime.Unknown` envelope, which holds the object's type and raw bytes. */
-function parseProtobufObject(bytes: Uint8Array): KubeValue | null {
-  const unknown = decodeProto((fields) => {
-    const found: { apiVersion: string; type: string; raw: Uint8Array } = {
-      apiVersion: '',
-      type: '',
-      raw: EMPTY_BYTES,
-    }
-    while (fields.next()) {
-      if (fields.field === 1)
-        [found.apiVersion = '', found.type = ''] = fields.record((meta) => readStrings(meta, 1, 2))
-      else if (fields.field === 2) found.raw = fields.bytes()
-      else fields.skip()
-    }
-    return found
-  }, bytes)
-  if (!unknown.ok) return null
-  const { apiVersion, type, raw } = unknown.value
-  // In nearly every object, field 1 is the metadata.
-  const meta = decodeProto((fields) => {
-    let found: readonly string[] = []
-    while (fields.next()) {
-      if (fields.field === 1) found = fields.record((own) => readStrings(own, 1, 3))
-      else fields.skip()
-    }
-    return found
-  }, raw)
-  const [name = '', namespace = ''] = meta.ok ? meta.value : []
-  return { kind: 'object', apiVersion, type, namespace, name }
-}
+const TYPE_META_SCHEMA = pb.message<{ apiVersion: string; kind: string }>({
+  apiVersion: pb.required(1, 'apiVersion', pb.string),
+  kind: pb.required(2, 'kind', pb.string),
+})
 
-/** Reads the string fields with the given numbers, defaulting to ''. */
-function readStrings(fields: ProtoWireReader, ...numbers: readonly number[]): readonly string[] {
-  const found = numbers.map(() => '')
-  while (fields.next()) {
-    const at = numbers.indexOf(fields.field)
-    if (at < 0) fields.skip()
-    else found[at] = fields.string()
-  }
-  return found
+/** runtime.Unknown, which holds an object's type and its raw bytes. */
+const ENVELOPE_SCHEMA = pb.message<{ typeMeta: typeof TYPE_META_SCHEMA.zero; raw: Uint8Array }>({
+  typeMeta: pb.required(1, 'typeMeta', TYPE_META_SCHEMA),
+  raw: pb.required(2, 'raw', pb.bytes),
+})
+
+const OBJECT_META_SCHEMA = pb.message<{ name: string; namespace: string }>({
+  name: pb.required(1, 'name', pb.string),
+  namespace: pb.required(3, 'namespace', pb.string),
+})
+
+/** In nearly every object, field 1 is the metadata. */
+const OBJECT_SCHEMA = pb.message<{ metadata: typeof OBJECT_META_SCHEMA.zero }>({
+  metadata: pb.required(1, 'metadata', OBJECT_META_SCHEMA),
+})
+
+function parseProtobufObject(bytes: Uint8Array): KubeValue | null {
+  const envelope = ENVELOPE_SCHEMA.decode(bytes)
+  if (!envelope.ok) return null
+  const { typeMeta, raw } = envelope.value
+  const object = OBJECT_SCHEMA.decode(raw)
+  const { name, namespace } = object.ok ? object.value.metadata : OBJECT_META_SCHEMA.zero
+  return { kind: 'object', apiVersion: typeMeta.apiVersion, type: typeMeta.kind, namespace, name }
 }
 
 function parseJsonObject(text: string): KubeValue | null {

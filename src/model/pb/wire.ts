@@ -1,13 +1,13 @@
 import { AssertionError, assert } from '../../base/assert.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 
 /**
  * Protobuf wire format for our plain records. Numbers (safe integers) and 64-bit IDs (hex strings) are both encoded as
- * varints. Codecs write fields in field number order, as gogoproto's generated code does. The tests verify the bytes
- * against `@bufbuild/protobuf`.
+ * varints. Messages are declared with `schema.ts`, which builds on this. The tests verify the bytes against
+ * `@bufbuild/protobuf`.
  */
 
 const VARINT = 0
@@ -19,29 +19,19 @@ const BIT32 = 5
 const TWO_32 = 0x1_0000_0000
 
 /** Writes the fields of one message, without a length prefix. */
-export type ProtoWriteFn<T> = (out: ProtoFieldWriter, record: T) => void
+type ProtoWriteFn<T> = (out: ProtoFieldWriter, record: T) => void
 
 export class ProtoFieldWriter {
   private readonly out = new ByteWriter()
 
-  /** Writes a number even if it is 0, as for proto2 required fields and gogoproto non-nullable fields. */
   number(field: number, value: number): this {
     assert(Number.isSafeInteger(value), 'a number on the wire is a safe integer')
     this.tag(field, VARINT).varint64(Math.floor(value / TWO_32), value)
     return this
   }
 
-  /** Writes a number unless it is 0, as proto3 does. */
-  numberIfSet(field: number, value: number): this {
-    return value === 0 ? this : this.number(field, value)
-  }
-
   bool(field: number, value: boolean): this {
     return this.number(field, value ? 1 : 0)
-  }
-
-  boolIfSet(field: number, value: boolean): this {
-    return value ? this.number(field, 1) : this
   }
 
   id(field: number, value: Id64): this {
@@ -50,36 +40,17 @@ export class ProtoFieldWriter {
     return this
   }
 
-  idIfSet(field: number, value: Id64): this {
-    return value === ID_NONE ? this : this.id(field, value)
-  }
-
-  /** Writes bytes unless they are null. Empty bytes are written. */
-  bytes(field: number, value: Uint8Array | null): this {
-    if (value !== null) this.tag(field, LENGTH_DELIMITED).bytes(value)
+  bytes(field: number, value: Uint8Array): this {
+    this.tag(field, LENGTH_DELIMITED).bytes(value)
     return this
-  }
-
-  bytesIfSet(field: number, value: Uint8Array): this {
-    return value.length === 0 ? this : this.bytes(field, value)
   }
 
   string(field: number, value: string): this {
     return this.bytes(field, encodeUtf8(value))
   }
 
-  stringIfSet(field: number, value: string): this {
-    return value === '' ? this : this.string(field, value)
-  }
-
-  record<T>(field: number, write: ProtoWriteFn<T>, value: T | null | undefined): this {
-    if (value !== null && value !== undefined)
-      this.tag(field, LENGTH_DELIMITED).lengthPrefixed(() => write(this, value))
-    return this
-  }
-
-  records<T>(field: number, write: ProtoWriteFn<T>, values: readonly T[]): this {
-    for (const value of values) this.record(field, write, value)
+  record<T>(field: number, write: ProtoWriteFn<T>, value: T): this {
+    this.tag(field, LENGTH_DELIMITED).lengthPrefixed(() => write(this, value))
     return this
   }
 
@@ -110,7 +81,7 @@ export function encodeProto<T>(write: ProtoWriteFn<T>, record: T): Uint8Array {
 class WireError extends Error {}
 
 /** Reads one message. It may throw only through its `ProtoWireReader`. */
-export type ProtoReadFn<T> = (fields: ProtoWireReader) => T
+type ProtoReadFn<T> = (fields: ProtoWireReader) => T
 
 export class ProtoWireReader {
   /** The number of the current field, set by `next`. */
@@ -165,7 +136,7 @@ export class ProtoWireReader {
   }
 
   /** Reads an enum field. `names` lists its values in enum order. */
-  oneOf<N extends string>(names: readonly N[]): N {
+  enumName<N extends string>(names: readonly N[]): N {
     const name = names[this.number()]
     if (name === undefined) throw new WireError(`unknown value of field ${this.field}`)
     return name

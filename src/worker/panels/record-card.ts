@@ -1,21 +1,25 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { decodeWalFrameSize, WAL_LENGTH_FIELD_BYTES } from '../../etcd/wal/frame.ts'
-import { dissectProtoMessage } from '../../model/pb/byte-fields.ts'
-import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { dissectProtoMessage, withPayload } from '../../model/pb/byte-fields.ts'
+import {
+  decodeEntryPayload,
+  INTERNAL_RAFT_REQUEST_SCHEMA,
+  V2_REQUEST_SCHEMA,
+} from '../../model/pb/etcdserverpb-codec.ts'
 import {
   CONF_CHANGE_SCHEMA,
-  entryProtoSchema,
+  decodeEntry,
+  ENTRY_SCHEMA,
   HARD_STATE_SCHEMA,
-  INTERNAL_RAFT_REQUEST_SCHEMA,
+} from '../../model/pb/raftpb-codec.ts'
+import type { Layout } from '../../model/pb/schema.ts'
+import {
   WAL_METADATA_SCHEMA,
-  type ProtoMessageSchema,
-  walRecordSchema,
-  V2_REQUEST_SCHEMA,
+  WAL_RECORD_SCHEMA,
   WAL_SNAPSHOT_SCHEMA,
-} from '../../model/pb/field-map.ts'
-import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
-import type { WalRecord } from '../../model/pb/walpb.ts'
+  type WalRecord,
+} from '../../model/pb/walpb.ts'
 import {
   MAX_RECORD_DETAIL_BYTES,
   type ProtoFieldView,
@@ -79,7 +83,7 @@ function frameFields(
   }
   const inner = dissectProtoMessage(
     frame.subarray(WAL_LENGTH_FIELD_BYTES, end),
-    walRecordSchema(dataFields(record)),
+    withPayload(WAL_RECORD_SCHEMA, 'data', dataFields(record)),
     WAL_LENGTH_FIELD_BYTES,
   )
   const pad: ProtoFieldView = { from: end, to: frame.length, depth: 0, name: 'pad', value: `${padBytes} B` }
@@ -87,7 +91,7 @@ function frameFields(
 }
 
 /** Returns the protobuf field layout of a record's data, or null if it is opaque. */
-function dataFields(record: WalRecord | null): ProtoMessageSchema | null {
+function dataFields(record: WalRecord | null): Layout | null {
   switch (record?.type) {
     case 'metadata':
       return WAL_METADATA_SCHEMA
@@ -96,13 +100,13 @@ function dataFields(record: WalRecord | null): ProtoMessageSchema | null {
     case 'snapshot':
       return WAL_SNAPSHOT_SCHEMA
     case 'entry':
-      return entryProtoSchema(payloadFields(record.data ?? EMPTY_BYTES))
+      return withPayload(ENTRY_SCHEMA, 'Data', payloadFields(record.data ?? EMPTY_BYTES))
     default:
       return null
   }
 }
 
-function payloadFields(data: Uint8Array): ProtoMessageSchema | null {
+function payloadFields(data: Uint8Array): Layout | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
   if (entry.value.type === 'EntryConfChange') return CONF_CHANGE_SCHEMA

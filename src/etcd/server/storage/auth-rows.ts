@@ -1,14 +1,7 @@
 import { toBinaryString } from '../../../base/binary-string.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
-import {
-  readRoleProto,
-  readUserProto,
-  type AuthRole,
-  type AuthUser,
-  writeRoleProto,
-  writeUserProto,
-} from '../../../model/pb/authpb.ts'
-import { decodeProto, encodeProto, type ProtoReadFn, type ProtoWriteFn } from '../../../model/pb/wire.ts'
+import { ROLE_SCHEMA, USER_SCHEMA } from '../../../model/pb/authpb.ts'
+import type { Schema } from '../../../model/pb/schema.ts'
 import type { BoltTxn } from '../../backend/bolt-db.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
 import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
@@ -26,8 +19,8 @@ export function readAuthStore(getRows: (bucket: string) => readonly BoltRow[]): 
   return {
     enabled: valueOf(ENABLED_KEY)?.[0] === 1,
     revision: revision?.length === 8 ? decodeUint64BE(revision) : EMPTY_AUTH_STORE.revision,
-    users: decodeByName(getRows('authUsers'), readUserProto),
-    roles: decodeByName(getRows('authRoles'), readRoleProto),
+    users: decodeByName(getRows('authUsers'), USER_SCHEMA),
+    roles: decodeByName(getRows('authRoles'), ROLE_SCHEMA),
   }
 }
 
@@ -37,16 +30,16 @@ export function writeAuthChanges(txn: BoltTxn, before: AuthStore, auth: AuthStor
   const { enabled, revision, users, roles } = auth
   if (enabled !== before.enabled) txn.put('auth', ENABLED_KEY, Uint8Array.of(enabled ? 1 : 0))
   if (revision !== before.revision) txn.put('auth', REVISION_KEY, encodeUint64BE(revision))
-  writeChangedRecords<AuthUser>(txn, 'authUsers', before.users, users, writeUserProto)
-  writeChangedRecords<AuthRole>(txn, 'authRoles', before.roles, roles, writeRoleProto)
+  writeChangedRecords(txn, 'authUsers', before.users, users, USER_SCHEMA)
+  writeChangedRecords(txn, 'authRoles', before.roles, roles, ROLE_SCHEMA)
 }
 
 function decodeByName<T extends { readonly name: string }>(
   rows: readonly BoltRow[],
-  read: ProtoReadFn<T>,
+  schema: Schema<T>,
 ): ReadonlyMap<string, T> {
   const found = rows.flatMap(({ value }) => {
-    const one = decodeProto(read, value)
+    const one = schema.decode(value)
     return one.ok ? [one.value] : []
   })
   return new Map(found.map((one) => [one.name, one]))
@@ -57,10 +50,10 @@ function writeChangedRecords<T>(
   bucket: string,
   before: ReadonlyMap<string, T>,
   now: ReadonlyMap<string, T>,
-  write: ProtoWriteFn<T>,
+  schema: Schema<T>,
 ): void {
   for (const name of before.keys()) if (!now.has(name)) txn.delete(bucket, toBinaryString(encodeUtf8(name)))
   for (const [name, one] of now) {
-    if (before.get(name) !== one) txn.put(bucket, toBinaryString(encodeUtf8(name)), encodeProto(write, one))
+    if (before.get(name) !== one) txn.put(bucket, toBinaryString(encodeUtf8(name)), schema.encode(one))
   }
 }
