@@ -28,6 +28,25 @@ test('every phrase matches its own message and no other', () => {
       expect(matchMessages([phrase.replaceAll('…', '12')])).toEqual([{ id, phrase, count: 1 }])
 })
 
+test.each([
+  ['"msg":"sending database snapshot to client","total-bytes":20480', '1 backup-sent'],
+  ['"msg":"successfully sent database snapshot to client"', '1 backup-sent'],
+  ['"msg":"sending database snapshot","snapshot-index":12', '1 snapshot-sent'],
+  ['request sent was ignored by remote peer due to server version incompatibility', '1 incompatible-peer'],
+  ['request sent was ignored by remote peer due to cluster ID mismatch', '1 cluster-id-mismatch'],
+  ['"error":"invalid downgrade target"', '1 downgrade-target'],
+  ['"msg":"checkInitialHashKV failed","error":"a1 failed to fetch hash"', '1 initial-check-failed'],
+  ['"msg":"failed to apply request","error":"lease not found"', '1 lease-not-found, 1 apply-failed'],
+  ['failed to revoke 00000000000000a1 ("etcdserver: request timed out")', '1 timed-out, 1 revoke-failed'],
+  ['memberID:12 alarm:NOSPACE', '1 no-space'],
+  ['Liveness: http-get http://127.0.0.1:2381/health?exclude=NOSPACE&serializable=true', ''],
+  ['grpc_server_handled_total{grpc_code="DeadlineExceeded",grpc_method="Put"} 0', ''],
+  ['failed to pull image: 429 Too Many Requests', ''],
+  ['Trace[12]: "List" url:/api/v1/pods', ''],
+])('distinguishes similar wordings: %s', (line, expected) => {
+  expect(summarize(matchMessages([line]))).toBe(expected)
+})
+
 test('a meaning has at most two sentences, and no guess, instruction or all-clear', () => {
   const banned =
     /\b(likely|probably|usually|often|healthy|normal|harmless)\b|(^|\. )(Check|Remove|Restore|Retry|Start|Use|Wait) /

@@ -1,7 +1,7 @@
 /** A log message, error or alert from etcd, its client or its monitoring. */
 interface EtcdMessage {
   /**
-   * Its wordings in etcd 3.3 to 3.7, as literal text. `…` stands for one value, such as an ID or a duration. Case is
+   * Its wordings up to etcd 3.7, as literal text. `…` stands for one value, such as an ID or a duration. Case is
    * ignored, and of two phrases that start at the same place, the longer one wins.
    */
   readonly phrases: readonly string[]
@@ -12,22 +12,22 @@ interface EtcdMessage {
 /** The messages that search explains, in display order. Their meanings are in `src/web/i18n/<lang>/etcd-messages.ts`. */
 export const ETCD_MESSAGES = {
   corrupt: {
+    phrases: ['corrupt cluster', 'alarm:CORRUPT', 'alarm CORRUPT', 'Alarm(s): CORRUPT', '"alarm":"CORRUPT"'],
+    story: 'data-inconsistency',
+  },
+  'hash-mismatch': {
     phrases: [
-      'corrupt cluster',
-      'alarm:CORRUPT',
-      'alarm=CORRUPT',
-      'alarm CORRUPT',
-      'Alarm(s): CORRUPT',
-      '"alarm":"CORRUPT"',
       'found data inconsistency',
       'found different hash',
-      'checkInitialHashKV failed',
-      'hash value mismatch',
-      'hash values mismatch',
+      'found hash mismatch',
+      'Detected compaction hash mismatch',
+      'same compact revision then hashes must match',
+      'mismatched hashes … and … for revision',
     ],
     story: 'data-inconsistency',
   },
-  'no-quorum': { phrases: ['etcdInsufficientMembers'], story: 'quorum-lost' },
+  'initial-check-failed': { phrases: ['checkInitialHashKV failed'], story: 'data-inconsistency' },
+  'no-quorum': { phrases: ['etcdInsufficientMembers'], story: 'majority-down' },
   'no-leader': {
     phrases: [
       'etcdserver: no leader',
@@ -41,10 +41,12 @@ export const ETCD_MESSAGES = {
   'no-space': {
     phrases: [
       'database space exceeded',
-      'database space quota exceeded',
       'etcdserver: no space',
-      'NOSPACE',
       'exceeded backend quota',
+      'alarm:NOSPACE',
+      'alarm NOSPACE',
+      'Alarm(s): NOSPACE',
+      '"alarm":"NOSPACE"',
     ],
     story: 'space-quota',
   },
@@ -55,7 +57,7 @@ export const ETCD_MESSAGES = {
   },
   'unmarshal-failed': { phrases: ['unmarshal should never fail'], story: 'skipping-a-release' },
   'downgrade-target': {
-    phrases: ['wrong downgrade target version format', 'invalid downgrade target version'],
+    phrases: ['wrong downgrade target version format', 'invalid downgrade target'],
     story: 'downgrade',
   },
   'downgrade-in-progress': { phrases: ['cluster has a downgrade job in progress'], story: 'downgrade' },
@@ -65,7 +67,7 @@ export const ETCD_MESSAGES = {
     phrases: ['invalid downgrade', 'cluster cannot be downgraded', 'version "3.…" is not supported'],
     story: 'downgrade',
   },
-  'wal-record-size': { phrases: ['max entry size limit exceeded'], story: 'fsync-and-power-loss' },
+  'wal-record-size': { phrases: ['max entry size limit exceeded'], story: 'lesson-crash-recovery' },
   'crc-mismatch': { phrases: ['crc mismatch'], story: null },
   'wal-unreadable': {
     phrases: [
@@ -77,10 +79,14 @@ export const ETCD_MESSAGES = {
       'read wal error',
       'open wal error',
     ],
-    story: 'stale-data-dir',
+    story: 'lesson-crash-recovery',
   },
   'wal-write-failed': {
-    phrases: ['failed to save Raft hard state and entries', 'raft save state and entries error'],
+    phrases: [
+      'failed to save Raft hard state and entries',
+      'raft save state and entries error',
+      'failed to save state and entries error',
+    ],
     story: 'fsync-and-power-loss',
   },
   'no-snapshot-file': {
@@ -90,6 +96,7 @@ export const ETCD_MESSAGES = {
       'failed to find database snapshot file',
       "snapshot file doesn't exist",
       'failed to find [SNAPSHOT-INDEX].snap.db',
+      'database snapshot file path error',
     ],
     story: 'bug-alarm-breaks-start',
   },
@@ -107,13 +114,7 @@ export const ETCD_MESSAGES = {
   'db-locked': { phrases: ['db file is flocked'], story: null },
   'disk-full': { phrases: ['no space left on device'], story: null },
   removed: {
-    phrases: [
-      'permanently removed from the cluster',
-      'member was removed',
-      'member has been removed',
-      "I've been removed from the cluster",
-      'data-dir used by this member must be removed',
-    ],
+    phrases: ['permanently removed from the cluster', 'data-dir used by this member must be removed'],
     story: 'replace-member',
   },
   bootstrapped: { phrases: ['has already been bootstrapped'], story: 'stale-data-dir' },
@@ -126,9 +127,26 @@ export const ETCD_MESSAGES = {
     ],
     story: 'bootstrap-failure',
   },
-  'cluster-id-mismatch': {
-    phrases: ['cluster ID mismatch', 'request sent was ignored'],
-    story: 'bootstrap-failure',
+  'no-member-list': {
+    phrases: [
+      'cannot fetch cluster info from peer urls',
+      'failed to get cluster response',
+      'could not get cluster response',
+    ],
+    story: null,
+  },
+  'cluster-id-mismatch': { phrases: ['cluster ID mismatch'], story: 'bootstrap-failure' },
+  'incompatible-peer': {
+    phrases: [
+      'request sent was ignored by peer',
+      'server version incompatibility',
+      'request version incompatibility',
+    ],
+    story: null,
+  },
+  'unknown-peer': {
+    phrases: ['failed to find remote peer in cluster', 'failed to find member … in cluster'],
+    story: null,
   },
   'not-published': {
     phrases: ['failed to publish local member to cluster', 'publish error:'],
@@ -145,8 +163,9 @@ export const ETCD_MESSAGES = {
       'etcdserver: unhealthy cluster',
       'rejecting member add',
       'rejecting member remove',
+      'rejecting member promote',
     ],
-    story: 'second-member',
+    story: 'replace-member',
   },
   'learner-behind': {
     phrases: ['can only promote a learner member which is in sync', 'learner is not ready'],
@@ -157,7 +176,7 @@ export const ETCD_MESSAGES = {
   'learner-rpc': { phrases: ['rpc not supported for learner'], story: 'learner' },
   'member-exists': {
     phrases: ['member ID already exist', 'Peer URLs already exists', 'peerURL exists'],
-    story: 'replace-member',
+    story: null,
   },
   'no-such-member': { phrases: ['member not found'], story: null },
   'bad-urls': { phrases: ['given member URLs are invalid'], story: null },
@@ -172,17 +191,27 @@ export const ETCD_MESSAGES = {
   },
   'slow-request': {
     phrases: ['apply request took too long', 'took too long (…) to execute', 'apply entries took too long'],
-    story: 'slow-disk',
+    story: 'write-path',
   },
-  'grpc-alert': {
-    phrases: ['etcdGRPCRequestsSlow', 'etcdHighNumberOfFailedGRPCRequests'],
-    story: 'slow-disk',
+  'request-stats': { phrases: ['request stats'], story: null },
+  'slow-trace': {
+    phrases: [
+      'trace[…] range',
+      'trace[…] put',
+      'trace[…] delete_range',
+      'trace[…] transaction',
+      'trace[…] compact',
+      'trace[…] linearizableReadLoop',
+    ],
+    story: null,
   },
+  'grpc-alert': { phrases: ['etcdGRPCRequestsSlow', 'etcdHighNumberOfFailedGRPCRequests'], story: null },
   'slow-read-index': {
     phrases: ['waiting for ReadIndex response took too long', 'timed out waiting for read index response'],
     story: 'stale-reads',
   },
-  'apply-behind': { phrases: ['waiting for the applied index took too long'], story: 'slow-disk' },
+  'late-read-index': { phrases: ['ignored out-of-date read index response'], story: 'linearizable-reads' },
+  'apply-behind': { phrases: ['waiting for the applied index took too long'], story: 'write-path' },
   'peer-lost': {
     phrases: [
       'lost TCP streaming connection',
@@ -192,22 +221,34 @@ export const ETCD_MESSAGES = {
     ],
     story: 'partial-partition',
   },
+  'peer-stream-closed': {
+    phrases: [
+      'closed TCP streaming connection',
+      'closed the TCP streaming connection',
+      'closed an existing TCP streaming connection',
+    ],
+    story: null,
+  },
   'peer-unreachable': {
     phrases: [
       'prober detected unhealthy status',
       'failed to reach the peer URL',
       'failed to reach the peerURL',
       'health check for peer … could not connect',
+      '"failed to get version"',
+      'cannot get the version of member',
+      'failed hash kv request',
     ],
     story: 'partial-partition',
   },
-  'send-buffer-full': { phrases: ['sending buffer is full'], story: 'partial-partition' },
-  'members-down-alert': { phrases: ['etcdMembersDown'], story: 'partial-partition' },
-  'peer-latency-alert': { phrases: ['etcdMemberCommunicationSlow'], story: 'partial-partition' },
+  'send-buffer-full': { phrases: ['sending buffer is full'], story: null },
+  'receive-buffer-full': { phrases: ['receiving buffer is full'], story: null },
+  'members-down-alert': { phrases: ['etcdMembersDown'], story: 'majority-down' },
+  'peer-latency-alert': { phrases: ['etcdMemberCommunicationSlow'], story: 'frequent-elections' },
   'lost-leader': { phrases: ['lost leader … at term'], story: 'leader-failover' },
   'higher-term': { phrases: ['message with higher term from'], story: 'disruptive-rejoin' },
   'lower-term': { phrases: ['message with lower term from'], story: 'two-leaders' },
-  election: { phrases: ['is starting a new election'], story: 'frequent-elections' },
+  election: { phrases: ['is starting a new election'], story: 'leader-election' },
   'pre-candidate': { phrases: ['became pre-candidate at term'], story: 'rule-pre-vote' },
   candidate: { phrases: ['became candidate at term'], story: 'leader-election' },
   'leader-changed': {
@@ -239,6 +280,10 @@ export const ETCD_MESSAGES = {
     ],
     story: 'snapshot-transfer',
   },
+  'backup-sent': {
+    phrases: ['sending database snapshot to client', 'sent database snapshot to client'],
+    story: 'lesson-disaster-recovery',
+  },
   'proposal-failed': {
     phrases: ['etcdHighNumberOfFailedProposals', 'raft proposal dropped'],
     story: 'leadership-transfer',
@@ -256,9 +301,13 @@ export const ETCD_MESSAGES = {
   },
   'network-timeout': { phrases: ['i/o timeout', 'TLS handshake timeout'], story: null },
   'connection-rejected': { phrases: ['rejected connection'], story: null },
-  stopped: { phrases: ['etcdserver: server stopped'], story: 'leadership-transfer' },
+  'address-unavailable': {
+    phrases: ['bind: address already in use', 'bind: cannot assign requested address'],
+    story: null,
+  },
+  stopped: { phrases: ['etcdserver: server stopped'], story: 'write-timeout' },
   'timed-out': {
-    phrases: ['request timed out', 'context deadline exceeded', 'DeadlineExceeded'],
+    phrases: ['request timed out', 'context deadline exceeded', 'code = DeadlineExceeded'],
     story: 'write-timeout',
   },
   canceled: {
@@ -281,26 +330,27 @@ export const ETCD_MESSAGES = {
   },
   'health-check-failed': { phrases: ['serving /health false', '/health error'], story: null },
   'db-growth-alert': { phrases: ['etcdExcessiveDatabaseGrowth'], story: 'defragmentation' },
-  compacted: {
-    phrases: [
-      'required revision has been compacted',
-      'too old resource version',
-      'resource version is too old',
-    ],
+  compacted: { phrases: ['required revision has been compacted'], story: 'watch-compacted' },
+  'old-resource-version': {
+    phrases: ['too old resource version', 'resource version is too old'],
     story: 'watch-compacted',
   },
-  'watch-canceled': {
-    phrases: ['etcdserver: watch canceled', 'watch is canceled by the server'],
-    story: 'watch-compacted',
-  },
+  'watch-canceled': { phrases: ['watch is canceled by the server'], story: 'watch-compacted' },
   'future-revision': { phrases: ['required revision is a future revision'], story: 'index-revision-version' },
-  'lease-not-found': { phrases: ['requested lease not found'], story: 'lease-keepalive' },
+  'lease-not-found': { phrases: ['lease not found'], story: 'lease-keepalive' },
   'lease-exists': { phrases: ['lease already exists'], story: 'lease-keepalive' },
   'lease-too-long': { phrases: ['too large lease TTL'], story: null },
-  'too-large': { phrases: ['request is too large', 'trying to send message larger than max'], story: null },
-  'too-many-operations': { phrases: ['too many operations in txn request'], story: 'transaction-revision' },
+  'too-large': {
+    phrases: [
+      'request is too large',
+      'trying to send message larger than max',
+      'received message larger than max',
+    ],
+    story: null,
+  },
+  'too-many-operations': { phrases: ['too many operations in txn request'], story: null },
   'duplicate-key': { phrases: ['duplicate key given in txn request'], story: 'transaction-revision' },
-  'empty-key': { phrases: ['key is not provided'], story: null },
+  'empty-key': { phrases: ['etcdserver: key is not provided'], story: null },
   'key-not-found': { phrases: ['etcdserver: key not found'], story: null },
   'conflicting-put-options': {
     phrases: ['etcdserver: value is provided', 'etcdserver: lease is provided'],
@@ -309,13 +359,16 @@ export const ETCD_MESSAGES = {
   'bad-sort': { phrases: ['invalid sort option'], story: null },
   'bad-client-version': { phrases: ['invalid client api version'], story: null },
   'not-capable': { phrases: ['etcdserver: not capable'], story: null },
-  'too-many-requests': { phrases: ['too many requests'], story: 'slow-disk' },
+  'too-many-requests': { phrases: ['etcdserver: too many requests'], story: 'write-path' },
   'empty-user': { phrases: ['user name is empty'], story: 'enabling-auth' },
   'wrong-password': {
     phrases: ['authentication failed, invalid user ID or password'],
     story: 'enabling-auth',
   },
-  'permission-denied': { phrases: ['etcdserver: permission denied'], story: 'enabling-auth' },
+  'permission-denied': {
+    phrases: ['etcdserver: permission denied', 'auth: permission denied'],
+    story: 'enabling-auth',
+  },
   'invalid-token': {
     phrases: ['invalid auth token', 'revision of auth store is old'],
     story: 'enabling-auth',
@@ -341,12 +394,25 @@ export const ETCD_MESSAGES = {
     story: 'leadership-transfer',
   },
   'bad-transferee': { phrases: ['bad leader transferee'], story: 'leadership-transfer' },
-  'clock-drift': { phrases: ['clock difference against peer', 'clock drift'], story: 'lease-failover' },
+  'clock-drift': { phrases: ['clock difference against peer', 'high clock drift'], story: null },
   'apply-failed': { phrases: ['failed to apply request'], story: null },
+  'revoke-failed': { phrases: ['failed to revoke lease', 'failed to revoke … ("'], story: 'lease-keepalive' },
+  'client-stream-ended': {
+    phrases: [
+      'etcdserver: watch canceled',
+      'failed to receive watch request',
+      'failed to send watch response',
+      'failed to send watch control response',
+      'failed to receive lease keepalive request',
+      'failed to send lease keepalive response',
+    ],
+    story: null,
+  },
   'client-attempt-failed': { phrases: ['retrying of unary invoker failed'], story: null },
+  'start-failed': { phrases: ['"discovery failed"'], story: null },
   'process-exited': {
     phrases: ['etcd.service: Main process exited', 'Killed process … (etcd)'],
-    story: 'leader-failover',
+    story: null,
   },
   signal: {
     phrases: ['received signal; shutting down', 'received … signal, shutting down'],
@@ -370,6 +436,10 @@ export const ETCD_MESSAGES = {
     story: 'rolling-upgrade',
   },
   starting: { phrases: ['starting an etcd server', 'etcdmain: etcd Version:'], story: 'rolling-restart' },
+  'unknown-variable': { phrases: ['unrecognized environment variable'], story: null },
+  'directory-mode': { phrases: ['The recommended permission is'], story: null },
+  'single-port': { phrases: ['Running http and grpc server on single port'], story: null },
+  'simple-token': { phrases: ['simple token is not cryptographically signed'], story: null },
   published: { phrases: ['published local member to cluster', 'published {Name:'], story: null },
   'peer-connected': { phrases: ['peer became active', 'peer … became active'], story: null },
 } as const satisfies Readonly<Record<string, EtcdMessage>>

@@ -99,7 +99,7 @@ test('every story that a rule links to exists', () => {
 
 test.each([
   ['Error: etcdserver: mvcc: database space exceeded', 'space-quota'],
-  ['Error: etcdserver: unhealthy cluster', 'second-member'],
+  ['Error: etcdserver: unhealthy cluster', 'replace-member'],
   ['Error: context deadline exceeded', 'write-timeout'],
   ['member 9b35f1c2d4e6a807 has already been bootstrapped', 'stale-data-dir'],
   ['two clients hold the same lock', 'lock-fencing'],
