@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../base/format-seconds.ts'
 import type { TermAndIndex } from '../pb/raft-state.ts'
 import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../input/input.ts'
@@ -65,7 +66,7 @@ export function codeCaptionValue(text: string | null | undefined): CaptionValue 
 export function secondsCaptionValue(micros: SimMicros | undefined): CaptionValue | null {
   if (micros === undefined || Number.isNaN(micros)) return null
   const digits = micros < 995_000 ? 2 : micros < 9_950_000 ? 1 : 0
-  return { kind: 'number', text: (micros / 1_000_000).toFixed(digits) }
+  return { kind: 'number', text: formatSeconds(micros, digits) }
 }
 
 /** Creates a caption value for a size in whole kilobytes (1000 bytes). */

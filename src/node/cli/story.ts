@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 
+import { formatSeconds } from '../../base/format-seconds.ts'
 import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
@@ -71,7 +72,7 @@ function formatCheck(
   const lines = captions.map((one) => {
     const { say, note } = captionTexts(one, lang)
     const checks = one.checks.map((check) => `\n              ✓ ${check}`).join('')
-    return `  line ${String(one.line).padStart(3)}  ${seconds(one).toFixed(2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
+    return `  line ${String(one.line).padStart(3)}  ${formatSeconds(one.pos.at, 2).padStart(7)} s  ${'answers' in one || fault !== null ? '' : '↳ '}${say}${note === '' ? '' : `\n              ${note}`}${checks}\n`
   })
   const state = fault === null ? 'ok' : 'BROKEN'
   const errorLine = fault === null ? '' : `  ${formatStoryError(fault)}\n`

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3'
 
+import { formatSeconds } from '../../base/format-seconds.ts'
 import type { Lang } from '../../base/lang.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
@@ -75,7 +76,7 @@ export function buildPosterFigure(
             '',
             expiry === null
               ? t('notCounting')
-              : `${t('secondsLeft')}: ${(Math.max(0, expiry - still.at) / 1e6).toFixed(1)}`,
+              : `${t('secondsLeft')}: ${formatSeconds(Math.max(0, expiry - still.at))}`,
           ],
         ])
       })

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../base/format-seconds.ts'
 import { useT } from '../i18n/use-t.ts'
 import { buildTimelineLaneSpans } from '../scene/timeline/lanes.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
@@ -56,7 +57,7 @@ function LeaderChangeTimeline() {
   const gap = after.from - before.to
   const start = before.to - gap / 2
   const x = (at: number): string => `${(100 * (at - start)) / Math.max(now - start, 2.1 * gap)}%`
-  const label = t('leaderless', { seconds: (gap / 1_000_000).toFixed(1) })
+  const label = t('leaderless', { seconds: formatSeconds(gap) })
   return (
     <svg className={styles.time} role="img" aria-label={label}>
       <line x1="0" x2="100%" y1="26" y2="26" strokeWidth="1" opacity="0.25" />

@@ -4,6 +4,7 @@ import type { CaptionedEventKind } from '../../model/events/event-specs.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
+import type { tourCaptions } from './en/tour.ts'
 import type {
   ExplainedClaimKind,
   StorageTexts,
@@ -13,7 +14,12 @@ import type {
 import type { UserActionTextsByKind } from './inputs/input-texts.ts'
 import type { LocaleConventions } from './locale.ts'
 import type { PhraseFormatters } from './phrases.ts'
-import type { EventCaptionTemplate, StateClaimTemplate, NotableEventLabels } from './text-part.ts'
+import type {
+  EventCaptionTemplate,
+  StateClaimTemplate,
+  NotableEventLabels,
+  TourCaptionTemplate,
+} from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
 
 /** Everything that a language folder exports from its own `language.ts`. A missing text is a type error there. */
@@ -23,6 +29,7 @@ export interface LanguagePack {
   readonly catalogs: { readonly [A in keyof Catalogs]: TranslatedCatalog<Catalogs[A]> }
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
+  readonly tourCaptions: Readonly<Record<keyof typeof tourCaptions, TourCaptionTemplate>>
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind

@@ -7,9 +7,8 @@ import { readGuide } from '../../node/cli/read-guide.ts'
 import { storyRefToPageName } from '../../model/story/source.ts'
 import { GLOSSARY_TERMS, type GlossaryTermId } from '../../model/story/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
-import { fillCaptionTemplate } from './caption-template.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
-import { partsToPlainText } from './text-part.ts'
+import { codeTextPart, partsToPlainText, plainTextParts } from './text-part.ts'
 import { glossaryEntries as zh } from './zh/glossary.ts'
 
 const IDS = Object.keys(GLOSSARY_TERMS) as readonly GlossaryTermId[]
@@ -21,7 +20,9 @@ test.each([
   ['zh', '投票成员都有日志。', ['voter', 'log']],
   ['zh', '还剩两张票，一张门票。', []],
 ] as const)('%s: each glossary term in “%s” is marked once', (lang, text, expected) => {
-  const parts = fillCaptionTemplate(text, {}, lang)
+  const parts = text
+    .split('`')
+    .flatMap((piece, i) => (i % 2 === 0 ? plainTextParts(piece) : codeTextPart(piece)))
   const marked = markGlossaryTerms(parts, lang === 'en' ? en : zh, lang)
   expect(marked.flatMap(({ about }) => about ?? [])).toEqual(expected)
   expect(partsToPlainText(marked)).toBe(partsToPlainText(parts))

@@ -60,6 +60,11 @@ export type EventCaptionTable = { readonly [K in TraceEventKind]?: EventCaptionT
 /** Text template for a fact. Unlike an event caption, it never returns null. */
 export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly RichTextPart[]
 
+/** Caption template for a step of the tour. `value` formats one of the step's values from the run. */
+export type TourCaptionTemplate = (
+  value: (name: string, options?: { readonly capitalize: boolean }) => readonly RichTextPart[],
+) => readonly RichTextPart[]
+
 /** Short timeline labels for notable events. */
 export type NotableEventLabels = {
   readonly [K in TimelineMarkerEventKind]: (event: TraceEventOf<K>) => string

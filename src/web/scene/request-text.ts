@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../base/format-seconds.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/protocol/view/world.ts'
 import type { PictureTexts } from './input.ts'
@@ -50,7 +51,7 @@ export function formatRequestState(
     case 'waiting': {
       if (request.eventCount !== undefined) return t('watchEvents', { n: request.eventCount })
       if (isBrief) return t(request.responseCount > 0 ? 'listening' : 'waiting')
-      const spent = (Math.max(0, at - request.sentAt) / 1_000_000).toFixed(1)
+      const spent = formatSeconds(Math.max(0, at - request.sentAt))
       const limit = Math.round((request.deadline - request.sentAt) / 1_000_000)
       if (request.responseCount > 0) return t('listeningFor', { spent })
       return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })

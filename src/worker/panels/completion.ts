@@ -1,3 +1,4 @@
+import { shellQuote } from '../../base/shell-quote.ts'
 import { idToHex } from '../../base/id64.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { commandName } from '../../etcd/etcdctl/command-spec.ts'
@@ -122,7 +123,7 @@ function valuesOf(sim: Simulation, flag: string): readonly string[] {
 function keysOf(sim: Simulation): readonly string[] {
   const all = new Uint8Array([0])
   const { kvs = [] } = mostAppliedServer(sim)?.kv.range(all, all, 0, MAX_COMPLETIONS) ?? {}
-  return kvs.map(({ key }) => quotedWord(decodeUtf8(key)))
+  return kvs.map(({ key }) => shellQuote(decodeUtf8(key)))
 }
 
 function leasesOf(sim: Simulation): readonly string[] {
@@ -140,9 +141,4 @@ function mostAppliedServer(sim: Simulation): SimMember['server'] {
 
 function flagWord({ name, type }: FlagSpec): string {
   return type === 'truth' ? `--${name}` : `--${name}=`
-}
-
-/** Quotes text so that a shell treats it as one word. */
-function quotedWord(text: string): string {
-  return /^[\w./:@%+,=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

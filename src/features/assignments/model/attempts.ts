@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
@@ -144,7 +145,7 @@ function assignmentId(source: StoryUrlRef): string {
 
 /** Returns the simulated seconds from the start of an assignment to its goal, or null if it was not solved. */
 export function secondsToSolve({ at, begins }: ExerciseGrade): number | null {
-  return at === null ? null : Number(((at.at - begins.at) / 1_000_000).toFixed(1))
+  return at === null ? null : Number(formatSeconds(at.at - begins.at))
 }
 
 const INVALID_REASONS: Readonly<Record<string, string>> = {

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { totalDowntime, type AssignmentSolutionSummary } from './assignment.ts'
 
@@ -36,7 +37,7 @@ export function formatAuthorSolutionStats({
   failed,
   lost,
 }: SolutionStats): string {
-  const seconds = (micros: SimMicros): string => `${(micros / 1_000_000).toFixed(1)}s`
+  const seconds = (micros: SimMicros): string => `${formatSeconds(micros)}s`
   return `author: took ${seconds(took ?? 0)}, silent ${seconds(downtime)}, lines ${lines}, actions ${actions}, failed ${failed}, lost ${lost}`
 }
 

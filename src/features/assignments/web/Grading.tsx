@@ -1,6 +1,7 @@
 import { Check, Download } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { formatInputAsCommand } from '../../../model/input/input-text.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
@@ -14,7 +15,6 @@ import {
   type GradeOutcome,
 } from './class-grades.ts'
 import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
-import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../web/i18n/translator.ts'

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
 
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { proseToTextParts } from '../../../web/i18n/prose-parts.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
@@ -32,7 +33,6 @@ import {
   EditorStatusStrip,
   type AuthoringStripProps,
 } from './EditorFrame.tsx'
-import { formatSeconds } from './authoring-texts.ts'
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../web/i18n/translator.ts'

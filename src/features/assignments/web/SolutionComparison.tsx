@@ -1,8 +1,8 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { AssignmentSolutionSummary } from '../model/assignment.ts'
 import type { SolutionStats } from '../model/solution-stats.ts'
-import { formatSeconds } from './authoring-texts.ts'
 import results from './Results.module.css'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { EtcdScopeElement } from '../../../embed/element/api.d.ts'
 import type { CodeBlockReplay } from '../model/doc-blocks.ts'
 import type { Lang } from '../../../base/lang.ts'
@@ -20,8 +21,7 @@ export function createCodeBlockEmbed({ link, until }: CodeBlockReplay, lang: Lan
 }
 
 async function play(embed: EtcdScopeElement, until: number): Promise<void> {
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches)
-    return embed.seek(`${(until / 1e6).toFixed(6)}s`)
+  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return embed.seek(`${formatSeconds(until, 6)}s`)
   await embed.play()
   while (embed.isConnected && parseFloat((await embed.state()).at) * 1e6 < until)
     await new Promise((done) => setTimeout(done, POLL_INTERVAL_MS))

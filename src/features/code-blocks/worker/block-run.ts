@@ -1,3 +1,4 @@
+import { shellQuote } from '../../../base/shell-quote.ts'
 import type { CommandOutput, CodeBlockResult, CodeBlockNote } from '../model/doc-blocks.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { parseShellScript } from './shell/parse.ts'
@@ -109,7 +110,7 @@ export class CodeBlockExecution {
     if (this.pendingPlaceholder === null) return this.sendInput(text === null ? null : `${text}\n`)
     if (text === null) return this.stop()
     const { placeholder, line } = this.pendingPlaceholder
-    const word = /^[\w./:,=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
+    const word = shellQuote(text)
     line.pieces.push({ to: 'in', text: `${text}\n` })
     this.steps = this.steps.map((step) => ({ ...step, text: step.text.replaceAll(placeholder, () => word) }))
     this.pendingPlaceholder = null

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import type { DrillSymptoms } from '../model/symptoms.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -27,9 +28,7 @@ export function DrillWriteStatus({
     <section className={styles.writes}>
       <p>
         <b>{isHealthy === true ? t('answered') : t('writes', { n: waiting.length })}</b>
-        {isHealthy === true && took !== null && (
-          <span>{t('took', { seconds: (took / 1e6).toFixed(2) })}</span>
-        )}
+        {isHealthy === true && took !== null && <span>{t('took', { seconds: formatSeconds(took, 2) })}</span>}
         {failed > 0 && <span>{t('failed', { n: failed })}</span>}
         {since !== null && <span>{t('since', { at: clock(since) })}</span>}
       </p>

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 
-import { fillCaptionTemplate } from '../../../web/i18n/caption-template.ts'
 import { proseToTextParts } from '../../../web/i18n/prose-parts.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { selectPlaybackMode } from '../../../web/session/machines/modes.ts'
@@ -184,11 +183,7 @@ function Objective({ drill: { step, story } }: { readonly drill: OnCallDrill }) 
 
 function ConsoleHint() {
   const t = useT(drillTexts)
-  return (
-    <p>
-      <RichText parts={fillCaptionTemplate(t('hands'), {}, t.lang)} />
-    </p>
-  )
+  return <p>{t('hands')}</p>
 }
 
 function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: OnCallDrill }) {

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import { defined } from '../../../base/assert.ts'
 import type { Name } from '../../../model/input/input.ts'
@@ -74,7 +75,7 @@ function checker(start: ReadonlyMap<Name, Leadership>): InvariantChecker<Observe
         const heardAt = lastQuorumContact(event.from, leadership, sim)
         if (event.at - heardAt > stepDownTimeout(event.from, sim)) {
           leaderships.delete(event.from)
-          const seconds = ((event.at - heardAt) / 1_000_000).toFixed(1)
+          const seconds = formatSeconds(event.at - heardAt)
           const detail = `${event.from} leads term ${leadership.term}, and no majority has answered it for ${seconds} s`
           found.push(createViolation(NAME, event, { members: [event.from], term: leadership.term, detail }))
         }

@@ -14,7 +14,7 @@ import { members } from './members.ts'
 import { searchTexts } from './search.ts'
 import { showMeTexts } from './show-me.ts'
 import { teachTexts } from './teach.ts'
-import { tourTexts, tourCaptions } from './tour.ts'
+import { tourTexts } from './tour.ts'
 
 /** The message catalogs by UI area. */
 export const catalogs = {
@@ -35,5 +35,4 @@ export const catalogs = {
   showMe: showMeTexts,
   teach: teachTexts,
   tour: tourTexts,
-  tourCaptions,
 } as const

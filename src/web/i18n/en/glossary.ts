@@ -119,7 +119,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   'data-dir': {
     term: 'data directory',
     definition:
-      'The directory where a member persists its state: the WAL in `wal`, and the db and snapshots in `snap`.',
+      'The directory where a member persists its state: the WAL in wal/, and the db and snapshots in snap/.',
     forms: ['data directory', 'data dir', 'data dirs'],
   },
   fsync: {
@@ -218,7 +218,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   hexadecimal: {
     term: 'hexadecimal',
-    definition: 'WAL and snapshot files are numbered in base 16: the 29 in `…29.wal` means entry 41.',
+    definition: 'WAL and snapshot files are numbered in base 16: the 29 in …29.wal means entry 41.',
     forms: ['hexadecimal'],
   },
   'crc-chain': {
@@ -229,7 +229,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'consistent-index': {
     term: 'consistent index',
-    definition: 'The index of the last entry applied to `db`, so that a restart applies nothing twice.',
+    definition: 'The index of the last entry applied to the db, so that a restart applies nothing twice.',
     forms: ['consistent index', 'consistent_index'],
   },
   'read-line': {

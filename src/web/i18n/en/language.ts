@@ -25,6 +25,7 @@ import { raftInputTexts } from './inputs/raft.ts'
 import { locale } from './locale.ts'
 import { phrases } from './phrases.ts'
 import { storyWording } from './story.ts'
+import { tourCaptions } from './tour.ts'
 
 export const texts: LanguagePack = {
   locale,
@@ -42,6 +43,7 @@ export const texts: LanguagePack = {
     violation: violationCaption,
     vote: voteCaption,
   },
+  tourCaptions,
   notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,
   inputs: {

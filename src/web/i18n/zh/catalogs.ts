@@ -14,7 +14,7 @@ import { members } from './members.ts'
 import { searchTexts } from './search.ts'
 import { showMeTexts } from './show-me.ts'
 import { teachTexts } from './teach.ts'
-import { tourTexts, tourCaptions } from './tour.ts'
+import { tourTexts } from './tour.ts'
 
 export const catalogs = {
   shell: appShellTexts,
@@ -34,5 +34,4 @@ export const catalogs = {
   showMe: showMeTexts,
   teach: teachTexts,
   tour: tourTexts,
-  tourCaptions,
 }

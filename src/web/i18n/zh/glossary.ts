@@ -100,7 +100,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'data-dir': {
     term: '数据目录（data dir）',
-    definition: '成员重启后还记得的东西：`wal` 里是日志，`snap` 里是键。',
+    definition: '成员重启后还记得的东西：wal/ 里是日志，snap/ 里是键。',
     forms: ['数据目录'],
   },
   fsync: {
@@ -186,7 +186,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   hexadecimal: {
     term: '十六进制文件名',
-    definition: '文件名里的数字是十六进制：`…29.wal` 里的 29，就是第 41 条。',
+    definition: '文件名里的数字是十六进制：…29.wal 里的 29，就是第 41 条。',
     forms: ['十六进制'],
   },
   'crc-chain': {
@@ -196,7 +196,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'consistent-index': {
     term: 'db 的进度（consistent_index）',
-    definition: '`db` 已经做到日志的哪一条；记着它，重启后就不会重做一遍。',
+    definition: 'db 已经做到日志的哪一条；记着它，重启后就不会重做一遍。',
     forms: ['consistent_index'],
   },
   'read-line': {

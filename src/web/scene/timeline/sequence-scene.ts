@@ -1,5 +1,6 @@
 import { tickStep } from 'd3'
 
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { formatLocalizedDuration } from '../../i18n/format.ts'
@@ -204,7 +205,7 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
         const digits = clamp(6 - Math.floor(Math.log10(step)), 0, 6)
         rule += linePath({ x1: x(at), y1: bottom, x2: x(at), y2: bottom + 4 })
         ticks.push(
-          textMark(`tick:${at}`, `${(at / 1e6).toFixed(digits)} s`, { x: x(at), y: bottom + 20, fill: 'i3' }),
+          textMark(`tick:${at}`, `${formatSeconds(at, digits)} s`, { x: x(at), y: bottom + 20, fill: 'i3' }),
         )
       }
     }

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
 export interface TimeAxisTick {
@@ -69,5 +70,5 @@ export function buildTimeAxisTicks(
 function tickText(at: SimMicros, step: number): string {
   if (step >= 60_000_000) return `${at / 60_000_000} m`
   if (step >= 1_000_000) return `${at / 1_000_000} s`
-  return (at / 1_000_000).toFixed(step >= 100_000 ? 1 : step >= 10_000 ? 2 : 3)
+  return formatSeconds(at, step >= 100_000 ? 1 : step >= 10_000 ? 2 : 3)
 }

@@ -1,5 +1,6 @@
 import { rollup } from 'd3'
 
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
@@ -76,7 +77,7 @@ export function drawStagePoster(
       events: still.events ?? [],
       ...(entryAt && { entryAt }),
     })
-  const seconds = (still.at / 1_000_000).toFixed(1)
+  const seconds = formatSeconds(still.at)
   return {
     wide: draw(wideSize),
     narrow: draw(NARROW_POSTER_SIZE),

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { MessageDetails } from '../../../model/protocol/view/message.ts'
 import type { InspectorTexts } from './inspector-texts.ts'
@@ -113,5 +114,5 @@ export function describeFate({ sent: m, fate }: MessageDetails, t: InspectorText
 }
 
 function formatTime(micros: number): string {
-  return `${(micros / 1_000_000).toFixed(3)} s`
+  return `${formatSeconds(micros, 3)} s`
 }

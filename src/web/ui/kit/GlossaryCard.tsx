@@ -3,12 +3,10 @@ import { useMemo, useState } from 'react'
 
 import { storyKey } from '../../../model/story/source.ts'
 import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../model/story/terms.ts'
-import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import { getStoryTitle, useGlossary, useGuide, type Glossary } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from './controls.module.css'
-import { RichText } from './RichText.tsx'
 import { PopoverContent } from './Popover.tsx'
 import styles from './GlossaryCard.module.css'
 import { usePlaybackHold } from './use-playback-hold.ts'
@@ -69,9 +67,7 @@ function Card({
         }
       >
         <b>{glossary.terms[term].term}</b>
-        <span>
-          <RichText parts={fillCaptionTemplate(glossary.terms[term].definition, {}, t.lang)} />
-        </span>
+        <span>{glossary.terms[term].definition}</span>
         {demo !== null && isFullPage && !isHere && (
           <button
             type="button"

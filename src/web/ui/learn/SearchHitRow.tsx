@@ -8,7 +8,6 @@ import type { MessageMatch } from '../../../model/search/match-messages.ts'
 import type { Guide } from '../../../model/story/guide.ts'
 import { BUG_CATALOG_PAGE, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { GLOSSARY_TERMS, type StoryStepRef } from '../../../model/story/terms.ts'
-import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
 import { etcdMessageTexts } from '../../i18n/etcd-messages.ts'
 import { formatRuleCitation } from '../../i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../i18n/search-view-title.ts'
@@ -19,7 +18,6 @@ import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { PANEL_IDS } from '../../session/store/panels.ts'
-import { RichText } from '../kit/RichText.tsx'
 import { skipTour } from '../tour/tour-mode.ts'
 import type { useAccordion } from './Disclosure.tsx'
 import { PlaylistTile } from './Playlists.tsx'
@@ -67,7 +65,7 @@ export function SearchHitRow({
           title={glossary[hit.id].term}
           {...demoProps(GLOSSARY_TERMS[hit.id])}
         >
-          <RichText parts={fillCaptionTemplate(glossary[hit.id].definition, {}, t.lang)} />
+          {glossary[hit.id].definition}
         </DescribedRow>
       )
     case 'why': {

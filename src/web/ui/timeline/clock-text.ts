@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
 /** Formats a simulated time as `00:12.462` (minutes, seconds, milliseconds), with hours in front if nonzero. */
@@ -16,5 +17,5 @@ export function formatPlaybackSpeed(speed: number): string {
 
 /** Formats a simulated time for screen readers: `12.462 s`. */
 export function formatTimeForScreenReader(at: SimMicros): string {
-  return `${(at / 1_000_000).toFixed(3)} s`
+  return `${formatSeconds(at, 3)} s`
 }

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 
-import { fillCaptionTemplate } from '../../i18n/caption-template.ts'
+import { captionValueParts } from '../../i18n/prose-parts.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { type StageLayer, STAGE_LAYERS } from '../../../model/protocol/view/layers.ts'
@@ -83,8 +84,10 @@ function TourProgress({ step }: { readonly step: TourStep }) {
 
 /** Renders a tour caption with its bold lead on the first line and the rest below. */
 function TourCaption({ step: { captionKey, facts } }: { readonly step: TourStep }) {
-  const t = useT('tourCaptions')
-  const parts = fillCaptionTemplate(t(captionKey), facts, t.lang)
+  const { lang } = useT()
+  const parts = getLanguagePack(lang).tourCaptions[captionKey]((name, options) =>
+    captionValueParts(name, facts, lang, options?.capitalize),
+  )
   const end = parts.findIndex(({ strong }) => !strong)
   const rest = parts
     .slice(end)

@@ -1,2 +1,3 @@
-import type { Catalogs } from '../../i18n/catalog.ts'
-export type TourCaptionKey = keyof Catalogs['tourCaptions']
+import type { LanguagePack } from '../../i18n/language.ts'
+
+export type TourCaptionKey = keyof LanguagePack['tourCaptions']

@@ -18,7 +18,7 @@ export const texts = {
   tools: 'Diagnostic tools',
 
   hands:
-    'Type the commands that you would use at work. You can also `start`, `stop`, `restart` and `wipe` a member.',
+    'Type the commands that you would use at work. You can also type start, stop, restart or wipe, followed by a member’s name.',
   sinceRing: 'since the alert',
   sinceBegin: 'since you started',
   lift: 'Reveal the cluster',

@@ -18,7 +18,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   logs: '服务器日志',
   tools: '看哪一样',
 
-  hands: '控制台里可以输入你上班时会敲的命令。能动手做的有 `start`、`stop`、`restart` 和 `wipe`。',
+  hands: '控制台里可以输入你上班时会敲的命令。能动手做的有 start、stop、restart 和 wipe。',
   sinceRing: '告警持续时间',
   lift: '看答案',
   sinceBegin: '已用时间',

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { useT, useTexts } from '../../../../web/i18n/use-t.ts'
 import { isStoryNarrating } from '../../../../web/session/machines/story-machine.ts'
@@ -8,7 +9,6 @@ import { useSession } from '../../../../web/session/session-context.tsx'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import dialogStyles from '../../../../web/ui/kit/Dialog.module.css'
 import { Dialog } from '../../../../web/ui/kit/Dialog.tsx'
-import { formatSeconds } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
 import { ImageExport } from './ImageExport.tsx'
 import { suggestStretches } from './stretches.ts'
@@ -26,7 +26,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     const [state, now] = [session.store.getState(), session.playhead()]
     return { presets: suggestStretches(state, now), end: Math.max(now, state.run.seenTo) }
   })
-  const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from), to: formatSeconds(to) })
+  const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from, 3), to: formatSeconds(to, 3) })
   const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
   // Only the picture on screen has a selection, or a story's highlights and caption.
   const [isOnScreen, setOnScreen] = useState(() => {
@@ -41,7 +41,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   }
   const stretch = { from: Math.round(Number(fields.from) * 1e6), to: Math.round(Number(fields.to) * 1e6) }
   const isValid =
-    stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end))
+    stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end, 3))
   return (
     <Dialog label={texts.title} className={styles.dialog} onClose={onClose}>
       <div className={dialogStyles.head}>
@@ -60,7 +60,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
                   key={preset}
                   type="button"
                   className={controls.button}
-                  aria-pressed={ENDS.every((side) => fields[side] === formatSeconds(times[side]))}
+                  aria-pressed={ENDS.every((side) => fields[side] === formatSeconds(times[side], 3))}
                   onClick={() => choose(toFields(times))}
                 >
                   {texts.presets[preset]}
@@ -83,7 +83,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
               ))}
             </div>
           </fieldset>
-          {!isValid && <p role="alert">{texts.badStretch({ end: formatSeconds(end) })}</p>}
+          {!isValid && <p role="alert">{texts.badStretch({ end: formatSeconds(end, 3) })}</p>}
         </section>
         <ImageExport
           stretch={isValid ? stretch : null}

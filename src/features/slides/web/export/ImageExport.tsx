@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { useT, useTexts } from '../../../../web/i18n/use-t.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
@@ -8,7 +9,7 @@ import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/download-blob.ts'
 import { captureStageScene } from '../../../../web/ui/stage/scene-capture.ts'
 import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
-import { formatFileStem, formatSeconds } from './export-texts.ts'
+import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
 import { paintSlide, slideToSvg } from './slide-image.ts'
 import { composeSlide, readCaption, type Slide } from './slide.ts'
@@ -72,10 +73,10 @@ export function ImageExport({
             max={shown.to}
             step={1000}
             value={at}
-            aria-valuetext={`${formatSeconds(at)} s`}
+            aria-valuetext={`${formatSeconds(at, 3)} s`}
             onChange={({ target }) => setPicked({ ...shown, at: target.valueAsNumber })}
           />
-          <span aria-hidden>{formatSeconds(at)} s</span>
+          <span aria-hidden>{formatSeconds(at, 3)} s</span>
         </label>
       )}
       <div className={styles.buttons}>

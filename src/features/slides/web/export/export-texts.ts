@@ -1,7 +1,4 @@
-/** Formats simulated microseconds as seconds, without a unit: `3.250`. */
-export function formatSeconds(micros: number): string {
-  return (micros / 1_000_000).toFixed(3)
-}
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 
 /** Returns a file name without its extension, from a view and its times: `etcdscope-inside-n2-3.250s`. */
 export function formatFileStem(
@@ -9,5 +6,5 @@ export function formatFileStem(
   ...times: readonly number[]
 ): string {
   const view = inside === null ? (isSequence ? 'sequence' : 'cluster') : `inside-${inside}`
-  return ['etcdscope', view, ...times.map((at) => `${formatSeconds(at)}s`)].join('-')
+  return ['etcdscope', view, ...times.map((at) => `${formatSeconds(at, 3)}s`)].join('-')
 }

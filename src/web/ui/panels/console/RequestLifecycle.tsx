@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/protocol/view/console.ts'
@@ -41,9 +42,7 @@ export function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
               onClick={() => seekToStep(step)}
             >
               <span>{lifecycleStepText(t, step)}</span>
-              <time>
-                {i === 0 ? `${(step.pos.at / 1_000_000).toFixed(3)} s` : formatElapsed(step, first)}
-              </time>
+              <time>{i === 0 ? `${formatSeconds(step.pos.at, 3)} s` : formatElapsed(step, first)}</time>
             </button>
           </li>
         )

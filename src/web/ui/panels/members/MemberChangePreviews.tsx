@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
@@ -5,7 +6,6 @@ import { largestConnectedGroup } from '../../../../model/protocol/view/reachabil
 import type { World } from '../../../../model/protocol/view/world.ts'
 import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
-import type { SimMicros } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar, type QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
@@ -135,8 +135,4 @@ function PreviewButtons({ preview, world, next }: PreviewProps) {
       </button>
     </p>
   )
-}
-
-function formatSeconds(at: SimMicros): string {
-  return (at / 1_000_000).toFixed(1)
 }

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../../base/format-seconds.ts'
 import { humanBytes } from '../../../../base/human-bytes.ts'
 import { formatLocalizedDuration } from '../../../i18n/format.ts'
 import { useT } from '../../../i18n/use-t.ts'
@@ -80,6 +81,6 @@ export function MemberRow({ member, world, at, details }: RowProps) {
     if (since === null) return m('notConnected')
     const age = at - since
     if (at > (view?.countsAfter ?? Infinity)) return formatLocalizedDuration(age, t.lang)
-    return m('young', { seconds: (Math.floor(age / 100_000) / 10).toFixed(1) })
+    return m('young', { seconds: formatSeconds(age - (age % 100_000)) })
   }
 }
