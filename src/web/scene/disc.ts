@@ -1,3 +1,4 @@
+import { BASELINE_EMS, MONO_CHAR_EMS } from './text-width.ts'
 import type { StageLayer } from '../../model/protocol/view/layers.ts'
 import { clamp, type Box } from './geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
@@ -47,9 +48,9 @@ export function measureDisc(
   const [top, bottom] = [named * r, hasTiles ? named * r + 1.45 * fontSize : (hasGauge ? 0.45 : 0.54) * r]
   const width = (hasGauge ? 1.42 : isSmall ? 1.44 : 1.36) * r
   const statusY = hasRows ? top - clamp(0.095 * r, 4, 12) : 0.1 * r + 1.1 * statusSize
-  const nameY = hasStatus ? statusY - 1.3 * statusSize : hasRows ? top - 3 : 0.35 * nameSize
+  const nameY = hasStatus ? statusY - 1.3 * statusSize : hasRows ? top - 3 : BASELINE_EMS * nameSize
   const slots = hasTiles
-    ? (width + SLOT_GAP) / (0.6 * fontSize * digits + 5)
+    ? (width + SLOT_GAP) / (MONO_CHAR_EMS * fontSize * digits + 5)
     : (bottom - top + SLOT_GAP) / (1.25 * fontSize)
   return {
     radius: r,

@@ -1,11 +1,12 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
+import { progressIn, type Interval } from './animation.ts'
 import type { EntryKind } from '../../model/events/trace.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { EntryView, MemberView, World } from '../../model/protocol/view/world.ts'
 import { slotBox, type DiscMetrics } from './disc.ts'
 import type { EntryTransition, FrameContext, MemberMotion } from './frame.ts'
-import { boxAround, boxCenter, boxPath, clamp, hatchPath, ORIGIN, type Box } from './geometry.ts'
+import { boxAround, boxCenter, boxPath, hatchPath, ORIGIN, type Box } from './geometry.ts'
 import {
   shapeMark,
   termFillColor,
@@ -15,7 +16,12 @@ import {
   type Mark,
   type MarkItem,
 } from './mark.ts'
-import { estimateTextWidth, truncateText } from './text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
+
+const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
+const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }
+const TRUNCATION_FALL: Interval = { from: 0.4, to: 1 }
+const FALL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 
 /** One row or tile in a member's disc: a log entry, an applied key, or the snapshot that replaces older entries. */
 interface Row {
@@ -76,7 +82,7 @@ export function logTailMarks(
   const marks = rows.flatMap((row, i) => {
     const slot = i - (row.arrived < 1 ? scrolled(rows.length) : offset)
     // A new row waits under its token, and the oldest shrinks away as it leaves.
-    const opacity = slot < 0 ? (row.arrived < 1 ? 0 : 1 + 1.6 * slot) : clamp(row.arrived * 2 - 1)
+    const opacity = slot < 0 ? (row.arrived < 1 ? 0 : 1 + 1.6 * slot) : progressIn(ROW_FADE_IN, row.arrived)
     const box = slotBox(disc, slot < 0 ? 0.5 * slot : slot)
     const { x, y } = boxCenter(box)
     if (opacity <= 0) return []
@@ -176,7 +182,7 @@ function rowMarks(
   const isColored = has('term') && term > 0
   const neutral = kind === 'entry' ? 'l2' : 'bg3'
   const [fill, line] = isColored ? [termFillColor(term), termLineColor(term)] : ([neutral, 'i2'] as const)
-  const [y, size] = [0.35 * disc.fontSize, disc.fontSize]
+  const [y, size] = [BASELINE_EMS * disc.fontSize, disc.fontSize]
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
   const pad = Math.max(2, 0.4 * disc.fontSize - 2)
@@ -249,8 +255,8 @@ function truncatedRowMarks(
       filled: 0,
       isHatched: false,
     } as const
-    const strike = `M${-box.width / 2} 0h${box.width * clamp(progress / 0.25)}`
-    const fallen = easeQuadIn(clamp((progress - 0.4) / 0.6))
+    const strike = `M${-box.width / 2} 0h${box.width * progressIn(TRUNCATION_STRIKE, progress)}`
+    const fallen = easeQuadIn(progressIn(TRUNCATION_FALL, progress))
     const { x, y } = boxCenter(box)
     return transformMarks(
       [
@@ -261,7 +267,7 @@ function truncatedRowMarks(
         x,
         y: y + 1.3 * disc.radius * fallen,
         rotate: (i % 2 === 0 ? 16 : -12) * fallen,
-        opacity: clamp(3 - 3 * fallen),
+        opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
       },
     )
   })

@@ -3,7 +3,7 @@ import type { Frame } from './frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geometry.ts'
 import { entryLabels, isWriteEntry, putLabels } from './log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './mark.ts'
-import { estimateTextWidth, truncateText } from './text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from './text-width.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 
 /** The appearance of a message. */
@@ -187,7 +187,7 @@ export function messageGlyph(
   }
   const mono = look.shape === 'token'
   const label = shortLabel(flight, look, frame) ?? look.text
-  const text = mono ? truncateText(label, 0.6 * size * MAX_TOKEN_COLUMNS, size, true) : label
+  const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = look.shape === 'tag' ? look.note : undefined
   const icon =
     look.shape === 'snapshot' ? CYLINDER : look.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
@@ -221,7 +221,7 @@ export function messageGlyph(
     const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
     marks.push(shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: ink, width: 1.8, round: true }))
   }
-  const y = note === undefined ? 0.35 * size : -0.25 * size
+  const y = note === undefined ? BASELINE_EMS * size : -0.25 * size
   if (text !== '')
     marks.push(textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: ink }))
   if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))

@@ -59,3 +59,9 @@ export function wrapText(
   const end = space >= line.length / 3 && space > 0 ? space : Math.max(1, line.length - 1)
   return [text.slice(0, end), ...wrapText(text.slice(end).trimStart(), width, size, maxLines - 1, mono)]
 }
+
+/** The width of a monospace character, in ems. */
+export const MONO_CHAR_EMS = 0.6
+
+/** How far below a point the baseline must be for text to look centered on it, in ems. */
+export const BASELINE_EMS = 0.35

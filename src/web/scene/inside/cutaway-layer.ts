@@ -1,7 +1,9 @@
+import { splitOverlay } from './overlay.ts'
+import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import type { StoragePart } from '../../../model/protocol/view/storage.ts'
 import type { Frame, Layer } from '../frame.ts'
-import { boxCenter, boxPath, clamp, lerp, ORIGIN, type Box, type Point } from '../geometry.ts'
+import { boxCenter, boxPath, lerp, ORIGIN, type Box, type Point } from '../geometry.ts'
 import { CROWN, statusTexts } from '../layers/members.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
@@ -15,6 +17,10 @@ import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
 import { blendStates, findPhase, type Machine } from './transitions.ts'
 import { walMarks } from './wal.ts'
+
+const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
+const EMPTY_LABEL_FADE_IN: Interval = { from: 2 / 3, to: 1 }
+const MEMORY_FADE_IN: Interval = { from: 0, to: 1 / 3 }
 
 const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => readonly Mark[]>> = {
   log: raftLogMarks,
@@ -74,7 +80,7 @@ function cutawayMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
       x: to.x - from.x * scale,
       y: to.y - from.y * scale,
       scale,
-      opacity: clamp(2.5 * openness - 1.5),
+      opacity: progressIn(CONTENT_FADE_IN, openness),
     }),
     shapeMark(`${id}:outline`, outline, {
       stroke: 'i1',
@@ -90,7 +96,7 @@ function contentMarks(
 ): readonly Mark[] {
   const { frame, quadrants, machine } = base
   const { box, dividerY, isNarrow } = quadrants
-  const interior: Interior = { ...base, selected: frame.inside?.entry ?? null, overlay: [] }
+  const interior: Interior = { ...base, selected: frame.inside?.entry ?? null }
   const shift = shiftOf(cutaway, frame)
   const dark = darknessOf(machine)
   const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
@@ -114,19 +120,21 @@ function contentMarks(
     y: (quadrants.memoryTitleY + dividerY) / 2,
     anchor: 'middle',
     size: 20,
-    opacity: clamp(3 * dark - 2),
+    opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
   } as const
+  const { content, overlay } = splitOverlay([
+    ...parts,
+    ...snapshotFileMarks(interior),
+    ...applyArrowMarks(interior, 1 - dark),
+  ])
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
     shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: 1.5 }),
     ...fittingLabel('memory:empty', [frame.t('memoryEmpty')], box.width, empty),
-    ...transformMarks([...parts, ...snapshotFileMarks(interior), ...applyArrowMarks(interior, 1 - dark)], {
-      x: -shift,
-      y: 0,
-    }),
+    ...transformMarks(content, { x: -shift, y: 0 }),
     ...mediumMarks(interior),
-    ...transformMarks(interior.overlay, { x: -shift, y: 0 }),
+    ...transformMarks(overlay, { x: -shift, y: 0 }),
   ]
 }
 
@@ -134,7 +142,7 @@ function contentMarks(
 function darknessOf(machine: Machine): number {
   if (machine.view.memory === null) return findPhase(machine, 'crash')?.progress ?? 1
   const starting = findPhase(machine, 'replay')?.transition.phases.get('rebuild') ?? 1
-  return 1 - clamp(3 * starting)
+  return 1 - progressIn(MEMORY_FADE_IN, starting)
 }
 
 function quadrantBox(

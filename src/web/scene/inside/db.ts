@@ -1,13 +1,17 @@
 import { easeCubicInOut } from 'd3'
 
+import { findRead, focusOf, sweptShare } from './revision-lines.ts'
+import { splitOverlay } from './overlay.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import { boxCenter, boxPath, clamp, curvePath, lerp, lerpPoint, ORIGIN, type Point } from '../geometry.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
-import { estimateTextWidth } from '../text-width.ts'
-import { doomedMarks, dotBox, elide, findRead, focusOf, rowLabel, sweptShare } from './key-index.ts'
+import { estimateTextWidth, MONO_CHAR_EMS } from '../text-width.ts'
+import { doomedMarks, rowLabel } from './key-index.ts'
 import {
   carry,
   cellMarks,
-  drawNote,
+  dotBox,
+  elide,
   factLabel,
   fadeOf,
   fallMarks,
@@ -18,6 +22,7 @@ import {
   formatSize,
   hasSnapshotByWal,
   NAME_FONT,
+  noteMarks,
   outlineOpacity,
   slotMarks,
   type Interior,
@@ -25,15 +30,31 @@ import {
 import type { Quadrants } from './quadrants.ts'
 import { findPhase, type LivePiece } from './transitions.ts'
 
+const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
+const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+const RESTORED_ROW_FADE_IN: Interval = { from: 0, to: 0.25 }
+const SLOT_FADE_IN: Interval = { from: 2 / 3, to: 1 }
+const PAGE_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 7 }
+const PAGE_COPY: Interval = { from: 0, to: 1 / 6 }
+const SNAPSHOT_NOTE_MOVE: Interval = { from: 0.6, to: 14 / 15 }
+const SNAPSHOT_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 9 }
+const SNAPSHOT_NOTE_FADE_OUT: Interval = { from: 0, to: 1 / 3 }
+
+/** The progress of a read at which its row is highlighted. */
+const ROW_FOUND_AT = 0.95
+const COPY_NOTE_SINK_PX = 30
+const RESTORED_ROW_START_SCALE = 0.3
+const SNAPSHOT_SLIDE_PX = 14
+
 /** Draws the db: the B+tree with its newest rows, the file's pages, and the newest snapshot file. */
 export function dbMarks(interior: Interior): readonly Mark[] {
   const { machine } = interior
   const read = findRead(interior)
   const isFound = ({ row }: LivePiece<'row'>): boolean =>
-    read !== null && read.progress > 0.95 && row.main === read.row?.main && row.sub === read.row.sub
-  noteDbCopy(interior)
-  noteRowKey(interior)
+    read !== null && read.progress > ROW_FOUND_AT && row.main === read.row?.main && row.sub === read.row.sub
   return [
+    ...dbCopyNoteMarks(interior),
+    ...rowKeyNoteMarks(interior),
     ...branchMarks(interior),
     ...machine.all('leaf').flatMap((leaf) => leafMarks(leaf, interior)),
     ...machine.all('older').flatMap((older) => olderMarks(older, interior)),
@@ -46,12 +67,16 @@ export function dbMarks(interior: Interior): readonly Mark[] {
   ]
 }
 
-/** Draws the snapshot file in full ink for a story about the WAL, and on a narrow stage below the segments. */
+/** Draws the snapshot file undimmed for a story about the WAL, and on a narrow stage below the segments. */
 export function snapshotFileMarks(interior: Interior): readonly Mark[] {
   const { machine, quadrants } = interior
   if (!hasSnapshotByWal(interior)) return []
   const marks = machine.all('snapshot').flatMap((file) => snapshotMarks(file, interior))
-  return transformMarks(marks, { x: quadrants.isNarrow ? quadrants.logX - quadrants.storeX : 0, y: 0 })
+  const { content, overlay } = splitOverlay(marks)
+  return [
+    ...transformMarks(content, { x: quadrants.isNarrow ? quadrants.logX - quadrants.storeX : 0, y: 0 }),
+    ...overlay,
+  ]
 }
 
 /** States the free pages, a quota that is within reach and the alarm, unless the snapshot file takes that line. */
@@ -83,12 +108,12 @@ function spaceMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
 }
 
 /** Spells out the B+tree key of the newest row, for `explain row`. */
-function noteRowKey(interior: Interior): void {
+function rowKeyNoteMarks(interior: Interior): readonly Mark[] {
   const { machine, frame } = interior
   const newest = machine.all('row').find(({ row }) => row === machine.view.db?.rows.at(-1))
-  if (frame.detail.explains !== 'row' || newest === undefined) return
+  if (frame.detail.explains !== 'row' || newest === undefined) return []
   const text = frame.t('rowKey', { ...newest.row, isTombstone: newest.row.value === null })
-  drawNote(interior, 'db:row-key', text, { x: boxCenter(newest.pose).x, y: newest.pose.y }, 1)
+  return noteMarks(interior, 'db:row-key', text, { x: boxCenter(newest.pose).x, y: newest.pose.y }, 1)
 }
 
 /** Returns the point at which a copy of the db leaves or arrives. */
@@ -97,15 +122,21 @@ export function dbCenter({ leaves }: Quadrants): Point {
 }
 
 /** Shows the leader's db arriving: it waits above the rows that it replaces, and then sinks into their place. */
-function noteDbCopy(interior: Interior): void {
+function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
   const { machine, quadrants, frame } = interior
   const restore = findPhase(machine, 'restore')
-  if (restore === null) return
+  if (restore === null) return []
   const { after, phases, isStill } = restore.transition
   const text = frame.t('dbCopy', { index: after.snapshot?.index ?? 0 })
-  const at = { x: dbCenter(quadrants).x, y: quadrants.leaves.y + (isStill ? 0 : 30 * restore.progress) }
-  const opacity = Math.min(clamp(8 * (phases.get('discard') ?? 1)), clamp(3 - 3 * restore.progress))
-  drawNote(interior, 'db:copy', text, at, isStill ? 1 : opacity)
+  const at = {
+    x: dbCenter(quadrants).x,
+    y: quadrants.leaves.y + (isStill ? 0 : COPY_NOTE_SINK_PX * restore.progress),
+  }
+  const opacity = Math.min(
+    progressIn(COPY_NOTE_FADE_IN, phases.get('discard') ?? 1),
+    1 - progressIn(COPY_NOTE_FADE_OUT, restore.progress),
+  )
+  return noteMarks(interior, 'db:copy', text, at, isStill ? 1 : opacity)
 }
 
 /** Draws the root above the leaves, once there are several. Deeper levels are folded into its label. */
@@ -252,23 +283,25 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
     const unpacked = easeCubicInOut(enter.progress)
     return transformMarks(cell, {
       ...lerpPoint(dbCenter(quadrants), center, unpacked),
-      scale: 0.3 + 0.7 * unpacked,
-      opacity: opacity * clamp(0.01 + 4 * unpacked),
+      scale: lerp(RESTORED_ROW_START_SCALE, 1, unpacked),
+      opacity: opacity * clamp(MIN_OPACITY + progressIn(RESTORED_ROW_FADE_IN, unpacked)),
     })
   }
   const dot = machine.all('dot').find((one) => one.row.main === row.main && one.row.sub === row.sub)
-  const shown =
+  const carried =
     enter?.phase === 'store' && dot !== undefined
       ? carry(interior, id, rowLabel(row, interior), dotBox(dot), pose, enter)
-      : (enter?.progress ?? 1)
+      : null
+  const shown = carried?.shown ?? enter?.progress ?? 1
   // The slot appears as its neighbors make room.
   const room = enter?.transition.phases.get('apply') ?? 1
   return [
+    ...(carried?.marks ?? []),
     ...(shown < 1
       ? slotMarks(
           `${id}:slot`,
           pose,
-          opacity * (1 - shown) * clamp(3 * room - 2),
+          opacity * (1 - shown) * progressIn(SLOT_FADE_IN, room),
           shown === 0 ? item : undefined,
         )
       : []),
@@ -292,13 +325,16 @@ function pageMarks(interior: Interior): readonly Mark[] {
     rows: formatSize(db.rowBytes),
     index: db.consistentIndex,
   }
-  for (const phase of ['free', 'defrag'] as const) {
+  const notes = (['free', 'defrag'] as const).flatMap((phase) => {
     const { progress = 0, transition } = findPhase(machine, phase) ?? {}
     const text = frame.t(`${phase}Note`, { ...sizes, before: formatSize(transition?.before.db?.bytes ?? 0) })
-    const noted = Math.min(clamp(7 * progress), 1 - (transition?.phases.get('settle') ?? 1))
+    const noted = Math.min(
+      progressIn(PAGE_NOTE_FADE_IN, progress),
+      1 - (transition?.phases.get('settle') ?? 1),
+    )
     const at = { x: storeX + 30, y: quadrants.pages.y - 1 }
-    drawNote(interior, `db:${phase}`, text, at, transition?.isStill === true ? 1 : noted)
-  }
+    return noteMarks(interior, `db:${phase}`, text, at, transition?.isStill === true ? 1 : noted)
+  })
   const texts = [
     `${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`,
     `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`,
@@ -310,10 +346,11 @@ function pageMarks(interior: Interior): readonly Mark[] {
     frame.t('dbSizeBrief', sizes),
   ]
   return [
+    ...notes,
     ...pages.flatMap((page) => {
       const { id, exit } = page
       // A page that is cut off has been copied, so it falls empty.
-      const copied = clamp(6 * (exit?.transition.phases.get(exit.phase) ?? 0))
+      const copied = progressIn(PAGE_COPY, exit?.transition.phases.get(exit.phase) ?? 0)
       const pose = { ...page.pose, fill: page.pose.fill * (1 - copied) }
       const use = copied === 1 ? 'free' : page.use
       const d = boxPath({ ...pose, x: -pose.width / 2, y: -pose.height / 2 }, 2.5)
@@ -359,23 +396,34 @@ function snapshotMarks(file: LivePiece<'snapshot'>, interior: Interior): readonl
     ...factLabel(
       `${id}:label`,
       [frame.t('snapshotAt', { index }), frame.t('entryNumber', { index })],
-      pose.width - 26 - 0.6 * size * name.length,
+      pose.width - 26 - MONO_CHAR_EMS * size * name.length,
       { x: pose.width, anchor: 'end', size },
     ),
   ]
+  let note: readonly Mark[] = []
   const save = findPhase(machine, 'save')
   if (save !== null && exit === undefined) {
     // The file records only how far the db has come, so that fact travels from one to the other.
-    const y = lerp(quadrants.leaves.y, pose.y, easeCubicInOut(clamp(3 * save.progress - 1.8)))
+    const y = lerp(quadrants.leaves.y, pose.y, easeCubicInOut(progressIn(SNAPSHOT_NOTE_MOVE, save.progress)))
     const flown = save.transition.phases.get('snapshot') ?? 1
-    const opacity = Math.min(clamp(9 * save.progress), clamp(1 - 3 * flown))
-    drawNote(interior, `${id}:note`, frame.t('dbHasAll', { index }), { x: dbCenter(quadrants).x, y }, opacity)
+    const opacity = Math.min(
+      progressIn(SNAPSHOT_NOTE_FADE_IN, save.progress),
+      1 - progressIn(SNAPSHOT_NOTE_FADE_OUT, flown),
+    )
+    note = noteMarks(
+      interior,
+      `${id}:note`,
+      frame.t('dbHasAll', { index }),
+      { x: dbCenter(quadrants).x, y },
+      opacity,
+    )
   }
   // The new file pushes the previous one out.
-  const shift = 14 * ((exit?.progress ?? 0) + (enter?.progress ?? 1) - 1)
-  return transformMarks(marks, {
+  const shift = SNAPSHOT_SLIDE_PX * ((exit?.progress ?? 0) + (enter?.progress ?? 1) - 1)
+  const placed = transformMarks(marks, {
     x: pose.x,
     y: pose.y + 14 + shift,
-    opacity: Math.max(exit === undefined ? 0.01 : 0, fadeOf(file) ** 2),
+    opacity: Math.max(exit === undefined ? MIN_OPACITY : 0, fadeOf(file) ** 2),
   })
+  return [...placed, ...note]
 }

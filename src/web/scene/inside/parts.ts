@@ -1,5 +1,7 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
+import { asOverlay } from './overlay.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import type { Frame } from '../frame.ts'
 import {
   boxAround,
@@ -8,6 +10,7 @@ import {
   clamp,
   curvePath,
   hatchPath,
+  lerp,
   ORIGIN,
   pointOnCurve,
   type Box,
@@ -24,10 +27,21 @@ import {
   type MarkItem,
   type TextMark,
 } from '../mark.ts'
-import { estimateTextWidth, truncateText } from '../text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../text-width.ts'
 import type { Pose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
+
+const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
+const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
+const RECEIVER_FADE_IN: Interval = { from: 0.8, to: 1 }
+
+const FALL_PX = 90
+const HATCH_OPACITY = 0.4
+const ARROW_OPACITY = 0.6
+const TOKEN_START_SCALE = 0.7
+/** A cell that is filled beyond this share is drawn as one solid shape. */
+const SOLID_THRESHOLD = 0.99
 
 /** Everything that a quadrant is drawn from. */
 export interface Interior {
@@ -36,8 +50,6 @@ export interface Interior {
   readonly machine: Machine
   /** The index of the selected entry, or null. */
   readonly selected: number | null
-  /** Collects the marks that cross between quadrants. They are painted over all of them, and never dimmed. */
-  readonly overlay: Mark[]
 }
 
 /** Returns whether the snapshot file is drawn with the WAL, because a story's step is about that half. */
@@ -48,7 +60,7 @@ export function hasSnapshotByWal({ frame: { inside }, machine }: Interior): bool
 /** Font sizes in pixels. */
 export const FONT = { small: 12, label: 13, title: 15 } as const
 /** Font sizes of file names. Their characters are a whole number of pixels wide, so hinting cannot shift their parts. */
-export const NAME_FONT = { small: 7 / 0.6, large: 8 / 0.6 } as const
+export const NAME_FONT = { small: 7 / MONO_CHAR_EMS, large: 8 / MONO_CHAR_EMS } as const
 
 /** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
 export function fittingLabel(
@@ -88,26 +100,26 @@ export function cellMarks(
   const leading = Math.min(20, (height - 6) / lines.length)
   const marks: Mark[] = [
     shapeMark(id, d, {
-      fill: solid > 0.99 ? termFillColor(term) : 'bg2',
-      stroke: solid > 0.99 ? null : termLineColor(term),
+      fill: solid > SOLID_THRESHOLD ? termFillColor(term) : 'bg2',
+      stroke: solid > SOLID_THRESHOLD ? null : termLineColor(term),
       item: item === null ? undefined : { ...item, box },
     }),
   ]
-  if (solid > 0 && solid <= 0.99)
+  if (solid > 0 && solid <= SOLID_THRESHOLD)
     marks.push(shapeMark(`${id}:fill`, d, { fill: termFillColor(term), opacity: solid }))
   if (hatch > 0)
     marks.push(
       shapeMark(`${id}:hatch`, hatchPath(box), {
         stroke: termLineColor(term),
         width: 1.6,
-        opacity: 0.4 * clamp(hatch),
+        opacity: HATCH_OPACITY * clamp(hatch),
       }),
     )
   if (isSelected) marks.push(shapeMark(`${id}:selected`, d, { stroke: 'i1', width: 2.5 }))
   for (const [i, line] of lines.entries())
     marks.push(
       textMark(`${id}:${i}`, truncateText(line, Math.max(width + 1, 20), size, true), {
-        y: (i - (lines.length - 1) / 2) * leading + 0.35 * size,
+        y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
         size,
         mono: true,
         weight: i > 0 && i === lines.length - 1 ? 680 : 440,
@@ -127,7 +139,7 @@ export function slotMarks(
   const paint = {
     stroke: 'l3',
     dash: [3, 3],
-    opacity: Math.max(opacity, 0.01),
+    opacity: Math.max(opacity, MIN_OPACITY),
     item: item && { ...item, box },
   } as const
   return opacity <= 0 && item === undefined ? [] : [shapeMark(id, boxPath(box, radius), paint)]
@@ -144,9 +156,9 @@ export function fallMarks(
   const fallen = easeQuadIn(clamp(progress))
   return transformMarks(marks, {
     x: at.x,
-    y: at.y + 90 * fallen,
+    y: at.y + FALL_PX * fallen,
     rotate: (Math.round(at.x / 40) % 2 === 0 ? tilt : -tilt) * fallen,
-    opacity: opacity * clamp(1.6 - 1.6 * fallen),
+    opacity: opacity * (1 - progressIn(FALL_FADE_OUT, fallen)),
   })
 }
 
@@ -171,14 +183,14 @@ export function fadeInOut(progress: number, steepness = 7): number {
 }
 
 /** Draws a note over everything else, with a tip that points down at `at`. It stays within the half that has `at`. */
-export function drawNote(
-  { overlay, quadrants: { logX, storeX, width } }: Interior,
+export function noteMarks(
+  { quadrants: { logX, storeX, width } }: Interior,
   id: string,
   text: string,
   at: Point,
   opacity: number,
-): void {
-  if (opacity <= 0) return
+): readonly Mark[] {
+  if (opacity <= 0) return []
   const length = estimateTextWidth(text, FONT.label, 640) + 20
   const left = at.x < storeX ? logX : storeX
   const x = clamp(at.x, left + length / 2, left + width + 4 - length / 2) - at.x
@@ -188,7 +200,7 @@ export function drawNote(
     shapeMark(id, boxPath(box, 6), { fill: 'i1', item: { kind: 'callout', text, box } }),
     textMark(`${id}:text`, text, { x, y: -14.5, size: FONT.label, weight: 640, fill: 'bg0' }),
   ]
-  overlay.push(...transformMarks(marks, { x: at.x, y: at.y, opacity }))
+  return asOverlay(transformMarks(marks, { x: at.x, y: at.y, opacity }))
 }
 
 /** Draws a dotted arrow along a quadratic curve. */
@@ -210,16 +222,16 @@ export function arrowMarks(
 
 /**
  * Carries a token from one piece to another, along a dotted arrow between their rims. In a still picture, only the arrow is
- * drawn. Returns how far the receiving piece has appeared, from 0 to 1.
+ * drawn. `shown` is how far the receiving piece has appeared, from 0 to 1.
  */
 export function carry(
-  { overlay, quadrants }: Interior,
+  { quadrants }: Interior,
   id: string,
   label: string,
   from: Box,
   to: Box,
   { progress, transition }: Passage,
-): number {
+): { readonly marks: readonly Mark[]; readonly shown: number } {
   const [start, end] = [boxCenter(from), boxCenter(to)]
   const isAcross = Math.abs(end.x - start.x) > 2.5 * Math.abs(end.y - start.y)
   const control = isAcross
@@ -236,19 +248,23 @@ export function carry(
         { ...end, y: end.y - down * (to.height / 2 + 3) },
       ]
   const visible = fadeInOut(progress)
-  overlay.push(...arrowMarks(`${id}:arrow`, tail, control, head, transition.isStill ? 1 : 0.6 * visible))
-  const at = pointOnCurve(start, control, end, easeCubicInOut(clamp(progress / 0.9)))
+  const arrow = arrowMarks(
+    `${id}:arrow`,
+    tail,
+    control,
+    head,
+    transition.isStill ? 1 : ARROW_OPACITY * visible,
+  )
+  const at = pointOnCurve(start, control, end, easeCubicInOut(progressIn(TOKEN_TRAVEL, progress)))
   const token = tokenMarks(`${id}:token`, label)
   const half = (token[0]?.item?.box.width ?? 0) / 2
-  overlay.push(
-    ...transformMarks(token, {
-      y: at.y,
-      x: clamp(at.x, quadrants.box.x + half, quadrants.storeX + quadrants.width + 10 - half),
-      opacity: visible,
-      scale: 0.7 + 0.3 * visible,
-    }),
-  )
-  return clamp((progress - 0.8) * 5)
+  const moved = transformMarks(token, {
+    y: at.y,
+    x: clamp(at.x, quadrants.box.x + half, quadrants.storeX + quadrants.width + 10 - half),
+    opacity: visible,
+    scale: lerp(TOKEN_START_SCALE, 1, visible),
+  })
+  return { marks: asOverlay([...arrow, ...moved]), shown: progressIn(RECEIVER_FADE_IN, progress) }
 }
 
 /** Returns the opacity of a piece that fades in and out. */
@@ -263,7 +279,7 @@ export const FLAG = 'M-1 0V-20L12-15L1-10.5V0Z'
 export function fileNameMarks(id: string, name: string, size: number, fade = 0): readonly Mark[] {
   let column = 0
   return (name.match(/0+(?=[\da-f])|[\da-f]+-|[\da-f]+(?=\.)|.+/g) ?? []).map((text, i, all) => {
-    const x = 0.6 * size * column
+    const x = MONO_CHAR_EMS * size * column
     column += text.length
     const isPadding = /^0+$/.test(text) && all[i + 1]?.startsWith('.') !== true
     const opacity = !isPadding && all[i + 1]?.startsWith('.') === true ? 1 - fade : 1
@@ -277,4 +293,19 @@ export function formatSize(bytes: number): string {
   const power = clamp(Math.floor(Math.log10(Math.max(1, bytes)) / 3), 0, 3)
   const value = bytes / 1000 ** power
   return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${['B', 'kB', 'MB', 'GB'][power]}`
+}
+
+/** Shortens a key from the left, because long keys tend to share a prefix. */
+export function elide(key: string, width: number, size: number = FONT.label): string {
+  const reverse = (text: string): string => Array.from(text).reverse().join('')
+  return reverse(truncateText(reverse(key), width, size, true))
+}
+
+/** Returns a dot's box on the stage. It is a circle unless its label needs more room. */
+export function dotBox({ pose, label }: LivePiece<'dot'>): Box {
+  return boxAround(
+    pose,
+    Math.max(pose.height, estimateTextWidth(label, FONT.small, 680, true) + 8),
+    pose.height,
+  )
 }

@@ -1,5 +1,6 @@
 import { easeCubicOut } from 'd3'
 
+import { progressIn, type Interval } from '../animation.ts'
 import type { EntrySummary } from '../../../model/events/trace.ts'
 import type { StorageView } from '../../../model/protocol/view/storage.ts'
 import { boxCenter, clamp, type Box, type Point } from '../geometry.ts'
@@ -21,6 +22,15 @@ import {
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase, type LivePiece } from './transitions.ts'
+
+const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
+const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }
+const ENTRY_FADE_IN: Interval = { from: 0.5, to: 1 }
+
+/** The share of a replay over which the entries set off. Each takes the remaining share to arrive. */
+const REPLAY_STAGGER = 0.72
+const EXIT_SLIDE_PX = 26
+const EXIT_SHRINK = 0.5
 
 /** Draws the Raft log: its last entries, the commit marker and, on a leader, the acknowledgments of the last entry. */
 export function raftLogMarks(interior: Interior): readonly Mark[] {
@@ -80,7 +90,7 @@ export function findEntryBox({ machine, quadrants }: Interior, index: number): B
 /** Returns the share of a replay, from 0 to 1, after which the read head reaches an entry. */
 export function replayShare({ memory, snapshot }: StorageView, index: number): number {
   const from = snapshot?.index ?? 0
-  return (0.72 * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
+  return (REPLAY_STAGGER * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
 }
 
 function entryLines(entry: EntrySummary, { frame }: Interior): readonly string[] {
@@ -111,31 +121,35 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   if (exit?.phase === 'truncate') {
     const strike = shapeMark(
       `${id}:strike`,
-      `M${-pose.width / 2} 0h${pose.width * clamp(exit.progress / 0.3)}`,
+      `M${-pose.width / 2} 0h${pose.width * progressIn(TRUNCATION_STRIKE, exit.progress)}`,
       { stroke: 'i1', width: 2 },
     )
-    return fallMarks([...cell(false), strike], center, (exit.progress - 0.35) / 0.65, opacity)
+    return fallMarks([...cell(false), strike], center, progressIn(TRUNCATION_FALL, exit.progress), opacity)
   }
   if (exit !== undefined) {
     // A crash dissolves the entry where it is. After a snapshot, it leaves to the left.
-    const x = center.x - (exit.phase === 'release' || exit.phase === 'settle' ? 26 * exit.progress : 0)
+    const x =
+      center.x - (exit.phase === 'release' || exit.phase === 'settle' ? EXIT_SLIDE_PX * exit.progress : 0)
     return transformMarks(cell(false), {
       ...center,
       x,
-      scale: 1 - 0.5 * exit.progress,
+      scale: 1 - EXIT_SHRINK * exit.progress,
       opacity: fadeOf(piece),
     })
   }
   // After a restart, the slots appear as memory comes back.
   const restarted = enter?.transition.phases.get('rebuild') ?? 1
-  let shown = enter === undefined ? 1 : easeCubicOut(clamp(2 * enter.progress - 1))
+  let shown = enter === undefined ? 1 : easeCubicOut(progressIn(ENTRY_FADE_IN, enter.progress))
+  let carried: ReturnType<typeof carry> | null = null
   if (enter?.phase === 'replay') {
     const replayed = (enter.transition.phases.get('replay') ?? 1) - replayShare(enter.transition.after, index)
     const from = findRecordBox(interior, index)
-    const passage = { ...enter, progress: clamp(replayed / 0.28) }
-    shown = from === null ? passage.progress : carry(interior, id, String(index), from, pose, passage)
+    const passage = { ...enter, progress: clamp(replayed / (1 - REPLAY_STAGGER)) }
+    if (from !== null) carried = carry(interior, id, String(index), from, pose, passage)
+    shown = carried?.shown ?? passage.progress
   }
   return [
+    ...(carried?.marks ?? []),
     ...(shown < 1
       ? slotMarks(`${id}:slot`, pose, opacity * restarted * (1 - shown), shown === 0 ? item : undefined)
       : []),

@@ -1,5 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
+import { asOverlay, splitOverlay } from './overlay.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import type { StorageView, WalRecordView, WalSegmentView } from '../../../model/protocol/view/storage.ts'
 import {
   boxAround,
@@ -13,11 +15,11 @@ import {
   type Box,
 } from '../geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
-import { estimateTextWidth } from '../text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../text-width.ts'
 import {
   carry,
   cellMarks,
-  drawNote,
+  noteMarks,
   factLabel,
   fadeInOut,
   fallMarks,
@@ -35,6 +37,26 @@ import {
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
 import { findPhase, type LivePiece } from './transitions.ts'
+
+const SEGMENT_SLIDE_IN: Interval = { from: 1 / 3, to: 1 }
+const SEGMENT_FALL: Interval = { from: 0.375, to: 1 }
+const NAME_FADE_IN: Interval = { from: 0, to: 0.2 }
+const NAME_INDEX_FADE_IN: Interval = { from: 0.8, to: 0.9 }
+const NAME_NOTE_FADE_IN: Interval = { from: 0.8, to: 1 }
+const NAME_NOTE_FADE_OUT: Interval = { from: 0, to: 0.5 }
+const NAME_NOTE_RETURN: Interval = { from: 0.75, to: 1 }
+const FULL_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 6 }
+const FULL_NOTE_FADE_OUT: Interval = { from: 0, to: 1 / 3 }
+const INDEX_TRAVEL: Interval = { from: 0.15, to: 0.85 }
+const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
+const FLAG_FADE_IN: Interval = { from: 0, to: 1 / 8 }
+const FLAG_LANDING: Interval = { from: 0.9, to: 1 }
+
+const SEGMENT_TILT_DEGREES = 5
+const PURGED_OPACITY = 0.6
+const SLIDE_WIDTH_SHARE = 0.2
+const INDEX_TURNS_HEX_AT = 0.45
+const COVERED_GRAY_SHARE = 0.85
 
 /** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
 const REAL_SEGMENT_BYTES = 64_000_000
@@ -105,8 +127,11 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const isPurged = exit?.phase === 'purge'
   // The preallocated file slides in once the full one has begun to make room.
   const arrived =
-    enter?.phase === 'rotate' ? easeCubicInOut(clamp(1.5 * enter.progress - 0.5)) : (enter?.progress ?? 1)
-  const opacity = (isPurged ? 1 : clamp(pose.opacity) * (1 - (exit?.progress ?? 0))) * Math.max(0.01, arrived)
+    enter?.phase === 'rotate'
+      ? easeCubicInOut(progressIn(SEGMENT_SLIDE_IN, enter.progress))
+      : (enter?.progress ?? 1)
+  const opacity =
+    (isPurged ? 1 : clamp(pose.opacity) * (1 - (exit?.progress ?? 0))) * Math.max(MIN_OPACITY, arrived)
   if (opacity <= 0) return []
   const center = boxCenter(pose)
   const box = boxAround(ORIGIN, pose.width, pose.height)
@@ -122,65 +147,72 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
     isPurged || damage !== undefined
       ? [frame.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
       : stateTexts(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', segment, interior)
+  const records = splitOverlay(opened > 0 ? recordsMarks(tray, box, interior) : [])
   const marks = [
     shapeMark(id, boxPath(box, 5), {
       fill: isOpen ? 'bg2' : 'bg3',
       stroke: isOpen ? 'i1' : 'l2',
       width: isOpen ? 1.6 : 1,
       dash: isPurged ? [4, 3] : [],
-      opacity: Math.max(0.01, clamp(pose.height / 3)),
+      opacity: Math.max(MIN_OPACITY, clamp(pose.height / 3)),
       item: exit === undefined ? item : undefined,
     }),
-    ...transformMarks(fileNameMarks(`${id}:name`, segment.name, size, 1 - clamp(10 * named - 8)), {
-      ...nameAt,
-      opacity: clamp(5 * named),
-    }),
+    ...transformMarks(
+      fileNameMarks(`${id}:name`, segment.name, size, 1 - progressIn(NAME_INDEX_FADE_IN, named)),
+      {
+        ...nameAt,
+        opacity: progressIn(NAME_FADE_IN, named),
+      },
+    ),
     ...fittingLabel(`${id}:tmp`, [frame.t('preallocated')], pose.width, {
       ...nameAt,
-      opacity: 1 - clamp(5 * named),
+      opacity: 1 - progressIn(NAME_FADE_IN, named),
     }),
-    ...fittingLabel(`${id}:state`, states, pose.width - 0.6 * size * segment.name.length - 8, {
+    ...fittingLabel(`${id}:state`, states, pose.width - MONO_CHAR_EMS * size * segment.name.length - 8, {
       x: -box.x,
       y: nameAt.y,
       anchor: 'end',
       size,
       ...((isOpen || isPurged) && { weight: 640, fill: 'i1' }),
     }),
-    ...(opened > 0 ? transformMarks(recordsMarks(tray, box, interior), { ...ORIGIN, opacity: opened }) : []),
+    ...transformMarks(records.content, { ...ORIGIN, opacity: opened }),
     ...(segment.state === 'open' && segment.seq > 0 ? nameNoteMarks(tray, box, size, named, interior) : []),
   ]
-  if (named > 0 && named < 1) flyIndexIntoName(tray, size, named, interior)
-  noteFullSegment(tray, interior)
-  if (isPurged && exit.transition.after.wal.segments[0]?.seq === segment.seq + 1) {
-    const purged = exit.transition.phases.get('purge') ?? 1
-    const at = { x: pose.x + pose.width - 26, y: pose.y - NAME_HEIGHT + 3 }
-    drawNote(
-      interior,
-      'wal:purge',
-      frame.t('purgeNote', { keep: machine.view.wal.maxSegments }),
-      at,
-      fadeInOut(purged),
-    )
+  const overlay = [
+    ...records.overlay,
+    ...(named > 0 && named < 1 ? flyingIndexMarks(tray, size, named, interior) : []),
+    ...fullSegmentNoteMarks(tray, interior),
+    ...purgeNoteMarks(tray, interior),
+  ]
+  if (isPurged) {
+    const falling = exit.transition.isStill
+      ? transformMarks(marks, { ...center, opacity: PURGED_OPACITY })
+      : fallMarks(marks, center, progressIn(SEGMENT_FALL, exit.progress), 1, SEGMENT_TILT_DEGREES)
+    return [...falling, ...overlay]
   }
-  if (isPurged)
-    return exit.transition.isStill
-      ? transformMarks(marks, { ...center, opacity: 0.6 })
-      : fallMarks(marks, center, 1.6 * exit.progress - 0.6, 1, 5)
-  return transformMarks(marks, {
-    ...center,
-    x: center.x + (enter?.phase === 'rotate' ? 0.2 * pose.width * (1 - arrived) : 0),
-    opacity,
-  })
+  const x = center.x + (enter?.phase === 'rotate' ? SLIDE_WIDTH_SHARE * pose.width * (1 - arrived) : 0)
+  return [...transformMarks(marks, { ...center, x, opacity }), ...overlay]
+}
+
+/** States how many segments are kept, above the newest one that a purge deletes. */
+function purgeNoteMarks({ segment, pose, exit }: LivePiece<'tray'>, interior: Interior): readonly Mark[] {
+  if (exit?.phase !== 'purge' || exit.transition.after.wal.segments[0]?.seq !== segment.seq + 1) return []
+  const text = interior.frame.t('purgeNote', { keep: interior.machine.view.wal.maxSegments })
+  const at = { x: pose.x + pose.width - 26, y: pose.y - NAME_HEIGHT + 3 }
+  return noteMarks(interior, 'wal:purge', text, at, fadeInOut(exit.transition.phases.get('purge') ?? 1))
 }
 
 /** Compares a segment's size with the limit, just before it is closed. */
-function noteFullSegment({ id, segment, pose }: LivePiece<'tray'>, interior: Interior): void {
+function fullSegmentNoteMarks({ id, segment, pose }: LivePiece<'tray'>, interior: Interior): readonly Mark[] {
   const { machine, frame } = interior
   const { before, phases } = findPhase(machine, 'rotate')?.transition ?? {}
-  if (before?.wal.segments.at(-1)?.name !== segment.name) return
+  if (before?.wal.segments.at(-1)?.name !== segment.name) return []
   const text = frame.t('segmentFull', { bytes: segment.bytes, limit: before.wal.segmentBytes })
-  const opacity = Math.min(clamp(6 * (phases?.get('full') ?? 0)), clamp(1 - 3 * (phases?.get('rotate') ?? 1)))
-  drawNote(interior, `${id}:full`, text, { x: pose.x + pose.width - 18, y: pose.y + 1 }, opacity)
+  const opacity = Math.min(
+    progressIn(FULL_NOTE_FADE_IN, phases?.get('full') ?? 0),
+    1 - progressIn(FULL_NOTE_FADE_OUT, phases?.get('rotate') ?? 1),
+  )
+  return noteMarks(interior, `${id}:full`, text, { x: pose.x + pose.width - 18, y: pose.y + 1 }, opacity)
 }
 
 function stateTexts(
@@ -198,7 +230,10 @@ function stateTexts(
 
 /** Returns the distance in pixels from the start of a segment's name to the middle of its sequence number and its index. */
 function nameOffsets({ seq, index }: WalSegmentView, size: number): readonly [number, number] {
-  return [0.6 * size * (16 - seq.toString(16).length / 2), 0.6 * size * (33 - index.toString(16).length / 2)]
+  return [
+    MONO_CHAR_EMS * size * (16 - seq.toString(16).length / 2),
+    MONO_CHAR_EMS * size * (33 - index.toString(16).length / 2),
+  ]
 }
 
 /** Explains the two numbers in a new segment's name, for as long as its tray is empty. */
@@ -211,10 +246,13 @@ function nameNoteMarks(
 ): readonly Mark[] {
   const first = machine.all('record').find(({ tray }) => tray === id)
   const opacity =
-    clamp(5 * named - 4) *
+    progressIn(NAME_NOTE_FADE_IN, named) *
     (first === undefined
       ? 1
-      : Math.max(1 - clamp(2 * (first.enter?.progress ?? 1)), clamp(4 * (first.exit?.progress ?? 0) - 3)))
+      : Math.max(
+          1 - progressIn(NAME_NOTE_FADE_OUT, first.enter?.progress ?? 1),
+          progressIn(NAME_NOTE_RETURN, first.exit?.progress ?? 0),
+        ))
   const texts = [
     frame.t('segmentNumber', segment),
     frame.t('firstEntry', { index: segment.index, hex: segment.index.toString(16) }),
@@ -228,7 +266,7 @@ function nameNoteMarks(
         anchor: 'middle',
         fill: 'i1',
         x: Math.min(x, -box.x - half - 6),
-        y: 0.35 * size + 4,
+        y: BASELINE_EMS * size + 4,
         size,
         weight: 640,
       }),
@@ -238,19 +276,22 @@ function nameNoteMarks(
 }
 
 /** Flies the next log index into the new segment's name. It turns hexadecimal on the way. */
-function flyIndexIntoName(
+function flyingIndexMarks(
   { id, segment, pose }: LivePiece<'tray'>,
   size: number,
   progress: number,
   interior: Interior,
-): void {
+): readonly Mark[] {
   const last = findEntryBox(interior, segment.index - 1)
   const from = { x: last.x + last.width + (interior.quadrants.isNarrow ? -12 : 14), y: last.y - 11 }
   const to = { x: pose.x + nameOffsets(segment, size)[1], y: pose.y - 10 }
-  const at = lerpPoint(from, to, easeCubicInOut(clamp((progress - 0.15) / 0.7)))
-  const text = progress < 0.45 ? String(segment.index) : `${segment.index} = 0x${segment.index.toString(16)}`
+  const at = lerpPoint(from, to, easeCubicInOut(progressIn(INDEX_TRAVEL, progress)))
+  const text =
+    progress < INDEX_TURNS_HEX_AT
+      ? String(segment.index)
+      : `${segment.index} = 0x${segment.index.toString(16)}`
   const opacity = fadeInOut(progress, 8)
-  interior.overlay.push(...transformMarks(tokenMarks(`${id}:index`, text), { ...at, opacity }))
+  return asOverlay(transformMarks(tokenMarks(`${id}:index`, text), { ...at, opacity }))
 }
 
 /** Draws the records of a tray that is centered on the origin. */
@@ -305,19 +346,27 @@ function recordMarks(
     if (!isLost) return transformMarks(cell, { ...center, opacity: opacity * (1 - exit.progress) })
     const isTorn = exit.phase === 'repair'
     const top = { x: center.x + boxCenter(tray.pose).x, y: tray.pose.y + 2 }
-    if (isTorn)
-      drawNote(interior, `${id}:note`, interior.frame.t('tornRecord'), top, fadeInOut(exit.progress))
     return [
+      ...(isTorn
+        ? noteMarks(interior, `${id}:note`, interior.frame.t('tornRecord'), top, fadeInOut(exit.progress))
+        : []),
       ...slotMarks(`${id}:slot`, box, outlineOpacity(exit)),
-      ...fallMarks(cell, center, isTorn ? 2 * exit.progress - 1 : exit.progress, opacity),
+      ...fallMarks(
+        cell,
+        center,
+        isTorn ? progressIn(TORN_RECORD_FALL, exit.progress) : exit.progress,
+        opacity,
+      ),
     ]
   }
   const onStage = { ...box, x: box.x + tray.pose.x - trayBox.x, y: box.y + tray.pose.y - trayBox.y }
-  const shown =
+  const carried =
     enter?.phase === 'write' && type === 'entry'
       ? carry(interior, id, entryLabel(interior, index), findEntryBox(interior, index), onStage, enter)
-      : (enter?.progress ?? 1)
+      : null
+  const shown = carried?.shown ?? enter?.progress ?? 1
   return [
+    ...(carried?.marks ?? []),
     ...(shown < 1
       ? slotMarks(`${id}:slot`, box, 1 - shown, shown === 0 && type === 'entry' ? item : undefined)
       : []),
@@ -332,11 +381,12 @@ function flagMarks(
   trayBox: Box,
   interior: Interior,
 ): readonly Mark[] {
-  const { machine, quadrants, frame, overlay } = interior
+  const { machine, quadrants, frame } = interior
   const { index } = record
   const box = { x: -1, y: -20, width: 13, height: 20 }
   const item = { kind: 'snapshot', member: machine.view.member, text: String(index), box } as const
   const pole = { x: trayBox.x + pose.x, y: -trayBox.y - 1, scale: (trayBox.height + 1) / 20 }
+  const overlay: Mark[] = []
   let shown = enter?.progress ?? 1
   if (enter?.phase === 'snapshot') {
     const { progress, transition } = enter
@@ -346,24 +396,30 @@ function flagMarks(
     ]
     const share = easeCubicInOut(progress)
     const at = pointOnCurve(from, { x: from.x - 30, y: to.y - 40 }, to, share)
-    const flying = { ...at, scale: lerp(0.85, pole.scale, share), opacity: clamp(8 * progress) }
+    const flying = {
+      ...at,
+      scale: lerp(0.85, pole.scale, share),
+      opacity: progressIn(FLAG_FADE_IN, progress),
+    }
     if (progress > 0 && progress < 1)
       overlay.push(shapeMark(`${id}:flying`, WAL_FLAG, { ...flying, fill: 'i1' }))
-    shown = clamp(10 * progress - 9)
+    shown = progressIn(FLAG_LANDING, progress)
     const noted = transition.isStill ? 1 : shown * (1 - (transition.phases.get('settle') ?? 1))
-    drawNote(
+    const note = noteMarks(
       interior,
       `${id}:note`,
       frame.t('replayStartsHere', { index }),
       { ...to, y: tray.pose.y - 1 },
       noted,
     )
+    overlay.push(...note)
   }
   const left = tray.exit === undefined ? 1 - (exit?.progress ?? 0) : 1
   return [
+    ...asOverlay(overlay),
     shapeMark(id, WAL_FLAG, {
       ...pole,
-      opacity: clamp(pose.opacity) * Math.max(0.01, shown) * left,
+      opacity: clamp(pose.opacity) * Math.max(MIN_OPACITY, shown) * left,
       fill: tray.pose.fill > 0.5 ? 'i1' : 'l3',
       item: exit === undefined ? item : undefined,
     }),
@@ -399,7 +455,8 @@ function entryRecordMarks(
   const isSelected = index === interior.selected && !isOverwritten
   const cell = cellMarks(id, { ...pose, width, height, fill: 1 }, term, [String(index)], item, isSelected)
   const box = boxAround(ORIGIN, Math.round(width), Math.round(height))
-  const gray = 1 - clamp(Math.min(needed, pose.fill + 0.3, 1 - 0.85 * coveredShare(index, interior)))
+  const gray =
+    1 - clamp(Math.min(needed, pose.fill + 0.3, 1 - COVERED_GRAY_SHARE * coveredShare(index, interior)))
   const strike = `M${box.x + 2} ${-box.y - 2}L${lerp(box.x + 2, -box.x - 2, 1 - pose.fill)} ${lerp(-box.y - 2, box.y + 2, 1 - pose.fill)}`
   return [
     ...cell.slice(0, 1),

@@ -21,7 +21,7 @@ import { shapeMark, textMark, type Mark } from '../mark.ts'
 import { outerRimPoint, type PlacedBox } from '../place-box.ts'
 import { placeBoxCached } from '../placement.ts'
 import { formatRequestState, listCommandForms } from '../request-text.ts'
-import { estimateTextWidth, truncateText, wrapText } from '../text-width.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText, wrapText } from '../text-width.ts'
 import { lineAxis } from './network.ts'
 
 /** Line height and padding, as multiples of the font size. */
@@ -78,7 +78,7 @@ function cardMarks({ client, box, lines, fontSize: size }: PlacedCard): readonly
         x: box.x + PAD * size + (indent ?? 0),
         y:
           box.y +
-          0.35 * size +
+          BASELINE_EMS * size +
           (indent === undefined ? (PAD / 2 + LEADING * (i + 0.5)) * size : box.height / 2),
         anchor: 'start',
         size,
@@ -129,7 +129,7 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
         (isTight !== true || client.name !== WORKLOAD_CLIENT_NAME),
     )
     for (const size of sizes) {
-      const maxWidth = 0.6 * fontSize * size.columns + 1
+      const maxWidth = MONO_CHAR_EMS * fontSize * size.columns + 1
       const lines = cardLines(client, size, maxWidth, fontSize, frame)
       const widths = lines.map(({ text, style }) =>
         estimateTextWidth(text, fontSize, style === 'alert' ? 620 : 440, style === 'command'),

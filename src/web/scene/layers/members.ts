@@ -1,5 +1,6 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
+import { progressIn, type Interval } from '../animation.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { isRemovedMember, resetsTimer, type MemberView } from '../../../model/protocol/view/world.ts'
@@ -10,6 +11,20 @@ import { logTailMarks } from '../log-tail.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type ColorToken, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
 import { currentCutawayBox } from '../inside/cutaway.ts'
+
+const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
+const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
+const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
+const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
+
+const CROWN_START_OPACITY = 0.2
+const CROWN_DROP_RADII = 0.5
+const CROWN_FALL_RADII = 0.9
+const CROWN_TILT_DEGREES = 110
+const TIMEOUT_BADGE_SCALE = 1.3
+const RIPPLE_GROWTH = 0.3
+const RIPPLE_OPACITY = 0.7
 
 /** A crown 22 units wide, with the middle of its base at the origin. */
 export const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
@@ -132,8 +147,14 @@ function flagMarks(
       fill: timingOut === undefined ? 'i1' : 'on-term',
     }),
   ]
-  const scale = timingOut === undefined ? 1 : 1.3 * easeBackOut(clamp(6 * timingOut))
-  return transformMarks(marks, { x: 0, y: disc.radius - 2, scale, opacity: clamp(6 - 6 * (timingOut ?? 0)) })
+  const scale =
+    timingOut === undefined ? 1 : TIMEOUT_BADGE_SCALE * easeBackOut(progressIn(BADGE_GROW, timingOut))
+  return transformMarks(marks, {
+    x: 0,
+    y: disc.radius - 2,
+    scale,
+    opacity: 1 - progressIn(BADGE_FADE_OUT, timingOut ?? 0),
+  })
 }
 
 function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
@@ -230,7 +251,7 @@ function timerMarks(
               stroke: has('term') ? termLineColor(member.term) : 'i1',
               width: 2 * width,
               round: true,
-              opacity: clamp(3 - 3 * refilled),
+              opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
             },
           ),
         ]
@@ -250,26 +271,34 @@ function crownMarks(
   const base = { x: 0, y: box.y + box.height, scale: box.width / 22, fill: hue }
   if (leads) {
     const progress = motion.crowning ?? 1
-    const y = base.y - 0.5 * radius * (1 - easeBounceOut(progress))
-    return [shapeMark(`${id}:crown`, CROWN, { ...base, y, opacity: clamp(0.2 + 5 * progress) })]
+    const y = base.y - CROWN_DROP_RADII * radius * (1 - easeBounceOut(progress))
+    return [
+      shapeMark(`${id}:crown`, CROWN, {
+        ...base,
+        y,
+        opacity: lerp(CROWN_START_OPACITY, 1, progressIn(CROWN_FADE_IN, progress)),
+      }),
+    ]
   }
   if (motion.dethroning === undefined) return []
   const progress = motion.dethroning
   const fall = {
     x: 1.1 * radius * progress,
-    y: base.y + 0.9 * radius * easeQuadIn(progress),
-    rotate: 110 * progress,
+    y: base.y + CROWN_FALL_RADII * radius * easeQuadIn(progress),
+    rotate: CROWN_TILT_DEGREES * progress,
   }
-  return [shapeMark(`${id}:crown`, CROWN, { ...base, ...fall, opacity: clamp(2.5 - 2.5 * progress) })]
+  return [
+    shapeMark(`${id}:crown`, CROWN, { ...base, ...fall, opacity: 1 - progressIn(CROWN_FADE_OUT, progress) }),
+  ]
 }
 
 function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }: DiscMetrics): Mark {
-  const scale = 1 + 0.3 * easeCubicOut(progress)
+  const scale = 1 + RIPPLE_GROWTH * easeCubicOut(progress)
   return shapeMark(`${id}:ripple`, circlePath(radius), {
     scale,
     stroke,
     width: 3,
-    opacity: 0.7 * (1 - progress),
+    opacity: RIPPLE_OPACITY * (1 - progress),
   })
 }
 

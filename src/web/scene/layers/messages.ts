@@ -1,5 +1,6 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
+import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { LANDING_MS } from '../effects.ts'
@@ -7,14 +8,14 @@ import type { Frame, Layer } from '../frame.ts'
 import {
   boxCenter,
   clamp,
+  curvePath,
   distance,
   inflateBox,
   lerp,
   lerpPoint,
   lineBetween,
-  curvePath,
-  pointOnCurve,
   overlapArea,
+  pointOnCurve,
   pointToward,
   segmentIntersection,
   type Box,
@@ -30,6 +31,15 @@ import type { StageLayout } from '../layout.ts'
 import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+
+const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
+const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }
+const LANDING_MOVE: Interval = { from: 0, to: 0.8 }
+const LANDING_FADE_OUT: Interval = { from: 0.75, to: 1 }
+
+const LAUNCH_OPACITY = 0.1
+const BACKGROUND_OPACITY = 0.25
+const BYSTANDER_OPACITY = 0.2
 
 /** Playback milliseconds in which a message leaves its sender, and in which a dropped one falls and fades. */
 const [LAUNCH_MS, FALL_MS] = [260, 900]
@@ -79,7 +89,11 @@ export const messagesLayer: Layer = (frame, below) => {
     const isBackground = background?.requests.some(({ request }) => request === flight.request) === true
     const isHousekeeping = look.shape === 'token' && look.isInternal && flight.entries === 1 && isJoining
     const opacity =
-      isBackground || isHousekeeping ? 0.25 : isBystander ? lerp(1, 0.2, callout?.presence ?? 0) : 1
+      isBackground || isHousekeeping
+        ? BACKGROUND_OPACITY
+        : isBystander
+          ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
+          : 1
     return transformMarks(messageMarks(flight, look, frame), { x: 0, y: 0, opacity })
   })
 }
@@ -195,12 +209,12 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
-      opacity: clamp(0.1 + 3 * launched),
+      opacity: lerp(LAUNCH_OPACITY, 1, progressIn(LAUNCH_FADE_IN, launched)),
     })
   }
   if (flight.dropped !== null) {
     const fallen = Number.isFinite(age(end)) ? age(end) / FALL_MS : 0.5
-    const opacity = clamp(2.5 - 2.5 * fallen)
+    const opacity = 1 - progressIn(DROP_FADE_OUT, fallen)
     const drop = easeQuadIn(fallen)
     const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
       ...point,
@@ -231,8 +245,10 @@ function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly
     (look.shape === 'snapshot'
       ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
       : pointToward(point, track.destination, 12))
-  const landed = easeCubicInOut(clamp(progress / 0.8))
-  const opacity = clamp(row === null && cell === null ? 1 - progress : 4 - 4 * progress)
+  const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
+  const opacity = clamp(
+    row === null && cell === null ? 1 - progress : 1 - progressIn(LANDING_FADE_OUT, progress),
+  )
   return transformMarks(marks, {
     ...lerpPoint(point, target, landed),
     scale: row === null ? lerp(1, 0.5, landed) : 1,

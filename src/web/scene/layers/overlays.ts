@@ -12,6 +12,7 @@ import {
   cornerBracketsPath,
   distance,
   inflateBox,
+  lerp,
   lerpPoint,
   lineBetween,
   linePath,
@@ -28,6 +29,8 @@ import { placeBoxCached } from '../placement.ts'
 import { findTargetBox, type SelectableStageItem } from '../selection.ts'
 import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes } from './clients.ts'
+
+const CALLOUT_START_SCALE = 0.6
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
 export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {
@@ -215,7 +218,7 @@ export const calloutLayer: Layer = (frame) => {
     ...transformMarks(marks, { x: box.x, y: box.y, scale }),
   ]
   // The callout grows out of its member.
-  const grown = 0.6 + 0.4 * easeBackOut(callout.presence)
+  const grown = lerp(CALLOUT_START_SCALE, 1, easeBackOut(callout.presence))
   return transformMarks(all, {
     x: tip.x * (1 - grown),
     y: tip.y * (1 - grown),

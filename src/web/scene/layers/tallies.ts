@@ -1,3 +1,4 @@
+import { progressIn, type Interval } from '../animation.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import type { Name } from '../../../model/name.ts'
 import { memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
@@ -26,6 +27,10 @@ import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from
 import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 
+const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
+
+const DONE_OPACITY = 0.55
+
 /** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
 interface Tally {
   readonly member: Name
@@ -46,7 +51,9 @@ interface PlacedTally extends Tally {
 export const talliesLayer: Layer = (frame) =>
   placeTallies(frame).flatMap((tally) => {
     const { callout } = frame.motion
-    const opacity = clamp(4 * (frame.motion.of(tally.member).campaigning ?? 1)) * (tally.isDone ? 0.55 : 1)
+    const opacity =
+      progressIn(TALLY_FADE_IN, frame.motion.of(tally.member).campaigning ?? 1) *
+      (tally.isDone ? DONE_OPACITY : 1)
     // The member's own callout replaces its tally.
     const hidden = callout?.member === tally.member ? callout.presence : 0
     return transformMarks([...tetherMarks(tally, frame), ...tallyMarks(tally)], {
