@@ -39,9 +39,17 @@ const REACT_RULES = `
  * The simulator's folders. Their results must be identical in every JavaScript engine, so they may not use clocks,
  * unseeded randomness, locales or inexact math.
  */
-const ENGINE_FILES = ['base', 'model', 'etcd', 'sim', 'worker', 'features/*/model', 'features/*/worker'].map(
-  (name) => `src/${name}/**`,
-)
+const ENGINE_FILES = [
+  'base',
+  'model',
+  'etcd',
+  'sim',
+  'worker',
+  'web/session/pacing',
+  'web/questions',
+  'features/*/model',
+  'features/*/worker',
+].map((name) => `src/${name}/**`)
 const NONDETERMINISTIC_MATH = 'log log2 log10 log1p exp expm1 pow sin cos tan atan2 random'
 const LOCALE_METHODS = 'localeCompare toLocaleString toLocaleUpperCase toLocaleLowerCase'
 const HOST_GLOBALS = 'Date Intl performance setTimeout setInterval console'
@@ -100,7 +108,7 @@ export default defineConfig({
     { files: ['src/**/*.tsx', 'src/web/session/**'], rules: errors(REACT_RULES, 'react/') },
     {
       files: ENGINE_FILES,
-      excludeFiles: ['**/*.test.ts', 'src/model/search/**'],
+      excludeFiles: ['**/*.test.ts'],
       rules: {
         'no-restricted-globals': ['error', ...words(HOST_GLOBALS)],
         'no-restricted-properties': [

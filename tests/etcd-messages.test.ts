@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 
-import { ETCD_MESSAGES } from '../src/model/search/etcd-messages.ts'
-import { matchMessages, type MessageMatch } from '../src/model/search/match-messages.ts'
+import { ETCD_MESSAGES } from '../src/web/search/etcd-messages.ts'
+import { matchMessages, type MessageMatch } from '../src/web/search/match-messages.ts'
 import { main } from '../src/node/cli/main.ts'
 import { texts } from '../src/web/i18n/en/etcd-messages.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { buildPlaybackPacing } from '../src/model/pacing/pacing.ts'
+import { buildPlaybackPacing } from '../src/web/session/pacing/pacing.ts'
 import { posAtEndOfInstant } from '../src/model/position.ts'
 import type { MemberView } from '../src/model/protocol/view/world.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'

@@ -7,7 +7,11 @@ import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../src/model/pacing/episode.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
-import { buildPlaybackPacing, type PacingReason, type PlaybackPacing } from '../src/model/pacing/pacing.ts'
+import {
+  buildPlaybackPacing,
+  type PacingReason,
+  type PlaybackPacing,
+} from '../src/web/session/pacing/pacing.ts'
 import { posAtEndOfInstant, type SimMicros } from '../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
 import type { TraceEvent } from '../src/model/events/trace.ts'

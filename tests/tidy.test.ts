@@ -69,7 +69,7 @@ const DIALECT: Readonly<Record<string, string>> = {
 }
 
 /** Lines that must keep such a word: a token that fuzz seeds depend on, and search keywords. */
-const DIALECT_EXCEPTIONS = /token : 'anew'|^src\/model\/search\/(tokenize|synonyms)\.ts/
+const DIALECT_EXCEPTIONS = /token : 'anew'|^src\/web\/search\/(tokenize|synonyms)\.ts/
 
 /** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
 function findDialect(text: string): readonly string[] {
@@ -177,10 +177,10 @@ test('the version in links matches package.json and the changelog', async () => 
 /** Files that may name a language. The search vocabulary is input that users type, and a new language needs none. */
 const LANGUAGE_EXEMPT = [
   'src/base/lang.ts',
-  'src/model/search/search-guide.ts',
-  'src/model/search/synonyms.ts',
-  'src/model/search/term-names.ts',
-  'src/model/search/tokenize.ts',
+  'src/web/search/search-guide.ts',
+  'src/web/search/synonyms.ts',
+  'src/web/search/term-names.ts',
+  'src/web/search/tokenize.ts',
   // Chooses a sample of languages for the screenshots.
   'tools/screens.mjs',
 ]

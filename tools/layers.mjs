@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
   base: '',
-  model: 'base @noble/hashes valibot fflate marked minisearch stemmer',
+  model: 'base @noble/hashes valibot fflate marked',
   etcd: 'base model @noble/hashes fflate',
   sim: 'base model etcd @noble/hashes',
   worker: 'base model etcd sim @noble/hashes fflate',
   embed: 'base model',
-  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot uqr mediabunny svg-path-bbox @fontsource-variable',
+  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch stemmer uqr mediabunny svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 
@@ -19,7 +19,7 @@ const MAY_IMPORT = {
 const LAYERS = {
   etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster linearizability', 'script compare', 'story fuzz'],
-  web: ['i18n', 'scene', 'session', 'ui api', 'boot', 'app'],
+  web: ['search questions', 'i18n', 'scene', 'session', 'ui api', 'boot', 'app'],
 }
 
 /** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */

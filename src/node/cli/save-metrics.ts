@@ -6,11 +6,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { AlertEvaluator } from '../../model/metrics/alerts.ts'
 import { formatMetrics } from '../../model/metrics/format-metrics.ts'
-import {
-  formatAlertRuleFile,
-  formatPromtoolTest,
-  type ScrapeTargetLabels,
-} from '../../model/metrics/promtool.ts'
+import { formatAlertRuleFile, formatPromtoolTest, type ScrapeTargetLabels } from './promtool.ts'
 import { MetricsScraper } from '../../model/metrics/metrics-scraper.ts'
 
 /**

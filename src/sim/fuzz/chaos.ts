@@ -2,7 +2,7 @@ import type { Rng } from '../../base/rng.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { MembershipRequest } from '../../model/input/client-request.ts'
-import { faultResetInputs, randomFuzzInput } from '../../model/input/random-input.ts'
+import { faultResetInputs, randomFuzzInput } from './random-input.ts'
 import {
   SIM_INPUT_KINDS,
   getSimInputSpec,

@@ -1,4 +1,4 @@
-import type { PlaythroughItem, StoryOutline } from '../../model/story/outline.ts'
+import type { PlaythroughItem, StoryOutline } from './outline.ts'
 import { StorySyntaxError, type StoryProse } from '../../model/story/page.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 

@@ -1,8 +1,8 @@
 import { hasCaption } from '../../model/events/event-display.ts'
 import type { Pos } from '../../model/position.ts'
-import type { StoryCondition } from '../../model/story/condition.ts'
+import type { StoryCondition } from './condition.ts'
 import type { StoryEvalContext } from '../../model/story/eval-context.ts'
-import type { CaptionPlaceholderEvaluator } from '../../model/story/placeholders.ts'
+import type { CaptionPlaceholderEvaluator } from './placeholders.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /**

@@ -1,14 +1,14 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { ALERT_RULES, type AlertName } from '../../model/metrics/alert-rules.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
-import { goalConditions, splitGoalConjuncts } from '../../model/story/goals.ts'
-import { storyLinksToPlainText } from '../../model/story/links-as-text.ts'
+import { goalConditions, splitGoalConjuncts } from './goals.ts'
+import { storyLinksToPlainText } from './links-as-text.ts'
 import {
   buildStoryOutline,
   type StoryBranchOutline,
   type StoryOutline,
   type CaptionOutline,
-} from '../../model/story/outline.ts'
+} from './outline.ts'
 import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
 import { parseStoryPage } from '../../model/story/parse-page.ts'
 import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'

@@ -7,7 +7,7 @@ import {
 import { DEFAULT_RELEASE, type ReleaseName } from '../../model/releases/releases.ts'
 import type { LabScriptAction, LabScriptLine } from '../../model/script/lab-script.ts'
 import { StorySyntaxError } from '../../model/story/page.ts'
-import type { ParsedStoryLine } from '../../model/story/script-line.ts'
+import type { ParsedStoryLine } from './script-line.ts'
 
 /** Builds the cluster config from the `set` lines. */
 export function configFromSetLines(

@@ -8,9 +8,9 @@ import { RECORDING_VERSION, type Recording } from '../../model/recording/recordi
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { LabScriptLine } from '../../model/script/lab-script.ts'
 import type { SideBySideRun } from '../../model/story/side-by-side.ts'
-import type { StoryCondition } from '../../model/story/condition.ts'
+import type { StoryCondition } from './condition.ts'
 import type { CaptionValue } from '../../model/story/caption-value.ts'
-import { ExerciseGoalTracker } from '../../model/story/goals.ts'
+import { ExerciseGoalTracker } from './goals.ts'
 import type { HighlightTarget } from '../../model/story/highlight-target.ts'
 import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import {
@@ -19,10 +19,10 @@ import {
   type StoryPlaythrough,
   type CaptionOutline,
   type PlaythroughItem,
-} from '../../model/story/outline.ts'
+} from './outline.ts'
 import { StorySyntaxError } from '../../model/story/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../model/story/recorded-line.ts'
-import type { ParsedStoryLine } from '../../model/story/script-line.ts'
+import type { ParsedStoryLine } from './script-line.ts'
 import type { PlayedScriptLine } from '../../model/story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'

@@ -1,7 +1,7 @@
 import type { LabScriptAction } from '../../model/script/lab-script.ts'
 import type { HighlightTarget } from '../../model/story/highlight-target.ts'
 import type { StoryEvalContext } from '../../model/story/eval-context.ts'
-import type { CaptionOutline } from '../../model/story/outline.ts'
+import type { CaptionOutline } from './outline.ts'
 import type { HighlightDirective } from '../../model/story/side-view.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { SearchViewId } from '../../model/search/keywords.ts'
+import type { SearchViewId } from '../search/keywords.ts'
 import type { Translator } from './translator.ts'
 
 /** Returns the title of a view in search results, built from the label of the control that opens it. */

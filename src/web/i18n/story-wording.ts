@@ -1,5 +1,5 @@
 import type { GoalInstructionKey } from '../../model/story/assignment-goals.ts'
-import type { QuizQuestionTexts } from '../../model/story/questions/question-page.ts'
+import type { QuizQuestionTexts } from '../questions/question-page.ts'
 import type { GoalText } from '../../model/story/story.ts'
 
 /** Wording for goals and generated story pages. `src/model` builds those pages and receives the wording as arguments. */

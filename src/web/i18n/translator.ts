@@ -1,14 +1,6 @@
 import { type Lang, LANGS } from '../../base/lang.ts'
 import { defined } from '../../base/assert.ts'
-import type {
-  MessageCatalog,
-  CatalogTranslator,
-  Catalogs,
-  CatalogName,
-  TranslatorOf,
-  CatalogRef,
-  CatalogOf,
-} from './catalog.ts'
+import type { MessageCatalog, CatalogTranslator, Catalogs, CatalogName, CatalogRef } from './catalog.ts'
 import { texts as english } from './en/language.ts'
 import type { LanguagePack } from './language.ts'
 import { defineTexts } from './texts.ts'
@@ -54,12 +46,7 @@ function createTranslator(lang: Lang): Translator {
 export function createCatalogTranslator<C extends CatalogRef>(catalog: C, lang: Lang): CatalogTranslator<C> {
   const ref: CatalogRef = catalog
   const texts: MessageCatalog = typeof ref === 'string' ? getLanguagePack(lang).catalogs[ref] : ref(lang)
-  return translatorOf(texts as CatalogOf<C>, lang)
-}
-
-/** Returns the translation function of a catalog in `lang`, also of one that loads with its page. */
-export function translatorOf<C extends MessageCatalog>(catalog: C, lang: Lang): TranslatorOf<C> {
-  const read = (key: string, ...params: readonly unknown[]): string => resolveText(catalog[key], key, params)
+  const read = (key: string, ...params: readonly unknown[]): string => resolveText(texts[key], key, params)
   return Object.assign(read, { lang })
 }
 

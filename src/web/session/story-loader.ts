@@ -8,7 +8,7 @@ import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
 import type { StoryMarkdownSource } from '../../model/story/guide.ts'
 import { loadStoryMarkdown } from '../../model/story/load-guide.ts'
-import { generateQuizPage } from '../../model/story/questions/generate-question.ts'
+import { generateQuizPage } from '../questions/generate-question.ts'
 import {
   actedBeforeExerciseStart,
   recordingStartsWith,

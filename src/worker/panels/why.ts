@@ -4,13 +4,13 @@ import type { WhyCardQuery } from '../../model/protocol/view/why.ts'
 import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { WhyCardInputs } from '../../model/explain/explain-context.ts'
-import { findDecidingSourceLine } from '../../model/explain/find-code-decision.ts'
+import { findDecidingSourceLine } from '../explain/find-code-decision.ts'
 import {
   findEventToExplain,
   explainEvent,
   explainEntryCommitStatus,
   explainPeerProgress,
-} from '../../model/explain/explain.ts'
+} from '../explain/explain.ts'
 import { buildWorldFromSim } from '../views/world.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import type { RunWithPosition } from './run-at-moment.ts'

@@ -1,5 +1,5 @@
 import type { PacingSegment } from '../../model/pacing/episode.ts'
-import type { SlowMotionEpisodeBuilder } from '../../model/pacing/episodes.ts'
+import type { SlowMotionEpisodeBuilder } from '../pacing/episodes.ts'
 import type { Pos } from '../../model/position.ts'
 import { selectKeyEvents } from '../../model/pacing/key-events.ts'
 import type { Name } from '../../model/name.ts'

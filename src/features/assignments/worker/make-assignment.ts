@@ -9,7 +9,7 @@ import {
   type SimMicros,
 } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
-import { parseStoryCondition, type StoryCondition } from '../../../model/story/condition.ts'
+import { parseStoryCondition, type StoryCondition } from '../../../sim/story/condition.ts'
 import type { StoryEvalContext } from '../../../model/story/eval-context.ts'
 import {
   countTypedCommands,
@@ -22,8 +22,8 @@ import {
 } from '../model/assignment.ts'
 import { StorySyntaxError, formatStoryError } from '../../../model/story/page.ts'
 import { formatRecordedInputLine } from '../../../model/story/recorded-line.ts'
-import { ExerciseGoalTracker, goalConditions } from '../../../model/story/goals.ts'
-import { parseStoryLine } from '../../../model/story/script-line.ts'
+import { ExerciseGoalTracker, goalConditions } from '../../../sim/story/goals.ts'
+import { parseStoryLine } from '../../../sim/story/script-line.ts'
 import { listAssignmentGoals, splitGoalSequence } from '../../../model/story/assignment-goals.ts'
 import {
   clusterSetupScriptLines,

@@ -33,7 +33,6 @@ export const texts = {
   reads: (p: { time: string }) => `reading input, ${p.time}`,
   queues: 'waiting for the command above',
   since: (p: { at: string }) => `since ${p.at} (virtual time)`,
-  byScript: 'by a script on the page',
   typedAt: (p: { at: string }) => `typed at ${p.at}`,
   choose: (p: { line: string }) => `${p.line}: trace it through the cluster`,
   errors: 'standard error',

@@ -1,4 +1,4 @@
-import type { EtcdMessageId } from '../../../model/search/etcd-messages.ts'
+import type { EtcdMessageId } from '../../search/etcd-messages.ts'
 
 /**
  * The meaning of each etcd message, in one or two sentences that hold wherever it appears. A meaning never guesses the

@@ -35,7 +35,6 @@ export const texts: TranslatedCatalog<typeof en> = {
   reads: (p) => `等你输入，${p.time}`,
   queues: '等上一条命令结束',
   since: (p) => `从集群时间 ${p.at} 开始`,
-  byScript: '页面上的脚本执行的',
   typedAt: (p) => `在 ${p.at} 输入`,
   choose: (p) => `${p.line}：它在集群里的经过`,
   errors: '标准错误',

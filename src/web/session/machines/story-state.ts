@@ -1,6 +1,6 @@
 import type { Pos } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../model/story/caption-value.ts'
-import { QUIZ_QUESTION_IDS, type QuizQuestionId } from '../../../model/story/questions/question-ids.ts'
+import { QUIZ_QUESTION_IDS, type QuizQuestionId } from '../../questions/question-ids.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type {
   StoryBranch,

@@ -1,5 +1,5 @@
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
-import { buildPlaybackPacing, type PlaybackPacing } from '../../../model/pacing/pacing.ts'
+import { buildPlaybackPacing, type PlaybackPacing } from '../pacing/pacing.ts'
 import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'

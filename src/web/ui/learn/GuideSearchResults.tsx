@@ -1,7 +1,7 @@
 import { useDeferredValue, useMemo } from 'react'
 
-import { ETCD_MESSAGES } from '../../../model/search/etcd-messages.ts'
-import { searchGuide, type SearchResults } from '../../../model/search/search-guide.ts'
+import { ETCD_MESSAGES } from '../../search/etcd-messages.ts'
+import { searchGuide, type SearchResults } from '../../search/search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
 import { useGlossary, useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'

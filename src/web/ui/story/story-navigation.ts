@@ -5,7 +5,7 @@ import {
   type StoryMachineContext,
 } from '../../session/machines/story-state.ts'
 import { getPlaylistLinks, getLessonNumber, listLessons, type Guide } from '../../../model/story/guide.ts'
-import { REQUIRED_QUIZ_STREAK } from '../../../model/story/questions/question-ids.ts'
+import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import {
   storyRefToPageName,
   BUG_CATALOG_PAGE,

@@ -1,5 +1,5 @@
 import { equalBytes, decodeUtf8, encodeUtf8 } from '../../../../base/bytes.ts'
-import { fromBase64 } from '../../../../base/from-base64.ts'
+import { fromBase64 } from '../from-base64.ts'
 import { idToHex, id64 } from '../../../../base/id64.ts'
 import { PERMISSION_TYPES } from '../../../../model/pb/authpb.ts'
 import type {

@@ -1,6 +1,6 @@
 import { toBase64 } from '../../../../base/base64.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../../base/bytes.ts'
-import { fromBase64 } from '../../../../base/from-base64.ts'
+import { fromBase64 } from '../from-base64.ts'
 import { UnsupportedShellError } from './syntax.ts'
 
 /**

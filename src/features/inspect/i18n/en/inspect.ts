@@ -306,7 +306,6 @@ export const texts = {
   says: 'content',
   offset: 'offset',
   replaced: 'replaced',
-  noRecords: 'No matching records.',
   noWal: 'There is no WAL among these files.',
 
   historyOf: 'Key',

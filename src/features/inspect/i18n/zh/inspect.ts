@@ -247,7 +247,6 @@ export const texts: TranslatedCatalog<typeof en> = {
   says: '内容',
   offset: '偏移',
   replaced: '已被取代',
-  noRecords: '没有这样的记录。',
   noWal: '这些文件里没有 WAL。',
 
   historyOf: '键',

@@ -1,6 +1,6 @@
 import { decodeUtf8 } from '../../../../base/bytes.ts'
-import { parseKubeValue } from '../../../../model/pb/kubernetes.ts'
-import { formatRawProto } from '../../../../model/pb/proto-text.ts'
+import { parseKubeValue } from '../kubernetes.ts'
+import { formatRawProto } from '../proto-text.ts'
 import { formatTextOrHex } from './format-bytes.ts'
 
 /**

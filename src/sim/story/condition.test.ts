@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+
+import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
+import { STORY_MEMBER_PREDICATES } from '../../model/story/predicates.ts'
+import { STORY_METRICS } from '../../model/story/story-metrics.ts'
+import { splitConditionWords } from '../../model/story/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../model/story/cluster-conditions.ts'
+import { translateCondition } from '../../web/i18n/zh/from-model/conditions.ts'
+
+const inChinese = (text: string): string => translateCondition(parseStoryCondition(text).syntax)
+const examples = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS].map(({ example }) => example)
+
+test.each([...new Set(examples)])('%s parses and has a Chinese translation', (example) => {
+  const zh = inChinese(example)
+  expect(parseStoryCondition(example).text).toBe(example)
+  expect(zh).toMatch(/\p{Script=Han}/u)
+  expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|RELEASE|MESSAGE/)
+})
+
+test.each(STORY_METRICS.map(({ example }) => example))('{%s} parses as a metric', (example) => {
+  expect(() => parseStoryMetric(splitConditionWords(example) ?? [])).not.toThrow()
+})
+
+test('every predicate and numeric metric has a Chinese translation', () => {
+  const numeric = STORY_METRICS.filter(({ isNumeric }) => isNumeric !== false)
+  expect(numeric.filter(({ example }) => inChinese(`${example} > 0`).includes(example))).toEqual([])
+  // The subject is always translated, so look for the English words of the predicate.
+  const verbs = STORY_MEMBER_PREDICATES.map(({ example }) =>
+    inChinese(example).replaceAll(/“.*”|color\S*/g, ''),
+  )
+  expect(verbs.filter((text) => /[a-z]{2}/.test(text))).toEqual([])
+})
+
+test.each([
+  ['only n1 n2 have color=red on disk', '只有 n1、n2 的磁盘上有 color=red'],
+  ['3 are voters and everybody is up to date', '3 个成员是投票成员，并且每个成员已跟上'],
+  ['term of n3 > term of n1', 'n3 的任期 > n1 的任期'],
+  ['"put color red" fails with "space exceeded"', '“put color red”被拒绝：“space exceeded”'],
+])('translates the goal "%s" to %s', (text, zh) => {
+  expect(inChinese(text)).toBe(zh)
+})
+
+test.each([
+  ['n2 is leading', 'there is no condition "n2 is leading". Did you mean "n2 leads"?'],
+  ['n2 laeds', 'there is no condition "n2 laeds". Did you mean "n2 leads"?'],
+  ['3 has color=red on disks', 'Did you mean "3 have color=red on disk"?'],
+  ['terms of n3 > 2', 'there is no {terms of n3}. Did you mean {term of n3}?'],
+  ['n1 leads and', 'a condition is missing next to "and" or "or"'],
+  ['"get color says red', 'a " is not closed'],
+])('rejects %s with a hint', (text, expectedError) => {
+  expect(() => parseStoryCondition(text)).toThrow(ConditionSyntaxError)
+  expect(() => parseStoryCondition(text)).toThrow(expectedError)
+})

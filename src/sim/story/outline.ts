@@ -1,0 +1,440 @@
+import { ConditionSyntaxError } from './condition.ts'
+import {
+  StorySyntaxError,
+  type StoryMarkdownBlock,
+  type LabBlock,
+  type StoryListBlock,
+  type StoryListItem,
+  type ParsedStoryPage,
+  type StoryProse,
+} from '../../model/story/page.ts'
+import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
+import {
+  parseStoryLine,
+  extractPutKeyValue,
+  type ParsedStoryLine,
+  type StoryLineAction,
+} from './script-line.ts'
+import {
+  DEFAULT_STORY_SIDE_VIEW,
+  type HighlightDirective,
+  type StorySideViewSpec,
+} from '../../model/story/side-view.ts'
+import type { CaptionLayers, RequestButton } from '../../model/story/story-layers.ts'
+
+/** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
+export interface CaptionOutline extends CaptionLayers {
+  /** The source line number of the caption's first paragraph. */
+  readonly line: number
+  /** The headline. `note` is the smaller line below it, and `more` is text for reading only. */
+  readonly say: StoryProse
+  readonly note: StoryProse | null
+  readonly more: StoryProse[]
+  /** The caption's placeholders, keyed by the text in braces. */
+  readonly placeholders: Map<string, CaptionPlaceholderEvaluator>
+  readonly shown: StorySideViewSpec
+  readonly highlights: readonly HighlightDirective[]
+  /** The last line of the preceding `lab` block, whose subject is highlighted. */
+  readonly last: ParsedStoryLine | null
+}
+
+export interface StoryBranchOutline {
+  readonly line: number
+  readonly prose: StoryProse
+  /** For a quiz answer, whether it is correct. Null for a follow-up question. */
+  readonly right: boolean | null
+  /** Indexes into the outline's captions. Empty for an answer with which the main story continues. */
+  readonly captions: readonly number[]
+}
+
+export interface StoryStepOutline {
+  /** The index of this step's caption in the outline. */
+  readonly caption: number
+  readonly chapter: StoryProse | null
+  readonly answers: readonly StoryBranchOutline[]
+  readonly asides: readonly StoryBranchOutline[]
+}
+
+/** One item in a story route: a script line, a caption, or a side-by-side comparison. */
+export type PlaythroughItem =
+  | (ParsedStoryLine & { readonly kind: 'line' })
+  | { readonly kind: 'said'; readonly said: number }
+  | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedStoryLine[] }
+
+/** One run of a story from its beginning. The items before index `from` are setup, and the rest are presented. */
+export interface StoryPlaythrough {
+  readonly role: 'told' | 'branch' | 'solution' | 'near-miss'
+  readonly items: readonly PlaythroughItem[]
+  readonly from: number
+}
+
+export interface StoryOutline {
+  /** The seed from `set seed=12`, or null if any seed will do. */
+  readonly seed: number | null
+  readonly captions: readonly CaptionOutline[]
+  readonly steps: readonly StoryStepOutline[]
+  readonly summary: readonly StoryProse[]
+  readonly routes: readonly StoryPlaythrough[]
+  readonly goals: readonly ParsedStoryLine[]
+  readonly hints: readonly StoryProse[]
+  readonly free: readonly string[]
+  readonly buttons: readonly RequestButton[]
+  readonly later: readonly ParsedStoryLine[]
+  /** The paragraphs shown when the goal is reached. */
+  readonly solved: readonly StoryProse[]
+  readonly solvedPlaceholders: ReadonlyMap<string, CaptionPlaceholderEvaluator>
+}
+
+/** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StorySyntaxError`. */
+export function buildStoryOutline({ blocks }: ParsedStoryPage): StoryOutline {
+  return new Outliner(blocks).outline
+}
+
+/** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
+export function scheduledExerciseActions({
+  later,
+}: Pick<StoryOutline, 'later'>): readonly Extract<StoryLineAction, { readonly kind: 'later' }>[] {
+  return later
+    .flatMap(({ action }) => (action.kind === 'later' ? [action] : []))
+    .sort((a, b) => a.after - b.after)
+}
+
+/** The maximum number of captions in a story. Built-in stories have at most forty. */
+const MAX_CAPTIONS = 200
+
+type MutableStepOutline = { -readonly [K in keyof StoryStepOutline]: StoryStepOutline[K] }
+
+/** The outliner's state while it walks a sequence of blocks, including the route built so far. */
+interface WalkState {
+  items: PlaythroughItem[]
+  from: number
+  role: StoryPlaythrough['role']
+  /** Paragraphs after a `lab` block, which will form the next story step. */
+  pending: { readonly prose: StoryProse; readonly line: number }[]
+  /** Whether a `lab` block has appeared since the last story step. */
+  fresh: boolean
+  /** Whether this run has had no block yet, so that the next one may contain `set`. */
+  begins: boolean
+  step: MutableStepOutline | null
+  steps: MutableStepOutline[]
+  chapter: StoryProse | null
+  highlights: HighlightDirective[]
+  explains: CaptionLayers['explains']
+  last: ParsedStoryLine | null
+}
+
+class Outliner {
+  readonly outline: StoryOutline
+  private readonly captions: CaptionOutline[] = []
+  private readonly routes: StoryPlaythrough[] = []
+  private readonly goals: ParsedStoryLine[] = []
+  private readonly hints: StoryProse[] = []
+  private readonly free: string[] = []
+  private readonly buttons: RequestButton[] = []
+  private readonly later: ParsedStoryLine[] = []
+  private readonly solved: StoryProse[] = []
+  private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
+  private readonly writes: readonly string[]
+  private shown: StorySideViewSpec = DEFAULT_STORY_SIDE_VIEW
+  private layers: CaptionLayers['layers'] = null
+  private seed: number | null = null
+  /** The route to the latest quiz question, or to the start of the exercise. */
+  private routeToQuestion: readonly PlaythroughItem[] | null = null
+
+  constructor(blocks: readonly StoryMarkdownBlock[]) {
+    this.writes = writesIn(blocks)
+    const summaryStart = findSummaryStart(blocks)
+    const steps = this.walk(blocks.slice(0, summaryStart), [], 'told')
+    const lastPlaceholders =
+      this.captions[steps.at(-1)?.caption ?? -1]?.placeholders ?? new Map<string, never>()
+    const summary = blocks
+      .slice(summaryStart)
+      .flatMap((block) =>
+        block.kind === 'say' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
+      )
+    const { captions, routes, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
+    this.outline = {
+      seed: this.seed,
+      captions,
+      steps,
+      summary,
+      routes,
+      goals,
+      hints,
+      free,
+      buttons,
+      later,
+      solved,
+      solvedPlaceholders,
+    }
+  }
+
+  /** Outlines a sequence of blocks. `base` is the route that leads up to them. */
+  private walk(
+    blocks: readonly StoryMarkdownBlock[],
+    base: readonly PlaythroughItem[],
+    role: StoryPlaythrough['role'],
+  ): readonly StoryStepOutline[] {
+    const at: WalkState = {
+      items: [...base],
+      from: base.length,
+      role,
+      pending: [],
+      fresh: role === 'branch',
+      begins: true,
+      step: null,
+      steps: [],
+      chapter: null,
+      highlights: [],
+      explains: null,
+      last: null,
+    }
+    for (const block of blocks) this.visit(block, at)
+    this.flushStep(at, false)
+    this.end(at)
+    return at.steps
+  }
+
+  private visit(block: StoryMarkdownBlock, at: WalkState): void {
+    switch (block.kind) {
+      case 'lab':
+        this.flushStep(at, false)
+        return this.lab(block, at)
+      case 'say':
+        if (at.role === 'near-miss') return
+        if (at.role === 'solution')
+          this.solved.push(this.read(block.prose, block.line, this.solvedPlaceholders))
+        else if (at.fresh) at.pending.push(block)
+        else if (at.step !== null) this.add(at.step, block.prose, block.line)
+        return
+      case 'heading':
+        this.flushStep(at, false)
+        at.chapter = block.prose
+        return
+      case 'list':
+        return this.list(block, at)
+      case 'code':
+      case 'quote':
+      case 'table':
+        return
+    }
+  }
+
+  private lab({ mark, lines, line }: LabBlock, at: WalkState): void {
+    if (mark === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'told')
+    if (mark === 'again') {
+      if (this.routeToQuestion === null)
+        throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
+      this.startRoute(at, this.routeToQuestion, 'told')
+    }
+    if (mark === 'solution' || mark === 'near-miss') {
+      if (at.role === 'told') this.routeToQuestion = [...at.items]
+      this.startRoute(at, this.routeToQuestion ?? [], mark)
+    }
+    const parsed = lines.flatMap((one) => parseStoryLine(one) ?? [])
+    at.fresh = true
+    at.highlights = []
+    if (mark === 'beside') {
+      at.last = null
+      at.items.push({ kind: 'beside', line, lines: parsed })
+      return
+    }
+    const { begins } = at
+    at.begins = false
+    for (const one of parsed) {
+      const { action } = one
+      if (action.kind === 'set' && !begins)
+        throw new StorySyntaxError(
+          one.line,
+          '"set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
+        )
+      if (action.kind === 'seed' && this.seed !== null)
+        throw new StorySyntaxError(one.line, 'a page has one seed, for all of its runs')
+      if (action.kind === 'seed') this.seed = action.seed
+      else if (action.kind === 'goal') this.goals.push(one)
+      else if (action.kind === 'free') this.free.push(action.setting)
+      else if (action.kind === 'later') this.later.push(one)
+      else if (action.kind === 'show') this.shown = action.shown
+      else if (action.kind === 'layers') this.layers = action.layers
+      else if (action.kind === 'explain') at.explains = action.part
+      else if (action.kind === 'button') this.buttons.push(action.request)
+      else if (action.kind === 'light') at.highlights.push(action.highlight)
+      else {
+        at.items.push({ ...one, kind: 'line' })
+        at.last = one
+      }
+    }
+  }
+
+  private list(block: StoryListBlock, at: WalkState): void {
+    const { items, ordered, line } = block
+    if (ordered) {
+      if (this.goals.length === 0) return
+      this.flushStep(at, false)
+      const places = this.captions.at(-1)?.placeholders
+      if (places === undefined)
+        throw new StorySyntaxError(line, 'hints must follow the paragraph that states the task')
+      this.hints.push(...items.map((item) => this.read(item.prose, item.line, places)))
+      return
+    }
+    const isQuestion = items.some(({ right }) => right !== null)
+    if (!isQuestion && items.every(({ blocks }) => blocks.length === 0)) return
+    this.flushStep(at, isQuestion)
+    const { step } = at
+    if (!isQuestion && (step === null || at.role !== 'told')) return
+    if (step === null || at.role !== 'told')
+      throw new StorySyntaxError(line, 'answers must follow a block and the paragraph that asks the question')
+    if (isQuestion && !items.some(({ right }) => right === true))
+      throw new StorySyntaxError(line, 'no answer is marked correct: mark one with - [x]')
+    if (isQuestion && step.answers.length > 0)
+      throw new StorySyntaxError(
+        line,
+        'a step can have only one question: write a block and a paragraph before this one',
+      )
+    const here = [...at.items]
+    if (isQuestion) this.routeToQuestion = here
+    const branches = items.map((item) => this.branch(item, step, here, at))
+    if (isQuestion) step.answers = branches
+    else step.asides = [...step.asides, ...branches]
+  }
+
+  private branch(
+    { line, prose, right, blocks }: StoryListItem,
+    stop: StoryStepOutline,
+    here: readonly PlaythroughItem[],
+    at: WalkState,
+  ): StoryBranchOutline {
+    const asking = this.captions[stop.caption]
+    if (asking !== undefined) this.places(prose, line, asking.placeholders)
+    const { shown, layers, routeToQuestion } = this
+    const hasBlock = blocks.some(({ kind }) => kind === 'lab')
+    const captions = hasBlock
+      ? this.walk(blocks, here, 'branch').map((one) => one.caption)
+      : this.addInlineCaption(blocks, at)
+    if (hasBlock && captions.length === 0)
+      throw new StorySyntaxError(line, 'this run has no caption: write an indented paragraph after its block')
+    this.shown = shown
+    this.layers = layers
+    this.routeToQuestion = routeToQuestion
+    return { line, prose, right, captions }
+  }
+
+  /** Adds a caption for a branch without a `lab` block, which describes the same moment as its parent step. */
+  private addInlineCaption(blocks: readonly StoryMarkdownBlock[], at: WalkState): readonly number[] {
+    const paragraphs = blocks.flatMap((block) => (block.kind === 'say' ? [block] : []))
+    if (paragraphs.length === 0) return []
+    const captions = this.addCaption(paragraphs, {
+      highlights: [],
+      explains: null,
+      last: null,
+      hasQuestion: false,
+    })
+    at.items.push({ kind: 'said', said: captions })
+    return [captions]
+  }
+
+  /** Turns the pending paragraphs into a story step. `hasQuestion` is true if a quiz question follows. */
+  private flushStep(at: WalkState, hasQuestion: boolean): void {
+    if (at.pending.length === 0) return
+    const captions = this.addCaption(at.pending, { ...at, hasQuestion })
+    at.items.push({ kind: 'said', said: captions })
+    at.step = { caption: captions, chapter: at.chapter, answers: [], asides: [] }
+    at.steps.push(at.step)
+    at.pending = []
+    at.explains = null
+    at.fresh = false
+    at.chapter = null
+  }
+
+  private addCaption(
+    paragraphs: readonly { readonly prose: StoryProse; readonly line: number }[],
+    {
+      highlights,
+      explains,
+      last,
+      hasQuestion,
+    }: Pick<WalkState, 'highlights' | 'explains' | 'last'> & { readonly hasQuestion: boolean },
+  ): number {
+    const [first, second, ...more] = paragraphs
+    if (first === undefined) throw new Error('a caption has at least one paragraph')
+    if (this.captions.length === MAX_CAPTIONS)
+      throw new StorySyntaxError(
+        first.line,
+        `a story has ${MAX_CAPTIONS} steps and answers at most: split it in two`,
+      )
+    const placeholders = new Map<string, CaptionPlaceholderEvaluator>()
+    for (const { prose, line } of paragraphs) this.places(prose, line, placeholders)
+    // The paragraph just above the answers is the question.
+    const note = (hasQuestion ? more.at(-1) : undefined) ?? second
+    const rest = [second, ...more].filter((one) => one !== undefined && one !== note)
+    this.captions.push({
+      line: first.line,
+      say: first.prose,
+      note: note?.prose ?? null,
+      more: rest.flatMap((one) => (one === undefined ? [] : [one.prose])),
+      placeholders,
+      shown: this.shown,
+      layers: this.layers,
+      explains,
+      highlights,
+      last,
+    })
+    return this.captions.length - 1
+  }
+
+  private add(stop: StoryStepOutline, prose: StoryProse, line: number): void {
+    const captions = this.captions[stop.caption]
+    if (captions !== undefined) captions.more.push(this.read(prose, line, captions.placeholders))
+  }
+
+  private read(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): StoryProse {
+    this.places(prose, line, into)
+    return prose
+  }
+
+  private places(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): void {
+    for (const { kind, text } of prose) {
+      if (kind !== 'place') continue
+      try {
+        into.set(text, parseCaptionPlaceholder(text, this.writes))
+      } catch (error) {
+        throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
+      }
+    }
+  }
+
+  /** Ends the current route and starts a new one from `base`. */
+  private startRoute(at: WalkState, base: readonly PlaythroughItem[], role: StoryPlaythrough['role']): void {
+    this.end(at)
+    at.items = [...base]
+    at.from = base.length
+    at.role = role
+    at.begins = true
+    at.step = null
+  }
+
+  private end({ items, from, role }: WalkState): void {
+    if (items.length > from) this.routes.push({ role, items, from })
+  }
+}
+
+/**
+ * Returns the index of the heading that starts a page's summary, or the number of blocks if it has none. Only paragraphs
+ * follow that heading. A heading right after a `lab` block names that block's step instead.
+ */
+function findSummaryStart(blocks: readonly StoryMarkdownBlock[]): number {
+  const index = blocks.findLastIndex(({ kind }) => kind !== 'say')
+  return blocks[index]?.kind === 'heading' && blocks[index - 1]?.kind !== 'lab' ? index : blocks.length
+}
+
+/** Returns every write that the page's script lines make, in the form shown in the log. */
+function writesIn(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
+  return blocks.flatMap((block): readonly string[] => {
+    if (block.kind === 'list') return block.items.flatMap((item) => writesIn(item.blocks))
+    if (block.kind !== 'lab') return []
+    return block.lines.flatMap((line) => {
+      const parsed = parseStoryLine(line)
+      return (parsed === null ? null : extractPutKeyValue(parsed)) ?? []
+    })
+  })
+}

@@ -1,0 +1,141 @@
+import { parseDurationToMicros } from '../../model/position-text.ts'
+import type { SimMicros } from '../../model/position.ts'
+import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
+import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../model/script/lab-script.ts'
+import { labWordToLiteral } from '../../model/script/lab-words.ts'
+import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
+import { StorySyntaxError, type LabBlockLine } from '../../model/story/page.ts'
+import { parseRecordedInputLine, type RecordedInputLine } from '../../model/story/recorded-line.ts'
+import {
+  parseHighlightDirective,
+  parseStorySideView,
+  SHOW_DIRECTIVE_EXAMPLES,
+  type HighlightDirective,
+  type StorySideViewSpec,
+} from '../../model/story/side-view.ts'
+import {
+  parseAnnotatedPart,
+  parseLayers,
+  parseRequestButton,
+  type CaptionLayers,
+  type RequestButton,
+} from '../../model/story/story-layers.ts'
+
+/** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
+export type StoryLineAction =
+  | { readonly kind: 'lab'; readonly line: LabScriptLine }
+  | { readonly kind: 'set'; readonly assignment: string }
+  /** Fixes the page's seed, so that no other seeds are tried. */
+  | { readonly kind: 'seed'; readonly seed: number }
+  | ({ readonly kind: 'at' } & RecordedInputLine)
+  | { readonly kind: 'wait' | 'check' | 'goal'; readonly condition: StoryCondition }
+  | { readonly kind: 'show'; readonly shown: StorySideViewSpec }
+  | { readonly kind: 'light'; readonly highlight: HighlightDirective }
+  | { readonly kind: 'layers'; readonly layers: CaptionLayers['layers'] }
+  | { readonly kind: 'explain'; readonly part: CaptionLayers['explains'] }
+  | { readonly kind: 'button'; readonly request: RequestButton }
+  /** Lets the user change a setting in an exercise. */
+  | { readonly kind: 'free'; readonly setting: string }
+  /** Schedules a line to run a given time after the user starts the exercise. */
+  | { readonly kind: 'later'; readonly after: SimMicros; readonly line: LabScriptLine }
+
+export interface ParsedStoryLine {
+  readonly text: string
+  readonly line: number
+  readonly action: StoryLineAction
+  /** Whether the line is marked `# decides`, meaning that some condition must fail if it is removed. */
+  readonly decides: boolean
+}
+
+/** Matches the `wait until` forms that lab script handles itself. */
+const LAB_WAIT_FORMS = /^wait until (leader|healthy|committed)$/
+
+/** Parses one line of a `lab` block, or returns null for a comment. Throws `StorySyntaxError` if it is invalid. */
+export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
+  const text = withoutComment(typed)
+  if (text === '') return null
+  try {
+    return { text, line, action: actionOf(text, line), decides: /#\s*decides\b/.test(typed) }
+  } catch (error) {
+    throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
+  }
+}
+
+function actionOf(text: string, line: number): StoryLineAction {
+  const [verb = '', ...words] = text.split(/\s+/)
+  const rest = words.join(' ')
+  if (verb === 'wait' && words[0] === 'until' && !LAB_WAIT_FORMS.test(text) && !WAIT_FOR_ENTRY.test(text))
+    return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
+  // A user's run has no script lines to measure from.
+  if (verb === 'goal' && /(^| )seconds since /.test(rest))
+    throw new StorySyntaxError(line, 'a goal cannot ask for "seconds since": name what has to be true')
+  if (verb === 'check' || verb === 'goal') return { kind: verb, condition: parseStoryCondition(rest) }
+  if (verb === 'set' && rest.startsWith('seed=')) {
+    const seed = /^seed=\d+$/.test(rest) ? Number(rest.slice('seed='.length)) : NaN
+    if (Number.isSafeInteger(seed)) return { kind: 'seed', seed }
+    throw new StorySyntaxError(line, 'a seed is a whole number, like this: set seed=12')
+  }
+  if (verb === 'at') {
+    const recorded = parseRecordedInputLine(text.slice(verb.length).trim())
+    if (recorded.ok) return { kind: 'at', ...recorded.value }
+    throw new StorySyntaxError(line, recorded.error)
+  }
+  if (verb === 'set') return { kind: 'set', assignment: rest }
+  if (verb === 'free') {
+    if (CLUSTER_SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
+    throw new StorySyntaxError(line, `"${rest}" is not a setting that can be free. Example: free preVote`)
+  }
+  if (verb === 'show') {
+    const shown = parseStorySideView(words)
+    if (shown !== null) return { kind: 'show', shown }
+    throw new StorySyntaxError(
+      line,
+      `"${rest}" cannot be shown: there are ${SHOW_DIRECTIVE_EXAMPLES.join(', ')}`,
+    )
+  }
+  if (verb === 'light') {
+    const highlight = parseHighlightDirective(words)
+    if (highlight !== null) return { kind: 'light', highlight }
+    throw new StorySyntaxError(
+      line,
+      `"${rest}" cannot be highlighted: write timers, quorum or log, followed by members`,
+    )
+  }
+  if (verb === 'layers') return { kind: verb, layers: parseLayers(words, line) }
+  if (verb === 'explain') return { kind: verb, part: parseAnnotatedPart(rest, line) }
+  if (verb === 'button') return { kind: verb, request: parseRequestButton(words, line) }
+  if (verb === 'after') {
+    const after = parseDurationToMicros(words[0] ?? '')
+    const later = words.slice(1).join(' ')
+    if (!after.ok) throw new StorySyntaxError(line, 'usage: after 6m restart n2')
+    return { kind: 'later', after: after.value, line: labLine(later, line) }
+  }
+  return { kind: 'lab', line: labLine(text, line) }
+}
+
+function labLine(text: string, line: number): LabScriptLine {
+  const parsed = parseLabLine(text, line)
+  if (!parsed.ok) throw new StorySyntaxError(line, parsed.error)
+  return parsed.value
+}
+
+/** Strips a trailing comment, which begins with an unquoted `#` at the start of a word. */
+function withoutComment(text: string): string {
+  let quote = ''
+  for (let i = 0; i < text.length; i++) {
+    const letter = text.charAt(i)
+    if (quote !== '') {
+      if (letter === quote) quote = ''
+    } else if (letter === '"' || letter === "'") quote = letter
+    else if (letter === '#' && (i === 0 || /\s/.test(text.charAt(i - 1)))) return text.slice(0, i).trim()
+  }
+  return text.trim()
+}
+
+/** Returns the write made by an `etcdctl put` line as the log shows it, such as `color=red`. Null for other lines. */
+export function extractPutKeyValue({ action }: ParsedStoryLine): string | null {
+  if (action.kind !== 'lab' || action.line.action.kind !== 'etcdctl') return null
+  const words = action.line.action.argv.map(labWordToLiteral)
+  const [key, value] = words.slice(words.indexOf('put') + 1).filter((word) => word?.startsWith('--') !== true)
+  return words.includes('put') && key != null && value != null ? `${key}=${value}` : null
+}

@@ -1,0 +1,104 @@
+import type { WhyCardData } from '../../model/claims/why-card.ts'
+import type { ClusterStateClaim, UnansweredWriteStatus } from '../../model/claims/claim.ts'
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import { createWhyCard, findLastEvent, type WhyCardInputs } from '../../model/explain/explain-context.ts'
+import { findLostEntryRange, findCommittedEntryRange } from '../../model/explain/write-outcomes.ts'
+import { termAtIndex } from '../../model/explain/term-at-index.ts'
+
+type Done = TraceEventOf<'client-done'>
+
+/** Builds the why-card for a client request that failed or got no response. */
+export function explainFailedRequest(event: Done, context: WhyCardInputs): WhyCardData {
+  if (event.status === 'error' || event.status === 'unavailable')
+    return createWhyCard(event, 'an-error', [writtenAnyway(event, context), droppedFact(event, context)])
+  return createWhyCard(event, 'no-answer', [waitedFact(event, context), ...writeFacts(event, context)])
+}
+
+/** Returns the outcome of a write that was applied despite its error, as happens to a put that exceeds the quota. */
+function writtenAnyway({ request }: Done, context: WhyCardInputs): ClusterStateClaim | null {
+  const outcome = context.outcomeOf(request)
+  return outcome === null || outcome.revision === 0 ? null : outcome
+}
+
+/** Returns a fact about the member that dropped the write before it reached any log, if one did. */
+function droppedFact({ request }: Pick<Done, 'request'>, { past }: WhyCardInputs): ClusterStateClaim | null {
+  const event = findLastEvent(past, 'proposal-dropped', (one) => one.request === request)
+  return event === null
+    ? null
+    : { kind: 'dropped-write', request, member: event.member, why: event.why, to: event.to }
+}
+
+function waitedFact(
+  { request, client, status, at }: Done,
+  { past }: WhyCardInputs,
+): ClusterStateClaim | null {
+  // After a lost connection, the client may have been waiting on a different member than it first contacted.
+  if (status === 'lost') return null
+  const sent = findLastEvent(past, 'client-sent', (event) => event.request === request)
+  return sent === null ? null : { kind: 'waited', request, client, to: sent.to, micros: at - sent.at }
+}
+
+/** For a write that reached no log, returns whether its member forwarded it and whether that message was lost. */
+function forwardedFact(request: number, { past }: WhyCardInputs): ClusterStateClaim | null {
+  const last = findLastEvent(past, 'proposed', (one) => one.request === request)
+  if (last === null || last.outcome === 'appended') return null
+  const sent = findLastEvent(
+    past,
+    'sent',
+    (one) => one.type === 'MsgProp' && one.request === request,
+    last.id,
+  )
+  const lost =
+    sent !== null && findLastEvent(past, 'dropped', ({ msg }) => msg === sent.msg, sent.id) !== null
+  return {
+    kind: 'passed-on',
+    request,
+    member: last.member,
+    to: last.outcome === 'forwarded' ? last.lead : null,
+    lost,
+  }
+}
+
+/** Request verbs that never go through the Raft log. */
+const NON_WRITE_VERBS: ReadonlySet<string> = new Set([
+  'get',
+  'lease-list',
+  'lease-timetolive',
+  'member-list',
+  'status',
+  'hash-kv',
+  'snapshot',
+  'watch',
+  'watch-progress',
+  'lease-keep-alive',
+  'defragment',
+  'move-leader',
+])
+
+/** Returns the status of a write when its client stopped waiting, and its eventual outcome. */
+function writeFacts({ request, what }: Done, context: WhyCardInputs): readonly (ClusterStateClaim | null)[] {
+  if (NON_WRITE_VERBS.has(what.verb)) return []
+  const { world } = context
+  const entry = context.entryOf(request)
+  const outcome = context.outcomeOf(request)
+  if (entry === null)
+    return [
+      { kind: 'write', request, status: 'nowhere', index: 0, term: 0, members: [] },
+      droppedFact({ request }, context) ?? forwardedFact(request, context),
+      outcome,
+    ]
+  const { index, term } = entry
+  const isCommitted = findCommittedEntryRange(world.cluster.committed, index)?.term === term
+  // The entry was committed and then lost to another leader, so the logs do not show which members still have its
+  // effect.
+  if (!isCommitted && findLostEntryRange(world.cluster.committed, index, term) !== null) return [outcome]
+  const members = isCommitted
+    ? []
+    : world.members.filter((one) => termAtIndex(one, index) === term).map(({ name }) => name)
+  const status: UnansweredWriteStatus['status'] = isCommitted
+    ? 'committed'
+    : members.length === 0
+      ? 'nowhere'
+      : 'uncommitted'
+  return [{ kind: 'write', request, status, index, term, members }, outcome]
+}

@@ -1,0 +1,320 @@
+import type { MemberView } from '../../model/protocol/view/world.ts'
+import type { WhyCardData, WhyCardRuleId } from '../../model/claims/why-card.ts'
+import type { ClusterStateClaim, PeerProgress } from '../../model/claims/claim.ts'
+import { classifyFatalError } from '../../model/events/fatal-error.ts'
+import { hasWhyCard } from '../../model/events/event-display.ts'
+import { isStorageEvent, STORAGE_TOPICS, type StorageEvent } from '../../model/events/storage-topics.ts'
+import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { isMembershipRequest } from '../../model/input/client-request.ts'
+import {
+  createWhyCard,
+  findLastEvent,
+  eventsInSameStep,
+  type WhyCardInputs,
+  type PastEvents,
+} from '../../model/explain/explain-context.ts'
+import { isBlockedOnFsync } from '../../model/explain/idle-status.ts'
+import { explainFailedRequest } from './explain-failed-request.ts'
+import {
+  tallyElectionVotes,
+  tallyVotersForRejectedReconfig,
+  tallyVotersWithEntry,
+  tallyAcksAtCommit,
+  tallyRunningVoters,
+} from '../../model/explain/voter-tallies.ts'
+import { getEntryReplicationStatus } from '../../model/explain/entry-status.ts'
+
+/**
+ * Builds the why-card for an event from the state of the run and later outcomes. Returns null if there is nothing to
+ * explain.
+ */
+export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCardData | null {
+  if (isStorageEvent(event)) return explainStorageEvent(event)
+  if (!hasWhyCard(event)) return null
+  switch (event.kind) {
+    case 'vote':
+      return explainVote(event, context)
+    case 'election':
+      return createWhyCard(
+        event,
+        event.result === 'lost' ? 'cannot-win' : event.pre ? 'pre-vote' : 'majority-wins',
+        [],
+        tallyElectionVotes(event, context),
+      )
+    case 'append-refused':
+      return createWhyCard(event, 'log-matching')
+    case 'append-ignored':
+      return createWhyCard(event, 'only-conflicts')
+    case 'truncated':
+      return createWhyCard(event, 'leaders-log', truncatedWriteOutcomes(event, context))
+    case 'committed':
+      return explainCommit(event, context)
+    case 'quorum-lost':
+      return createWhyCard(event, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
+    case 'role':
+      return explainStepDown(event, context)
+    case 'crashed':
+      return createWhyCard(event, 'fsync-first')
+    case 'stopped':
+      return createWhyCard(
+        event,
+        event.why === 'removed' ? 'removed' : (classifyFatalError(event.text) ?? 'torn-end'),
+      )
+    case 'read-index':
+      return createWhyCard(event, 'read-index', [readWaitsFact(event, context)])
+    case 'lease-expired':
+      return createWhyCard(event, 'lease', [
+        staleLeaderFact(event.member, context),
+        clockSpeedFact(event.member, context),
+      ])
+    case 'leases-restarted':
+      return createWhyCard(event, 'leases-refreshed')
+    case 'compacted':
+      return createWhyCard(event, 'compaction')
+    case 'defragmented':
+      return createWhyCard(event, 'defragmentation')
+    case 'alarm':
+      return createWhyCard(event, 'quota')
+    case 'snapshot-restored':
+      return createWhyCard(event, 'snapshot-replaces-log')
+    case 'configured':
+      return explainMemberChange(event, context)
+    case 'member-refused':
+      return explainRejectedChange(event, context)
+    case 'joint':
+      return createWhyCard(event, 'joint', [], tallyRunningVoters(context.world))
+    case 'input':
+      return createWhyCard(event, 'handover', [transferFact(event, context)])
+    case 'campaign':
+      return createWhyCard(event, 'told-to-campaign')
+    case 'progress':
+      return explainPeerProgress(event.member, event.peer, context)
+    case 'proposed':
+      return createWhyCard(event, 'leader-appends')
+    case 'client-done':
+      return explainFailedRequest(event, context)
+  }
+}
+
+/** Builds the why-card for an event of the inside view, which needs no context. */
+export function explainStorageEvent(event: StorageEvent): WhyCardData {
+  return createWhyCard(event, STORAGE_TOPICS[event.kind])
+}
+
+/** Builds the why-card for an entry's commit status, or returns null if no member has the entry. */
+export function explainEntryCommitStatus(
+  index: number,
+  term: number,
+  { world }: Pick<WhyCardInputs, 'world'>,
+): WhyCardData | null {
+  const status = getEntryReplicationStatus(world, index, term)
+  if (status === null) return null
+  return createWhyCard(
+    status,
+    status.fate === 'old-term' ? 'own-term' : 'commit',
+    [],
+    tallyVotersWithEntry(status, world),
+  )
+}
+
+/** Builds the why-card for a leader's replication progress to a peer, or returns null if it is no longer leader. */
+export function explainPeerProgress(
+  member: string,
+  peer: string,
+  { world, config }: Pick<WhyCardInputs, 'world' | 'config'>,
+): WhyCardData | null {
+  const leader = world.members.find(({ name }) => name === member)
+  const known = leader?.progress?.find((one) => one.peer === peer)
+  if (known === undefined) return null
+  const { state, match, next, paused, inflight } = known
+  return progressCard({
+    kind: 'sends',
+    member,
+    peer,
+    state,
+    match,
+    next,
+    paused,
+    inflight,
+    maxInflight: config.maxInflightMsgs,
+  })
+}
+
+const RULE_BY_PROGRESS_STATE = {
+  StateProbe: 'probe',
+  StateReplicate: 'replicate',
+  StateSnapshot: 'snapshot',
+} as const
+
+function progressCard({
+  kind,
+  member,
+  peer,
+  state,
+  match,
+  next,
+  paused,
+  inflight,
+  maxInflight,
+}: PeerProgress): WhyCardData {
+  return createWhyCard(
+    { kind, member, peer, state, match, next, paused, inflight, maxInflight },
+    RULE_BY_PROGRESS_STATE[state],
+  )
+}
+
+const RULE_BY_VOTE_REJECTION = {
+  'stale-log': 'up-to-date',
+  'already-voted': 'one-vote',
+  'has-leader': 'known-leader',
+  'lower-term': 'old-term',
+  'in-lease': 'leaders-lease',
+} as const
+
+function explainVote(event: TraceEventOf<'vote'>, context: WhyCardInputs): WhyCardData {
+  if (event.reason === null) return createWhyCard(event, event.pre ? 'pre-vote' : 'one-vote')
+  const termIncreased = eventsInSameStep(context, event).some(
+    (other) => other.kind === 'term' && other.member === event.member,
+  )
+  const voter = findLiveMember(event.member, context)
+  const restarted = event.reason === 'stale-log' && termIncreased && voter !== undefined
+  const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isBlockedOnFsync(voter)
+  return createWhyCard(event, RULE_BY_VOTE_REJECTION[event.reason], [
+    restarted ? { kind: 'timer-restarted', member: event.member } : null,
+    waits ? { kind: 'loop-stuck', member: event.member } : null,
+  ])
+}
+
+/** Returns a fact if the member is a stale leader, whose clients may have moved to the new leader long ago. */
+function staleLeaderFact(member: string, context: WhyCardInputs): ClusterStateClaim | null {
+  const { members, cluster } = context.world
+  const [own, leader] = [findLiveMember(member, context), members.find(({ name }) => name === cluster.leader)]
+  if (own?.believesItLeads !== true || leader === undefined || leader === own) return null
+  return { kind: 'replaced', member, by: leader.name, term: leader.term }
+}
+
+function clockSpeedFact(member: string, { past }: WhyCardInputs): ClusterStateClaim | null {
+  const set = findLastEvent(
+    past,
+    'input',
+    ({ input }) => input.kind === 'clock' && input.member === member,
+  )?.input
+  return set?.kind === 'clock' && set.percent !== 100
+    ? { kind: 'own-clock', member, percent: set.percent }
+    : null
+}
+
+/**
+ * Returns the member unless its process is down. A process that exited in this step has no timers or waits to explain.
+ */
+function findLiveMember(member: string, { world }: WhyCardInputs): MemberView | undefined {
+  return world.members.find(({ name, status }) => name === member && status !== 'down')
+}
+
+function explainCommit(event: TraceEventOf<'committed'>, context: WhyCardInputs): WhyCardData {
+  const counts = tallyAcksAtCommit(event, context)
+  const [count, half] = counts
+  const leader = context.world.members.find(({ name }) => name === event.member)
+  if (count === undefined || half !== undefined || leader === undefined)
+    return createWhyCard(event, 'commit', [], counts)
+  const known = new Map((leader.progress ?? []).map(({ peer, match }) => [peer, match]))
+  const logs = count.pips
+    .map(({ name }) => (name === event.member ? leader.durable : (known.get(name) ?? 0)))
+    .sort((a, b) => b - a)
+  const to = logs[count.quorum - 1] ?? 0
+  const reached: ClusterStateClaim = {
+    kind: 'reached',
+    leader: event.member,
+    logs,
+    position: count.quorum,
+    to,
+  }
+  return createWhyCard(event, 'commit', [to >= event.to ? reached : null], counts)
+}
+
+/** Explains a step-down. If the leader lost its quorum in the same step, that is the reason. */
+function explainStepDown(event: TraceEventOf<'role'>, context: WhyCardInputs): WhyCardData {
+  const lost = eventsInSameStep(context, event).find(
+    (other) => other.kind === 'quorum-lost' && other.member === event.member,
+  )
+  return lost?.kind === 'quorum-lost'
+    ? createWhyCard(lost, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
+    : createWhyCard(event, 'later-term', [uncommittedEntriesFact(event.member, context)])
+}
+
+/** Returns the entries that a member appended in its last term as leader and that are still uncommitted. */
+function uncommittedEntriesFact(member: string, { world }: WhyCardInputs): ClusterStateClaim | null {
+  const own = world.members.find(({ name }) => name === member)
+  if (own === undefined) return null
+  const { last, runs, commit } = own
+  const from = Math.max(world.cluster.committed.last + 1, runs.at(-1)?.index ?? 1)
+  // With two concurrent leaders, this one may have committed some of the entries itself.
+  if (last.index < from || commit >= from) return null
+  return { kind: 'left-open', member, from, to: last.index, term: last.term }
+}
+
+/** Returns the outcomes of the first two client writes among the truncated entries. */
+function truncatedWriteOutcomes(
+  { entries }: TraceEventOf<'truncated'>,
+  context: WhyCardInputs,
+): readonly (ClusterStateClaim | null)[] {
+  const requests = entries.flatMap((entry) => (entry.asked === undefined ? [] : [entry.asked.request]))
+  return requests.slice(0, 2).map((request) => context.outcomeOf(request))
+}
+
+function readWaitsFact(
+  { member, index }: TraceEventOf<'read-index'>,
+  context: WhyCardInputs,
+): ClusterStateClaim | null {
+  const applied = findLiveMember(member, context)?.applied ?? index
+  return applied >= index ? null : { kind: 'read-waits', member, applied }
+}
+
+function transferFact({ input }: TraceEventOf<'input'>, { world }: WhyCardInputs): ClusterStateClaim | null {
+  if (input.kind !== 'transfer') return null
+  const leader = world.members.find(({ name }) => name === world.cluster.leader)
+  const match = leader?.progress?.find(({ peer }) => peer === input.member)?.match
+  return leader === undefined || match === undefined
+    ? null
+    : { kind: 'handover', to: input.member, match, last: leader.last.index }
+}
+
+/**
+ * Returns the event to explain: for a failed membership request, the rejection behind it, and otherwise the event
+ * itself.
+ */
+export function findEventToExplain(event: TraceEvent, past: PastEvents): TraceEvent {
+  if (event.kind !== 'client-done' || event.status !== 'error' || !isMembershipRequest(event.what))
+    return event
+  return findLastEvent(past, 'member-refused', ({ request }) => request === event.request) ?? event
+}
+
+const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], WhyCardRuleId>> = {
+  added: 'through-the-log',
+  'learner-added': 'learner',
+  removed: 'removed',
+  promoted: 'through-the-log',
+  updated: 'through-the-log',
+}
+
+function explainMemberChange(event: TraceEventOf<'configured'>, { world }: WhyCardInputs): WhyCardData {
+  const { running, voters } = world.cluster
+  return createWhyCard(
+    event,
+    RULE_BY_CHANGE[event.change],
+    [{ kind: 'running', running, voters }],
+    tallyRunningVoters(world),
+  )
+}
+
+function explainRejectedChange(event: TraceEventOf<'member-refused'>, context: WhyCardInputs): WhyCardData {
+  switch (event.reason) {
+    case 'not-enough-started':
+    case 'unhealthy':
+      return createWhyCard(event, 'strict-check', [], tallyVotersForRejectedReconfig(event, context))
+    case 'learner-not-ready':
+      return createWhyCard(event, 'ready-learner')
+    default:
+      return createWhyCard(event, 'valid-change')
+  }
+}
