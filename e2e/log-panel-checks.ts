@@ -22,7 +22,7 @@ function inspectLog(): readonly string[] {
   const cells = [...document.querySelectorAll<HTMLElement>('[data-log-cell]')]
   for (const cell of cells) {
     const [key = '', value] = cell.title.split(/=(.*)/s)
-    const label = cell.querySelector<HTMLElement>('[data-words]')
+    const label = cell.querySelector<HTMLElement>('[data-cell-label]')
     const shown = label?.textContent ?? ''
     const both =
       value === undefined || (shown.startsWith(key.slice(0, 1)) && shown.includes(`=${value.slice(0, 1)}`))

@@ -83,7 +83,7 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     steps: -3,
   },
   { name: 'playground', lines: ['wait until leader', 'wait 4s', 'crash n1'], seeks: [], hidesDetails: true },
-  { name: 'calm', lines: ['wait until leader', 'wait 4s'], seeks: [] },
+  { name: 'idle', lines: ['wait until leader', 'wait 4s'], seeks: [] },
   {
     name: 'write',
     lines: ['wait until leader', 'wait 2s', 'etcdctl put colour red'],

@@ -134,7 +134,7 @@ test('the visual checks detect a folded difference, a hidden value and an off-sc
   expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
     document.querySelector('[data-log-fold]')!.textContent = 'boot · 3'
-    document.querySelector('[data-log-cell="n1:13"] [data-words]')!.textContent = 'k1…'
+    document.querySelector('[data-log-cell="n1:13"] [data-cell-label]')!.textContent = 'k1…'
   })
   await page.addStyleTag({
     content: '[data-radix-popper-content-wrapper] { transform: translateX(-40px) !important }',

@@ -97,7 +97,7 @@ test('an entry stored on a majority is not committed until the leader knows that
   const { index } = lastEvent(seekable, 'proposed')
   const term = 2
   expect(getEntryReplicationStatus(worldOf(seekable), index, term)).toMatchObject({
-    fate: 'unheard',
+    fate: 'awaiting-acks',
     holders: ['n1', 'n2', 'n3', 'n4', 'n5'],
     counted: ['n1'],
   })
@@ -142,7 +142,7 @@ test('in Figure 8, an entry stored on three of five members is truncated, and ev
     expect(outcome.false).toEqual([])
   }
   const truncated = statuses
-    .filter(({ fate }) => fate === 'struck')
+    .filter(({ fate }) => fate === 'superseded')
     .map(({ index, term }) => `${index} ${term}`)
   expect(
     statuses.some((one) => one.holders.length >= 3 && truncated.includes(`${one.index} ${one.term}`)),

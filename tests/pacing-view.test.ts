@@ -209,7 +209,7 @@ test.each(RUNS)(
       return lands - left >= MIN_VISIBLE_MS ? [left] : []
     })
     const isIdle = (reason: PacingReason): boolean =>
-      reason === 'calm' || reason === 'leaderless' || reason === 'after-action'
+      reason === 'idle' || reason === 'leaderless' || reason === 'after-action'
     let from: SimMicros | null = null
     for (const piece of pacing.pieces) {
       if (!isIdle(piece.reason)) {

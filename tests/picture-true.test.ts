@@ -12,7 +12,7 @@ import { flightEnd } from '../src/model/protocol/view/world.ts'
 /** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
 
 /** Events after which members move. */
-const RESEATING = ['partitioned', 'healed', 'configured', 'member-refused']
+const RESEATING = ['partitioned', 'healed', 'configured', 'member-change-rejected']
 /** The furthest that anything may glide in one frame at 60 Hz, in pixels. A token's travel along its link comes on top. */
 const MAX_GLIDE = 70
 /** The longest link on the stage, in pixels. */

@@ -119,19 +119,19 @@ test('between two story steps, the caption stays true until it fades', () => {
           .filter((text) => !text.startsWith('beside: '))
           .map(parseStoryCondition)
           .filter((one) => one.test(here))
-        const places = stop.say.flatMap(({ kind, text }) =>
-          kind === 'place' && !/^(seconds since|[a-z]+(=.*)?$)/.test(text)
+        const places = stop.headline.flatMap(({ kind, text }) =>
+          kind === 'placeholder' && !/^(seconds since|[a-z]+(=.*)?$)/.test(text)
             ? [parseCaptionPlaceholder(text, [])]
             : [],
         )
-        const said = places.map((one) => one(here))
+        const caption = places.map((one) => one(here))
         player.runTo(previousExpiresAt, ({ pos }) => {
           const now = read(here.since)
           if (comparePos(pos, previousExpiresAt) >= 0) return
           walked++
           const wrong = conditions.filter((one) => !one.test(now)).map(({ text }) => text)
           if (wrong.length > 0 || places.length > 0)
-            expect([name, i, wrong, places.map((one) => one(now))]).toEqual([name, i, [], said])
+            expect([name, i, wrong, places.map((one) => one(now))]).toEqual([name, i, [], caption])
         })
       }
     }

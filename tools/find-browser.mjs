@@ -32,9 +32,9 @@ const SYSTEM_BROWSERS = [
  * @param {(text: string) => void} say Receives progress messages.
  * @returns {Promise<string>}
  */
-export async function findBrowser(say = () => {}) {
+export async function findBrowser(log = () => {}) {
   for (const path of candidates()) if (await canLaunch(path)) return path
-  say('No browser found: installing one.')
+  log('No browser found: installing one.')
   if (aptInstall([BROWSER_PACKAGE, 'fonts-noto-cjk']) && (await canLaunch(which(BROWSER_PACKAGE))))
     return which(BROWSER_PACKAGE)
   spawnSync(process.execPath, [playwrightCli(), 'install', 'chromium'], { stdio: 'ignore', timeout: 120_000 })

@@ -137,7 +137,7 @@ export class WorkerHost {
     const kind: K = query.kind
     const result = defined<QueryHandlers[K]>(handlers[kind], 'the handler is loaded')(query, this.run)
     if (result.ok) return result
-    return err(typeof result.error === 'string' ? { why: 'words', text: result.error } : result.error)
+    return err(typeof result.error === 'string' ? { why: 'message', text: result.error } : result.error)
   }
 
   private handleCommand(message: WorkerRequest<keyof RunCommands>): WorkerResult<keyof RunCommands> {
@@ -179,7 +179,7 @@ export class WorkerHost {
   private load({ recording, at, undo, inside = null }: WorkerRequest<'load'>): WorkerResult<'load'> {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
-    if (text !== null) return err({ why: 'words', text })
+    if (text !== null) return err({ why: 'message', text })
     const run = new SeekableRun(recording, this.chunks.checkers ?? [], true, this.options.limits)
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
@@ -276,7 +276,7 @@ export class WorkerHost {
   ): WorkerResult<'line'> {
     const { prefix, pos } = truncateRunAt(run, message.at)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, message.line, message)
-    if (!outcome.ok) return err({ why: 'words', text: outcome.error })
+    if (!outcome.ok) return err({ why: 'message', text: outcome.error })
     const { recording, endedAt, ...output } = outcome.value
     const followUps = recording === null ? [] : findFollowUps(run.recording, undoHistory.acts, pos)
     if (recording !== null) {

@@ -129,7 +129,7 @@ it('the event log has server log lines and membership requests, with a reason fo
   expect(
     eventLog.some((event) => event.kind === 'log-line' && / became leader at term 2$/.test(event.text)),
   ).toBe(true)
-  expect(eventLog.filter(({ kind }) => kind === 'member-refused')).toMatchObject([
+  expect(eventLog.filter(({ kind }) => kind === 'member-change-rejected')).toMatchObject([
     { reason: 'too-many-learners', subject: 'n5', missing: [] },
   ])
   expect(

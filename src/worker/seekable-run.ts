@@ -293,8 +293,8 @@ export class SeekableRun {
 
   private checkInvariants(sim: Simulation): void {
     for (const violation of this.analyzer.observe(sim)) {
-      const { claim, members, detail } = violation
-      const view: InvariantViolationView = { claim, at: sim.pos.at, members, detail }
+      const { invariant, members, detail } = violation
+      const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
       this.prefixes.push(this.found.map((found) => found.view))
       this.history.addViolation(view, sim.trace.length - 1, sim.pos.seq)

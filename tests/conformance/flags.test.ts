@@ -34,7 +34,7 @@ test.for([...CONFORMANCE_ETCD_RELEASES, '3.5.2', '3.5.3'] as const)(
     // Parsing reaches --version only if each flag exists and takes a value exactly when we think so.
     const known = ALL_FLAGS.filter((flag) => !missing.includes(flag))
     const args = known.flatMap((flag) =>
-      serverFlagType(flag, release) === 'truth' ? [`--${flag}`] : [`--${flag}`, validValueOf(flag, release)],
+      serverFlagType(flag, release) === 'bool' ? [`--${flag}`] : [`--${flag}`, validValueOf(flag, release)],
     )
     const parsed = await run(...args, '--snapshot', '-v=3', '--version')
     context.expect([parsed.exit, parsed.stdout], parsed.stderr).toEqual([0, expect.stringContaining(release)])

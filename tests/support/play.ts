@@ -31,9 +31,9 @@ export function playLabScript(script: string, seed = 1, members = 3): LabScriptT
   const runner = new LabScriptRunner(sim, () => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
-    for (const { claim, detail } of checkers.observe(events, sim)) {
+    for (const { invariant, detail } of checkers.observe(events, sim)) {
       violations.push(detail)
-      rules.add(claim)
+      rules.add(invariant)
     }
   })
   const results = runner.runScript(lines.value)

@@ -60,7 +60,7 @@ export function* samplePlayback(
   const segments = run.segmentsFor(inside)
   head.updatePacing(segments, recording, true)
   const viewMs = (at: number): number => head.viewMs(at)
-  for (; head.exact() < to; head.advance(stepMs, 'director', 1, to)) {
+  for (; head.exact() < to; head.advance(stepMs, 'auto', 1, to)) {
     state = applyPlayheadPos(state, head.pos())
     const { flights, entries } = state.run
     const [moment, at] = [state.moment!, head.exact()]

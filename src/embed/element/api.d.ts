@@ -18,7 +18,7 @@ export interface Etcdscope {
    */
   act(line: string, how?: { readonly watch?: boolean }): Promise<PrintedLine>
   /**
-   * Starts playback. `speed` is in simulated seconds per real second, from 0.001 to 100, or `'director'` for automatic
+   * Starts playback. `speed` is in simulated seconds per real second, from 0.001 to 100, or `'auto'` for automatic
    * pacing.
    */
   play(speed?: Speed): void
@@ -44,7 +44,7 @@ export interface Etcdscope {
   on<K extends ApiEvent['event']>(event: K, listener: (e: ApiEventOf<K>) => void): () => void
 }
 
-export type Speed = 'director' | number
+export type Speed = 'auto' | number
 export type StepUnit = 'caption' | 'event' | 'message'
 
 /** The output and exit code of a lab script line. */

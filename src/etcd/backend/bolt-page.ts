@@ -47,15 +47,15 @@ export class BoltPageReader {
 
   /** Reads a branch or leaf page and marks it as used. */
   readTreePage(id: number): BoltPage {
-    return parseTreePage(this.claim(id))
+    return parseTreePage(this.visit(id))
   }
 
   /** Marks the stored freelist page, if there is one, as used. */
-  claimFreelist(): void {
-    if (this.meta.freelist !== null) this.claim(this.meta.freelist)
+  visitFreelist(): void {
+    if (this.meta.freelist !== null) this.visit(this.meta.freelist)
   }
 
-  private claim(id: number): Uint8Array {
+  private visit(id: number): Uint8Array {
     const bytes = readPageBytes(this.source, this.meta, id)
     const last = id + bytes.length / this.meta.pageSize
     for (let page = id; page < last; page++) {

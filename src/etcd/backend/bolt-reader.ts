@@ -69,7 +69,7 @@ export function openBolt(bytes: Uint8Array): Result<BoltFile> {
 function parseBoltFile(bytes: Uint8Array, meta: ParsedBoltMeta): BoltFile {
   const pages = new BoltPageReader(byteSourceFromArray(bytes), meta)
   const root = readTree(pages, meta.root, true)
-  pages.claimFreelist()
+  pages.visitFreelist()
   const { pageSize, txid, freelist, highWater } = meta
   const used = pages.used.size
   return {

@@ -97,7 +97,7 @@ export class StreamingBoltFile {
       else this.visitPage(parseTreePage(inline), 0, 0, onRow)
       this.buckets.set(name, count)
     })
-    this.reader.claimFreelist()
+    this.reader.visitFreelist()
     const { highWater } = this.meta
     const used = this.reader.used.size
     this.pages = { highWater, used, free: highWater - used }

@@ -37,7 +37,7 @@ export const ELECT_COMMAND: EtcdctlCommandSpec = {
   use: 'elect <election-name> [proposal]',
   short: 'Observes and participates in leader election',
   group: 'Concurrency commands',
-  flags: [{ name: 'listen', short: 'l', type: 'truth', help: 'observation mode' }],
+  flags: [{ name: 'listen', short: 'l', type: 'bool', help: 'observation mode' }],
   run: elect,
 }
 

@@ -28,7 +28,7 @@ import {
 
 export const CLUSTER_FLAG: FlagSpec = {
   name: 'cluster',
-  type: 'truth',
+  type: 'bool',
   help: 'use all endpoints from the cluster member list',
 }
 const REVISION_FLAG: FlagSpec = {

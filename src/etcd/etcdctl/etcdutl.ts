@@ -92,7 +92,7 @@ const COMMANDS: readonly EtcdctlCommandSpec[] = [
       { ...DATA_DIR, required: true },
       {
         name: 'force',
-        type: 'truth',
+        type: 'bool',
         help: 'Ignore migration failure and forcefully override storage version. Not recommended.',
       },
       {

@@ -65,7 +65,7 @@ function nextPositionalIndex(argv: readonly string[], from: number, specs: reado
     const isLong = word.startsWith('--')
     if (word.includes('=') || (!isLong && word.length > 2)) continue
     const spec = specs.find(({ name, short }) => (isLong ? name === word.slice(2) : short === word.slice(1)))
-    if (spec?.type !== 'truth') i++
+    if (spec?.type !== 'bool') i++
   }
   return -1
 }

@@ -88,12 +88,12 @@ const TYPE_SUFFIXES = {
   uint: ' uint',
   list: ' strings',
   duration: ' duration',
-  truth: '',
+  bool: '',
 }
 
 /** Returns the `--help` flag for the command whose full name is `path`. */
 export function helpFlag(path: string): FlagSpec {
-  return { name: 'help', short: 'h', type: 'truth', help: `help for ${path.split(' ').at(-1) ?? ''}` }
+  return { name: 'help', short: 'h', type: 'bool', help: `help for ${path.split(' ').at(-1) ?? ''}` }
 }
 
 export function sortedFlags(flags: readonly FlagSpec[]): readonly FlagSpec[] {

@@ -84,7 +84,7 @@ function flagRows(flags: readonly FlagSpec[]): string {
     sortedFlags(flags).map((flag) => {
       const { type, defaultValue, help } = flag
       return [
-        `${formatFlagName(flag)}${type === 'truth' ? `[=${defaultValue ?? 'false'}]` : `=${defaultValue ?? ''}`}`,
+        `${formatFlagName(flag)}${type === 'bool' ? `[=${defaultValue ?? 'false'}]` : `=${defaultValue ?? ''}`}`,
         help,
       ]
     }),

@@ -27,7 +27,7 @@ import {
   type CommandIoResult,
 } from './program.ts'
 
-const boolFlag = (name: string, help: string): FlagSpec => ({ name, type: 'truth', help })
+const boolFlag = (name: string, help: string): FlagSpec => ({ name, type: 'bool', help })
 const intFlag = (name: string, help: string): FlagSpec => ({ name, type: 'int', defaultValue: '0', help })
 const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec => ({
   name,

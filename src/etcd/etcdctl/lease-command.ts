@@ -15,7 +15,7 @@ import {
 
 const ONCE: FlagSpec = {
   name: 'once',
-  type: 'truth',
+  type: 'bool',
   help: 'Resets the keep-alive time to its original value and exits immediately',
 }
 
@@ -39,7 +39,7 @@ export const LEASE_COMMAND: EtcdctlCommandSpec = {
     {
       use: 'lease timetolive <leaseID> [options]',
       short: 'Get lease information',
-      flags: [{ name: 'keys', type: 'truth', help: 'Get keys attached to this lease' }],
+      flags: [{ name: 'keys', type: 'bool', help: 'Get keys attached to this lease' }],
       run: leaseTimeToLive,
     },
   ],

@@ -24,7 +24,7 @@ export const COMPACTION_COMMAND: EtcdctlCommandSpec = {
   flags: [
     {
       name: 'physical',
-      type: 'truth',
+      type: 'bool',
       help: "'true' to wait for compaction to physically remove all old revisions",
     },
   ],

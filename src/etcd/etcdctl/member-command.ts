@@ -32,7 +32,7 @@ export const MEMBER_COMMAND: EtcdctlCommandSpec = {
       use: 'member add <memberName> [options]',
       short: 'Adds a member into the cluster',
       flags: [
-        { name: 'learner', type: 'truth', help: 'indicates if the new member is raft learner' },
+        { name: 'learner', type: 'bool', help: 'indicates if the new member is raft learner' },
         PEER_URLS,
       ],
       run: memberAdd,

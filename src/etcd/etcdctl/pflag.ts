@@ -7,7 +7,7 @@ import type { VersionRange } from '../../model/releases/releases.ts'
 export interface FlagSpec extends VersionRange {
   readonly name: string
   readonly short?: string
-  readonly type: 'text' | 'list' | 'truth' | 'int' | 'uint' | 'duration'
+  readonly type: 'text' | 'list' | 'bool' | 'int' | 'uint' | 'duration'
   /** The default value as the help prints it. A boolean flag defaults to false unless this is `true`. */
   readonly defaultValue?: string
   readonly help: string
@@ -50,7 +50,7 @@ export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[]):
       const spec = specs.find((flag) => flag.name === name)
       if (spec === undefined) return fail(name === 'help' ? HELP_REQUESTED_ERROR : `unknown flag: --${name}`)
       let value = equals < 0 ? null : word.slice(equals + 1)
-      if (value === null && spec.type === 'truth') value = 'true'
+      if (value === null && spec.type === 'bool') value = 'true'
       else if (value === null) {
         if (i + 1 >= argv.length) return fail(`flag needs an argument: --${name}`)
         value = argv[++i] ?? ''
@@ -90,7 +90,7 @@ function parseShorthands(
     let value: string
     let consumedNext = false
     if (rest.charAt(1) === '=' && rest.length > 2) value = rest.slice(2)
-    else if (spec.type === 'truth') value = 'true'
+    else if (spec.type === 'bool') value = 'true'
     else if (rest.length > 1) value = rest.slice(1)
     else if (next !== undefined) {
       value = next
@@ -99,7 +99,7 @@ function parseShorthands(
     const problem = validateFlagValue(spec, value)
     if (problem !== null) return `invalid argument ${goQuote(value)} for "${flagName(spec)}" flag: ${problem}`
     flags.set(spec.name, value)
-    if (spec.type !== 'truth' || rest.charAt(1) === '=') return { consumedNext }
+    if (spec.type !== 'bool' || rest.charAt(1) === '=') return { consumedNext }
     rest = rest.slice(1)
   }
   return { consumedNext: false }
@@ -126,7 +126,7 @@ export function validateFlagValue(spec: FlagSpec, value: string): string | null 
     case 'text':
     case 'list':
       return null
-    case 'truth':
+    case 'bool':
       if (TRUE_VALUES.includes(value) || FALSE_VALUES.includes(value)) return null
       return `strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`
     case 'int':

@@ -9,10 +9,10 @@ import type { CommandCoroutine } from './program.ts'
 const spanFlags = (action: 'grant' | 'revoke'): readonly FlagSpec[] => [
   {
     name: 'from-key',
-    type: 'truth',
+    type: 'bool',
     help: `${action} a permission of keys that are greater than or equal to the given key using byte compare`,
   },
-  { name: 'prefix', type: 'truth', help: `${action} a prefix permission` },
+  { name: 'prefix', type: 'bool', help: `${action} a prefix permission` },
 ]
 
 export const ROLE_COMMAND: EtcdctlCommandSpec = {

@@ -49,14 +49,14 @@ export function parseServerFlags(
     const word = argv[i] ?? ''
     const [, name, given] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? []
     if (name === undefined) return verifyError(valueForRelease(INVALID_FLAG_MESSAGE, release)(word))
-    const flagType = name === 'version' ? 'truth' : serverFlagType(name, release)
+    const flagType = name === 'version' ? 'bool' : serverFlagType(name, release)
     if (flagType === null) return usageError(`flag provided but not defined: -${name}`)
-    const value = given ?? (flagType === 'truth' ? 'true' : argv[++i])
+    const value = given ?? (flagType === 'bool' ? 'true' : argv[++i])
     if (value === undefined) return usageError(`flag needs an argument: -${name}`)
     const problem = validateServerFlagValue(name, value, flagType, release)
     if (problem !== null) {
       return usageError(
-        flagType === 'truth'
+        flagType === 'bool'
           ? `invalid boolean value ${goQuote(value)} for -${name}: ${problem}`
           : `invalid value ${goQuote(value)} for flag -${name}: ${problem}`,
       )
@@ -157,12 +157,12 @@ const STATES = ['new', 'existing']
 function validateServerFlagValue(
   name: string,
   value: string,
-  flagType: 'value' | 'truth',
+  flagType: 'value' | 'bool',
   release: ReleaseName,
 ): string | null {
   if (isObsoleteServerFlag(name)) return null
-  if (flagType === 'truth')
-    return validateFlagValue({ name, type: 'truth', help: '' }, value) === null ? null : 'parse error'
+  if (flagType === 'bool')
+    return validateFlagValue({ name, type: 'bool', help: '' }, value) === null ? null : 'parse error'
   if (name === 'initial-cluster-state') return STATES.includes(value) ? null : 'invalid value'
   if (name === 'feature-gates') return validateFeatureGates(value, release)
   if (name.endsWith('corrupt-check-time'))

@@ -125,15 +125,15 @@ export function listServerFlags(release: ReleaseName): readonly string[] {
 }
 
 /** Returns whether a server flag takes a value or is boolean, or null if the release has no such flag. */
-export function serverFlagType(name: string, release: ReleaseName): 'value' | 'truth' | null {
-  if (isObsoleteServerFlag(name)) return 'truth'
+export function serverFlagType(name: string, release: ReleaseName): 'value' | 'bool' | null {
+  if (isObsoleteServerFlag(name)) return 'bool'
   if (mayPredateServerFlag(name, release) && compareReleases(resolveRelease(release), '3.5.3') <= 0)
     return null
   for (const [since, until, names] of FLAGS) {
     if (!isInVersionRange({ since, until }, release)) continue
     const words = names.split(/\s+/)
     if (words.includes(name)) return 'value'
-    if (words.includes(`${name}?`)) return 'truth'
+    if (words.includes(`${name}?`)) return 'bool'
   }
   return null
 }

@@ -57,14 +57,14 @@ export const SNAPSHOT_RESTORE_FLAGS: readonly FlagSpec[] = [
   MMAP_SIZE_FLAG,
   {
     name: 'mark-compacted',
-    type: 'truth',
+    type: 'bool',
     help: 'Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)',
     since: '3.5',
   },
   stringFlag('name', `"${DEFAULT_NAME}"`, 'Human-readable name for this member'),
   {
     name: 'skip-hash-check',
-    type: 'truth',
+    type: 'bool',
     help: 'Ignore snapshot integrity hash value (required if copied from data directory)',
   },
   stringFlag('wal-dir', '""', 'Path to the WAL directory (use --data-dir if none given)'),

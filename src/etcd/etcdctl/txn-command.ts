@@ -32,7 +32,7 @@ export const TXN_COMMAND: EtcdctlCommandSpec = {
   use: 'txn [options]',
   short: 'Txn processes all the requests in one transaction',
   group: 'Key-value commands',
-  flags: [{ name: 'interactive', short: 'i', type: 'truth', help: 'Input transaction in interactive mode' }],
+  flags: [{ name: 'interactive', short: 'i', type: 'bool', help: 'Input transaction in interactive mode' }],
   run: txn,
   overrides: {
     '3.6': {

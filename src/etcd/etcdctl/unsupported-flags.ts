@@ -147,7 +147,7 @@ export function unsupportedFlagError(
   if (isObsoleteServerFlag(flag)) return null
   const name = stripExperimentalPrefix(flag)
   const isDefault =
-    serverFlagType(flag, release) === 'truth'
+    serverFlagType(flag, release) === 'bool'
       ? parseGoBool(value) === (DEFAULT_VALUES[name]?.[0] === 'true')
       : acceptedFlagValues(flag, release, times).includes(value)
   return isDefault ? null : `--${flag} is not simulated: ${unsupportedFlagReason(flag)}`

@@ -12,7 +12,7 @@ import {
 
 const INTERACTIVE: FlagSpec = {
   name: 'interactive',
-  type: 'truth',
+  type: 'bool',
   defaultValue: 'true',
   help: 'If true, read password from stdin instead of interactive terminal',
 }
@@ -35,7 +35,7 @@ export const USER_COMMAND: EtcdctlCommandSpec = {
         },
         {
           name: 'no-password',
-          type: 'truth',
+          type: 'bool',
           help: 'Create a user without password (CN based auth only)',
         },
       ],
@@ -45,7 +45,7 @@ export const USER_COMMAND: EtcdctlCommandSpec = {
     {
       use: 'user get <user name> [options]',
       short: 'Gets detailed information of a user',
-      flags: [{ name: 'detail', type: 'truth', help: 'Show permissions of roles granted to the user' }],
+      flags: [{ name: 'detail', type: 'bool', help: 'Show permissions of roles granted to the user' }],
       run: userGet,
     },
     {

@@ -32,12 +32,12 @@ export const WATCH_COMMAND: EtcdctlCommandSpec = {
   short: 'Watches events stream on keys or prefixes',
   group: 'Key-value commands',
   flags: [
-    { name: 'interactive', short: 'i', type: 'truth', help: 'Interactive mode' },
-    { name: 'prefix', type: 'truth', help: 'Watch on a prefix if prefix is set' },
-    { name: 'prev-kv', type: 'truth', help: 'get the previous key-value pair before the event happens' },
+    { name: 'interactive', short: 'i', type: 'bool', help: 'Interactive mode' },
+    { name: 'prefix', type: 'bool', help: 'Watch on a prefix if prefix is set' },
+    { name: 'prev-kv', type: 'bool', help: 'get the previous key-value pair before the event happens' },
     {
       name: 'progress-notify',
-      type: 'truth',
+      type: 'bool',
       help: 'get periodic watch progress notification from server',
       since: '3.5',
     },

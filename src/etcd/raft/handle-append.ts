@@ -30,7 +30,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
   )
   // Only an entry at or before `prev`, with a term no higher than prev's, can match the leader's log.
   const hint = r.log.findConflictByTerm(Math.min(m.index, r.log.lastIndex()), m.logTerm)
-  r.journal.emit({ kind: 'append-refused', leader: m.from, prev, ownTerm, hint })
+  r.journal.emit({ kind: 'append-rejected', leader: m.from, prev, ownTerm, hint })
   r.send(
     createRaftMessage('MsgAppResp', {
       to: m.from,

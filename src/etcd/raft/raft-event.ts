@@ -127,7 +127,7 @@ export type RaftEvent =
     }
   /** The follower rejected a MsgApp. `ownTerm` is the term of its entry at `prev.index`, or 0 if it has none. */
   | {
-      readonly kind: 'append-refused'
+      readonly kind: 'append-rejected'
       readonly leader: Id64
       readonly prev: TermAndIndex
       readonly ownTerm: number

@@ -304,9 +304,9 @@ describe('election events', () => {
     c.nodes[2]!.step(
       createRaftMessage('MsgApp', { from: IDS[1]!, to: IDS[2]!, term: 2, logTerm: 2, index: 9, entries: [] }),
     )
-    expect(only(c.nodes[2]!.drainEvents(), 'append-refused')).toEqual([
+    expect(only(c.nodes[2]!.drainEvents(), 'append-rejected')).toEqual([
       {
-        kind: 'append-refused',
+        kind: 'append-rejected',
         leader: IDS[1],
         prev: { term: 2, index: 9 },
         ownTerm: 0,

@@ -52,7 +52,7 @@ export function updateLeaderAndCommit(
   if (softState.lead === server.lead) return
   const wasLeader = server.isLeader
   server.lead = softState.lead
-  host.event({ kind: 'believed', lead: server.lead })
+  host.event({ kind: 'server-lead', lead: server.lead })
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
   updateWatchNoLeaderTimer(server, host)
   if (server.lead !== ID_NONE) completeLeaderMoves(server, host)

@@ -101,10 +101,10 @@ export type ServerTraceEvent =
     >
   | Unstamped<'applied' | 'read-index' | 'read-served' | 'rows-compacted' | 'leaf-split' | 'watch-notified'>
   | Unstamped<'proposed', 'lead'>
-  | (Unstamped<'believed', 'lead'> & { readonly lead: Id64 })
+  | (Unstamped<'server-lead', 'lead'> & { readonly lead: Id64 })
   | (Unstamped<'snapshot-sent', 'to'> & { readonly to: Id64 })
   | (Unstamped<'snapshot-received', 'from'> & { readonly from: Id64 })
-  | (Unstamped<'member-refused', 'subject' | 'connected' | 'missing'> & {
+  | (Unstamped<'member-change-rejected', 'subject' | 'connected' | 'missing'> & {
       readonly connected: readonly Id64[]
       readonly missing: readonly Id64[]
     })

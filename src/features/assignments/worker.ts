@@ -18,7 +18,7 @@ declare module '../../model/protocol/queries.ts' {
     /** Plays the model solution of a page. The response is null if it has none. */
     'play-solution': {
       request: { text: string; seed: number }
-      response: { recording: Recording; way: AssignmentSolutionSummary } | null
+      response: { recording: Recording; summary: AssignmentSolutionSummary } | null
     }
     /** Summarizes how a user worked through an assignment. `given` is the number of inputs that belong to its setup. */
     'summarize-attempt': {

@@ -7,8 +7,8 @@ import type { StorageEventKind } from '../events/storage-topics.ts'
 import type { TraceEventOf } from '../events/trace.ts'
 
 /**
- * A statement that the UI can make about a run, as data. Text is rendered from the claim alone (`i18n/say`,
- * `i18n/why`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
+ * A statement that the UI can make about a run, as data. Text is rendered from the claim alone (in
+ * `src/web/i18n`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
  * compiler requires both.
  */
 export type Claim = EventClaim | ClusterStateClaim
@@ -48,7 +48,7 @@ export type ClusterStateClaim =
   | { readonly kind: 'timer-restarted'; readonly member: Name }
   /** The range of entries that a leader had appended but not committed when it stepped down. */
   | {
-      readonly kind: 'left-open'
+      readonly kind: 'uncommitted-entries'
       readonly member: Name
       readonly from: number
       readonly to: number
@@ -66,17 +66,17 @@ export type ClusterStateClaim =
   | { readonly kind: 'handover'; readonly to: Name; readonly match: number; readonly last: number }
   | { readonly kind: 'read-waits'; readonly member: Name; readonly applied: number }
   /** The member's Raft loop is blocked on an fsync that takes longer than a tick, so it misses ticks. */
-  | { readonly kind: 'loop-stuck'; readonly member: Name }
+  | { readonly kind: 'blocked-on-disk'; readonly member: Name }
   /** The member still believes it is leader, although `by` is leader in a later term. */
   | { readonly kind: 'replaced'; readonly member: Name; readonly by: Name; readonly term: number }
   /** The speed of the member's clock in percent, if it is not 100. */
-  | { readonly kind: 'own-clock'; readonly member: Name; readonly percent: number }
+  | { readonly kind: 'clock-skew'; readonly member: Name; readonly percent: number }
   /**
    * The member forwarded a write to `to`, and `lost` says whether that message was dropped. If `to` is null, it knew no
    * leader and held the write.
    */
   | {
-      readonly kind: 'passed-on'
+      readonly kind: 'forwarded-write'
       readonly request: number
       readonly member: Name
       readonly to: Name | null
@@ -107,7 +107,7 @@ export interface EntryReplicationStatus extends TermAndIndex {
   /** The number of running voters that the leader can reach, including itself. */
   readonly reachable: number
   /**
-   * For fate `struck`, the leader whose entry was committed instead. For `rivalled` and `lost`, the leader that lacks
+   * For fate `superseded`, the leader whose entry was committed instead. For `contested` and `lost`, the leader that lacks
    * the entry. Otherwise null.
    */
   readonly other: { readonly leader: Name | null; readonly term: number } | null
@@ -124,30 +124,30 @@ export interface JointHalfTally {
 /**
  * Whether a log entry is committed, and if not, why.
  *
- * Final: `committed`, and `struck` (another entry was committed at its index). `lost` (committed, but missing from the
+ * Final: `committed`, and `superseded` (another entry was committed at its index). `lost` (committed, but missing from the
  * current committed log) only occurs with a disabled rule or a damaged disk.
  *
  * Pending:
  * - `counting`: persisted by too few voters.
- * - `unheard`: persisted by a quorum, but the leader does not know yet.
+ * - `awaiting-acks`: persisted by a quorum, but the leader does not know yet.
  * - `old-term`: a later leader has it but may not commit it by counting replicas (§5.4.2).
- * - `outrun`: the leader has a quorum, but some match indexes exceed its log, which only happens after data loss.
- * - `rivalled`: a later leader lacks it.
+ * - `match-beyond-log`: the leader has a quorum, but some match indexes exceed its log, which only happens after data loss.
+ * - `contested`: a later leader lacks it.
  * - `leaderless`: no current leader has it.
  */
 export type EntryCommitStatus =
   | 'committed'
-  | 'struck'
+  | 'superseded'
   | 'lost'
   | 'counting'
-  | 'unheard'
-  | 'outrun'
+  | 'awaiting-acks'
+  | 'match-beyond-log'
   | 'old-term'
-  | 'rivalled'
+  | 'contested'
   | 'leaderless'
 
 /** The cluster's status while there is no event to narrate: which member is leader, or why there is none. */
-export type IdleClusterStatus = { readonly kind: 'calm' } & (
+export type IdleClusterStatus = { readonly kind: 'idle' } & (
   | {
       readonly state: 'no-quorum'
       readonly running: number
@@ -182,7 +182,7 @@ export type IdleClusterStatus = { readonly kind: 'calm' } & (
    * itself; in a joint configuration, those of the half that falls short.
    */
   | {
-      readonly state: 'lonely'
+      readonly state: 'isolated-leader'
       readonly leader: Name
       readonly term: number
       readonly followers: number
@@ -238,9 +238,9 @@ export interface UnansweredWriteStatus extends TermAndIndex {
 
 /** The eventual outcome of a client's write: committed at `revision`, or replaced by another committed entry. */
 export interface WriteOutcome extends TermAndIndex {
-  readonly kind: 'came'
+  readonly kind: 'write-outcome'
   readonly request: number
-  readonly outcome: 'committed' | 'struck'
+  readonly outcome: 'committed' | 'superseded'
   /** The revision that the write created, or 0 if it changed no key. */
   readonly revision: number
   /** The leader that appended the entry now at this index, followed by its term. */

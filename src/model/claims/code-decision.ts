@@ -58,7 +58,7 @@ export const DECISION_SOURCE_LINES = {
   'connected-to-add': {
     file: 'server/membership/reconfig-check.ts',
     from: 'export function validateMemberAdd',
-    line: 'return refusal ?? (connected(',
+    line: 'return rejection ?? (connected(',
   },
   'started-to-remove': {
     file: 'server/membership/reconfig-check.ts',

@@ -4,7 +4,7 @@ import type { SimMicros } from '../position.ts'
 
 /** A milestone used to compare two runs: a campaign, an election win, a commit or a client response. */
 export type RunMilestone = { readonly at: SimMicros } & (
-  | { readonly kind: 'stands'; readonly member: Name; readonly term: number }
+  | { readonly kind: 'campaigns'; readonly member: Name; readonly term: number }
   | { readonly kind: 'leads'; readonly member: Name; readonly term: number }
   /** An entry was committed, recorded when the first member learned of it. */
   | { readonly kind: 'committed'; readonly index: number; readonly term: number }

@@ -120,7 +120,7 @@ export const WHY_CARD_RULES = {
     code: 'raft/quorum/joint.go; raft/confchange',
   },
   handover: { thesis: '§3.10', code: 'raft/raft.go stepLeader (MsgTransferLeader)' },
-  'told-to-campaign': { thesis: '§3.10, §4.2.3', code: 'raft/raft.go campaign (campaignTransfer)' },
+  'transfer-campaign': { thesis: '§3.10, §4.2.3', code: 'raft/raft.go campaign (campaignTransfer)' },
   probe: { raft: '§5.3', thesis: '§10.2.1', code: 'raft/tracker/progress.go' },
   replicate: { raft: '§5.3', thesis: '§10.2.1', code: 'raft/tracker/progress.go' },
   snapshot: { raft: '§7', code: 'raft/raft.go maybeSendAppend' },

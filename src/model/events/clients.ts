@@ -103,7 +103,7 @@ export const CLIENT_EVENT_SPECS = {
     priority: ({ outcome }) => (outcome === 'appended' ? null : 'other'),
     why: { when: ({ outcome }) => outcome === 'waiting', scene: 'two-data-centers' },
   },
-  'proposal-dropped': { hashed: null, display: 'captioned', priority: 'refusal' },
+  'proposal-dropped': { hashed: null, display: 'captioned', priority: 'rejection' },
   'read-index': {
     hashed: null,
     display: 'captioned',

@@ -27,7 +27,7 @@ export type ElectionEvent =
    * The member's etcd server caught up with Raft's view of the leader. Status, metrics and leases use the server's
    * view.
    */
-  | { readonly kind: 'believed'; readonly member: Name; readonly lead: Name | null }
+  | { readonly kind: 'server-lead'; readonly member: Name; readonly lead: Name | null }
   /**
    * A member starts a campaign. If `joint`, it needs a majority of both halves, and `quorum` and `voters` describe the
    * incoming half.
@@ -117,7 +117,7 @@ export const ELECTION_EVENT_SPECS = {
   },
   term: { hashed: ['member', 'to'], display: 'drawn' },
   lead: { hashed: ['member', 'lead', 'term'], display: 'drawn' },
-  believed: { hashed: null, display: 'drawn', isListed: () => false },
+  'server-lead': { hashed: null, display: 'drawn', isListed: () => false },
   campaign: {
     hashed: null,
     display: 'captioned',
@@ -127,7 +127,7 @@ export const ELECTION_EVENT_SPECS = {
   vote: {
     hashed: ['member', 'candidate', 'term', 'pre', 'granted'],
     display: 'captioned',
-    priority: ({ granted }) => (granted ? 'other' : 'refusal'),
+    priority: ({ granted }) => (granted ? 'other' : 'rejection'),
     why: { scene: ({ reason }) => (reason === null ? 'majority-overlap' : SCENE_BY_VOTE_REJECTION[reason]) },
   },
   tally: { hashed: null, display: 'drawn' },

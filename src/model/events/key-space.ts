@@ -67,7 +67,7 @@ export const KEY_SPACE_EVENT_SPECS = {
   alarm: {
     hashed: null,
     display: 'notable',
-    priority: 'refusal',
+    priority: 'rejection',
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'space-quota' },
     mark: { icon: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },
   },

@@ -37,7 +37,7 @@ export type MembershipEvent =
    * got the request, with the numbers that its check used.
    */
   | {
-      readonly kind: 'member-refused'
+      readonly kind: 'member-change-rejected'
       readonly member: Name
       readonly request: number
       readonly what: MembershipRequest
@@ -93,10 +93,10 @@ export const MEMBERSHIP_EVENT_SPECS = {
     why: { scene: ({ change }) => SCENE_BY_CHANGE[change] },
   },
   joint: { hashed: null, display: 'captioned', priority: 'action', why: { scene: null } },
-  'member-refused': {
+  'member-change-rejected': {
     hashed: null,
     display: 'captioned',
-    priority: 'refusal',
+    priority: 'rejection',
     why: { scene: ({ reason }) => SCENE_BY_ERROR[reason] },
   },
 } satisfies TraceEventSpecTable<MembershipEvent>

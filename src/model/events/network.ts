@@ -71,7 +71,8 @@ export const NETWORK_EVENT_SPECS = {
   dropped: {
     hashed: ['msg'],
     display: 'captioned',
-    priority: ({ why }) => (why === 'reader' || why === 'stranger' || why === 'address' ? 'action' : null),
+    priority: ({ why }) =>
+      why === 'user' || why === 'cluster-mismatch' || why === 'address' ? 'action' : null,
     isListed: isNotHeartbeat,
   },
 } satisfies TraceEventSpecTable<NetworkEvent>

@@ -28,7 +28,7 @@ export type ReplicationEvent =
       readonly entries: readonly EntrySummary[]
     }
   | {
-      readonly kind: 'append-refused'
+      readonly kind: 'append-rejected'
       readonly member: Name
       readonly leader: Name
       readonly prev: TermAndIndex
@@ -113,7 +113,7 @@ export const REPLICATION_EVENT_SPECS = {
     priority: 'change',
     why: { scene: 'log-truncation' },
   },
-  'append-refused': {
+  'append-rejected': {
     hashed: null,
     display: 'captioned',
     // A rejected append is only part of the search for the conflict point, so the resulting truncation ranks higher.

@@ -14,7 +14,7 @@ export type RunLevelEvent =
     }
   | {
       readonly kind: 'violation'
-      readonly claim: string
+      readonly invariant: string
       readonly members: readonly Name[]
       readonly index: number
       readonly term: number

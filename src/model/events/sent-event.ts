@@ -3,10 +3,10 @@ import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 
 /**
- * Why a message was dropped: a `cut` link, random `loss`, a receiver that is `down`, the user (`reader`), a receiver
- * in another cluster (`stranger`), or two members that both listen elsewhere than the other expects (`address`).
+ * Why a message was dropped: a `cut` link, random `loss`, a receiver that is `down`, the `user`, a receiver
+ * in another cluster (`cluster-mismatch`), or two members that both listen elsewhere than the other expects (`address`).
  */
-export type MessageDropReason = 'cut' | 'loss' | 'down' | 'reader' | 'stranger' | 'address'
+export type MessageDropReason = 'cut' | 'loss' | 'down' | 'user' | 'cluster-mismatch' | 'address'
 
 /** The type of an in-flight message: a Raft message between members, or a client request or reply. */
 export type FlightMessageType = MessageType | 'ClientRequest' | 'ClientReply'

@@ -67,18 +67,18 @@ export function getEntryReplicationStatus(
     if (settled?.term === term) return ['committed', null]
     const lost = findLostEntryRange(committed, index, term)
     if (lost !== null) return ['lost', lost.by]
-    if (settled !== null) return ['struck', { leader: settled.leader, term: settled.term }]
+    if (settled !== null) return ['superseded', { leader: settled.leader, term: settled.term }]
     const [top] = leaders
     if (top !== undefined && top !== leader && top.term > Math.max(term, leader?.term ?? 0))
-      return ['rivalled', { leader: top.name, term: top.term }]
+      return ['contested', { leader: top.name, term: top.term }]
     if (leader === null) return ['leaderless', null]
     if (leader.term > term) return ['old-term', null]
     // Compare with the durable index: the leader's log may have grown since, but it recounts only once that is on disk.
-    const isOutrun = leader.progress?.some(({ match }) => match > leader.durable) === true
+    const isMatchBeyondLog = leader.progress?.some(({ match }) => match > leader.durable) === true
     const isEnough = ({ names, quorum: needed }: { names: readonly Name[]; quorum: number }): boolean =>
       counted.filter((name) => names.includes(name)).length >= needed
-    if (isOutrun && deciding.every(isEnough)) return ['outrun', null]
-    return [halves.every(({ held, quorum: needed }) => held >= needed) ? 'unheard' : 'counting', null]
+    if (isMatchBeyondLog && deciding.every(isEnough)) return ['match-beyond-log', null]
+    return [halves.every(({ held, quorum: needed }) => held >= needed) ? 'awaiting-acks' : 'counting', null]
   }
 }
 

@@ -10,7 +10,7 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
   const down = findShortfall(world, (names) => running.filter(({ name }) => names.includes(name)).length)
   if (down !== null) {
     const { counted, ...rest } = down
-    return { kind: 'calm', state: 'no-quorum', running: counted, ...rest }
+    return { kind: 'idle', state: 'no-quorum', running: counted, ...rest }
   }
   const { leader } = world.cluster
   // Use the leader's own term, since another member may have moved to a later one.
@@ -26,7 +26,7 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
     const alone = findShortfall(world, (names) => followers.filter(({ name }) => names.includes(name)).length)
     if (alone !== null) {
       const { counted, ...rest } = alone
-      return { kind: 'calm', state: 'lonely', leader, term, followers: counted, ...rest }
+      return { kind: 'idle', state: 'isolated-leader', leader, term, followers: counted, ...rest }
     }
   }
   const voters = running.filter(({ isVoter }) => isVoter)
@@ -40,7 +40,7 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
   const [own] = first?.voterSets ?? []
   if (leader === null && first !== undefined && own !== undefined && voters.every(isShort))
     return {
-      kind: 'calm',
+      kind: 'idle',
       state: 'outdated-list',
       member: first.name,
       voters: own.names.length,
@@ -49,14 +49,14 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
   const apart = findShortfall(world, (names) => largestConnectedGroup(names, world).length)
   if (apart !== null) {
     const { counted, ...rest } = apart
-    return { kind: 'calm', state: 'apart', together: counted, ...rest }
+    return { kind: 'idle', state: 'apart', together: counted, ...rest }
   }
   if (leader !== null) {
     if (leading !== undefined && isBlockedOnFsync(leading))
-      return { kind: 'calm', state: 'stuck', leader, term }
+      return { kind: 'idle', state: 'stuck', leader, term }
     const staleLeaders = world.members.filter((one) => one.believesItLeads && one !== leading)
     return {
-      kind: 'calm',
+      kind: 'idle',
       state: 'led',
       leader,
       term,
@@ -65,8 +65,8 @@ export function getIdleClusterStatus(world: World): IdleClusterStatus {
   }
   const candidates = running.filter(({ ballots }) => ballots !== null).map(({ name }) => name)
   return candidates.length > 0
-    ? { kind: 'calm', state: 'asked', candidates }
-    : { kind: 'calm', state: 'waiting', stuck: running.filter(isBlockedOnFsync).map(({ name }) => name) }
+    ? { kind: 'idle', state: 'asked', candidates }
+    : { kind: 'idle', state: 'waiting', stuck: running.filter(isBlockedOnFsync).map(({ name }) => name) }
 }
 
 /** Returns whether a member's Raft loop is blocked on an fsync that takes longer than a tick. */

@@ -81,7 +81,7 @@ export function tallyVotersWithEntry(
   { index, term, fate, leader, counted, holders }: EntryReplicationStatus,
   world: World,
 ): readonly VoterTally[] {
-  const counts = leader !== null && !['committed', 'struck', 'lost'].includes(fate)
+  const counts = leader !== null && !['committed', 'superseded', 'lost'].includes(fate)
   const acked = counts ? counted : holders
   return tallyEachHalf(world, { of: 'disks', by: counts ? leader : null, term, index }, (name) =>
     acked.includes(name)
@@ -107,7 +107,7 @@ export function tallyRunningVoters(world: World): readonly VoterTally[] {
  * last.
  */
 export function tallyVotersForRejectedReconfig(
-  event: TraceEventOf<'member-refused'>,
+  event: TraceEventOf<'member-change-rejected'>,
   { world }: WhyCardInputs,
 ): readonly VoterTally[] {
   const { member, what, subject, connected, missing, quorum } = event

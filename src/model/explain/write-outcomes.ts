@@ -105,11 +105,11 @@ export class WriteOutcomeIndex {
       one !== undefined && one.term !== (findCommittedEntryRange(committed, one.index)?.term ?? one.term)
     if (run.term === term && [made, this.revisions[position - 1]].some(isOfAnother)) return null
     return {
-      kind: 'came',
+      kind: 'write-outcome',
       request,
       index,
       term,
-      outcome: run.term === term ? 'committed' : 'struck',
+      outcome: run.term === term ? 'committed' : 'superseded',
       revision: made.revision === this.revisions[position - 1]?.revision ? 0 : made.revision,
       leader: run.leader,
       leaderTerm: run.term,

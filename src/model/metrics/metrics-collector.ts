@@ -74,7 +74,7 @@ export class MetricsCollector {
         return
       case 'input':
         return this.trips.observeInput(event.input)
-      case 'believed':
+      case 'server-lead':
         return this.change(event.member, ({ lead, leaderChanges }) => ({
           lead: event.lead,
           leaderChanges: event.lead === null || event.lead === lead ? leaderChanges : leaderChanges + 1,
@@ -144,7 +144,7 @@ export class MetricsCollector {
   /** Counts a send failure if the peer was unreachable. Random packet loss does not count, because TCP retransmits. */
   private dropped({ type, from, to, why }: TraceEventOf<'dropped'>): void {
     if (type === 'ClientRequest' || type === 'ClientReply') return
-    if (why === 'down' || why === 'cut' || why === 'stranger' || why === 'address')
+    if (why === 'down' || why === 'cut' || why === 'cluster-mismatch' || why === 'address')
       this.peer(from, to, ({ sentFailures }) => ({ sentFailures: (sentFailures ?? 0) + 1 }))
   }
 

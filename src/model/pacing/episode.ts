@@ -4,7 +4,7 @@ import type { Pos, SimMicros } from '../position.ts'
 
 export type SlowMotionEpisodeKind =
   | 'election'
-  | 'refusal'
+  | 'rejection'
   | 'write'
   | 'truncation'
   | 'step-down'

@@ -60,7 +60,7 @@ const MAX_OCCURRENCES = 3
 const KEY_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set<CaptionPriority>([
   'violation',
   'action',
-  'refusal',
+  'rejection',
   'election',
   'change',
 ])
@@ -128,7 +128,7 @@ export class KeyEventTracker {
         return !event.granted && !this.counts.has('vote') && this.isCampaigning(event)
           ? decision('vote', 1200)
           : null
-      case 'append-refused':
+      case 'append-rejected':
         // A new member has an empty log, so its catch-up always starts with a rejection.
         return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 3500)
       case 'progress':
@@ -137,7 +137,7 @@ export class KeyEventTracker {
           : null
       case 'truncated':
         return decision(event.kind, 3500)
-      case 'member-refused':
+      case 'member-change-rejected':
         return decision(event.kind, 6000)
       case 'committed':
         return event.leads &&
@@ -197,7 +197,7 @@ export class KeyEventTracker {
       case 'committed':
         for (const index of this.watchedEntries) if (index <= event.to) this.watchedEntries.delete(index)
         return
-      case 'append-refused':
+      case 'append-rejected':
         if (event.hint.index === 0) this.newcomers.add(event.member)
         return
       case 'progress':

@@ -26,5 +26,5 @@ export function decodeRecording(text: string): Result<Recording, UrlError> {
     return err(BROKEN)
   }
   const recording = parseRecording(value)
-  return recording.ok ? recording : err({ is: 'words', text: recording.error })
+  return recording.ok ? recording : err({ is: 'message', text: recording.error })
 }

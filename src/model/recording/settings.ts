@@ -195,8 +195,8 @@ export function validateClusterConfig(config: ClusterConfig): string | null {
     return `a cluster must have 1 to 9 members, not ${members.length}`
   const names = new Set(members.map(({ name }) => name))
   if (names.size < members.length) return 'two members of initialCluster have the same name'
-  const misfit = validateGivenLogs(config)
-  if (misfit !== null) return misfit
+  const logsError = validateGivenLogs(config)
+  if (logsError !== null) return logsError
   // Figure 7 has a row named "leader".
   const wrong = members.find(({ name }) => !isValidMemberName(name) && config.logs === undefined)
   if (wrong !== undefined) return `"${wrong.name}" is not a valid member name`

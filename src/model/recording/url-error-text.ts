@@ -16,7 +16,7 @@ export function formatUrlError(p: UrlError): string {
     case 'too-late':
       return 'a run lasts at most one hour (3600s).'
     case 'no-speed':
-      return 'expected "director" or a number from 0.001 to 100.'
+      return 'expected "auto" or a number from 0.001 to 100.'
     case 'no-selection':
       return 'it does not name anything selectable.'
     case 'no-stage':
@@ -25,7 +25,7 @@ export function formatUrlError(p: UrlError): string {
       return 'This link is broken: it does not contain a valid recording, and may have been truncated.'
     case 'large-link':
       return 'This link is too large: its content exceeds 1 MB.'
-    case 'words':
+    case 'message':
       return p.text.endsWith('.') ? p.text : `${p.text}.`
   }
 }

@@ -94,7 +94,7 @@ export function formatUserError(r: UserError): string {
     case 'several':
       return r.all.map(formatUserError).join(' ')
     case 'etcd':
-    case 'words':
+    case 'message':
       return r.text
     default:
       return PLAIN_MESSAGES[r.why]

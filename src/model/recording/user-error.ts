@@ -93,7 +93,7 @@ export type UrlError =
         | 'large-link'
     }
   /** A free-form message from the parser that read the value. */
-  | { readonly is: 'words'; readonly text: string }
+  | { readonly is: 'message'; readonly text: string }
 
 type PlainWorkerErrorCode =
   | 'no-run'
@@ -112,12 +112,12 @@ type PlainPageErrorCode = 'no-key' | 'nobody-runs' | 'act-locked' | 'seek-locked
 /** The error codes that carry no additional data. */
 export type DatalessErrorCode = PlainActionErrorCode | PlainWorkerErrorCode | PlainPageErrorCode
 
-/** An error to show to the user. The `words` variant carries a free-form English message. */
+/** An error to show to the user. The `message` variant carries a free-form English message. */
 export type UserError =
   | InputRejection
   | WorkerError
   | PageError
-  | { readonly why: 'words'; readonly text: string }
+  | { readonly why: 'message'; readonly text: string }
 
 /** Returns whether an error only warns that a link now plays differently. The run is loaded anyway. */
 export function isReplayMismatch({ why }: UserError): boolean {

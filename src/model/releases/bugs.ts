@@ -21,7 +21,7 @@ export interface EtcdBug {
   readonly remains?: { readonly issue: number; readonly releases: string }
 }
 
-/** The name of an invariant checked in `engine/sim/checkers`. */
+/** The name of an invariant checked in `src/sim/cluster/checkers`. */
 type InvariantName =
   | 'linearizability'
   | 'durability-of-acknowledged-writes'

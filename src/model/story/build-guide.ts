@@ -14,7 +14,7 @@ export function buildGuide(lang: Lang, pages: ReadonlyMap<string, string>): Guid
   for (const block of blocksOf(pages.get(INDEX_PAGE) ?? '')) {
     const group = groups.at(-1)
     if (block.kind === 'heading') groups.push({ title: proseToText(block.prose), about: '', links: [] })
-    else if (block.kind === 'say' && group !== undefined) group.about = proseToText(block.prose)
+    else if (block.kind === 'paragraph' && group !== undefined) group.about = proseToText(block.prose)
     else group?.links.push(...linksIn([block]))
   }
   const listed = new Set(groups.flatMap(({ links }) => links.map(({ name }) => name)))
@@ -33,7 +33,9 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
       0,
       blocks.findIndex(({ kind }) => kind === 'list'),
     ) ?? []
-  const about = before.flatMap((block) => (block.kind === 'say' ? [proseToText(block.prose)] : [])).join(' ')
+  const about = before
+    .flatMap((block) => (block.kind === 'paragraph' ? [proseToText(block.prose)] : []))
+    .join(' ')
   return { name, title: title.replaceAll('`', ''), search, next, text, links, about }
 }
 
@@ -52,5 +54,5 @@ function linkOf({ prose, blocks }: StoryListItem): readonly GuideLink[] {
   const annotation = proseToText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
   const minutes = Number(/^(\d+) ?\p{L}+/u.exec(annotation)?.[1] ?? 0)
   const [below] = blocks
-  return [{ name, annotation, minutes, below: below?.kind === 'say' ? below.prose : null }]
+  return [{ name, annotation, minutes, below: below?.kind === 'paragraph' ? below.prose : null }]
 }

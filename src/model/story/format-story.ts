@@ -1,5 +1,5 @@
 /** The maximum lengths of user-written text in a generated page. */
-export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, words: 200, goal: 500 } as const
+export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, paragraph: 200, goal: 500 } as const
 
 /** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text. */
 export interface GeneratedStep {

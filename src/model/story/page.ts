@@ -1,10 +1,10 @@
 import type { Lang } from '../../base/lang.ts'
 
 /**
- * An inline span of text on a story page. A `place` span is a placeholder such as `{leader}`, filled in from the run.
+ * An inline span of text on a story page. A `placeholder` span is a placeholder such as `{leader}`, filled in from the run.
  */
 export interface ProseSpan {
-  readonly kind: 'text' | 'code' | 'place'
+  readonly kind: 'text' | 'code' | 'placeholder'
   readonly text: string
   readonly strong: boolean
   /** The link target, or null if the span is not a link. */
@@ -50,7 +50,7 @@ export interface StoryListBlock {
 export type StoryMarkdownBlock =
   | LabBlock
   | StoryListBlock
-  | { readonly kind: 'say'; readonly line: number; readonly prose: StoryProse }
+  | { readonly kind: 'paragraph'; readonly line: number; readonly prose: StoryProse }
   | { readonly kind: 'heading'; readonly line: number; readonly depth: number; readonly prose: StoryProse }
   /** A code block in any language other than `lab`. */
   | { readonly kind: 'code'; readonly line: number; readonly text: string }
@@ -99,5 +99,5 @@ export class StorySyntaxError extends Error {
 
 /** Converts prose to plain text, leaving placeholders unfilled in braces. */
 export function proseToText(prose: StoryProse): string {
-  return prose.map(({ kind, text }) => (kind === 'place' ? `{${text}}` : text)).join('')
+  return prose.map(({ kind, text }) => (kind === 'placeholder' ? `{${text}}` : text)).join('')
 }

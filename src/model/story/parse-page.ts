@@ -106,7 +106,7 @@ function blockOf(token: Token, line: number): StoryMarkdownBlock | null {
       }
     case 'paragraph':
     case 'text':
-      return { kind: 'say', line, prose: parseProse(token.tokens ?? [token]) }
+      return { kind: 'paragraph', line, prose: parseProse(token.tokens ?? [token]) }
     case 'html':
       if (/^<!--/.test(token.raw)) return null
       return { kind: 'code', line, text: token.raw.trim() }
@@ -137,8 +137,9 @@ function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly Sto
     const itemLine = line
     line += newlinesIn(item.raw)
     const [firstBlock, ...blocks] = blocksOf(item.tokens, itemLine)
-    const prose = firstBlock?.kind === 'say' ? firstBlock.prose : []
-    const rest = firstBlock === undefined || firstBlock.kind === 'say' ? blocks : [firstBlock, ...blocks]
+    const prose = firstBlock?.kind === 'paragraph' ? firstBlock.prose : []
+    const rest =
+      firstBlock === undefined || firstBlock.kind === 'paragraph' ? blocks : [firstBlock, ...blocks]
     return { line: itemLine, right: item.task ? item.checked === true : null, prose, blocks: rest }
   })
   const [answer] = read

@@ -76,7 +76,7 @@ function splitPlaceholders(span: ProseSpan): readonly ProseSpan[] {
     .filter((text) => text !== '')
     .map((text) =>
       text.startsWith('{') && text.endsWith('}')
-        ? { ...span, kind: 'place', text: text.slice(1, -1).trim() }
+        ? { ...span, kind: 'placeholder', text: text.slice(1, -1).trim() }
         : { ...span, text },
     )
 }

@@ -237,7 +237,7 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
     example: 'n1 refuses a member change',
     instant: true,
     test: () => (context, one) =>
-      happenedSinceLastStoryStep(context, 'member-refused', ({ member }) => member === one.name),
+      happenedSinceLastStoryStep(context, 'member-change-rejected', ({ member }) => member === one.name),
   },
   {
     singular: 'gets a snapshot',

@@ -18,7 +18,7 @@ export interface SideBySideRun {
 
 export type RunDifference =
   | {
-      readonly kind: 'told'
+      readonly kind: 'client-outcome'
       readonly client: Name
       readonly command: string
       readonly is: ComparedValuePair<ClientOutput>

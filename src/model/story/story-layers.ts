@@ -60,7 +60,7 @@ export function getCaptionDetailLevel({ layers, explains }: CaptionLayers): Stag
     layers,
     // Heartbeats move, so they carry their own label.
     named: explains === 'heartbeat' ? explains : null,
-    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'abreast',
+    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
     ...annotation,
   }
 }

@@ -49,7 +49,7 @@ export interface PlayedStoryCaption extends CaptionLayers {
   /** The index into the story's `runs`. */
   readonly run: number
   readonly pos: Pos
-  readonly say: StoryProse
+  readonly headline: StoryProse
   readonly note: StoryProse | null
   /** Additional paragraphs, for reading only. */
   readonly more: readonly StoryProse[]

@@ -24,13 +24,13 @@ export function buildViolationRepros(
   violations: readonly InvariantViolation[],
 ): readonly FuzzViolation[] {
   let last: FailingScript | null = null
-  return violations.map(({ claim, at }) => {
+  return violations.map(({ invariant, at }) => {
     const reused =
-      last && playUntilViolation(seed, last.script, claim, posAtEndOfInstant(last.at + LEAD_TIME))
-    const minimized = reused ?? shrinkFailureToLabScript(recording, claim, at)
+      last && playUntilViolation(seed, last.script, invariant, posAtEndOfInstant(last.at + LEAD_TIME))
+    const minimized = reused ?? shrinkFailureToLabScript(recording, invariant, at)
     last = minimized ?? last
     const [run, violatedAt] = minimized === null ? [recording, at] : [minimized.recording, minimized.at]
     const link = `#${formatHashParams(recordingToUrlParams(run, posAtEndOfInstant(Math.max(0, violatedAt - LEAD_TIME))))}`
-    return { seed, claim, at: formatSimTime(at), script: minimized?.script ?? null, link }
+    return { seed, claim: invariant, at: formatSimTime(at), script: minimized?.script ?? null, link }
   })
 }

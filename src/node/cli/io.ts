@@ -10,7 +10,7 @@ export function usageError(io: CommandIo, message: string): number {
   return 2
 }
 
-/** Escapes control characters as JSON does, so that text from a stranger's file cannot drive the terminal. */
+/** Escapes control characters as JSON does, so that text from an untrusted file cannot drive the terminal. */
 export function withoutControlCharacters({ out, err }: CommandIo): CommandIo {
   const escape = (text: string): string =>
     text.replaceAll(/[^\P{Cc}\n\t]/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)

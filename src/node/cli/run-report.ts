@@ -73,8 +73,8 @@ export function buildRunReport(
     term: Math.max(0, ...running.map(({ term }) => term)),
     revision: Math.max(0, ...members.map(({ revision }) => revision)),
     members,
-    violations: violations.map(({ claim, at: violatedAt }) => ({
-      claim,
+    violations: violations.map(({ invariant, at: violatedAt }) => ({
+      claim: invariant,
       at: formatSimTime(violatedAt),
       rule,
     })),

@@ -104,11 +104,11 @@ function checkToJson(
 }
 
 function captionTexts(
-  { say, note, values }: PlayedStoryCaption,
+  { headline, note, values }: PlayedStoryCaption,
   lang: StoryCheckResult['lang'],
 ): { readonly say: string; readonly note: string } {
   return {
-    say: partsToPlainText(proseToTextParts(say, values, lang)),
+    say: partsToPlainText(proseToTextParts(headline, values, lang)),
     note: partsToPlainText(proseToTextParts(note ?? [], values, lang)),
   }
 }

@@ -118,8 +118,8 @@ function outcomeToReport(outcome: FuzzOutcome, { rulesOff }: FuzzOptions): Omit<
 }
 
 function printFailures({ seed, violations, converged, divergence }: FuzzOutcome, io: CommandIo): void {
-  for (const { claim, at, detail } of violations)
-    io.err(`seed ${seed}, ${formatSimTime(at)}: ${claim}: ${detail}\n`)
+  for (const { invariant, at, detail } of violations)
+    io.err(`seed ${seed}, ${formatSimTime(at)}: ${invariant}: ${detail}\n`)
   if (!converged && violations.length === 0) io.err(`seed ${seed} did not converge: ${divergence}\n`)
 }
 

@@ -44,7 +44,7 @@ const clips = figures.filter(({ playground }) => playground === undefined)
 function captionsOf({ scene, lesson, step, until }: FigureAttributes): readonly string[] {
   return playBuiltInStory(scene ?? `lesson-${lesson}`)
     .steps.slice(Number(step) - 1, Number(until))
-    .map(({ say, values }) => partsToPlainText(proseToTextParts(say, values, 'en')))
+    .map(({ headline, values }) => partsToPlainText(proseToTextParts(headline, values, 'en')))
 }
 
 test.each(CLAIMS)('a figure shows that %s', (_, id, caption) => {

@@ -12,10 +12,10 @@ export function buildGuideIndexPage({ lang, groups, cards }: Guide): StaticGuide
     name: 'index',
     lang,
     title: t('index'),
-    description: t('indexSays'),
+    description: t('indexDescription'),
     liveParams: {},
     hasPreviewImage: false,
-    body: html` <p class="answer">${t('indexSays')}</p>
+    body: html` <p class="answer">${t('indexDescription')}</p>
       <p><a href="gallery.html">${createCatalogTranslator(galleryTexts, lang)('link')}</a></p>
       ${groups.map(
         ({ title, links }) =>

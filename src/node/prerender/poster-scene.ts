@@ -34,7 +34,7 @@ export function drawStepPoster(
   selected: string | null = null,
 ): PosterDrawing {
   const { lang } = story
-  const captionParts = proseToTextParts(step.say, step.values, lang)
+  const captionParts = proseToTextParts(step.headline, step.values, lang)
   const caption = partsToPlainText(captionParts)
   const content: PosterContent = {
     still,

@@ -51,7 +51,9 @@ export function buildStaticStoryPage(
     (word) => LANGUAGES[detectLang(word)].script === LANGUAGES[lang].script,
   )
   const next = card.next.flatMap((name) => guide.cards.get(name) ?? [])
-  const captions = story.steps.map(({ say, values }) => partsToPlainText(proseToTextParts(say, values, lang)))
+  const captions = story.steps.map(({ headline, values }) =>
+    partsToPlainText(proseToTextParts(headline, values, lang)),
+  )
   const searched = html`<h2>${t('searched')}</h2>
     <ul class="words">
       ${searchTerms.map((word) => html`<li>${word}</li> `)}
@@ -97,7 +99,7 @@ class StoryRenderer {
     switch (block.kind) {
       case 'lab':
         return html``
-      case 'say':
+      case 'paragraph':
         return this.paragraph(block.prose, block.line)
       case 'heading':
         return html`<h2>${this.renderProse(block.prose)}</h2>`
@@ -122,7 +124,7 @@ class StoryRenderer {
   private paragraph(prose: StoryProse, line: number): SafeHtml {
     const { story, card } = this
     const { lang } = story
-    this.facts = allStoryCaptions(story).find((said) => said.line === line)?.values ?? this.facts
+    this.facts = allStoryCaptions(story).find((caption) => caption.line === line)?.values ?? this.facts
     const stepIndex = story.steps.findIndex((stop) => stop.line === line)
     if (stepIndex < 0) return html`<p>${this.renderProse(prose)}</p>`
     const { kind, id } = pageNameToStoryRef(card.name)

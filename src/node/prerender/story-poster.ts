@@ -16,7 +16,7 @@ import { formatDisabledRules } from '../../web/i18n/captions/disabled-rules.ts'
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
 const STAGE_SIZES = {
   alone: { width: 1440, height: 620 },
-  desk: { width: 820, height: 600 },
+  desktop: { width: 820, height: 600 },
   phone: { width: 390, height: 400 },
 }
 
@@ -31,28 +31,28 @@ export function buildLoadingPosterScript(
   still: StillFrame,
 ): string {
   const { title, lang, steps, runs } = story
-  const stop = steps[step]
-  const config = runs[stop?.run ?? 0]?.recording.config
-  if (stop === undefined || config === undefined) throw new Error(`${name} has no step ${step + 1}`)
-  const say = proseToTextParts(stop.say, stop.values, lang)
+  const storyStep = steps[step]
+  const config = runs[storyStep?.run ?? 0]?.recording.config
+  if (storyStep === undefined || config === undefined) throw new Error(`${name} has no step ${step + 1}`)
+  const headline = proseToTextParts(storyStep.headline, storyStep.values, lang)
   const rulesOff = formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang))
   const renderSvg = (size: StageSize): string => {
     // No image if a question hides the members, or if the step shows two runs side by side.
-    if (stop.sideView.view === 'only clients' || stop.beside !== null) return ''
+    if (storyStep.sideView.view === 'only clients' || storyStep.beside !== null) return ''
     const marks = buildStillFrameScene(still, lang, {
       size,
-      detail: getCaptionDetailLevel(stop),
+      detail: getCaptionDetailLevel(storyStep),
       rulesOff,
-      highlights: buildHighlights(stop.highlights, say),
+      highlights: buildHighlights(storyStep.highlights, headline),
     })
     return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
   }
-  const hasFigure = hasStoryFigure(stop.sideView)
+  const hasFigure = hasStoryFigure(storyStep.sideView)
   const poster: StoryPoster = {
     title: escapeXml(title),
-    sentence: escapeXml(partsToPlainText(say)),
+    sentence: escapeXml(partsToPlainText(headline)),
     isAlone: !hasFigure,
-    desk: renderSvg(hasFigure ? STAGE_SIZES.desk : STAGE_SIZES.alone),
+    desktop: renderSvg(hasFigure ? STAGE_SIZES.desktop : STAGE_SIZES.alone),
     // On a phone, the step's figure replaces the stage.
     phone: hasFigure ? '' : renderSvg(STAGE_SIZES.phone),
   }

@@ -111,9 +111,9 @@ class MemberHost implements ServerHost {
 
   event(event: ServerTraceEvent): void {
     const member = this.member.name
-    if (event.kind === 'believed') {
+    if (event.kind === 'server-lead') {
       const lead = event.lead === ID_NONE ? null : this.nameOf(event.lead)
-      this.cluster.emit({ kind: 'believed', member, lead })
+      this.cluster.emit({ kind: 'server-lead', member, lead })
       return
     }
     if (event.kind === 'snapshot-sent') {
@@ -125,7 +125,7 @@ class MemberHost implements ServerHost {
       return
     }
     if (event.kind === 'compacted' || event.kind === 'alarm') return this.emitAppliedOnce(event)
-    if (event.kind === 'member-refused') {
+    if (event.kind === 'member-change-rejected') {
       const subject = targetMemberName(event.what, this.nameOf)
       const connected = event.connected.map(this.nameOf)
       const missing = event.missing.map(this.nameOf)

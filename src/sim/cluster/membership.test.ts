@@ -85,7 +85,7 @@ describe('an added member', () => {
       'error: Error: etcdserver: Peer URLs already exists',
     )
     expect(traceEventsOfKind(sim, 'configured')).toEqual([])
-    const [rejected, ...more] = traceEventsOfKind(sim, 'member-refused')
+    const [rejected, ...more] = traceEventsOfKind(sim, 'member-change-rejected')
     expect(rejected).toMatchObject({ reason: 'peer-url-exists', subject: 'n4', missing: [] })
     expect(rejected?.index).toBeGreaterThan(0)
     expect(more).toEqual([])
@@ -127,7 +127,7 @@ describe('a learner', () => {
     expect(change(sim, promote)).toBe(
       'error: Error: etcdserver: can only promote a learner member which is in sync with leader',
     )
-    expect(traceEventsOfKind(sim, 'member-refused')[0]).toMatchObject({
+    expect(traceEventsOfKind(sim, 'member-change-rejected')[0]).toMatchObject({
       subject: 'n4',
       reason: 'learner-not-ready',
       match: 0,
@@ -252,7 +252,7 @@ describe('three voters with one down', () => {
     const dead = firstFollower(sim)
     sim.apply({ kind: 'crash', member: dead })
     expect(change(sim, ADD_N4)).toBe('error: Error: etcdserver: unhealthy cluster')
-    expect(traceEventsOfKind(sim, 'member-refused')).toMatchObject([
+    expect(traceEventsOfKind(sim, 'member-change-rejected')).toMatchObject([
       {
         member: leaderOf(sim).name,
         subject: 'n4',

@@ -30,7 +30,7 @@ export function sendRaftMessage(
   const cutAt = links.cutAt(from.name, to.name)
   const why: MessageDropReason | null =
     links.consumeFilter('dropNext', m.type, from.name, to.name) !== null
-      ? 'reader'
+      ? 'user'
       : cutAt !== null
         ? 'cut'
         : lost

@@ -73,7 +73,7 @@ export function dropOtherClusterMessage(
     return { id, cluster: identity.clusterId, version }
   }
   const [own, peer] = [describePeer(member), describePeer(sender)]
-  dropFlight(cluster, flight, 'stranger')
+  dropFlight(cluster, flight, 'cluster-mismatch')
   withMemberServer(cluster, member, (_, host) => host.log(clusterIdMismatchLogLine(peer, own)))
   if (sender.status === 'running')
     withMemberServer(cluster, sender, (_, host) => host.log(ignoredByOtherClusterLogLine(own, peer)))

@@ -37,7 +37,7 @@ export function raftEventToTrace(
       const { kind, why, to } = event
       return asked === undefined ? null : { member, kind, why, to: nameOrNull(to), ...asked }
     }
-    case 'append-refused':
+    case 'append-rejected':
       return { member, ...event, leader: nameOf(event.leader) }
     case 'progress':
       return { member, ...event, peer: nameOf(event.peer) }

@@ -41,7 +41,7 @@ test('a run compared with itself does not diverge and has the same metrics', () 
 
 test('with PreVote, a rejoining member starts no new term and the leader stays', () => {
   const { divergence, a, b } = compared(runOf(PARTITION), { key: 'preVote', value: 'true' })
-  expect(divergence?.a).toMatchObject({ kind: 'stands', member: 'n5', term: 3 })
+  expect(divergence?.a).toMatchObject({ kind: 'campaigns', member: 'n5', term: 3 })
   expect(divergence?.b).toBeNull()
   expect([a.leaders, b.leaders]).toEqual([2, 1])
   expect(a.leaderlessMicros).toBeGreaterThan(b.leaderlessMicros)
@@ -53,7 +53,7 @@ test('a difference of a few milliseconds is not a divergence', () => {
 
 test('an event that happens much later is a divergence, reported with both times', () => {
   const { divergence } = compared(runOf([]), { key: 'electionMs', value: '3000' })
-  expect(divergence?.a).toMatchObject({ kind: 'stands' })
+  expect(divergence?.a).toMatchObject({ kind: 'campaigns' })
   expect(divergence?.b?.at).toBeGreaterThan((divergence?.a?.at ?? Infinity) + 500_000)
 })
 

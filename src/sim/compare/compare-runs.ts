@@ -38,7 +38,7 @@ export class RunComparison {
   }
 }
 
-const KINDS: readonly RunMilestone['kind'][] = ['leads', 'stands', 'answered', 'committed']
+const KINDS: readonly RunMilestone['kind'][] = ['leads', 'campaigns', 'answered', 'committed']
 
 /** Finds the earliest milestone that differs between two runs, comparing the milestones of each kind in order. */
 function findDivergence(
@@ -69,7 +69,7 @@ function findDivergence(
 function milestoneKey(turn: RunMilestone | null): string {
   if (turn === null) return ''
   switch (turn.kind) {
-    case 'stands':
+    case 'campaigns':
     case 'leads':
       return `${turn.member} ${turn.term}`
     case 'committed':

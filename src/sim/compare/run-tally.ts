@@ -56,7 +56,7 @@ export class RunStatsCollector {
     this.leaderPeriods.observe(event)
     const { at } = event
     if (event.kind === 'campaign' && event.type !== 'pre')
-      this.list.push({ kind: 'stands', at, member: event.member, term: event.term })
+      this.list.push({ kind: 'campaigns', at, member: event.member, term: event.term })
     if (event.kind === 'election' && event.result === 'won' && !event.pre)
       this.list.push({ kind: 'leads', at, member: event.member, term: event.term })
     if (event.kind === 'written') this.written.push({ at, bytes: event.bytes })

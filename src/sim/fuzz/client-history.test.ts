@@ -14,7 +14,7 @@ const options: FuzzOptions = { micros: 20_000_000, config: null, rulesOff: [] }
 test('a leader that serves reads without confirming a quorum produces a non-linearizable history', () => {
   const without = { ...options, rulesOff: ['read-index-confirmation'] } as const
   const seen = [1, 2].flatMap((seed) => runFuzzSeed(seed, without).violations)
-  const ours = seen.filter(({ claim }) => claim === LINEARIZABILITY_INVARIANT_NAME)
+  const ours = seen.filter(({ invariant }) => invariant === LINEARIZABILITY_INVARIANT_NAME)
   expect(ours.length).toBeGreaterThan(0)
   for (const { detail } of ours)
     expect(detail).toMatch(/^no linearization explains .*put a new\d+; c9: get a: /)

@@ -16,7 +16,7 @@ test('random faults violate no invariant, and every cluster recovers', () => {
   for (const seed of fuzzSeeds(60)) outcomes.push(runFuzzSeed(seed, options))
   expect(
     outcomes.flatMap(({ seed, violations }) =>
-      violations.map(({ claim, detail }) => ({ seed, claim, detail })),
+      violations.map(({ invariant, detail }) => ({ seed, invariant, detail })),
     ),
   ).toEqual([])
   expect(
@@ -87,7 +87,7 @@ test('fuzzing finds the known bugs of an old patch release, and none in the newe
   const found = (release: EtcdRelease, seeds: readonly number[]): readonly string[] =>
     seeds.flatMap((seed) =>
       runFuzzSeed(seed, { micros: 40_000_000, config: null, rulesOff: [], release }).violations.map(
-        ({ claim }) => claim,
+        ({ invariant }) => invariant,
       ),
     )
   const old = found('3.5.12', [1, 2, 3])

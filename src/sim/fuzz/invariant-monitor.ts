@@ -29,8 +29,8 @@ export class InvariantMonitor {
     this.seen = length
     this.history?.observe(events, sim)
     for (const violation of this.checkers.observe(events, sim)) {
-      const { claim } = violation
-      if (!this.violations.some((other) => other.claim === claim)) this.violations.push(violation)
+      const { invariant } = violation
+      if (!this.violations.some((other) => other.invariant === invariant)) this.violations.push(violation)
     }
     if (this.evictTrace && length - sim.trace.firstRetainedId > 2 * KEPT_EVENTS)
       sim.trace.dropBefore(length - KEPT_EVENTS)

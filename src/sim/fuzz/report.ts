@@ -3,6 +3,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 /** An invariant violation found by fuzzing, and how to reproduce it. */
 export interface FuzzViolation {
   readonly seed: number
+  /** The name of the invariant. The key is fixed by the output of `swarm --json`. */
   readonly claim: string
   /** Formatted time of the violation in the original fuzz run. */
   readonly at: string

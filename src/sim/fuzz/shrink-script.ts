@@ -46,13 +46,13 @@ const UNITS: readonly SimMicros[] = [1_000_000, 100_000, 10_000, 1000]
  */
 export function shrinkFailureToLabScript(
   recording: Recording,
-  claim: string,
+  invariant: string,
   violatedAt: SimMicros,
 ): FailingScript | null {
   const { seed, config } = recording
   const end = violatedAt + VIOLATION_SLACK
   const tryLines = (lines: Lines): FailingScript | null =>
-    playUntilViolation(seed, textOf(lines), claim, posAtEndOfInstant(2 * end))
+    playUntilViolation(seed, textOf(lines), invariant, posAtEndOfInstant(2 * end))
   let played = 0
   const violates = (lines: Lines): boolean => {
     if (played > SHRINK_BUDGET) return false
@@ -68,15 +68,15 @@ export function shrinkFailureToLabScript(
   return tryLines(removeLines(withRoundWaits(removeLines(found, violates), violates), violates))
 }
 
-/** Plays a script until it violates the invariant `claim`. Returns null if it has not by `until`. */
+/** Plays a script until it violates the invariant `invariant`. Returns null if it has not by `until`. */
 export function playUntilViolation(
   seed: number,
   script: string,
-  claim: string,
+  invariant: string,
   until: Pos,
 ): FailingScript | null {
-  const played = playCandidateScript(seed, script, claim, until)
-  const violation = played?.violations.find((one) => one.claim === claim)
+  const played = playCandidateScript(seed, script, invariant, until)
+  const violation = played?.violations.find((one) => one.invariant === invariant)
   return played === null || violation === undefined
     ? null
     : { script, at: violation.at, recording: played.recording }
@@ -88,13 +88,13 @@ interface ScriptResult {
 }
 
 /**
- * Plays a script as `run --script` does, until it violates `claim` or reaches `until`. Returns null if the script is
+ * Plays a script as `run --script` does, until it violates `invariant` or reaches `until`. Returns null if the script is
  * invalid.
  */
 export function playCandidateScript(
   seed: number,
   script: string,
-  claim: string | null,
+  invariant: string | null,
   until: Pos,
 ): ScriptResult | null {
   const lines = parseLabScript(script)
@@ -107,7 +107,7 @@ export function playCandidateScript(
   const end = { ...until }
   const check = (): void => {
     watch.observe(sim)
-    if (watch.violations.some((one) => one.claim === claim)) Object.assign(end, sim.pos)
+    if (watch.violations.some((one) => one.invariant === invariant)) Object.assign(end, sim.pos)
   }
   const runner = new LabScriptRunner(sim, check, end)
   runner.runScript(lines.value)

@@ -11,7 +11,7 @@ export function hitTxnDivergenceBug({
   recording: { config, inputs },
 }: FuzzOutcome): boolean {
   return (
-    first?.claim === 'state-machine-safety' &&
+    first?.invariant === 'state-machine-safety' &&
     config.rulesOff.length === 0 &&
     getReleaseBehavior(config.release).has('txn-drops-reads') &&
     inputs.some(({ pos, input }) => pos.at < first.at && isTxnReadingOldRevision(input))

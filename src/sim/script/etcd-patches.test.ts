@@ -231,7 +231,7 @@ it('an unsynced watch gets no progress notification since 3.5.8', () => {
 
 it('promoting an unknown member appends no entry since 3.5.7', () => {
   const rejectedAtIndex = (release: EtcdRelease): number | undefined =>
-    eventsOfKind(played(release, 'etcdctl member promote 1234').sim, 'member-refused')[0]?.index
+    eventsOfKind(played(release, 'etcdctl member promote 1234').sim, 'member-change-rejected')[0]?.index
   expect(rejectedAtIndex('3.5.6')).toBeGreaterThan(0)
   expect(rejectedAtIndex('3.5.7')).toBe(0)
 })

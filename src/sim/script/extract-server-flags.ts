@@ -11,9 +11,9 @@ import type { Simulation } from '../cluster/simulation.ts'
 
 /** The server settings from an `etcd …` command line, or the reason it does not start. */
 export type ServerFlagsResult =
-  | { readonly does: 'tells'; readonly flags: ServerFlags }
-  | ({ readonly does: 'dies' } & ServerFlagParseExit)
-  | { readonly does: 'refused'; readonly why: string }
+  | { readonly kind: 'parsed'; readonly flags: ServerFlags }
+  | ({ readonly kind: 'dies' } & ServerFlagParseExit)
+  | { readonly kind: 'rejected'; readonly why: string }
 
 /** Flags that identify a server's machine and cluster, which are handled separately. */
 const IDENTITY_FLAGS = [
@@ -41,19 +41,19 @@ export function extractServerFlags(
   const own: Record<string, string> = {}
   for (const [flag, value] of flags) {
     if (mayPredateServerFlag(flag, release))
-      return { does: 'refused', why: `--${flag} is not simulated on ${release}: early 3.5 patches lack it` }
+      return { kind: 'rejected', why: `--${flag} is not simulated on ${release}: early 3.5 patches lack it` }
     const why = isSimulatedServerFlag(flag)
       ? unsupportedValueError(flag, value, config)
       : unsupportedFlagError(flag, value, release, config)
-    if (why !== null) return { does: 'refused', why }
+    if (why !== null) return { kind: 'rejected', why }
     if (!isServerFlag(flag)) continue
     const setting = parseServerFlag(flag, value)
-    if (!setting.ok) return { does: 'dies', text: setting.error, exit: 1 }
+    if (!setting.ok) return { kind: 'dies', text: setting.error, exit: 1 }
     own[flag] = value
   }
   return (
     validateListenUrls(new Map([['initial-advertise-peer-urls', peerURLs.join(',')], ...flags]), release) ?? {
-      does: 'tells',
+      kind: 'parsed',
       flags: own,
     }
   )
@@ -65,33 +65,33 @@ const MIN_REQUEST_BYTES = 256
 
 /** Returns an error for a value of a simulated flag that etcd accepts and the simulator does not model, or null. */
 function unsupportedValueError(flag: string, value: string, config: ClusterConfig): string | null {
-  const refuseIf = (condition: boolean, reason: string): string | null =>
+  const rejectIf = (condition: boolean, reason: string): string | null =>
     condition ? `--${flag}=${value} is not simulated: ${reason}` : null
   if (flag === 'feature-gates') return unsupportedFeatureGateError(value)
   if (value === '' && /-urls$|^auto-|^data-dir$/.test(flag))
-    return refuseIf(true, 'give a value or omit the flag')
+    return rejectIf(true, 'give a value or omit the flag')
   if (flag.endsWith('-urls')) {
     // Members from an imported data directory may have HTTPS URLs, and are assumed to have their certificates.
     const known = config.initialCluster.flatMap(({ peerURLs, clientURLs }) => [...peerURLs, ...clientURLs])
     const schemes = ['http://', ...known].map(schemeOf)
     return (
-      refuseIf(
+      rejectIf(
         value.split(',').some((url) => !schemes.includes(schemeOf(url))),
         'there is no TLS, and there are no Unix sockets',
-      ) ?? refuseIf(/\/\/:|:0*(,|$)/.test(value), 'every URL needs a host and a port')
+      ) ?? rejectIf(/\/\/:|:0*(,|$)/.test(value), 'every URL needs a host and a port')
     )
   }
-  if (flag === 'quota-backend-bytes') return refuseIf(Number(value) > MAX_QUOTA_BYTES, 'the limit is 1 TB')
+  if (flag === 'quota-backend-bytes') return rejectIf(Number(value) > MAX_QUOTA_BYTES, 'the limit is 1 TB')
   if (flag === 'max-request-bytes' && Number(value) < MIN_REQUEST_BYTES)
-    return refuseIf(true, `below ${MIN_REQUEST_BYTES} bytes, a member may be unable to publish its own URLs`)
+    return rejectIf(true, `below ${MIN_REQUEST_BYTES} bytes, a member may be unable to publish its own URLs`)
   if (flag.endsWith('corrupt-check-time')) {
     const micros = Number(parseGoDuration(value))
-    return refuseIf(micros !== 0 && micros < 100_000, 'use 0, or at least 100ms')
+    return rejectIf(micros !== 0 && micros < 100_000, 'use 0, or at least 100ms')
   }
   const isValidInEtcd =
     /^\d{1,20}$/.test(value) ||
     (flag === 'auto-compaction-retention' && typeof parseGoDuration(value) === 'number')
-  return refuseIf(
+  return rejectIf(
     isValidInEtcd &&
       isServerFlag(flag) &&
       flag !== 'auto-compaction-mode' &&
@@ -113,7 +113,7 @@ const MISSING_ADVERTISE_URLS: ByRelease<string> = {
 /** Checks that a member listens exactly where it advertises, which the simulator requires. Returns null if so. */
 function validateListenUrls(flags: FlagValues, release: EtcdRelease): ServerFlagsResult | null {
   if (flags.has('listen-client-urls') && !flags.has('advertise-client-urls'))
-    return { does: 'dies', text: valueForRelease(MISSING_ADVERTISE_URLS, release), exit: 1 }
+    return { kind: 'dies', text: valueForRelease(MISSING_ADVERTISE_URLS, release), exit: 1 }
   for (const [listenFlag, advertiseFlag] of [
     ['listen-client-urls', 'advertise-client-urls'],
     ['listen-peer-urls', 'initial-advertise-peer-urls'],
@@ -128,7 +128,7 @@ function validateListenUrls(flags: FlagValues, release: EtcdRelease): ServerFlag
     )
       continue
     return {
-      does: 'refused',
+      kind: 'rejected',
       why: `a --${listenFlag} that differs from --${advertiseFlag} is not simulated: a member is reachable exactly where it advertises, so give both the same URLs`,
     }
   }

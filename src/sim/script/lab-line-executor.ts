@@ -315,8 +315,8 @@ export class LabLineExecutor {
   }
 
   private startServer(start: ServerStartOutcome, lineId: number): void {
-    if (start.does === 'refused') return this.reject(lineId, start.why)
-    if (start.does === 'starts') return this.applyAll(ok([start.input]), lineId)
+    if (start.kind === 'rejected') return this.reject(lineId, start.why)
+    if (start.kind === 'starts') return this.applyAll(ok([start.input]), lineId)
     if (start.exit === 0) return this.end(lineId, { stdout: `${start.text}\n` })
     this.end(lineId, { stderr: `${start.text}\n${startupErrorHint(start.text)}`, exit: start.exit })
   }

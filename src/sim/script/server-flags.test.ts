@@ -213,12 +213,12 @@ it.each(MINOR_VERSIONS)('every other flag of etcd %s is rejected as not simulate
   expect(others.length).toBeGreaterThan(60)
   for (const flag of others) {
     const values =
-      serverFlagType(flag, release) === 'truth'
+      serverFlagType(flag, release) === 'bool'
         ? ['true', 'false']
         : [flag === 'election-timeout' ? '1700' : '17']
     const errors = values.flatMap((value) => {
       const started = start(flag, value)
-      return started.does === 'refused' ? [started.why.split(':')[0]] : []
+      return started.kind === 'rejected' ? [started.why.split(':')[0]] : []
     })
     expect(errors).toEqual([`--${flag} is not simulated`])
   }

@@ -24,9 +24,9 @@ import { extractServerFlags } from './extract-server-flags.ts'
  * simulator.
  */
 export type ServerStartOutcome =
-  | { readonly does: 'starts'; readonly input: Input }
-  | ({ readonly does: 'dies' } & ServerFlagParseExit)
-  | { readonly does: 'refused'; readonly why: string }
+  | { readonly kind: 'starts'; readonly input: Input }
+  | ({ readonly kind: 'dies' } & ServerFlagParseExit)
+  | { readonly kind: 'rejected'; readonly why: string }
 
 /**
  * Interprets an `etcd` command line. Omitted flags default to the machine's own, as in a service file: its URLs and,
@@ -39,29 +39,29 @@ export function planServerStart(
   variables: ReadonlyMap<string, string>,
 ): ServerStartOutcome {
   const unsupported = unsupportedInvocationError(argv, variables)
-  if (unsupported !== null) return { does: 'refused', why: unsupported }
+  if (unsupported !== null) return { kind: 'rejected', why: unsupported }
   // The machine may run a different release than the cluster started with, and so accept different flags.
   const releases = new Set([sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])])
   const readings = [...releases].map((release) => parseServerFlags(argv, variables, release))
   const parsed = readings.find(({ ok }) => ok) ?? parseServerFlags(argv, variables, sim.config.release)
-  if (!parsed.ok) return { ...parsed, does: 'dies' }
+  if (!parsed.ok) return { ...parsed, kind: 'dies' }
   const member = findMachineForFlags(sim, parsed.flags)
   if (member === undefined) return noMachineOutcome(parsed.flags, sim.config.release)
   const release = member.release ?? sim.config.release
   const line = parseServerFlags(argv, variables, release)
-  if (!line.ok) return { ...line, does: 'dies' }
+  if (!line.ok) return { ...line, kind: 'dies' }
   const { flags } = line
   const name = flags.get('name') ?? DEFAULT_NAME
   const own = defaultMachineFlags(sim, member, name)
   const settings = extractServerFlags(sim, member, flags, own.peerURLs)
-  if (settings.does === 'refused') return settings
-  if (settings.does === 'dies') return { ...settings, text: formatFatalLogLine(settings.text, release) }
+  if (settings.kind === 'rejected') return settings
+  if (settings.kind === 'dies') return { ...settings, text: formatFatalLogLine(settings.text, release) }
   const given = flags.get('initial-cluster')
   const members = given === undefined ? own.members : parseInitialCluster(given)
   const listed = members.find((one) => one.name === name)?.peerURLs
   const advertised = flags.get('initial-advertise-peer-urls')?.split(',') ?? own.peerURLs
   const exitWith = (text: string): ServerStartOutcome => ({
-    does: 'dies',
+    kind: 'dies',
     text: `${member.name}: ${formatFatalLogLine(text, release)}`,
     exit: 1,
   })
@@ -89,7 +89,7 @@ export function planServerStart(
     flags.has('initial-advertise-peer-urls') ||
     describeUrlMismatch(advertised, listed ?? []) !== null
   return {
-    does: 'starts',
+    kind: 'starts',
     input: {
       kind: 'launch',
       member: member.name,
@@ -109,14 +109,16 @@ export function planServerStart(
 
 /** Checks the flags of a line such as `restart n1 --snapshot-count 5` like those of an `etcd` line. */
 export function planRestart(sim: Simulation, input: SimInputOfKind<'restart'>): ServerStartOutcome {
-  if (input.flags === undefined) return { does: 'starts', input }
+  if (input.flags === undefined) return { kind: 'starts', input }
   const member = sim.member(input.member)
   const release = member.release ?? sim.config.release
   const argv = Object.entries(input.flags).map(([flag, value]) => `--${flag}=${value}`)
   const line = parseServerFlags(argv, new Map(), release)
-  if (!line.ok) return { ...line, does: 'dies' }
+  if (!line.ok) return { ...line, kind: 'dies' }
   const settings = extractServerFlags(sim, member, line.flags, [])
-  return settings.does === 'tells' ? { does: 'starts', input: { ...input, flags: settings.flags } } : settings
+  return settings.kind === 'parsed'
+    ? { kind: 'starts', input: { ...input, flags: settings.flags } }
+    : settings
 }
 
 /** Returns an error if the line runs something other than a plain server, or null. */
@@ -143,14 +145,14 @@ function noMachineOutcome(flags: FlagValues, release: EtcdRelease): ServerStartO
   const [name, cluster] = [flags.get('name') ?? DEFAULT_NAME, flags.get('initial-cluster')]
   if (cluster !== undefined && !parseInitialCluster(cluster).some((one) => one.name === name))
     return {
-      does: 'dies',
+      kind: 'dies',
       text: formatFatalLogLine(`discovery failed: ${nameNotInInitialClusterError(name)}`, release),
       exit: 1,
     }
   if (!flags.has('name'))
-    return { does: 'refused', why: 'name the machine that it runs on: etcd --name n1 …' }
+    return { kind: 'rejected', why: 'name the machine that it runs on: etcd --name n1 …' }
   const why = `there is no machine "${name}": etcdctl member add ${name} --peer-urls=… makes one`
-  return { does: 'refused', why }
+  return { kind: 'rejected', why }
 }
 
 /** Returns the `etcd` command line equivalent to a member's first start. */

@@ -7,8 +7,8 @@ const SELF_NAMING = { placeholder: /^term\b/, word: /(\bterm|\u4efb\u671f)\s*$/i
 
 /** Throws `StorySyntaxError` for text that plays, but not as its author meant it to. */
 export function verifyProse({ captions, steps, hints, solved, summary }: StoryOutline): void {
-  for (const { line, say, note, more } of captions)
-    for (const prose of [say, note ?? [], ...more]) verifyPlaceholders(prose, line)
+  for (const { line, headline, note, more } of captions)
+    for (const prose of [headline, note ?? [], ...more]) verifyPlaceholders(prose, line)
   for (const { caption, answers, asides } of steps) {
     for (const { prose, line } of [...answers, ...asides]) verifyPlaceholders(prose, line)
     const { line = 1, more = [] } = captions[caption] ?? {}
@@ -24,7 +24,7 @@ export function verifyProse({ captions, steps, hints, solved, summary }: StoryOu
 
 function verifyPlaceholders(prose: StoryProse, line: number): void {
   for (const [i, { kind, text }] of prose.entries()) {
-    if (kind !== 'place' || !SELF_NAMING.placeholder.test(text)) continue
+    if (kind !== 'placeholder' || !SELF_NAMING.placeholder.test(text)) continue
     const [, word] = SELF_NAMING.word.exec(prose[i - 1]?.text ?? '') ?? []
     if (word !== undefined)
       throw new StorySyntaxError(line, `{${text}} already prints "${word}": remove the word before it`)

@@ -178,11 +178,11 @@ test.each([
 test('in an untrusted page, HTML is plain text, images are not loaded and links are inert', () => {
   const text = 'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) [this](javascript:alert(1)).'
   const played = playStory(PREAMBLE + text, { seed: 1, untrusted: true })
-  const say = played.ok ? (played.value.steps[0]?.say ?? []) : []
-  expect(proseToText(say)).toBe(
+  const headline = played.ok ? (played.value.steps[0]?.headline ?? []) : []
+  expect(proseToText(headline)).toBe(
     'See <img src=x onerror=alert(1)> ![a](https://example.org/a.png) this (javascript:alert(1)).',
   )
-  expect(say.filter(({ href }) => href !== null)).toEqual([])
+  expect(headline.filter(({ href }) => href !== null)).toEqual([])
 })
 
 test('a command that reaches no member is accepted if the story checks for that', () => {

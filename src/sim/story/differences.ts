@@ -18,7 +18,7 @@ export function findRunDifferences(runs: ComparedValuePair<RunMoment>): readonly
     const { client, command } = request
     const other = alternate[i]
     if (other?.command !== command) return []
-    return [{ kind: 'told', client, command, is: mapBoth([request, other], clientOutcome) }]
+    return [{ kind: 'client-outcome', client, command, is: mapBoth([request, other], clientOutcome) }]
   })
   const up = runs[0].members
     .map(({ name }) => name)

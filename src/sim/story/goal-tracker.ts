@@ -41,7 +41,7 @@ export class ExerciseGoalReplayer {
   private readonly typed = new StoryCommandHistory()
   /** Number of the recording's typed lines processed so far. */
   private typedCount: number
-  private readonly reader: StoryRunObserver
+  private readonly observer: StoryRunObserver
   private readonly since: number
   private player: RecordingPlayer
   private solved: Pos | null = null
@@ -55,10 +55,10 @@ export class ExerciseGoalReplayer {
     private readonly budget = new StoryWorkBudget(USER_RUN_LIMITS),
   ) {
     this.player = RecordingPlayer.start(recording)
-    this.reader = new StoryRunObserver(this.player.sim)
+    this.observer = new StoryRunObserver(this.player.sim)
     this.player.runTo(begins, (sim) => {
       budget.spend(sim)
-      this.reader.read(sim)
+      this.observer.read(sim)
     })
     this.scheduledActions = new ScheduledActionVerifier(page, begins.at)
     this.typedCount = (recording.typed ?? []).filter(({ pos }) => pos.at < begins.at).length
@@ -129,11 +129,11 @@ export class ExerciseGoalReplayer {
 
   private evaluate(): void {
     const { sim } = this.player
-    const moment = this.reader.read(sim)
+    const moment = this.observer.read(sim)
     const now = {
       moment,
       since: this.since,
-      leaderless: this.reader.leaderless,
+      leaderless: this.observer.leaderless,
       began: () => null,
       typed: (command: string) => this.typed.newest(command),
     }

@@ -7,7 +7,7 @@ export function storyLinksToPlainText(page: ParsedStoryPage): ParsedStoryPage {
 
 function blockAsText(block: StoryMarkdownBlock): StoryMarkdownBlock {
   switch (block.kind) {
-    case 'say':
+    case 'paragraph':
     case 'heading':
       return { ...block, prose: asText(block.prose) }
     case 'list':

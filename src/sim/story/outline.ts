@@ -27,7 +27,7 @@ export interface CaptionOutline extends CaptionLayers {
   /** The source line number of the caption's first paragraph. */
   readonly line: number
   /** The headline. `note` is the smaller line below it, and `more` is text for reading only. */
-  readonly say: StoryProse
+  readonly headline: StoryProse
   readonly note: StoryProse | null
   readonly more: StoryProse[]
   /** The caption's placeholders, keyed by the text in braces. */
@@ -58,12 +58,12 @@ export interface StoryStepOutline {
 /** One item in a story route: a script line, a caption, or a side-by-side comparison. */
 export type PlaythroughItem =
   | (ParsedStoryLine & { readonly kind: 'line' })
-  | { readonly kind: 'said'; readonly said: number }
+  | { readonly kind: 'caption'; readonly caption: number }
   | { readonly kind: 'beside'; readonly line: number; readonly lines: readonly ParsedStoryLine[] }
 
 /** One run of a story from its beginning. The items before index `from` are setup, and the rest are presented. */
 export interface StoryPlaythrough {
-  readonly role: 'told' | 'branch' | 'solution' | 'near-miss'
+  readonly role: 'main' | 'branch' | 'solution' | 'near-miss'
   readonly items: readonly PlaythroughItem[]
   readonly from: number
 }
@@ -144,13 +144,13 @@ class Outliner {
   constructor(blocks: readonly StoryMarkdownBlock[]) {
     this.writes = writesIn(blocks)
     const summaryStart = findSummaryStart(blocks)
-    const steps = this.walk(blocks.slice(0, summaryStart), [], 'told')
+    const steps = this.walk(blocks.slice(0, summaryStart), [], 'main')
     const lastPlaceholders =
       this.captions[steps.at(-1)?.caption ?? -1]?.placeholders ?? new Map<string, never>()
     const summary = blocks
       .slice(summaryStart)
       .flatMap((block) =>
-        block.kind === 'say' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
+        block.kind === 'paragraph' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
       )
     const { captions, routes, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
     this.outline = {
@@ -200,7 +200,7 @@ class Outliner {
       case 'lab':
         this.flushStep(at, false)
         return this.lab(block, at)
-      case 'say':
+      case 'paragraph':
         if (at.role === 'near-miss') return
         if (at.role === 'solution')
           this.solved.push(this.read(block.prose, block.line, this.solvedPlaceholders))
@@ -221,14 +221,14 @@ class Outliner {
   }
 
   private lab({ mark, lines, line }: LabBlock, at: WalkState): void {
-    if (mark === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'told')
+    if (mark === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
     if (mark === 'again') {
       if (this.routeToQuestion === null)
         throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
-      this.startRoute(at, this.routeToQuestion, 'told')
+      this.startRoute(at, this.routeToQuestion, 'main')
     }
     if (mark === 'solution' || mark === 'near-miss') {
-      if (at.role === 'told') this.routeToQuestion = [...at.items]
+      if (at.role === 'main') this.routeToQuestion = [...at.items]
       this.startRoute(at, this.routeToQuestion ?? [], mark)
     }
     const parsed = lines.flatMap((one) => parseStoryLine(one) ?? [])
@@ -271,18 +271,18 @@ class Outliner {
     if (ordered) {
       if (this.goals.length === 0) return
       this.flushStep(at, false)
-      const places = this.captions.at(-1)?.placeholders
-      if (places === undefined)
+      const parsePlaceholders = this.captions.at(-1)?.placeholders
+      if (parsePlaceholders === undefined)
         throw new StorySyntaxError(line, 'hints must follow the paragraph that states the task')
-      this.hints.push(...items.map((item) => this.read(item.prose, item.line, places)))
+      this.hints.push(...items.map((item) => this.read(item.prose, item.line, parsePlaceholders)))
       return
     }
     const isQuestion = items.some(({ right }) => right !== null)
     if (!isQuestion && items.every(({ blocks }) => blocks.length === 0)) return
     this.flushStep(at, isQuestion)
     const { step } = at
-    if (!isQuestion && (step === null || at.role !== 'told')) return
-    if (step === null || at.role !== 'told')
+    if (!isQuestion && (step === null || at.role !== 'main')) return
+    if (step === null || at.role !== 'main')
       throw new StorySyntaxError(line, 'answers must follow a block and the paragraph that asks the question')
     if (isQuestion && !items.some(({ right }) => right === true))
       throw new StorySyntaxError(line, 'no answer is marked correct: mark one with - [x]')
@@ -300,12 +300,12 @@ class Outliner {
 
   private branch(
     { line, prose, right, blocks }: StoryListItem,
-    stop: StoryStepOutline,
+    storyStep: StoryStepOutline,
     here: readonly PlaythroughItem[],
     at: WalkState,
   ): StoryBranchOutline {
-    const asking = this.captions[stop.caption]
-    if (asking !== undefined) this.places(prose, line, asking.placeholders)
+    const asking = this.captions[storyStep.caption]
+    if (asking !== undefined) this.parsePlaceholders(prose, line, asking.placeholders)
     const { shown, layers, routeToQuestion } = this
     const hasBlock = blocks.some(({ kind }) => kind === 'lab')
     const captions = hasBlock
@@ -321,7 +321,7 @@ class Outliner {
 
   /** Adds a caption for a branch without a `lab` block, which describes the same moment as its parent step. */
   private addInlineCaption(blocks: readonly StoryMarkdownBlock[], at: WalkState): readonly number[] {
-    const paragraphs = blocks.flatMap((block) => (block.kind === 'say' ? [block] : []))
+    const paragraphs = blocks.flatMap((block) => (block.kind === 'paragraph' ? [block] : []))
     if (paragraphs.length === 0) return []
     const captions = this.addCaption(paragraphs, {
       highlights: [],
@@ -329,7 +329,7 @@ class Outliner {
       last: null,
       hasQuestion: false,
     })
-    at.items.push({ kind: 'said', said: captions })
+    at.items.push({ kind: 'caption', caption: captions })
     return [captions]
   }
 
@@ -337,7 +337,7 @@ class Outliner {
   private flushStep(at: WalkState, hasQuestion: boolean): void {
     if (at.pending.length === 0) return
     const captions = this.addCaption(at.pending, { ...at, hasQuestion })
-    at.items.push({ kind: 'said', said: captions })
+    at.items.push({ kind: 'caption', caption: captions })
     at.step = { caption: captions, chapter: at.chapter, answers: [], asides: [] }
     at.steps.push(at.step)
     at.pending = []
@@ -363,13 +363,13 @@ class Outliner {
         `a story has ${MAX_CAPTIONS} steps and answers at most: split it in two`,
       )
     const placeholders = new Map<string, CaptionPlaceholderEvaluator>()
-    for (const { prose, line } of paragraphs) this.places(prose, line, placeholders)
+    for (const { prose, line } of paragraphs) this.parsePlaceholders(prose, line, placeholders)
     // The paragraph just above the answers is the question.
     const note = (hasQuestion ? more.at(-1) : undefined) ?? second
     const rest = [second, ...more].filter((one) => one !== undefined && one !== note)
     this.captions.push({
       line: first.line,
-      say: first.prose,
+      headline: first.prose,
       note: note?.prose ?? null,
       more: rest.flatMap((one) => (one === undefined ? [] : [one.prose])),
       placeholders,
@@ -382,19 +382,23 @@ class Outliner {
     return this.captions.length - 1
   }
 
-  private add(stop: StoryStepOutline, prose: StoryProse, line: number): void {
-    const captions = this.captions[stop.caption]
+  private add(storyStep: StoryStepOutline, prose: StoryProse, line: number): void {
+    const captions = this.captions[storyStep.caption]
     if (captions !== undefined) captions.more.push(this.read(prose, line, captions.placeholders))
   }
 
   private read(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): StoryProse {
-    this.places(prose, line, into)
+    this.parsePlaceholders(prose, line, into)
     return prose
   }
 
-  private places(prose: StoryProse, line: number, into: Map<string, CaptionPlaceholderEvaluator>): void {
+  private parsePlaceholders(
+    prose: StoryProse,
+    line: number,
+    into: Map<string, CaptionPlaceholderEvaluator>,
+  ): void {
     for (const { kind, text } of prose) {
-      if (kind !== 'place') continue
+      if (kind !== 'placeholder') continue
       try {
         into.set(text, parseCaptionPlaceholder(text, this.writes))
       } catch (error) {
@@ -423,7 +427,7 @@ class Outliner {
  * follow that heading. A heading right after a `lab` block names that block's step instead.
  */
 function findSummaryStart(blocks: readonly StoryMarkdownBlock[]): number {
-  const index = blocks.findLastIndex(({ kind }) => kind !== 'say')
+  const index = blocks.findLastIndex(({ kind }) => kind !== 'paragraph')
   return blocks[index]?.kind === 'heading' && blocks[index - 1]?.kind !== 'lab' ? index : blocks.length
 }
 

@@ -114,14 +114,14 @@ function toPlayedCaption(
 ): PlayedStoryCaption {
   const {
     line,
-    say,
+    headline,
     note,
     more,
     shown: sideView,
     layers,
     explains,
   } = outlineCaptions[index] as CaptionOutline
-  return { line, run, say, note, more, sideView, layers, explains, ...moment }
+  return { line, run, headline, note, more, sideView, layers, explains, ...moment }
 }
 
 function playOnce(
@@ -138,9 +138,9 @@ function playOnce(
     ...(release === undefined ? {} : { release }),
   }
   const alert = getStoryAlertName(page)
-  const played = outline.routes.filter(({ role }) => role === 'told' || role === 'branch')
+  const played = outline.routes.filter(({ role }) => role === 'main' || role === 'branch')
   // An exercise's run is the last main route, and is listed first.
-  const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'told')
+  const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'main')
   const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
   const runs = routes.map((route) =>
     runStoryPlaythrough(outline, route, alert, { ...routeOptions, captions }),

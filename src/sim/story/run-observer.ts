@@ -36,8 +36,8 @@ export class StoryRunObserver {
     this.index.observe(sim)
     if (this.checkers.size > 0 && sim.trace.length > this.seen) {
       const events = sim.trace.range(this.seen, sim.trace.length)
-      for (const { claim } of this.checkers.observe(events, sim))
-        if (!this.violated.includes(claim)) this.violated.push(claim)
+      for (const { invariant } of this.checkers.observe(events, sim))
+        if (!this.violated.includes(invariant)) this.violated.push(invariant)
     }
     this.seen = sim.trace.length
     if (sim.leader() === null) this.leaderLostAt ??= sim.pos.at

@@ -111,7 +111,7 @@ class RoutePlayer {
   private readonly sets: readonly ParsedStoryLine[]
   private readonly sim: Simulation
   private readonly runner: LabScriptRunner
-  private readonly reader: StoryRunObserver
+  private readonly observer: StoryRunObserver
   private readonly recording: Recording
   private readonly typed = new StoryCommandHistory()
   private readonly captions = new Map<number, EvaluatedStoryCaption>()
@@ -154,7 +154,7 @@ class RoutePlayer {
     this.recording = { version: RECORDING_VERSION, seed: options.seed, config, inputs: [] }
     const { sim } = RecordingPlayer.start(this.recording)
     this.sim = sim
-    this.reader = new StoryRunObserver(sim)
+    this.observer = new StoryRunObserver(sim)
     this.runner = new LabScriptRunner(sim, () => this.afterStep())
     this.goals = new ExerciseGoalTracker(outline)
     this.hasBegun = false
@@ -170,8 +170,8 @@ class RoutePlayer {
     this.watchFrom(0)
     for (const [i, step] of steps.entries()) {
       if (i === route.from) this.within(lineOf(this.outline, step), () => this.begin())
-      if (step.kind !== 'said') this.current = step.line
-      if (step.kind === 'said') this.within(this.current, () => this.recordCaption(step.said, i))
+      if (step.kind !== 'caption') this.current = step.line
+      if (step.kind === 'caption') this.within(this.current, () => this.recordCaption(step.caption, i))
       else if (step.kind === 'beside') {
         if (i >= route.from) this.within(step.line, () => this.beside(step))
       } else if (step.line !== this.options.skipLine) this.within(step.line, () => this.line(step, i))
@@ -207,7 +207,7 @@ class RoutePlayer {
   private end(): void {
     const { role } = this.route
     const { sim, runner, goals, outline } = this
-    if (role === 'told' && this.alert !== null) this.waitForAlert()
+    if (role === 'main' && this.alert !== null) this.waitForAlert()
     if (role !== 'solution' && role !== 'near-miss') return runner.finish()
     runner.finish()
     for (let next = this.scheduled[0]; next !== undefined && !goals.areReached; next = this.scheduled[0]) {
@@ -362,8 +362,8 @@ class RoutePlayer {
     // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
     // being tracked.
     if (this.outline.steps.some((stop) => stop.caption === index) || caption.last !== null) {
-      const places = caption.say.flatMap(({ kind, text }) =>
-        kind === 'place' ? (caption.placeholders.get(text) ?? []) : [],
+      const places = caption.headline.flatMap(({ kind, text }) =>
+        kind === 'placeholder' ? (caption.placeholders.get(text) ?? []) : [],
       )
       this.validity = new CaptionExpiryTracker(this.sim, this.now, this.conditions, places)
     }
@@ -442,12 +442,12 @@ class RoutePlayer {
   }
 
   private read(): StoryEvalContext {
-    const { typed, since, reader } = this
-    const moment = reader.read(this.sim)
+    const { typed, since, observer } = this
+    const moment = observer.read(this.sim)
     return {
       moment,
       since,
-      leaderless: reader.leaderless,
+      leaderless: observer.leaderless,
       began: (line) => typed.startedAt(line),
       typed: (command) => typed.newest(command),
     }
@@ -478,7 +478,7 @@ class RoutePlayer {
 }
 
 function lineOf({ captions }: StoryOutline, step: PlaythroughItem | undefined): number {
-  return (step?.kind === 'said' ? captions[step.said] : step)?.line ?? 1
+  return (step?.kind === 'caption' ? captions[step.caption] : step)?.line ?? 1
 }
 
 function keyOf({ text }: ParsedStoryLine): string {

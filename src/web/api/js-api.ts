@@ -113,9 +113,9 @@ function expectString(value: unknown, what: string): string {
 }
 
 function parseSpeedChoice(speed: unknown): PlaybackSpeed {
-  if (speed === 'director') return speed
+  if (speed === 'auto') return speed
   if (typeof speed === 'number' && speed >= 0.001 && speed <= 100) return speed
-  throw new Error('The speed must be "director" or a number from 0.001 to 100.')
+  throw new Error('The speed must be "auto" or a number from 0.001 to 100.')
 }
 
 /** Runs a session call and throws if it posts an error notice or the simulation halts or fails. */
@@ -310,6 +310,6 @@ function traceEventToApiEvents(event: TraceEvent): readonly ApiEvent[] {
     return [{ event: 'commit', leader: event.member, index: event.to, at: formatSimTime(event.at) }]
   }
   if (event.kind === 'violation')
-    return [{ event: 'violation', claim: event.claim, at: formatSimTime(event.at) }]
+    return [{ event: 'violation', claim: event.invariant, at: formatSimTime(event.at) }]
   return []
 }

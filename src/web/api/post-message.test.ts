@@ -182,10 +182,10 @@ test('only 100 calls of a flood are accepted, and later calls succeed again', as
 test('any origin may read state and control playback, but only a trusted origin may change the run', async () => {
   const call = (origin: string, name: string, args: unknown[] = []): Promise<PostMessageReply> =>
     send(origin, { etcdscope: 1, id: 7, call: name, args })
-  const stranger = 'https://stranger.example'
-  expect(await call(stranger, 'seek', ['1s'])).toEqual({ etcdscope: 1, id: 7, result: null })
-  expect(await call(stranger, 'traceHash')).toEqual({ etcdscope: 1, id: 7, result: api.traceHash() })
-  expect(await call(stranger, 'act', ['crash n1'])).toHaveProperty('error')
+  const otherOrigin = 'https://stranger.example'
+  expect(await call(otherOrigin, 'seek', ['1s'])).toEqual({ etcdscope: 1, id: 7, result: null })
+  expect(await call(otherOrigin, 'traceHash')).toEqual({ etcdscope: 1, id: 7, result: api.traceHash() })
+  expect(await call(otherOrigin, 'act', ['crash n1'])).toHaveProperty('error')
   expect(await call('null', 'load', [{ seed: 1 }])).toHaveProperty('error')
   expect(await call(TRUSTED_ORIGIN, 'act', ['crash n1'])).toMatchObject({ result: { exit: 0 } })
   expect(api.recording().inputs.at(-1)).toMatchObject({ input: { kind: 'crash', member: 'n1' } })

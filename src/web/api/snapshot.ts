@@ -24,8 +24,8 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
     term: world?.cluster.term ?? 0,
     revision: world?.cluster.revision ?? 0,
     members: (world?.members ?? []).map(toMemberSnapshot),
-    violations: (world?.violations ?? []).map(({ claim, at }: InvariantViolationView) => ({
-      claim,
+    violations: (world?.violations ?? []).map(({ invariant, at }: InvariantViolationView) => ({
+      claim: invariant,
       at: formatSimTime(at),
       rule,
     })),
@@ -45,7 +45,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
 /** Returns the fatal exits of members up to the displayed moment, taken from the timeline marks. */
 function findFatalExits({ run, moment }: AppState): MomentSnapshot['died'] {
   return run.marks.flatMap((mark) => {
-    if (mark.kind !== 'news' || moment === null || comparePos(mark, moment.pos) > 0) return []
+    if (mark.kind !== 'notable' || moment === null || comparePos(mark, moment.pos) > 0) return []
     const { event } = mark
     if (event.kind !== 'stopped' || event.why !== 'fatal') return []
     return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]

@@ -49,7 +49,7 @@ test.each([
     { selection: { kind: 'file', member: 'n2', path: 'member/wal/0.tmp', offset: 1144 } },
   ],
   ['select=msg:17', { selection: { kind: 'message', id: 17 } }],
-  ['speed=director', { speed: 'director' }],
+  ['speed=auto', { speed: 'auto' }],
   ['drill=3', { drill: '3' }],
   ['embed=stage%2Blog', { embed: { parts: ['log'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],

@@ -107,7 +107,7 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
 export function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
   const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
   const bounded =
-    problem.is === 'words'
+    problem.is === 'message'
       ? { ...problem, text: problem.text.replace(/[^\s"]+/g, shorten).slice(0, 600) }
       : problem
   return { why: 'bad-url', key: shorten(key), value: shorten(value), problem: bounded }
@@ -171,7 +171,7 @@ function applyUrlSettings(
       const checked = next.ok ? check(next.value) : next
       if (!checked.ok) {
         skipped.push([key, value])
-        rejected.push(invalidUrlValue(`set.${key}`, value, { is: 'words', text: checked.error }))
+        rejected.push(invalidUrlValue(`set.${key}`, value, { is: 'message', text: checked.error }))
       } else if (next.ok) config = next.value
     }
     return { config, skipped, rejected }
@@ -301,7 +301,7 @@ export function integerIn(low: number, high: number): (text: string) => UrlParse
 function parseName(text: string): UrlParseResult<string> {
   return /^[\w-]{1,80}$/.test(text)
     ? ok(text)
-    : err({ is: 'words', text: 'expected a name, like two-leaders' })
+    : err({ is: 'message', text: 'expected a name, like two-leaders' })
 }
 
 function parseNames(text: string): UrlParseResult<string> {
@@ -323,8 +323,8 @@ function parsePosInRun(text: string): UrlParseResult<Pos> {
   return pos.ok && pos.value.at > MAX_RUN_MICROS ? err({ is: 'too-late' }) : pos
 }
 
-function parseSpeed(text: string): UrlParseResult<'director' | number> {
-  if (text === 'director') return ok(text)
+function parseSpeed(text: string): UrlParseResult<'auto' | number> {
+  if (text === 'auto') return ok(text)
   const value = /^\d{1,4}(\.\d{1,6})?$/.test(text) ? Number(text) : Number.NaN
   return value >= 0.001 && value <= 100 ? ok(value) : err({ is: 'no-speed' })
 }
@@ -333,14 +333,14 @@ function parseSpeed(text: string): UrlParseResult<'director' | number> {
 export function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => UrlParseResult<T> {
   return (text) => {
     const read = parse(text)
-    return read.ok ? read : err({ is: 'words', text: read.error })
+    return read.ok ? read : err({ is: 'message', text: read.error })
   }
 }
 
 function parseEngine(text: string): UrlParseResult<string> {
   return /^[\w.+-]{1,40}$/.test(text)
     ? ok(text)
-    : err({ is: 'words', text: 'expected a version, like 1.0.0' })
+    : err({ is: 'message', text: 'expected a version, like 1.0.0' })
 }
 
 export function parseSelectionParam(text: string): UrlParseResult<AppSelection> {

@@ -19,8 +19,8 @@ const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.
  * which have their own screen.
  */
 export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | 'exercise' | undefined {
-  const manner = getStoryMode(context)
-  return manner === 'story' || manner === 'exercise' ? manner : undefined
+  const storyMode = getStoryMode(context)
+  return storyMode === 'story' || storyMode === 'exercise' ? storyMode : undefined
 }
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */

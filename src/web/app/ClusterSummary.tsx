@@ -58,13 +58,13 @@ export function ClusterSummary() {
         <li
           title={t(
             config?.logs !== undefined
-              ? 'shell.unjudgedLogs'
+              ? 'shell.uncheckedLogs'
               : config?.dataDirs === undefined
-                ? 'shell.unjudgedTampered'
-                : 'shell.unjudgedWhy',
+                ? 'shell.uncheckedTampered'
+                : 'shell.uncheckedWhy',
           )}
         >
-          {t('shell.unjudged')}
+          {t('shell.unchecked')}
         </li>
       ) : cluster.checkers === 0 ? null : (
         <li title={t('shell.invariantsHold', { n: cluster.checkers })}>

@@ -95,7 +95,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         )}
         {hasNarration ? (
           <div className={styles.narration} data-kind={hasStoryNav ? 'story' : playground && 'playground'}>
-            <div className={styles.words}>
+            <div className={styles.textArea}>
               <CaptionArea armed={false} />
             </div>
             {!hasFooter && controls !== 'none' && (
@@ -137,7 +137,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
             aria-label={t('shell.timeline')}
           >
             {controls === 'play' && (
-              <div className={styles.transport} role="group" aria-label={t('timeline.deck')}>
+              <div className={styles.transport} role="group" aria-label={t('timeline.playbackControls')}>
                 <PlaybackButtons />
               </div>
             )}

@@ -47,11 +47,11 @@ const CLUSTER_SHORTCUTS: readonly Shortcut[] = [
 ]
 
 const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
-  { keys: ['l'], text: 'keyHall' },
-  { keys: ['PgUp', 'PgDn'], text: 'keyHallNext' },
-  { keys: ['j'], text: 'keyHallScenes' },
-  { keys: ['h'], text: 'keyHallHide' },
-  { keys: ['b'], text: 'keyHallBlack' },
+  { keys: ['l'], text: 'keyPresentation' },
+  { keys: ['PgUp', 'PgDn'], text: 'keyPresentationNext' },
+  { keys: ['j'], text: 'keyPresentationStories' },
+  { keys: ['h'], text: 'keyPresentationHide' },
+  { keys: ['b'], text: 'keyPresentationBlack' },
 ]
 
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
@@ -73,7 +73,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           <div className={styles.columns}>
             <ShortcutList title={tHelp('keysGroupTime')} rows={PLAYBACK_SHORTCUTS} />
             <ShortcutList title={tHelp('keysGroupCluster')} rows={CLUSTER_SHORTCUTS} />
-            <ShortcutList title={tHelp('keysGroupHall')} rows={PRESENTATION_SHORTCUTS} />
+            <ShortcutList title={tHelp('keysGroupPresentation')} rows={PRESENTATION_SHORTCUTS} />
           </div>
         )}
         <StageLegend />

@@ -31,7 +31,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
             {...hoverProps}
           >
             <span>
-              {t('shell.refusal', notice)}
+              {t('shell.userError', notice)}
               {notice.error?.why === 'replay-mismatch' && (
                 <OriginalReleaseLink engine={notice.error.engine} />
               )}

@@ -26,7 +26,7 @@ export function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
       aria-label={label}
       title={`${label} ( E )`}
       onClick={() => {
-        writeBrowserStorage('lessons', isSimple ? 'all' : 'calm')
+        writeBrowserStorage('lessons', isSimple ? 'all' : 'simple')
         session.setView({ simplifiesLessons: !isSimple })
       }}
     >

@@ -24,6 +24,6 @@ export function StagePoster() {
       setPoster(null)
     }
   }, [lang, id, step])
-  const svg = (isPhone ? poster?.phone : poster?.desk) ?? ''
+  const svg = (isPhone ? poster?.phone : poster?.desktop) ?? ''
   return <div className="poster" aria-hidden dangerouslySetInnerHTML={{ __html: svg }} />
 }

@@ -28,7 +28,7 @@ export function SimulationStatusMessage() {
       return (
         <StatusAlert
           title={t('shell.failedTitle')}
-          text={t('shell.refusal', { text: status.reason, error: status.error })}
+          text={t('shell.userError', { text: status.reason, error: status.error })}
         >
           {status.error?.why === 'too-costly' ? (
             <>
@@ -107,7 +107,7 @@ function StatusAlert({
 }) {
   return (
     <section className={`${styles.panel} ${under ? styles.under : styles.middle}`} role="alert">
-      <div className={styles.words}>
+      <div className={styles.textArea}>
         <h2>{title}</h2>
         <p>{text}</p>
       </div>

@@ -26,7 +26,7 @@ export function createSessionFromUrl(): Session {
       simplifiesLessons: readBrowserStorage('lessons') !== 'all',
     },
     play: first.play,
-    speed: first.url.speed ?? 'director',
+    speed: first.url.speed ?? 'auto',
   })
   const api = installPublicApi(session, window, drawn)
   trackProgress(session)

@@ -41,7 +41,7 @@ export function urlHashToDestination(hash: string) {
   const pageErrors =
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
-      : [invalidUrlValue('page', url.page, { is: 'words', text: 'there is no such page' })]
+      : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
   const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster' && url.view !== 'sequence'
   const view = {
     ...loadViewPreferences(),
@@ -117,7 +117,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   const hasPanelKey = spec.opensTaskPanel ? view.panel !== 'task' : view.isDetailsOpen
   const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
-  const speed = tour !== null || playback.speed === 'director' ? null : playback.speed
+  const speed = tour !== null || playback.speed === 'auto' ? null : playback.speed
   return formatUrlHash({
     ...url,
     ...runToUrlFields(run.recording),

@@ -180,7 +180,7 @@ async function apply(
     // The previous story must not react to the new run.
     story.send({ type: 'LEAVE' })
     session.setView(view)
-    session.setSpeed(url.speed ?? 'director')
+    session.setSpeed(url.speed ?? 'auto')
   }
   // The worker answers in order, but a story reads the attempt from the store, so the attempt must arrive first.
   const isAttempt = route.page === 'story' && route.resumes

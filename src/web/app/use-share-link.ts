@@ -18,7 +18,7 @@ export function useShareLink(): () => void {
       const off = getDisabledSafetyRules(session.recording().config).length > 0
       if (copied && !hasRun) session.showNotice('info', t('shell.pageLinkCopied'))
       else if (copied)
-        session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkSays')}` : ''))
+        session.showNotice('info', t('shell.linkCopied') + (off ? ` ${t('rules.linkNote')}` : ''))
       else session.showNotice('info', link)
     })
   }

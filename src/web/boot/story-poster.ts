@@ -9,7 +9,7 @@ export interface StoryPoster {
   /** Whether the step uses the simplified layout, which has no side panel. */
   readonly isAlone: boolean
   /** SVG of the stage for desktop screens, or '' if the step shows something other than the stage. */
-  readonly desk: string
+  readonly desktop: string
   readonly phone: string
 }
 
@@ -60,9 +60,9 @@ export function showStoryPoster(lang: Lang, story: string, step: number, isPhone
   document.body.prepend(cover)
   void loadStoryPoster(lang, story, step).then((poster) => {
     if (poster === null) return removeLoadingPoster()
-    const { isAlone, title, sentence, desk, phone } = poster
+    const { isAlone, title, sentence, desktop, phone } = poster
     cover.toggleAttribute('data-no-panel', isAlone)
-    cover.innerHTML = `<b>${title}</b>${(isPhone ? phone : desk) || '<i></i>'}<p>${sentence}</p>`
+    cover.innerHTML = `<b>${title}</b>${(isPhone ? phone : desktop) || '<i></i>'}<p>${sentence}</p>`
   })
 }
 

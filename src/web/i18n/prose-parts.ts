@@ -42,7 +42,7 @@ function spanParts(
 ): readonly RichTextPart[] {
   // Never elide code here: the user may need to type it.
   if (kind === 'code') return [{ kind: 'key', text, strong: false }]
-  if (kind === 'place') return captionValueParts(text, facts, lang, isSentenceStart(before))
+  if (kind === 'placeholder') return captionValueParts(text, facts, lang, isSentenceStart(before))
   return text
     .split(/(?<![\w.-])([nc][1-9])(?![\w=-]|\.\w)/)
     .filter((piece) => piece !== '')

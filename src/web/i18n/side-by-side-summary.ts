@@ -71,7 +71,7 @@ function formatDifference(
 ): RunPaneSummary['rows'][number] {
   const t = sideBySideTexts(lang)
   const listed = (names: readonly string[]): string => names.join(getLanguagePack(lang).locale.listSeparator)
-  if (difference.kind === 'told') {
+  if (difference.kind === 'client-outcome') {
     const command = difference.command.replace(/ --?[a-z].*|(?<=^txn) .*/, '')
     return { about: `${difference.client}: ${command}`, is: formatClientOutput(difference.is[side], lang) }
   }

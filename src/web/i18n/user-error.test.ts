@@ -94,11 +94,11 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'bad-escape': { why: 'bad-escape', part: 't=%4' },
   several: { why: 'several', all: [{ why: 'no-key' }, { why: 'no-run' }] },
   etcd: { why: 'etcd', text: 'member peer urls not provided' },
-  words: { why: 'words', text: 'there is no verb "frobnicate"' },
+  message: { why: 'message', text: 'there is no verb "frobnicate"' },
 }
 
 /** Error kinds that pass through another component's message verbatim. */
-const QUOTED: readonly UserError['why'][] = ['etcd', 'words']
+const QUOTED: readonly UserError['why'][] = ['etcd', 'message']
 const ENGLISH = /[A-Za-z]+(?: [A-Za-z]+){3,}/
 
 test('every user error has a distinct message in both languages', () => {
@@ -130,7 +130,7 @@ test('every URL error has a distinct message in both languages', () => {
     { is: 'no-stage' },
     { is: 'broken-link' },
     { is: 'large-link' },
-    { is: 'words', text: 'recording.seed is missing' },
+    { is: 'message', text: 'recording.seed is missing' },
   ]
   const all = problems.map((problem): UserError => ({ why: 'bad-url', key: 'r', value: '', problem }))
   expect(new Set(all.map(formatUserError)).size).toBe(all.length)
@@ -145,7 +145,7 @@ test("a notice is displayed in the user's language", async () => {
   await loadTranslations('zh')
   const error = ONE_OF_EACH['nothing-to-undo']
   const text = formatUserError(error)
-  expect(getTranslator('en')('shell.refusal', { text, error })).toBe('Nothing to undo.')
-  expect(getTranslator('zh')('shell.refusal', { text, error })).toBe('你没有操作可以撤销。')
-  expect(getTranslator('zh')('shell.refusal', { text: '链接已复制', error: null })).toBe('链接已复制')
+  expect(getTranslator('en')('shell.userError', { text, error })).toBe('Nothing to undo.')
+  expect(getTranslator('zh')('shell.userError', { text, error })).toBe('你没有操作可以撤销。')
+  expect(getTranslator('zh')('shell.userError', { text: '链接已复制', error: null })).toBe('链接已复制')
 })

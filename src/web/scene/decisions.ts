@@ -46,7 +46,7 @@ export function voteCallout(event: TraceEventOf<'vote'>, { t, world }: FrameCont
 }
 
 /** Explains an append that fails the consistency check (Raft paper, §5.3). */
-export function appendCallout(event: TraceEventOf<'append-refused'>, { t, world }: FrameContext): Callout {
+export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: FrameContext): Callout {
   const { member, leader, prev, ownTerm } = event
   const last = world.members.find(({ name }) => name === member)?.last ?? event.hint
   const indexes = tailIndexes(prev.index, Math.min(prev.index, last.index))
@@ -123,7 +123,7 @@ export function commitCallout(
 
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
-  event: TraceEventOf<'member-refused'>,
+  event: TraceEventOf<'member-change-rejected'>,
   { t, world }: FrameContext,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event

@@ -65,9 +65,9 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     animate: (event, progress, { of }) => (of(event.member).truncation = { event, progress }),
     callout: truncationCallout,
   },
-  'append-refused': { callout: appendCallout },
+  'append-rejected': { callout: appendCallout },
   vote: { callout: voteCallout },
-  'member-refused': { callout: membershipCallout },
+  'member-change-rejected': { callout: membershipCallout },
   campaign: {
     ms: MAX_EFFECT_MS,
     animate: ({ member, type, at }, progress, { of }, { events }) => {
@@ -173,6 +173,7 @@ function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has, si
   const leftMs = viewMs(event.at + 1) - viewMs(at)
   // The members have to make room for a refused one.
   return clamp(
-    Math.min(age(event.at), leftMs - 1) / (event.kind === 'member-refused' ? GLIDE_MS : CALLOUT_FADE_MS),
+    Math.min(age(event.at), leftMs - 1) /
+      (event.kind === 'member-change-rejected' ? GLIDE_MS : CALLOUT_FADE_MS),
   )
 }

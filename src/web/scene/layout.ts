@@ -54,9 +54,7 @@ function maxScale({ width, height }: StageSize): number {
 export function layoutStage(input: StageLayoutParams): StageLayout {
   const groups = groupsOf(input)
   const line =
-    input.size.arrangement === 'abreast'
-      ? arrangeMembersInLine(input.members.length, groups, input.size)
-      : null
+    input.size.arrangement === 'row' ? arrangeMembersInLine(input.members.length, groups, input.size) : null
   if (line !== null) return toStageLayout(input, line, line.k)
   let k = groups.length === 1 ? maxScale(input.size) : layoutStage({ ...input, groups: null }).k
   const still = groups.length === 2 ? inPlace(input, groups, k) : null

@@ -208,7 +208,7 @@ export function messageGlyph(
         stroke: isColored ? hue : 'i1',
         width: 1.3,
       } as const)
-  const ink = isSolid ? 'bg0' : 'i1'
+  const textColor = isSolid ? 'bg0' : 'i1'
   const item = {
     kind: mono ? 'token' : 'message',
     text: look.text === '' && flight.type === 'MsgAppResp' ? t('ack', flight) : look.text,
@@ -219,11 +219,15 @@ export function messageGlyph(
   ]
   if (icon !== null) {
     const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
-    marks.push(shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: ink, width: 1.8, round: true }))
+    marks.push(
+      shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: textColor, width: 1.8, round: true }),
+    )
   }
   const y = note === undefined ? BASELINE_EMS * size : -0.25 * size
   if (text !== '')
-    marks.push(textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: ink }))
+    marks.push(
+      textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: textColor }),
+    )
   if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
   if (flight.delayed) {
     const corner = { x: box.x + box.width, y: box.y }

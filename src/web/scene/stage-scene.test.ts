@@ -317,7 +317,7 @@ describe('a callout', () => {
 
   test('explains a rejected append, a truncation and a commit', () => {
     const refused = happened({
-      kind: 'append-refused',
+      kind: 'append-rejected',
       member: 'n1',
       leader: 'n2',
       prev: { index: 19, term: 4 },
@@ -357,7 +357,7 @@ describe('a callout', () => {
     ])
     const what = { verb: 'member-add', name: 'n4', peerURLs: [], learner: false } as const
     const events = happened({
-      kind: 'member-refused',
+      kind: 'member-change-rejected',
       member: 'n1',
       request: 1,
       what,

@@ -132,7 +132,7 @@ function arrange(
     steps.push({ to: from, share: easeCubicInOut(tween.share) })
     from = tween.from
   }
-  const layout = steps.reduce<GlidingLayout>((sofar, { to, share }) => blendLayouts(sofar, to, share), from)
+  const layout = steps.reduce<GlidingLayout>((soFar, { to, share }) => blendLayouts(soFar, to, share), from)
   const { to, share } = steps.at(-1) ?? { to: from, share: 1 }
   return { layout, glide: { from: share < 1 ? (steps.at(-2)?.to ?? from) : to, to, share } }
 }

@@ -73,7 +73,7 @@ export const RULE_KEYWORDS: Readonly<
   'valid-change': [null, 'invalid membership change, peer URL exists'],
   joint: ['joint-consensus', 'joint consensus'],
   handover: ['leadership-transfer', 'leadership transfer times out'],
-  'told-to-campaign': ['leadership-transfer', 'TimeoutNow'],
+  'transfer-campaign': ['leadership-transfer', 'TimeoutNow'],
   probe: ['log-truncation', 'probe state, decrement nextIndex, fast backtracking'],
   replicate: ['write-path', 'pipelining, in-flight messages, flow control'],
   snapshot: ['snapshot-transfer', 'InstallSnapshot'],

@@ -341,7 +341,7 @@ test('an invariant violation pauses playback where it occurred', async () => {
   await watch(session, 30)
   const { moment } = session.store.getState()
   expect(mode(session)).toBe('paused')
-  expect(moment?.world.violations[0]).toMatchObject({ claim: 'election-safety', members: ['n3', 'n2'] })
+  expect(moment?.world.violations[0]).toMatchObject({ invariant: 'election-safety', members: ['n3', 'n2'] })
   expect(moment?.events.at(-1)?.kind).toBe('violation')
   expect(session.playhead()).toBe(moment?.pos.at)
   session.play()

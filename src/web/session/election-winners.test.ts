@@ -6,7 +6,7 @@ import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { createSession } from './create-session.ts'
 import { watchElectionWinners, type ElectionWinner } from './election-winners.ts'
 
-test.each(['director', 1, 100] as const)('each winner is reported once at speed %s', async (speed) => {
+test.each(['auto', 1, 100] as const)('each winner is reported once at speed %s', async (speed) => {
   const options = { recording: DEFAULT_RECORDING, at: posAtEndOfInstant(3_000_000), view: {}, play: false }
   const session = createSession({ spawn: spawnInProcessWorker, ...options })
   await session.loaded()

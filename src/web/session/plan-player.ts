@@ -86,7 +86,7 @@ export class PlanPlayer {
     if (playing === null) return
     const { run, playback } = this.store.getState()
     const at = frames.micros()
-    if (identifyInputs(run) !== playing.inputs || at < playing.since || playback.speed !== 'director')
+    if (identifyInputs(run) !== playing.inputs || at < playing.since || playback.speed !== 'auto')
       return this.stop()
     if ((playing.phases[0]?.until ?? 0) <= at) {
       this.endPhase()
@@ -110,7 +110,7 @@ export class PlanPlayer {
   private async perform(goal: PlanGoal): Promise<void> {
     const { store, frames, run, modes } = this
     // This comes first because the worker simulates the plan in coarse frames if the speed is high.
-    if (goal.kind === 'show') frames.setSpeed('director')
+    if (goal.kind === 'show') frames.setSpeed('auto')
     const response = run.reportIfError(
       await run.change(() => ({ kind: 'plan', at: frames.actionPos(), goal })),
     )
@@ -130,7 +130,7 @@ export class PlanPlayer {
       modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })
     }
     const { playback, run: shown } = store.getState()
-    if (selectPlaybackMode(modes.getSnapshot()) === 'playing' && playback.speed === 'director') {
+    if (selectPlaybackMode(modes.getSnapshot()) === 'playing' && playback.speed === 'auto') {
       this.playing = { phases, inputs: identifyInputs(shown), since: frames.micros() }
       this.setDemo(goal.kind === 'show' ? goal.topic : null)
       return

@@ -121,7 +121,7 @@ export class WorkerRunManager {
       this.client.connect(await this.spawn())
     } catch (error) {
       const text = error instanceof Error ? error.message : 'The worker could not be started.'
-      this.fail({ why: 'words', text })
+      this.fail({ why: 'message', text })
       return
     }
     const response = await this.requestLoad(recording, at, undo)

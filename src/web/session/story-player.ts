@@ -142,8 +142,8 @@ export function createStoryActor(
           let leave = (): void => undefined
           void importLoader().then(({ monitorExerciseGoal }) => {
             if (!isOver)
-              leave = monitorExerciseGoal(staging, input, (judged) =>
-                sendBack({ type: 'GOAL_CHECKED', judged }),
+              leave = monitorExerciseGoal(staging, input, (goalStatus) =>
+                sendBack({ type: 'GOAL_CHECKED', goalStatus }),
               )
           })
           return () => {

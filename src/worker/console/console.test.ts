@@ -279,7 +279,7 @@ test('without a quorum a put shows as waiting, then times out like etcdctl with 
   const last = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines.at(-1)
   expect(last).toMatchObject({ exit: 1, pieces: [{ to: 'err', text: 'Error: context deadline exceeded\n' }] })
   const { steps } = (await page.queryPanel(
-    { about: 'life', line: last?.number ?? 0, until: 0 },
+    { about: 'lifecycle', line: last?.number ?? 0, until: 0 },
     posAtEndOfInstant(at + 6_000_000),
   )) as { steps: readonly RequestLifecycleStep[] }
   expect(steps.at(-1)?.stage).toBe('unknown')
@@ -289,7 +289,7 @@ test('the lifecycle of a put: sent, received, appended, stored by a quorum, comm
   const page = await atLeader()
   await page.type('put a 1')
   const at = posAtEndOfInstant(page.reset.pos.at + 1_000_000)
-  const { steps } = (await page.queryPanel({ about: 'life', line: 0, until: 0 }, at)) as {
+  const { steps } = (await page.queryPanel({ about: 'lifecycle', line: 0, until: 0 }, at)) as {
     steps: readonly RequestLifecycleStep[]
   }
   const stages = steps.map(({ stage }) => stage)

@@ -51,7 +51,7 @@ function forwardedFact(request: number, { past }: WhyCardInputs): ClusterStateCl
   const lost =
     sent !== null && findLastEvent(past, 'dropped', ({ msg }) => msg === sent.msg, sent.id) !== null
   return {
-    kind: 'passed-on',
+    kind: 'forwarded-write',
     request,
     member: last.member,
     to: last.outcome === 'forwarded' ? last.lead : null,

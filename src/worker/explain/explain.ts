@@ -41,7 +41,7 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
         [],
         tallyElectionVotes(event, context),
       )
-    case 'append-refused':
+    case 'append-rejected':
       return createWhyCard(event, 'log-matching')
     case 'append-ignored':
       return createWhyCard(event, 'only-conflicts')
@@ -79,14 +79,14 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
       return createWhyCard(event, 'snapshot-replaces-log')
     case 'configured':
       return explainMemberChange(event, context)
-    case 'member-refused':
+    case 'member-change-rejected':
       return explainRejectedChange(event, context)
     case 'joint':
       return createWhyCard(event, 'joint', [], tallyRunningVoters(context.world))
     case 'input':
       return createWhyCard(event, 'handover', [transferFact(event, context)])
     case 'campaign':
-      return createWhyCard(event, 'told-to-campaign')
+      return createWhyCard(event, 'transfer-campaign')
     case 'progress':
       return explainPeerProgress(event.member, event.peer, context)
     case 'proposed':
@@ -181,7 +181,7 @@ function explainVote(event: TraceEventOf<'vote'>, context: WhyCardInputs): WhyCa
   const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isBlockedOnFsync(voter)
   return createWhyCard(event, RULE_BY_VOTE_REJECTION[event.reason], [
     restarted ? { kind: 'timer-restarted', member: event.member } : null,
-    waits ? { kind: 'loop-stuck', member: event.member } : null,
+    waits ? { kind: 'blocked-on-disk', member: event.member } : null,
   ])
 }
 
@@ -200,7 +200,7 @@ function clockSpeedFact(member: string, { past }: WhyCardInputs): ClusterStateCl
     ({ input }) => input.kind === 'clock' && input.member === member,
   )?.input
   return set?.kind === 'clock' && set.percent !== 100
-    ? { kind: 'own-clock', member, percent: set.percent }
+    ? { kind: 'clock-skew', member, percent: set.percent }
     : null
 }
 
@@ -250,7 +250,7 @@ function uncommittedEntriesFact(member: string, { world }: WhyCardInputs): Clust
   const from = Math.max(world.cluster.committed.last + 1, runs.at(-1)?.index ?? 1)
   // With two concurrent leaders, this one may have committed some of the entries itself.
   if (last.index < from || commit >= from) return null
-  return { kind: 'left-open', member, from, to: last.index, term: last.term }
+  return { kind: 'uncommitted-entries', member, from, to: last.index, term: last.term }
 }
 
 /** Returns the outcomes of the first two client writes among the truncated entries. */
@@ -286,7 +286,7 @@ function transferFact({ input }: TraceEventOf<'input'>, { world }: WhyCardInputs
 export function findEventToExplain(event: TraceEvent, past: PastEvents): TraceEvent {
   if (event.kind !== 'client-done' || event.status !== 'error' || !isMembershipRequest(event.what))
     return event
-  return findLastEvent(past, 'member-refused', ({ request }) => request === event.request) ?? event
+  return findLastEvent(past, 'member-change-rejected', ({ request }) => request === event.request) ?? event
 }
 
 const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], WhyCardRuleId>> = {
@@ -307,7 +307,10 @@ function explainMemberChange(event: TraceEventOf<'configured'>, { world }: WhyCa
   )
 }
 
-function explainRejectedChange(event: TraceEventOf<'member-refused'>, context: WhyCardInputs): WhyCardData {
+function explainRejectedChange(
+  event: TraceEventOf<'member-change-rejected'>,
+  context: WhyCardInputs,
+): WhyCardData {
   switch (event.reason) {
     case 'not-enough-started':
     case 'unhealthy':

@@ -48,7 +48,7 @@ export function findDecidingSourceLine(
             context,
           )
         : null
-    case 'append-refused':
+    case 'append-rejected':
       return termMismatchDecision(
         subject.ownTerm === 0 ? 'ErrUnavailable' : subject.ownTerm,
         subject.prev.term,
@@ -62,7 +62,7 @@ export function findDecidingSourceLine(
         : null
     case 'input':
       return transferDecision(subject, context)
-    case 'member-refused':
+    case 'member-change-rejected':
       return memberChangeDecision(subject)
     default:
       return null
@@ -168,7 +168,7 @@ function transferDecision(input: ClaimOfKind<'input'>, context: WhyCardInputs): 
   }
 }
 
-function memberChangeDecision(refused: ClaimOfKind<'member-refused'>): SourceLineDecision | null {
+function memberChangeDecision(refused: ClaimOfKind<'member-change-rejected'>): SourceLineDecision | null {
   const { reason, what, started, quorum, connected, needs, voters } = refused
   const removes = what.verb === 'member-remove'
   if (reason === 'learner-not-ready') {
@@ -196,7 +196,7 @@ function memberChangeDecision(refused: ClaimOfKind<'member-refused'>): SourceLin
     : {
         site: 'connected-to-add',
         values: {
-          refusal: null,
+          rejection: null,
           'connected(voters, connections)': connected.length,
           needed: needs,
         },

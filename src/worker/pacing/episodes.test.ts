@@ -130,10 +130,10 @@ test('rejections of a stale candidate share the causal root of its election', ()
     ]),
     14 * SECOND,
   )
-  const refusals = kinds('refusal')
-  expect(refusals.length).toBeGreaterThan(0)
+  const rejections = kinds('rejection')
+  expect(rejections.length).toBeGreaterThan(0)
   const roots = new Set(kinds('election').map(({ root }) => root))
-  expect(refusals.some(({ root }) => roots.has(root))).toBe(true)
+  expect(rejections.some(({ root }) => roots.has(root))).toBe(true)
 })
 
 test('a cloned builder continues independently of the original', () => {

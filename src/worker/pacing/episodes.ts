@@ -176,8 +176,8 @@ function flightKind({
   reject,
   index,
   entries,
-}: TraceEventOf<'sent'>): 'refusal' | 'handover' | 'snapshot' | null {
-  if (reject) return 'refusal'
+}: TraceEventOf<'sent'>): 'rejection' | 'handover' | 'snapshot' | null {
+  if (reject) return 'rejection'
   if (type === 'MsgTimeoutNow') return 'handover'
   // Entries from the start of the log do for a new member what a snapshot would.
   return type === 'MsgSnap' || (type === 'MsgApp' && index === 0 && entries > 1) ? 'snapshot' : null

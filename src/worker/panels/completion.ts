@@ -92,7 +92,7 @@ function toolWords(
   if (flag !== '') return valuesOf(sim, flag.replace(/^--([\w-]+)=.*$/s, '$1'))
   const last = words.at(-1) ?? ''
   const pendingFlag = flags.find(({ name, short }) => last === `--${name}` || last === `-${short ?? name}`)
-  if (pendingFlag !== undefined && pendingFlag.type !== 'truth') return valuesOf(sim, pendingFlag.name)
+  if (pendingFlag !== undefined && pendingFlag.type !== 'bool') return valuesOf(sim, pendingFlag.name)
   if (word.startsWith('-')) return flags.map(flagWord)
   if (spec === null)
     return [
@@ -140,5 +140,5 @@ function mostAppliedServer(sim: Simulation): SimMember['server'] {
 }
 
 function flagWord({ name, type }: FlagSpec): string {
-  return type === 'truth' ? `--${name}` : `--${name}=`
+  return type === 'bool' ? `--${name}` : `--${name}=`
 }

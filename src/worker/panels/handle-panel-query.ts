@@ -58,10 +58,10 @@ export function handlePanelQuery(
       return run === null
         ? err({ why: 'no-run' })
         : ok({ about: 'console', console: buildConsoleView(run, sim) })
-    case 'life':
+    case 'lifecycle':
       return run === null
         ? err({ why: 'no-run' })
-        : ok({ about: 'life', steps: buildRequestLifecycle(run, query.line, query.until) })
+        : ok({ about: 'lifecycle', steps: buildRequestLifecycle(run, query.line, query.until) })
     case 'write':
       return run === null
         ? err({ why: 'no-run' })

@@ -72,7 +72,7 @@ export function classifyReaction(step: DeliveryStep): MessageReaction {
       return findEvent(events, 'campaign') === undefined ? 'cannot-campaign' : 'campaigns'
     case 'MsgTransferLeader':
       return after.leadTransferee === m.from && before.leadTransferee !== m.from
-        ? 'transfer-begun'
+        ? 'transfer-started'
         : 'transfer-ignored'
     default:
       return 'wrong-role'
@@ -80,7 +80,7 @@ export function classifyReaction(step: DeliveryStep): MessageReaction {
 }
 
 function classifyAppend(m: Message, { before, events }: DeliveryStep): MessageReaction {
-  const rejection = findEvent(events, 'append-refused')
+  const rejection = findEvent(events, 'append-rejected')
   if (rejection !== undefined) return rejection.ownTerm === 0 ? 'append-gap' : 'append-conflict'
   if (findEvent(events, 'truncated') !== undefined) return 'truncated'
   if (findEvent(events, 'appended') !== undefined) return 'appended'

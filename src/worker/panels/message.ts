@@ -83,7 +83,7 @@ function describeEnded(run: SeekableRun, { trace }: Simulation, end: EndEvent): 
     before: toReceiverState(before, was, message?.from),
     after: toReceiverState(before, now ?? was, message?.from),
     firstAppended: findEvent(events, 'appended')?.first ?? 0,
-    ownTerm: findEvent(events, 'append-refused')?.ownTerm ?? 0,
+    ownTerm: findEvent(events, 'append-rejected')?.ownTerm ?? 0,
     grants: tally?.grants ?? 0,
     quorum: tally?.quorum ?? 0,
   })

@@ -85,7 +85,7 @@ function awaitMemberChanges(rehearsal: Rehearsal): void {
 /**
  * Sends a membership request now, unless it fails only because an election is under way or connections are younger than
  * etcd's health interval. In that case it is sent once that has passed. A request that stays unhealthy waits too, so that
- * the refusal names only the members that cause it.
+ * the rejection names only the members that cause it.
  */
 function requestChange(from: Rehearsal, request: MembershipRequest) {
   const now = tryRequest(from, request)
@@ -125,7 +125,7 @@ function tryRequest(from: Rehearsal, request: MembershipRequest) {
   const state = rehearsal.call(request, contactMember(rehearsal), REQUEST_LIMIT)?.state
   const isUnhealthy = rehearsal.sim.trace
     .since(length)
-    .some((event) => event.kind === 'member-refused' && event.reason === 'unhealthy')
+    .some((event) => event.kind === 'member-change-rejected' && event.reason === 'unhealthy')
   return { rehearsal, state, isUnhealthy, sentAt: { at, seq: seq + 1 } }
 }
 

@@ -124,7 +124,7 @@ describe('adding and removing members', () => {
     const refused = perform(crashed, ADD)
     expect(refused.inputs).toHaveLength(1)
     expect(refused.later).toContainEqual(
-      expect.objectContaining({ kind: 'member-refused', missing: [leader] }),
+      expect.objectContaining({ kind: 'member-change-rejected', missing: [leader] }),
     )
     const removed = perform(crashed, { kind: 'remove-member', member: leader }, 0)
     const { player } = perform(removed.player, ADD)
@@ -144,7 +144,7 @@ describe('adding and removing members', () => {
     expect(countRunning(player)).toBe(5)
   })
 
-  it('a refusal in a young cluster names only the member that is down', () => {
+  it('a rejection in a young cluster names only the member that is down', () => {
     const player = RecordingPlayer.start({
       ...DEFAULT_RECORDING,
       config: defaultClusterConfig(3),
@@ -157,23 +157,23 @@ describe('adding and removing members', () => {
     const crashed = player.fork({ ...player.recording, inputs: [crash] }, player.sim.pos)
     crashed.runTo(posAtEndOfInstant(3.1 * SECOND))
     expect(perform(crashed, ADD).later).toContainEqual(
-      expect.objectContaining({ kind: 'member-refused', missing: [member] }),
+      expect.objectContaining({ kind: 'member-change-rejected', missing: [member] }),
     )
   })
 
-  it('a change requested at a refusal skips the rest of its hold', () => {
+  it('a change requested at a rejection skips the rest of its hold', () => {
     const config = defaultClusterConfig(3)
     const member = open(config).sim.leader()?.name === 'n1' ? 'n2' : 'n1'
     const crashed = open(config, [{ kind: 'crash', member }])
     const refused = perform(crashed, ADD)
-    const refusal = defined(
-      refused.later.find(({ kind }) => kind === 'member-refused'),
+    const rejection = defined(
+      refused.later.find(({ kind }) => kind === 'member-change-rejected'),
       'the change is refused',
     )
-    const { player } = replay(crashed, { ...refused, target: posAtEndOfInstant(refusal.at) })
+    const { player } = replay(crashed, { ...refused, target: posAtEndOfInstant(rejection.at) })
     const [first] = perform(player, { kind: 'remove-member', member }).phases
     expect(first?.kind).toBe('idle')
-    expect(first?.until).toBeGreaterThan(refusal.at)
+    expect(first?.until).toBeGreaterThan(rejection.at)
   })
 })
 

@@ -58,9 +58,9 @@ function showHeartbeats(from: Rehearsal): PlanResult {
   const news = trace
     .since(trace.length - RECENT_EVENTS)
     .findLast(({ kind }) => kind === 'input' || kind === 'election')
-  const calm = from.clone()
-  if (news !== undefined) calm.wait(Math.max(0, news.at + NEWS_MICROS - calm.now))
-  const rehearsal = skipToQuiet(calm, 2 * beat + STARVED_SHARE * from.electionMicros)
+  const idle = from.clone()
+  if (news !== undefined) idle.wait(Math.max(0, news.at + NEWS_MICROS - idle.now))
+  const rehearsal = skipToQuiet(idle, 2 * beat + STARVED_SHARE * from.electionMicros)
   rehearsal.wait(beat / 10)
   const received = slowDownHeartbeat(rehearsal, null)
   if (received === null) return NOT_FOUND
@@ -105,8 +105,8 @@ function starve(rehearsal: Rehearsal, { from, to }: TraceEventOf<'received'>): R
   if (slowDownHeartbeat(rehearsal, to) === null) return null
   const after = rehearsal.clone()
   after.wait(after.heartbeatMicros)
-  const isCalm = after.sim.trace.since(traced).every(({ kind }) => kind !== 'campaign' && kind !== 'role')
-  return isCalm ? rehearsal : null
+  const isIdle = after.sim.trace.since(traced).every(({ kind }) => kind !== 'campaign' && kind !== 'role')
+  return isIdle ? rehearsal : null
 }
 
 /** Crashes the leader, if there is one, and skips to just before the first election timeout. */

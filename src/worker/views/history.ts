@@ -48,7 +48,7 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    if (hasTimelineMarker(event)) this.mark(event, { kind: 'news', event })
+    if (hasTimelineMarker(event)) this.mark(event, { kind: 'notable', event })
     switch (event.kind) {
       case 'started':
         return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
@@ -87,7 +87,7 @@ export class RunHistory {
   }
 
   addViolation(violation: InvariantViolationView, id: number, seq: number): void {
-    this.marks.push({ id, at: violation.at, seq, kind: 'violation', claim: violation.claim })
+    this.marks.push({ id, at: violation.at, seq, kind: 'violation', invariant: violation.invariant })
   }
 
   /** Discards everything from trace event `id` on. */

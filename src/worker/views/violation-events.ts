@@ -7,8 +7,8 @@ import type { FoundViolation } from '../seekable-run.ts'
  */
 export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
   return found.map(({ pos, violation }, i) => {
-    const { event, claim, members, index, term, detail } = violation
-    const facts = { kind: 'violation', claim, members, index, term, detail } as const
+    const { event, invariant, members, index, term, detail } = violation
+    const facts = { kind: 'violation', invariant, members, index, term, detail } as const
     return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
   })
 }

@@ -155,10 +155,10 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
 }
 
 /** Adds what the client cannot know: whether a write that got no response was committed later. */
-function withOutcomes(client: ClientView, cameOf: (request: number) => WriteOutcome | null): ClientView {
+function withOutcomes(client: ClientView, findOutcome: (request: number) => WriteOutcome | null): ClientView {
   let changed = false
   const requests = client.requests.map((one) => {
-    const outcome = one.state === 'timeout' || one.state === 'lost' ? cameOf(one.request) : null
+    const outcome = one.state === 'timeout' || one.state === 'lost' ? findOutcome(one.request) : null
     changed ||= outcome !== null
     return outcome === null ? one : { ...one, outcome }
   })

@@ -48,7 +48,7 @@ export const membershipClaimCheckers = {
       (stage === 'entered') === outgoing.length > 0
     )
   },
-  'member-refused': (claim, seen) => {
+  'member-change-rejected': (claim, seen) => {
     const {
       member,
       request,
@@ -126,7 +126,7 @@ function isSame(sim: Simulation, ids: readonly Id64[], names: readonly Name[]): 
   return ids.length === names.length && ids.every((id) => names.includes(sim.memberById(id)?.name ?? ''))
 }
 
-type RejectionEvent = TraceEventOf<'member-refused'>
+type RejectionEvent = TraceEventOf<'member-change-rejected'>
 
 function verifyReason(
   { member, what, reason, voters, after, started, connected, needs, match, last }: RejectionEvent,

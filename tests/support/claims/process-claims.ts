@@ -109,9 +109,10 @@ export const processClaimCheckers = {
       was.type === type &&
       was.from === from &&
       was.to === to &&
-      (why === 'reader') === (isManual || was.why === 'reader') &&
+      (why === 'user') === (isManual || was.why === 'user') &&
       (why === 'address') === (was.why === 'address' && !isManual) &&
-      (why !== 'stranger' || sim.member(to).identity.clusterId !== sim.member(from).identity.clusterId)
+      (why !== 'cluster-mismatch' ||
+        sim.member(to).identity.clusterId !== sim.member(from).identity.clusterId)
     )
   },
 } satisfies Partial<ClaimCheckers>

@@ -44,7 +44,7 @@ export const replicationClaimCheckers = {
       )
     )
   },
-  'append-refused': ({ member, leader, prev, ownTerm, hint, ...event }, { sim }) => {
+  'append-rejected': ({ member, leader, prev, ownTerm, hint, ...event }, { sim }) => {
     const [raft, asked] = [raftStatusOf(sim, member), findCausingMessage(event, sim)]
     const from = Math.min(prev.index, raft?.lastIndex ?? 0)
     return (

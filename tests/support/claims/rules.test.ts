@@ -52,7 +52,7 @@ const committed = {
   voters: 3,
 } as const
 const rejection = {
-  kind: 'member-refused',
+  kind: 'member-change-rejected',
   member: 'n1',
   request: 9,
   what: { verb: 'member-promote', id: '1' },
@@ -200,7 +200,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   'valid-change': { ...rejection, reason: 'id-exists' },
   joint: { ...committed, to: LAST + 1 },
   handover: { ...sent, type: 'MsgTimeoutNow', from: 'n1', to: 'n3' },
-  'told-to-campaign': { ...campaign, type: 'transfer' },
+  'transfer-campaign': { ...campaign, type: 'transfer' },
   probe: progress,
   replicate: { ...progress, state: 'StateReplicate', inflight: 513 },
   snapshot: { kind: 'snapshot-sent', member: 'n1', to: 'n2', index: 1, term: 1, first: LAST + 9 },

@@ -31,7 +31,7 @@ type EventChecks = {
   readonly [K in TraceEventKind]?: (event: TraceEventOf<K>, seen: ClaimCheckEvidence) => boolean
 }
 
-/** The checks for each rule that a why-card can cite. The rules' texts are in `i18n/why/rules.ts`. */
+/** The checks for each rule that a why-card can cite. The rules' texts are in `i18n/<lang>/explain/rules.ts`. */
 const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
   'one-vote': {
     vote: ({ granted, pre, votedFor, candidate, own, theirs }) =>
@@ -184,14 +184,14 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
         false,
   },
   'strict-check': {
-    'member-refused': ({ reason, what, started, quorum, after, connected, needs }) => {
+    'member-change-rejected': ({ reason, what, started, quorum, after, connected, needs }) => {
       if (reason === 'not-enough-started') return after === 0 || started < quorum
       const left = connected.length - (what.verb === 'member-remove' ? 1 : 0)
       return reason !== 'unhealthy' || left < (what.verb === 'member-remove' ? quorum : needs)
     },
   },
   'ready-learner': {
-    'member-refused': ({ reason, what, percent }) =>
+    'member-change-rejected': ({ reason, what, percent }) =>
       what.verb !== 'member-promote' ||
       reason === 'not-found' ||
       // Like an unknown ID, a voter is rejected before its progress is considered.
@@ -199,7 +199,7 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
       (reason === 'learner-not-ready') === percent < 90,
   },
   'valid-change': {
-    'member-refused': ({ reason, index }) =>
+    'member-change-rejected': ({ reason, index }) =>
       !['id-exists', 'peer-url-exists', 'too-many-learners'].includes(reason) || index > 0,
   },
   joint: { committed: isStoredByMajorities },
@@ -213,7 +213,7 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
       return match === undefined || match === raft.lastIndex
     },
   },
-  'told-to-campaign': {
+  'transfer-campaign': {
     campaign: ({ type, member }, { sim }) =>
       type !== 'transfer' || raftStatusOf(sim, member)?.role !== 'pre-candidate',
   },

@@ -29,7 +29,7 @@ type StateCheckers = {
  */
 export const stateClaimCheckers: StateCheckers = {
   entry: verifyEntryStatus,
-  calm: (claim, { sim }) => {
+  idle: (claim, { sim }) => {
     switch (claim.state) {
       case 'no-quorum':
         return voterSetsOf(sim).some(
@@ -68,7 +68,7 @@ export const stateClaimCheckers: StateCheckers = {
           raftStatusOf(sim, claim.leader)?.term === claim.term &&
           isBlockedOnFsync(sim.member(claim.leader))
         )
-      case 'lonely':
+      case 'isolated-leader':
         return (
           sim.leader()?.name === claim.leader &&
           raftStatusOf(sim, claim.leader)?.term === claim.term &&
@@ -125,7 +125,7 @@ export const stateClaimCheckers: StateCheckers = {
     const [was, is] = [before(member).raft, raftStatusOf(sim, member)]
     return is?.electionElapsed === 0 && was !== null && was.term < is.term
   },
-  'left-open': ({ member, from, to, term }, { sim, committed }) =>
+  'uncommitted-entries': ({ member, from, to, term }, { sim, committed }) =>
     // The range must cover exactly the uncommitted entries of the member's last term as leader.
     from > Math.max(committed.lastIndex, raftStatusOf(sim, member)?.committed ?? 0) &&
     (from - 1 === committed.lastIndex || memberTermAtIndex(sim, member, from - 1) !== term) &&
@@ -149,11 +149,11 @@ export const stateClaimCheckers: StateCheckers = {
     )
   },
   'read-waits': ({ member, applied }, { sim }) => sim.member(member).server?.applied === applied,
-  'loop-stuck': ({ member }, { sim }) => isBlockedOnFsync(sim.member(member)),
+  'blocked-on-disk': ({ member }, { sim }) => isBlockedOnFsync(sim.member(member)),
   replaced: ({ member, by, term }, { sim }) =>
     staleLeaders(sim).includes(member) && sim.leader()?.name === by && raftStatusOf(sim, by)?.term === term,
-  'own-clock': ({ member, percent }, { sim }) => sim.member(member).clock.percent === percent,
-  'passed-on': ({ request, member, to, lost }, seen) => {
+  'clock-skew': ({ member, percent }, { sim }) => sim.member(member).clock.percent === percent,
+  'forwarded-write': ({ request, member, to, lost }, seen) => {
     const was = seen.lastForward(request)
     return was?.member === member && was.to === to && was.lost === lost
   },
@@ -173,7 +173,7 @@ export const stateClaimCheckers: StateCheckers = {
     return was?.member === member && was.why === why && was.to === to
   },
   /** A claim about the future, verified against what the run has committed at its end. */
-  came: (claim, { end }) => verifyWriteOutcome(claim, end),
+  'write-outcome': (claim, { end }) => verifyWriteOutcome(claim, end),
 }
 
 /**
@@ -181,7 +181,7 @@ export const stateClaimCheckers: StateCheckers = {
  * may change later.
  */
 export function verifyWriteOutcome(
-  { request, outcome, index, term, revision, leader, leaderTerm }: ClaimOfKind<'came'>,
+  { request, outcome, index, term, revision, leader, leaderTerm }: ClaimOfKind<'write-outcome'>,
   seen: ClaimCheckEvidence,
 ): boolean {
   const entry = seen.entryOf(request)
@@ -261,7 +261,7 @@ function verifyEntryStatus(claim: EntryReplicationStatus, seen: ClaimCheckEviden
     const lostTo = settled === term ? null : seen.lostTo(index, term)
     if (lostTo !== null || fate === 'lost')
       return fate === 'lost' && other?.leader === lostTo?.leader && other?.term === lostTo?.term
-    if (fate === 'committed' || fate === 'struck') {
+    if (fate === 'committed' || fate === 'superseded') {
       if (!isSettled || (fate === 'committed') !== (settled === term)) return false
       return (
         fate === 'committed' ||
@@ -273,11 +273,11 @@ function verifyEntryStatus(claim: EntryReplicationStatus, seen: ClaimCheckEviden
     switch (fate) {
       case 'counting':
         return known?.term === term && (joint !== null || Math.max(stored.length, counted.length) < quorum)
-      case 'unheard':
+      case 'awaiting-acks':
         return (
           known?.term === term && (joint !== null || (stored.length >= quorum && counted.length < quorum))
         )
-      case 'outrun':
+      case 'match-beyond-log':
         return (
           known?.term === term &&
           known.progress.some(
@@ -289,7 +289,7 @@ function verifyEntryStatus(claim: EntryReplicationStatus, seen: ClaimCheckEviden
         )
       case 'old-term':
         return known !== null && known.term > term
-      case 'rivalled':
+      case 'contested':
         return (
           top?.name === other?.leader &&
           raftStatusOf(sim, top?.name ?? '')?.term === other?.term &&

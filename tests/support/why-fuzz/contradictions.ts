@@ -6,7 +6,7 @@ import type { SimMicros } from '../../../src/model/position.ts'
  * An entry's fate according to one explanation: final (committed or truncated), still open, or merely not committed at
  * that time.
  */
-type Verdict = 'committed' | 'struck' | 'open' | 'uncommitted'
+type Verdict = 'committed' | 'superseded' | 'open' | 'uncommitted'
 
 interface RecordedVerdict {
   readonly at: SimMicros
@@ -22,11 +22,14 @@ export class ContradictionFinder {
   record(claim: Claim, at: SimMicros): void {
     for (const [entry, verdict] of verdictsOf(claim)) {
       const before = this.settled.get(entry)
-      const isFinal = verdict === 'committed' || verdict === 'struck'
+      const isFinal = verdict === 'committed' || verdict === 'superseded'
       // A claim about an entry's later outcome does not contradict its state at an earlier time.
-      if (before === undefined || (!isFinal && before.claim.kind === 'came')) {
+      if (before === undefined || (!isFinal && before.claim.kind === 'write-outcome')) {
         if (isFinal) this.settled.set(entry, { at, verdict, claim })
-      } else if (verdict !== before.verdict && !(verdict === 'uncommitted' && before.verdict === 'struck'))
+      } else if (
+        verdict !== before.verdict &&
+        !(verdict === 'uncommitted' && before.verdict === 'superseded')
+      )
         this.contradictions.push({ at, claims: [before.claim, claim] })
     }
   }
@@ -44,18 +47,18 @@ export class ContradictionFinder {
 const VERDICT_OF: Partial<Record<EntryCommitStatus, Verdict>> = {
   committed: 'committed',
   lost: 'committed',
-  struck: 'struck',
+  superseded: 'superseded',
 }
 
 function verdictsOf(claim: Claim): readonly (readonly [entry: string, verdict: Verdict])[] {
   switch (claim.kind) {
     case 'entry':
       return [[entryId(claim), VERDICT_OF[claim.fate] ?? 'open']]
-    case 'came':
+    case 'write-outcome':
       return [[entryId(claim), claim.outcome]]
     case 'write':
       return claim.status === 'nowhere' ? [] : [[entryId(claim), claim.status]]
-    case 'left-open':
+    case 'uncommitted-entries':
       return [[entryId({ index: claim.to, term: claim.term }), 'open']]
     case 'truncated':
       return [[entryId({ index: claim.from, term: claim.oldTerm }), 'uncommitted']]

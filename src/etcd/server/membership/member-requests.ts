@@ -87,7 +87,7 @@ export function rejectMemberChange(
   const joins = memberReq.verb === 'member-promote' || (memberReq.verb === 'member-add' && !memberReq.learner)
   const after = server.membership.voters.filter(({ id }) => id !== removed).length + (joins ? 1 : 0)
   host.event({
-    kind: 'member-refused',
+    kind: 'member-change-rejected',
     request,
     what: memberReq,
     reason,

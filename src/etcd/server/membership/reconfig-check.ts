@@ -60,9 +60,9 @@ export function validateMemberAdd(
   etcd: ReleaseBehavior,
 ): MemberChangeError | null {
   const { voters } = membership
-  const refusal = learner ? null : validateNewVoter(voters, 0)
+  const rejection = learner ? null : validateNewVoter(voters, 0)
   const needed = connectionsNeededToAddMember(etcd, voters.length)
-  return refusal ?? (connected(voters, connections) < needed ? 'unhealthy' : null)
+  return rejection ?? (connected(voters, connections) < needed ? 'unhealthy' : null)
 }
 
 /**

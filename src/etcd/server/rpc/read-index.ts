@@ -46,12 +46,12 @@ export function handleReadState(server: ServerState, ctx: Id64, index: number, h
   if (reads.length === 0) return
   host.clearTimer('read-retry')
   const { config } = server.options
-  const unasked = isSafetyRuleDisabled(config, 'read-index-confirmation')
+  const skipsConfirmation = isSafetyRuleDisabled(config, 'read-index-confirmation')
     ? { unconfirmed: true as const }
     : {}
   const byHalf = config.rulesOff.includes('majority-quorum') ? { byHalf: true as const } : {}
   for (const { request } of reads.filter((read) => read !== CORRUPTION_CHECK_READ))
-    host.event({ kind: 'read-index', request, stage: 'confirmed', index, ...unasked, ...byHalf })
+    host.event({ kind: 'read-index', request, stage: 'confirmed', index, ...skipsConfirmation, ...byHalf })
   serveConfirmedReads(server, host)
   startNextReadBatch(server, host)
 }

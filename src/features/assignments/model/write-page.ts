@@ -92,8 +92,8 @@ export function formatAssignmentMarkdown(
       ...(covered && alert === null ? ['show only clients'] : []),
       ...splitGoalSequence(goal).map((one) => `goal ${one}`),
     ]),
-    alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.words),
-    escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.words),
+    alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
+    escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
     includesSolution ? formatFencedBlock('lab solution', solution) : '',
   ])
 }
@@ -123,7 +123,7 @@ export function recordingToStoryMarkdown(
       ]
       parts.push(formatFencedBlock('lab', lines))
     }
-    parts.push(escapeMarkdown(text, MAX_AUTHORED_TEXT_LENGTHS.words))
+    parts.push(escapeMarkdown(text, MAX_AUTHORED_TEXT_LENGTHS.paragraph))
     before = pos
   }
   return ok(joinStoryBlocks(parts))

@@ -117,7 +117,7 @@ export function AssignmentEditorPanel() {
           </select>
         )}
       </div>
-      <div className={styles.description} role="group" aria-label={t('yourWords')}>
+      <div className={styles.description} role="group" aria-label={t('descriptionLabel')}>
         <input
           className={`${styles.field} ${styles.title}`}
           aria-label={t('title')}
@@ -137,9 +137,9 @@ export function AssignmentEditorPanel() {
         />
         <input
           className={styles.field}
-          aria-label={t('yourWords')}
-          placeholder={t('wordsHint')}
-          maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
+          aria-label={t('descriptionLabel')}
+          placeholder={t('descriptionHint')}
+          maxLength={MAX_AUTHORED_TEXT_LENGTHS.paragraph}
           value={description}
           onChange={({ target }) => change({ description: target.value })}
         />

@@ -72,7 +72,7 @@ export function CaptionEditorPanel() {
             id="own-caption"
             className={styles.field}
             placeholder={t('captionHint')}
-            maxLength={MAX_AUTHORED_TEXT_LENGTHS.words}
+            maxLength={MAX_AUTHORED_TEXT_LENGTHS.paragraph}
             value={text}
             onFocus={() => session.pause()}
             onChange={({ target }) => setText(target.value)}

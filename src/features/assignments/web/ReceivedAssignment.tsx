@@ -67,8 +67,8 @@ function useUserAttempt() {
       : { kind: 'summarize-attempt', text, recording, given, begins, until },
     session.query,
   ).data
-  const way: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
-  return { isViewingSolution, recording, until, way }
+  const summary: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
+  return { isViewingSolution, recording, until, summary }
 }
 
 /** Returns the name of the student who submitted the attempt on screen, if any. */
@@ -147,7 +147,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
   const staysPaused = useTermsExercise() !== null
   return (
     <EditorStatusStrip
-      headline={<AuthorProse prose={context.story?.steps[0]?.say} context={context} />}
+      headline={<AuthorProse prose={context.story?.steps[0]?.headline} context={context} />}
       detail={t('thenSolved')}
       note={t('waits')}
     >
@@ -171,7 +171,7 @@ export function ReceivedAssignmentPanel() {
   const session = useSession()
   const context = useStorySelector((now) => now.context)
   const { text, story, resumes } = context
-  const { isViewingSolution, recording, until, way } = useUserAttempt()
+  const { isViewingSolution, recording, until, summary } = useUserAttempt()
   const result = useWorkerQuery({ kind: 'play-solution', text, seed: story?.seed ?? 1 }, session.query).data
   const authorSolution = result?.ok === true ? result.value : null
   const watch = async (run: Recording): Promise<void> => {
@@ -184,19 +184,19 @@ export function ReceivedAssignmentPanel() {
     await session.load(run, story?.task?.begins ?? null)
     session.play(1)
   }
-  const authorSummary = authorSolution?.way ?? null
+  const authorSummary = authorSolution?.summary ?? null
   const metrics = parseAuthorSolutionStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
   const solutions = [
-    ...(way === null
+    ...(summary === null
       ? []
       : [
           {
             name: resumes ? (author ?? t('thisRun')) : t('mine'),
-            metrics: toSolutionStats(way),
-            summary: way,
+            metrics: toSolutionStats(summary),
+            summary,
           },
         ]),
-    ...(metrics === null || (way === null && !isViewingSolution)
+    ...(metrics === null || (summary === null && !isViewingSolution)
       ? []
       : [{ name: t('author'), metrics, summary: authorSummary }]),
   ]
@@ -213,7 +213,7 @@ export function ReceivedAssignmentPanel() {
           <AuthorProse prose={story?.steps[0]?.note} context={context} />
         </p>
       )}
-      {way !== null &&
+      {summary !== null &&
         story?.task?.solved.map((prose, index) => (
           <p key={index}>
             <AuthorProse prose={prose} context={context} />
@@ -226,7 +226,7 @@ export function ReceivedAssignmentPanel() {
             className={controls.button}
             onClick={() => void watch(authorSolution.recording)}
           >
-            {t('showWay')}
+            {t('showSolution')}
           </button>
         </p>
       )}
@@ -242,8 +242,8 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   const t = useT(authoringTexts)
   const session = useSession()
   const { source, revealedAt } = useStorySelector((now) => now.context)
-  const { isViewingSolution, recording, until, way } = useUserAttempt()
-  const isOver = way !== null && (way.solved !== null || revealedAt !== null)
+  const { isViewingSolution, recording, until, summary } = useUserAttempt()
+  const isOver = summary !== null && (summary.solved !== null || revealedAt !== null)
   const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
@@ -261,7 +261,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   useEffect(() => () => useStashedAttempt.setState({ text: '', recording: null }), [])
   const back = async (): Promise<void> => {
     session.pause()
-    session.setSpeed('director')
+    session.setSpeed('auto')
     await session.load(recording, until ?? useStashedAttempt.getState().at)
     useStashedAttempt.setState({ recording: null })
   }
@@ -277,7 +277,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     story: source?.id ?? null,
     author: name.trim() || null,
     recording,
-    at: way.solved ?? until,
+    at: summary.solved ?? until,
     play: false,
   })
   const again = (): void => {
@@ -287,11 +287,11 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   }
   return withNotices(
     <EditorStatusStrip
-      headline={t(way.solved === null ? 'notSolved' : 'solved')}
+      headline={t(summary.solved === null ? 'notSolved' : 'solved')}
       detail={
-        way.solved === null
+        summary.solved === null
           ? t('lifted')
-          : t('solvedBy', { n: way.actions.length, s: formatSeconds(way.took) })
+          : t('solvedBy', { n: summary.actions.length, s: formatSeconds(summary.took) })
       }
       note={isCopied ? t('sendHow') : ''}
       links={

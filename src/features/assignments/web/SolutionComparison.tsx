@@ -20,13 +20,11 @@ export interface ComparedSolution {
  * not rank them.
  */
 export function SolutionComparison({ solutions }: { readonly solutions: readonly ComparedSolution[] }) {
-  const timelines = solutions.flatMap(({ name, summary }) =>
-    summary === null ? [] : [{ name, way: summary }],
-  )
+  const timelines = solutions.flatMap(({ name, summary }) => (summary === null ? [] : [{ name, summary }]))
   const t = useT(authoringTexts)
   const time = (micros: SimMicros | null): string =>
     micros === null ? '–' : t('seconds', { s: formatSeconds(micros) })
-  const byWrites = timelines.some(({ way }) => way.service === 'writes')
+  const byWrites = timelines.some(({ summary }) => summary.service === 'writes')
   const rows: readonly (readonly [string, (figures: SolutionStats) => string | number])[] = [
     [t(byWrites ? 'silent' : 'leaderless'), ({ downtime }) => time(downtime)],
     [t('lines'), ({ lines }) => lines],
@@ -35,7 +33,7 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
     [t('actions'), ({ actions }) => actions],
     [t('took'), ({ took }) => time(took)],
   ]
-  const longest = Math.max(1, ...timelines.map(({ way }) => way.took))
+  const longest = Math.max(1, ...timelines.map(({ summary }) => summary.took))
   const share = (micros: SimMicros): string => `${(100 * micros) / longest}%`
   return (
     <>
@@ -60,7 +58,7 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
         </tbody>
       </table>
       <div className={results.timelines}>
-        {timelines.map(({ name, way: { took, outages, actions } }) => (
+        {timelines.map(({ name, summary: { took, outages, actions } }) => (
           <div key={name}>
             <h3>{name}</h3>
             <div aria-hidden>

@@ -154,7 +154,7 @@ test('any text typed as a caption round-trips unchanged', () => {
         expect(
           opened.ok && [
             opened.value.page.title,
-            ...opened.value.outline.captions.map(({ say }) => proseToText(say)),
+            ...opened.value.outline.captions.map(({ headline }) => proseToText(headline)),
           ],
         ).toEqual([typed, typed])
       },

@@ -58,7 +58,7 @@ export function makeAssignment(options: AssignmentOptions): Result<AssignmentDra
 export function playAssignmentSolution(
   text: string,
   seed: number,
-): Result<{ readonly recording: Recording; readonly way: AssignmentSolutionSummary } | null> {
+): Result<{ readonly recording: Recording; readonly summary: AssignmentSolutionSummary } | null> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { page, outline } = opened.value
@@ -75,7 +75,13 @@ export function playAssignmentSolution(
     // The recording already includes the scheduled `after` actions, at its own times.
     return ok({
       recording,
-      way: summarizeAssignmentAttempt({ ...outline, later: [] }, recording, begun.inputs, begun.pos, ends),
+      summary: summarizeAssignmentAttempt(
+        { ...outline, later: [] },
+        recording,
+        begun.inputs,
+        begun.pos,
+        ends,
+      ),
     })
   })
 }
@@ -151,16 +157,16 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
   })
   const proof = playAssignmentSolution(page, recording.seed)
   if (!proof.ok) return proof
-  if (proof.value?.way.solved == null) return ok({ ...offer, result: null })
+  if (proof.value?.summary.solved == null) return ok({ ...offer, result: null })
   // The page contains the author's actions but not the commands they typed, so take those from the recording.
-  const { way } = proof.value
+  const { summary } = proof.value
   const broke = recording.inputs[setupLength - 1]?.pos ?? START_POS
   const lines = countTypedCommands(
     recording,
     { ...broke, seq: broke.seq + 1 },
-    posAtEndOfInstant(first.at + way.took),
+    posAtEndOfInstant(first.at + summary.took),
   )
-  return ok({ ...offer, result: { script, summary: { ...way, lines } } })
+  return ok({ ...offer, result: { script, summary: { ...summary, lines } } })
 }
 
 /** Shifts inputs in time so that the first is at `begins`, keeping the intervals between them. */

@@ -9,8 +9,8 @@ import { RichText } from '../../../web/ui/kit/RichText.tsx'
 export function GuideArticleBlocks({ blocks }: { readonly blocks: readonly StoryMarkdownBlock[] }) {
   return blocks.map((block) => {
     if (block.kind === 'code') return <pre key={block.line}>{block.text}</pre>
-    if (block.kind !== 'say' && block.kind !== 'heading') return null
-    const Tag = block.kind === 'say' ? 'p' : 'h3'
+    if (block.kind !== 'paragraph' && block.kind !== 'heading') return null
+    const Tag = block.kind === 'paragraph' ? 'p' : 'h3'
     return (
       <Tag key={block.line}>
         <LinkedProse prose={block.prose} />

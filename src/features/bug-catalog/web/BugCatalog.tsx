@@ -130,7 +130,7 @@ function UpgradePicker({
       </label>{' '}
       <span role="status">
         {t('fixes', { n: fixed.length, of: affecting.length })}{' '}
-        {minors.length > 0 && t('byWayOf', { minors })}
+        {minors.length > 0 && t('upgradePath', { minors })}
       </span>
     </>
   )

@@ -19,7 +19,7 @@ export type CodeBlockNote =
    */
   | { readonly kind: 'lacks'; readonly what: string; readonly passed: boolean }
   | { readonly kind: 'substituted'; readonly written: string; readonly own: string }
-  | { readonly kind: 'supposed'; readonly lines: string }
+  | { readonly kind: 'assumed'; readonly lines: string }
   | { readonly kind: 'fill-in'; readonly placeholder: string }
   | { readonly kind: 'quota'; readonly bytes: number }
   | { readonly kind: 'joined'; readonly member: string }

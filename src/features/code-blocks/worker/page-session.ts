@@ -168,7 +168,7 @@ function setupSteps(lines: string): readonly CodeBlockRunStep[] {
       : /^(start|stop|restart) /.test(line)
         ? `goreman run ${line}`
         : `etcdctl ${line}`
-    const note = { kind: 'supposed', lines: commands.join('; ') } as const
+    const note = { kind: 'assumed', lines: commands.join('; ') } as const
     return { kind: 'command', text, printed: '', remarks: '', quiet: true, ...(i === 0 && { note }) }
   })
 }

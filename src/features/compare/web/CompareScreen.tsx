@@ -105,7 +105,7 @@ export function CompareScreen({ change }: { readonly change: ComparisonSettingCh
           type="button"
           className={controls.button}
           disabled={divergesAt === null}
-          title={divergesAt === null ? t('alike') : formatLocalizedDuration(divergesAt, t.lang)}
+          title={divergesAt === null ? t('identical') : formatLocalizedDuration(divergesAt, t.lang)}
           onClick={() => {
             session.pause()
             if (divergesAt !== null) void session.seek({ at: divergesAt, seq: Number.MAX_SAFE_INTEGER })

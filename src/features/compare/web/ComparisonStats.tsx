@@ -32,7 +32,7 @@ export function ComparisonStats({ runs }: { readonly runs: RunComparisonResult }
     <section className={styles.stats} aria-label={t('figures')}>
       <p className={styles.divergence} aria-live="polite">
         {divergence === null ? (
-          t('alike')
+          t('identical')
         ) : (
           <>
             <b>{t('part', { at: formatLocalizedDuration(divergence.at, t.lang) })}</b>
@@ -85,7 +85,7 @@ function MilestoneText({
 
 function formatMilestone(milestone: RunMilestone, t: CatalogTranslator<typeof compareTexts>): string {
   switch (milestone.kind) {
-    case 'stands':
+    case 'campaigns':
     case 'leads':
       return t(milestone.kind, milestone)
     case 'committed':

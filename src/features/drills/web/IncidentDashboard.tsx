@@ -174,7 +174,7 @@ function Objective({ drill: { step, story } }: { readonly drill: OnCallDrill }) 
   return (
     <div>
       <h3>
-        <RichText parts={proseToTextParts(step.say, step.values, story.lang)} />
+        <RichText parts={proseToTextParts(step.headline, step.values, story.lang)} />
       </h3>
       <ConsoleHint />
     </div>
@@ -183,7 +183,7 @@ function Objective({ drill: { step, story } }: { readonly drill: OnCallDrill }) 
 
 function ConsoleHint() {
   const t = useT(drillTexts)
-  return <p>{t('hands')}</p>
+  return <p>{t('consoleHint')}</p>
 }
 
 function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: OnCallDrill }) {
@@ -193,7 +193,7 @@ function ElapsedTime({ drill: { alertPos, task } }: { readonly drill: OnCallDril
   return (
     <p>
       <b>{after}</b>
-      {t(task.alert === null ? 'sinceBegin' : 'sinceRing')}
+      {t(task.alert === null ? 'sinceBegin' : 'sinceAlert')}
     </p>
   )
 }

@@ -42,7 +42,7 @@ export function IncidentReport({
   const after = (pos: Pos): string => formatMinutesSeconds(pos.at - alertPos.at)
   const steps = [
     ...buildIncidentTimeline(drill, typed),
-    { by: 'night', pos: alertPos, text: `${task.alert ?? ''}: ${t('rang')}` } as const,
+    { by: 'incident', pos: alertPos, text: `${task.alert ?? ''}: ${t('alertFired')}` } as const,
     { by: 'you', pos: revealedAt, text: t(isSolved ? 'overHere' : 'liftedHere') } as const,
   ].sort((a, b) => comparePos(a.pos, b.pos))
   const lines = task.solution.filter((line) => !/^(wait|check) /.test(line))

@@ -21,7 +21,7 @@ test('lists faults and typed commands in order, without setup and wait lines', (
     { text: 'stop n1', fromScript: true, typedAt: at(80) },
   ] as unknown as readonly ConsoleLine[]
   expect(buildIncidentTimeline({ lines }, typed)).toEqual([
-    { by: 'night', pos: at(20), text: 'stop n2' },
+    { by: 'incident', pos: at(20), text: 'stop n2' },
     { by: 'others', pos: at(80), text: 'stop n1' },
     { by: 'you', pos: at(90), text: 'restart n2' },
   ])

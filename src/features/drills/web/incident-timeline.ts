@@ -5,11 +5,11 @@ import type { Recording } from '../../../model/recording/recording.ts'
 import type { OnCallDrill } from './drill.ts'
 
 /**
- * One action in a drill's timeline. `by` is `night` for the scripted faults before the alert, and otherwise the user or
+ * One action in a drill's timeline. `by` is `incident` for the scripted faults before the alert, and otherwise the user or
  * another operator.
  */
 export interface IncidentEvent {
-  readonly by: 'night' | 'you' | 'others'
+  readonly by: 'incident' | 'you' | 'others'
   readonly pos: Pos
   readonly text: string
 }
@@ -24,7 +24,7 @@ export function buildIncidentTimeline(
 ): readonly IncidentEvent[] {
   const before = lines
     .filter(({ text }) => text !== '' && !SETUP_LINE_PATTERN.test(text))
-    .map(({ text, from }): IncidentEvent => ({ by: 'night', pos: from, text }))
+    .map(({ text, from }): IncidentEvent => ({ by: 'incident', pos: from, text }))
   const after = typed.map(({ text, fromScript, typedAt }): IncidentEvent => ({
     by: fromScript ? 'others' : 'you',
     pos: typedAt,

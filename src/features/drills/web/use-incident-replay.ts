@@ -26,12 +26,12 @@ export function useIncidentReplay({ drill, revealedAt }: FinishedDrill): () => v
     const { speed } = session.store.getState().playback
     if (
       now < revealedAt.at ||
-      speed === 'director' ||
+      speed === 'auto' ||
       selectPlaybackMode(session.modes.getSnapshot()) !== 'playing'
     )
       return
     session.pause()
-    session.setSpeed('director')
+    session.setSpeed('auto')
   }, [session, now, revealedAt.at])
   return () => replay()
 }

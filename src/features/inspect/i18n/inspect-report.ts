@@ -326,7 +326,7 @@ export function formatDbSpaceHeadline(
   const percentOf = (bytes: number): number => Math.round((100 * bytes) / Math.max(1, size))
   if (freeBytes > top.bytes) return t('mostlyFree', { percent: percentOf(freeBytes) })
   const { prefix, bytes, liveBytes } = top
-  return t('eats', { prefix, percent: percentOf(bytes), old: bytes > 2 * liveBytes })
+  return t('largestPrefix', { prefix, percent: percentOf(bytes), old: bytes > 2 * liveBytes })
 }
 
 /**

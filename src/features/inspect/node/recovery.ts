@@ -12,7 +12,7 @@ export function formatRecoveryPlan(recovery: SimulatedRecoveryPlan): string {
   const way = [
     ...(plan.strategy === 'restore' ? [] : [t(`way-${plan.strategy}`)]),
     ...describeRecoveryPlan(recovery, t),
-    ...(usesMarkCompacted(plan) ? [t('tellsOfLoss')] : []),
+    ...(usesMarkCompacted(plan) ? [t('lossWarning')] : []),
   ].join('\n')
   return `${way}\n\n${formatRecoveryCommands(plan, t)}\n`
 }

@@ -41,7 +41,7 @@ function progressAfter(snapshotFirst: boolean, ...after: readonly number[]): rea
 
 test('an upgrade dry run succeeds only once the member runs the new release and is leader', () => {
   const [before, after] = progressAfter(true, -1000, 8_000_000)
-  expect(before).toMatchObject({ stage: 'goes', members: 1, done: 0 })
+  expect(before).toMatchObject({ stage: 'running', members: 1, done: 0 })
   expect(after).toMatchObject({ stage: 'done', name: 'm1', release: '3.7.3', running: 1, done: 1 })
 })
 

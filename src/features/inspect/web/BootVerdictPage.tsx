@@ -164,7 +164,10 @@ function DbSizeSummary({
   ).data
   return response?.ok === true ? (
     <p className={styles.behind}>
-      {t('dbIs', { size: response.value.space.size, eaten: formatDbSpaceHeadline(response.value.space, t) })}{' '}
+      {t('dbIs', {
+        size: response.value.space.size,
+        breakdown: formatDbSpaceHeadline(response.value.space, t),
+      })}{' '}
       <button type="button" className={controls.link} onClick={() => inspector.navigate({ page: 'space' })}>
         {t('spacePage')}
       </button>

@@ -52,8 +52,8 @@ function formatDryRunStatus(
   const { stage, name, members, running, done } = progress
   const release = progress.release ?? ''
   if (stage === 'died') return t('diedHere', { name, release })
-  if (recovers) return stage === 'done' ? t('planDone', { n: running, leader: name }) : t('planGoes')
+  if (recovers) return stage === 'done' ? t('planDone', { n: running, leader: name }) : t('planRunning')
   if (to === null) return t('runsHere', { release })
   if (stage === 'done') return t('upgradeDone', { to, n: running, leader: name })
-  return t(stage === 'goes' ? 'upgradeGoes' : 'upgradeWaits', { to, done, of: members })
+  return t(stage === 'running' ? 'upgradeRunning' : 'upgradeWaits', { to, done, of: members })
 }

@@ -203,7 +203,7 @@ function Entries({ history: { entries } }: { readonly history: KeyHistoryView })
             </th>
             <th scope="col">{t('term')}</th>
             <th scope="col">{t('kind')}</th>
-            <th scope="col">{t('says')}</th>
+            <th scope="col">{t('content')}</th>
           </tr>
         </thead>
         <tbody>

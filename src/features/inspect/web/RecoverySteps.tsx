@@ -26,7 +26,7 @@ export function RecoverySteps({
 }) {
   const t = useT(inspectTexts)
   const response = useWorkerQuery({ about: 'recovery' }, (query) => inspector.query(query)).data
-  if (response === null) return <p role="status">{t('planComes')}</p>
+  if (response === null) return <p role="status">{t('planPending')}</p>
   if (!response.ok) return <p role="alert">{t('planFails', { problem: response.error })}</p>
   const { recovery } = response.value
   if (recovery === null) return null
@@ -68,7 +68,7 @@ export function RecoverySteps({
           </ol>
         </section>
       ))}
-      {usesMarkCompacted(plan) && <p>{t('tellsOfLoss')}</p>}
+      {usesMarkCompacted(plan) && <p>{t('lossWarning')}</p>}
     </section>
   )
 }

@@ -115,7 +115,7 @@ export function WalRecordTable({
         onKeyDown={handleKeyDown}
       >
         <div role="row" aria-rowindex={1} className={styles.listHead}>
-          {([['index'], ['term'], ['kind'], ['says'], ['offset']] as const).map(([key]) => (
+          {([['index'], ['term'], ['kind'], ['content'], ['offset']] as const).map(([key]) => (
             <span key={key} role="columnheader">
               {t(key)}
             </span>
@@ -181,7 +181,7 @@ function Row({
         {term}
       </span>
       <span role="gridcell">{kind}</span>
-      <span role="gridcell" className={styles.says}>
+      <span role="gridcell" className={styles.content}>
         {replaced ? `(${t('replaced')}) ${text}` : text}
       </span>
       <span role="gridcell">{offset}</span>

@@ -22,7 +22,7 @@ export interface DataDirDryRun {
 /** Progress of a dry run at the playhead. */
 export interface DryRunProgress {
   /** `waits` means that all actions are done but there is no leader yet. */
-  readonly stage: 'goes' | 'waits' | 'done' | 'died'
+  readonly stage: 'running' | 'waits' | 'done' | 'died'
   /** The member that exited with a fatal error, or else the leader ('' if there is none). */
   readonly name: Name
   /** The member's fatal error message, or ''. */
@@ -63,7 +63,7 @@ export function getDryRunProgress(
   const release = running.flatMap((name) => releaseOf(name) ?? []).toSorted(compareReleases)[0] ?? null
   return {
     ...all,
-    stage: !isOver ? 'goes' : hasLeader ? 'done' : 'waits',
+    stage: !isOver ? 'running' : hasLeader ? 'done' : 'waits',
     name: leader ?? '',
     fatalError: '',
     release,

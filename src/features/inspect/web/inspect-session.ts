@@ -217,7 +217,7 @@ export class InspectSession {
   }
 
   private stopWorker(id: number): void {
-    this.workers.get(id)?.disconnect({ why: 'words', text: 'The files were closed.' })
+    this.workers.get(id)?.disconnect({ why: 'message', text: 'The files were closed.' })
     this.workers.delete(id)
   }
 

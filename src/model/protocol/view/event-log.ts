@@ -7,13 +7,13 @@ import type { TraceEvent } from '../../events/trace.ts'
  */
 export type EventLogEntry = Extract<
   TraceEvent,
-  { readonly kind: 'log-line' | 'member-refused' | 'client-sent' | 'client-done' }
+  { readonly kind: 'log-line' | 'member-change-rejected' | 'client-sent' | 'client-done' }
 >
 
 export function belongsInEventLog(event: TraceEvent): event is EventLogEntry {
   switch (event.kind) {
     case 'log-line':
-    case 'member-refused':
+    case 'member-change-rejected':
       return true
     case 'client-sent':
     case 'client-done':

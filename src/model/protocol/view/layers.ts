@@ -81,10 +81,10 @@ export interface StageDetailLevel {
 }
 
 /**
- * A member layout for lessons. `abreast` puts up to three in a row, so that braces can count them; `apart` leaves room
+ * A member layout for lessons. `row` puts up to three in a row, so that braces can count them; `apart` leaves room
  * for messages.
  */
-export type MemberArrangement = 'abreast' | 'apart'
+export type MemberArrangement = 'row' | 'apart'
 
 /** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }

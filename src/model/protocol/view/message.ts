@@ -110,7 +110,7 @@ export type MessageReaction =
   | 'read-index'
   | 'campaigns'
   | 'cannot-campaign'
-  | 'transfer-begun'
+  | 'transfer-started'
   | 'transfer-ignored'
   | 'request-answered'
   | 'request-received'

@@ -24,7 +24,7 @@ export type PanelQuery =
   /**
    * The request lifecycle of the console command with this number, up to `until`, the latest time the user has seen.
    */
-  | { readonly about: 'life'; readonly line: number; readonly until: SimMicros }
+  | { readonly about: 'lifecycle'; readonly line: number; readonly until: SimMicros }
   | { readonly about: 'write'; readonly request: number }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
   | MemberStatusQuery
@@ -38,7 +38,7 @@ export type PanelResponse =
   | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
   | { readonly about: 'pages'; readonly pages: DbPagesView }
   | { readonly about: 'console'; readonly console: ConsoleView }
-  | { readonly about: 'life'; readonly steps: readonly RequestLifecycleStep[] }
+  | { readonly about: 'lifecycle'; readonly steps: readonly RequestLifecycleStep[] }
   | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
   | { readonly about: 'completion'; readonly completion: TabCompletions }
   | { readonly about: 'members'; readonly members: MemberStatusList }

@@ -21,8 +21,8 @@ export type TimelineMark = { readonly id: number; readonly at: SimMicros; readon
   | { readonly kind: 'action'; readonly input: Input }
   | { readonly kind: 'commit'; readonly member: Name; readonly index: number; readonly byUser: boolean }
   /** A notable event that the user did not cause. */
-  | { readonly kind: 'news'; readonly event: TraceEventOf<TimelineMarkerEventKind> }
-  | { readonly kind: 'violation'; readonly claim: string }
+  | { readonly kind: 'notable'; readonly event: TraceEventOf<TimelineMarkerEventKind> }
+  | { readonly kind: 'violation'; readonly invariant: string }
   /** The safety rules that are disabled for the whole run. */
   | { readonly kind: 'rules-off'; readonly rules: readonly SafetyRule[] }
 )

@@ -267,7 +267,7 @@ export interface MembershipView {
 }
 
 export interface InvariantViolationView {
-  readonly claim: string
+  readonly invariant: string
   readonly at: SimMicros
   readonly members: readonly Name[]
   readonly detail: string

@@ -34,7 +34,7 @@ function violatedInvariants(
     pos: posAtEndOfInstant(start + seconds * SECOND),
     input,
   }))
-  return runWithCheckers(sim, start + 14 * SECOND, recorded).map(({ claim }) => claim)
+  return runWithCheckers(sim, start + 14 * SECOND, recorded).map(({ invariant }) => invariant)
 }
 
 const without = (rule: SafetyRule): Partial<ClusterConfig> => ({ rulesOff: [rule] })

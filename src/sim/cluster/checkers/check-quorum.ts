@@ -38,7 +38,7 @@ const TOLERANCE_TICKS = 5
  */
 export const checkQuorumChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a leader without responses from a majority steps down within two election timeouts',
+  description: 'a leader without responses from a majority steps down within two election timeouts',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

@@ -5,7 +5,8 @@ import type { Simulation } from '../simulation.ts'
 
 /** An invariant violation: the members involved, the log position and a one-sentence description. */
 export interface InvariantViolation {
-  readonly claim: string
+  /** The name of the invariant, such as `election-safety`. */
+  readonly invariant: string
   readonly at: SimMicros
   /** Trace ID of the event that violated the invariant. */
   readonly event: number
@@ -31,19 +32,19 @@ export interface InvariantChecker<ObservedKind extends TraceEventKind = TraceEve
 export interface InvariantDefinition {
   readonly name: string
   /** The invariant, stated in one sentence. */
-  readonly claim: string
+  readonly description: string
   /** Trace event kinds that the checker subscribes to. It is not called for steps without any of them. */
   readonly eventKinds: readonly TraceEventKind[]
   create(): InvariantChecker
 }
 
 export function createViolation(
-  claim: string,
+  invariant: string,
   event: TraceEvent,
   facts: { members: readonly Name[]; index?: number; term?: number; detail: string },
 ): InvariantViolation {
   const { members, index = 0, term = 0, detail } = facts
-  return { claim, at: event.at, event: event.id, members, index, term, detail }
+  return { invariant, at: event.at, event: event.id, members, index, term, detail }
 }
 
 /**

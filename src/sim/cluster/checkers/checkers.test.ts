@@ -63,9 +63,11 @@ it('members converge after all faults are healed, on random runs', () => {
   }
 })
 
-it('every checker has a unique name and claim', () => {
+it('every checker has a unique name and description', () => {
   expect(new Set(INVARIANT_CHECKERS.map(({ name }) => name)).size).toBe(INVARIANT_CHECKERS.length)
-  expect(new Set(INVARIANT_CHECKERS.map(({ claim }) => claim)).size).toBe(INVARIANT_CHECKERS.length)
+  expect(new Set(INVARIANT_CHECKERS.map(({ description }) => description)).size).toBe(
+    INVARIANT_CHECKERS.length,
+  )
 })
 
 describe('each checker detects a violation of its invariant', () => {

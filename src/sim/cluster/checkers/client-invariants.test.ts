@@ -40,7 +40,7 @@ const three = Simulation.create(1, defaultClusterConfig(3))
 test('a read must not be older than a response received before it began', () => {
   const stale = events(sent(1, put), done(1, put, 5), sent(2, get), done(2, get, 4))
   expect(linearizabilityChecker.create().observe(stale, three)).toMatchObject([
-    { claim: 'linearizability', at: 3 },
+    { invariant: 'linearizability', at: 3 },
   ])
   const concurrent = events(sent(1, put), sent(2, get), done(1, put, 5), done(2, get, 4))
   expect(linearizabilityChecker.create().observe(concurrent, three)).toEqual([])
@@ -95,11 +95,11 @@ test.each([
   ['pre-vote', 'pre-vote'],
   ['check-quorum', 'check-quorum'],
   ['strict-reconfig-check', 'strict-reconfig-check'],
-] as const)('without %s, fuzzing finds a violation of %s', (rule, claim) => {
+] as const)('without %s, fuzzing finds a violation of %s', (rule, invariant) => {
   for (let seed = 1; seed <= 40; seed++) {
     const { violations } = runFuzzSeed(seed, { micros: 60_000_000, config: null, rulesOff: [rule] })
     if (violations.length === 0) continue
-    expect(violations.map((violation) => violation.claim)).toContain(claim)
+    expect(violations.map((violation) => violation.invariant)).toContain(invariant)
     return
   }
   expect.unreachable('no violation in 40 seeds')

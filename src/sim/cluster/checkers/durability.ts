@@ -20,7 +20,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const durabilityChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'an acknowledged write is never lost',
+  description: 'an acknowledged write is never lost',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), NO_ENTRY),
 }

@@ -14,7 +14,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
 /** Election Safety (Raft paper, figure 3): at most one leader is elected per term. */
 export const electionSafetyChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'at most one member is elected leader in a term',
+  description: 'at most one member is elected leader in a term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

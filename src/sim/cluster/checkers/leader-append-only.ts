@@ -13,7 +13,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
 /** Leader Append-Only (Raft paper, figure 3): a leader never overwrites or deletes entries in its log. */
 export const leaderAppendOnlyChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a leader never overwrites or deletes entries in its log, it only appends',
+  description: 'a leader never overwrites or deletes entries in its log, it only appends',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Set()),
 }

@@ -17,7 +17,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const leaderCompletenessChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'an entry that is committed in a term is in the log of every leader of a later term',
+  description: 'an entry that is committed in a term is in the log of every leader of a later term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new CommittedLog()),
 }

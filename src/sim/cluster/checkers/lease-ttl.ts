@@ -31,7 +31,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const leaseTtlChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a lease that is renewed in time is not revoked',
+  description: 'a lease that is renewed in time is not revoked',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), new Set(), []),
 }

@@ -18,7 +18,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const linearizabilityChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a response is never older than any response that was received before its request',
+  description: 'a response is never older than any response that was received before its request',
   eventKinds: EVENT_KINDS,
   create: () => checker(0, new Map()),
 }

@@ -19,7 +19,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const logMatchingChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'if two logs hold an entry with the same index and term, they are identical up to it',
+  description: 'if two logs hold an entry with the same index and term, they are identical up to it',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }

@@ -25,7 +25,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const membersAgreeChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'members at the same revision hold the same keys and values',
+  description: 'members at the same revision hold the same keys and values',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }

@@ -21,7 +21,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const noFatalExitChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'no process exits with a fatal error while its disk is reliable',
+  description: 'no process exits with a fatal error while its disk is reliable',
   eventKinds: EVENT_KINDS,
   create: checker,
 }

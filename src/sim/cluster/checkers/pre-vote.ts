@@ -28,7 +28,7 @@ const STEADY_TIMEOUTS = 3
  */
 export const preVoteChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'no member raises its term while a majority of the others hears from a leader',
+  description: 'no member raises its term while a majority of the others hears from a leader',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), new Map()),
 }

@@ -25,7 +25,7 @@ const MAX_DELAY_FRACTION = 1 / 20
  */
 export const commitLivenessChecker: InvariantDefinition = {
   name: NAME,
-  claim:
+  description:
     'what a majority stores is committed within two election timeouts of an election, without a new write',
   eventKinds: EVENT_KINDS,
   create: () => checker(null, 0),

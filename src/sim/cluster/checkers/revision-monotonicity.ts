@@ -15,7 +15,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const revisionMonotonicityChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a member applies entries in order, and its revision never decreases',
+  description: 'a member applies entries in order, and its revision never decreases',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

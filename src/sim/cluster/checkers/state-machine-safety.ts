@@ -17,7 +17,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const stateMachineSafetyChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'no two members apply different entries at the same index',
+  description: 'no two members apply different entries at the same index',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }

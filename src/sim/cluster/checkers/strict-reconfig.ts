@@ -22,7 +22,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const strictReconfigChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'an accepted membership change never makes a cluster lose its quorum',
+  description: 'an accepted membership change never makes a cluster lose its quorum',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }

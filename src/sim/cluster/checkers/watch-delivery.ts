@@ -24,7 +24,7 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const watchDeliveryChecker: InvariantDefinition = {
   name: NAME,
-  claim: 'a watch delivers every change once, in order, and none from before its start revision',
+  description: 'a watch delivers every change once, in order, and none from before its start revision',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), 0),
 }

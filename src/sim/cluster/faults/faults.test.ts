@@ -130,7 +130,7 @@ describe('a message', () => {
     const [other = '', third = ''] = followerNames(sim)
     const dropped = flightFrom(sim, name, other)
     sim.apply({ kind: 'drop', message: dropped.id })
-    expect(endOfFlight(sim, dropped.id)).toBe(`reader at ${sim.pos.at}`)
+    expect(endOfFlight(sim, dropped.id)).toBe(`user at ${sim.pos.at}`)
     const delayed = flightFrom(sim, name, third)
     sim.apply({ kind: 'delay', message: delayed.id, micros: 30_000 })
     expect(endOfFlight(sim, delayed.id)).toBe(`received at ${delayed.arrivesAt + 30_000}`)
@@ -146,7 +146,7 @@ describe('a message', () => {
     const beats = traceEventsOfKind(sim, 'sent', length).filter(
       ({ type, from, to }) => type === 'MsgHeartbeat' && from === name && to === other,
     )
-    expect(beats.map(({ why }) => why).slice(0, 3)).toEqual(['reader', null, null])
+    expect(beats.map(({ why }) => why).slice(0, 3)).toEqual(['user', null, null])
     expect(sim.links.dropNext).toEqual([])
   })
 

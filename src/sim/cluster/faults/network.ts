@@ -98,7 +98,7 @@ export const networkFaultHandlers = {
     },
     apply(cluster, { message }) {
       unscheduleFlight(cluster, message)
-      dropFlight(cluster, message, 'reader')
+      dropFlight(cluster, message, 'user')
     },
   },
 

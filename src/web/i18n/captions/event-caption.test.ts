@@ -75,7 +75,7 @@ const started = {
 } as const
 
 const refused = {
-  kind: 'member-refused',
+  kind: 'member-change-rejected',
   member: 'n2',
   request: 9,
   what: { verb: 'member-add', name: 'n4', peerURLs: ['http://10.0.0.4:2380'], learner: false },
@@ -152,7 +152,7 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'link-cut', from: 'n1', to: 'n2' },
   { kind: 'link-restored', from: 'n1', to: 'n2', stillPartitioned: false },
   { kind: 'link-restored', from: 'n1', to: 'n2', stillPartitioned: true },
-  { kind: 'dropped', msg: 1, sent: 0, type: 'MsgApp', from: 'n1', to: 'n2', why: 'reader' },
+  { kind: 'dropped', msg: 1, sent: 0, type: 'MsgApp', from: 'n1', to: 'n2', why: 'user' },
   { kind: 'dropped', msg: 1, sent: 0, type: 'MsgApp', from: 'n1', to: 'n2', why: 'loss' },
   { kind: 'timer-fired', member: 'n3', term: 1, ticks: 12 },
   { kind: 'campaign', member: 'n3', type: 'pre', term: 2, joint: false, quorum: 3, voters: 5, last: own },
@@ -227,7 +227,7 @@ const EVENTS: readonly TraceEventData[] = [
     entries: [{ ...put(20), term: 2 }, put(21)],
   },
   {
-    kind: 'append-refused',
+    kind: 'append-rejected',
     member: 'n1',
     leader: 'n4',
     prev: theirs,
@@ -235,7 +235,7 @@ const EVENTS: readonly TraceEventData[] = [
     hint: { term: 2, index: 14 },
   },
   {
-    kind: 'append-refused',
+    kind: 'append-rejected',
     member: 'n1',
     leader: 'n4',
     prev: theirs,
@@ -350,7 +350,7 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'input', input: { kind: 'leave-joint' } },
   {
     kind: 'violation',
-    claim: 'leader-completeness',
+    invariant: 'leader-completeness',
     members: ['n1', 'n4'],
     index: 20,
     term: 4,
@@ -374,12 +374,12 @@ test.each(LANGS)('event captions in %s match the snapshot', (lang) => {
 test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
   const fates: readonly EntryCommitStatus[] = [
     'committed',
-    'struck',
+    'superseded',
     'counting',
-    'unheard',
-    'outrun',
+    'awaiting-acks',
+    'match-beyond-log',
     'old-term',
-    'rivalled',
+    'contested',
     'leaderless',
   ]
   const state = (fate: EntryCommitStatus, reachable: number): EntryReplicationStatus => ({
@@ -398,7 +398,7 @@ test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
     counted: ['n2'],
     reachable,
     fate,
-    other: fate === 'struck' || fate === 'rivalled' ? { leader: 'n5', term: 5 } : null,
+    other: fate === 'superseded' || fate === 'contested' ? { leader: 'n5', term: 5 } : null,
   })
   expect(
     [...fates.map((fate) => state(fate, 5)), state('counting', 2)].map((one) =>
@@ -409,17 +409,17 @@ test.each(LANGS)('entry status captions in %s match the snapshot', (lang) => {
 
 test.each(LANGS)('idle captions in %s distinguish a stable leader, no leader and no quorum', (lang) => {
   const idleStatuses: readonly IdleClusterStatus[] = [
-    { kind: 'calm', state: 'led', leader: 'n2', term: 3, staleLeaders: [] },
-    { kind: 'calm', state: 'led', leader: 'n2', term: 3, staleLeaders: ['n1'] },
-    { kind: 'calm', state: 'stuck', leader: 'n2', term: 3 },
-    { kind: 'calm', state: 'lonely', leader: 'n2', term: 3, followers: 1, voters: 5, quorum: 3 },
-    { kind: 'calm', state: 'asked', candidates: ['n1', 'n4'] },
-    { kind: 'calm', state: 'waiting', stuck: [] },
-    { kind: 'calm', state: 'waiting', stuck: ['n2', 'n3'] },
-    { kind: 'calm', state: 'no-quorum', running: 2, voters: 5, quorum: 3 },
-    { kind: 'calm', state: 'no-quorum', running: 1, voters: 5, quorum: 3 },
-    { kind: 'calm', state: 'apart', together: 2, voters: 4, quorum: 3 },
-    { kind: 'calm', state: 'apart', together: 1, voters: 3, quorum: 2 },
+    { kind: 'idle', state: 'led', leader: 'n2', term: 3, staleLeaders: [] },
+    { kind: 'idle', state: 'led', leader: 'n2', term: 3, staleLeaders: ['n1'] },
+    { kind: 'idle', state: 'stuck', leader: 'n2', term: 3 },
+    { kind: 'idle', state: 'isolated-leader', leader: 'n2', term: 3, followers: 1, voters: 5, quorum: 3 },
+    { kind: 'idle', state: 'asked', candidates: ['n1', 'n4'] },
+    { kind: 'idle', state: 'waiting', stuck: [] },
+    { kind: 'idle', state: 'waiting', stuck: ['n2', 'n3'] },
+    { kind: 'idle', state: 'no-quorum', running: 2, voters: 5, quorum: 3 },
+    { kind: 'idle', state: 'no-quorum', running: 1, voters: 5, quorum: 3 },
+    { kind: 'idle', state: 'apart', together: 2, voters: 4, quorum: 3 },
+    { kind: 'idle', state: 'apart', together: 1, voters: 3, quorum: 2 },
   ]
   expect(idleStatuses.map((one) => partsToPlainText(formatClusterStateClaim(one, lang)))).toMatchSnapshot()
 })

@@ -22,5 +22,5 @@ export function formatIdleCaption(
     return storage[focus === null ? 'idle' : focus === 'log' ? 'idleWal' : 'idleRevisions'](
       asCaptionData(member.name),
     )
-  return facts.calm(asCaptionData(status))
+  return facts.idle(asCaptionData(status))
 }

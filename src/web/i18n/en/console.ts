@@ -38,7 +38,7 @@ export const texts = {
   errors: 'standard error',
   choices: 'Completions',
   noCompletion: 'Nothing to complete.',
-  life: (p: { line: string }) => `Trace of ${p.line}`,
+  lifecycle: (p: { line: string }) => `Trace of ${p.line}`,
   noLife: 'No events for this command yet.',
   sent: (p: { at: string; other: string }) => `${p.at} → ${p.other}`,
   lost: (p: { at: string; other: string }) => `lost: ${p.at} → ${p.other}`,

@@ -17,8 +17,8 @@ export const texts = {
   tail: 'being written',
   needed: 'needed: holds the log from the start',
   neededSince: (p: { since: number }) => `needed: holds the log after snapshot ${p.since}`,
-  releasedGoes: (p: { at: string }) => `released: the purge at ${p.at} deletes it`,
-  releasedGoesSoon: 'released: the next purge deletes it',
+  releasedPurgeAt: (p: { at: string }) => `released: the purge at ${p.at} deletes it`,
+  releasedPurgeNext: 'released: the next purge deletes it',
   releasedStays: (p: { most: number }) => `released, kept by max-wals ${p.most}`,
   releasedAll: 'released, kept: max-wals is off',
   read: 'the next start reads it',
@@ -28,9 +28,9 @@ export const texts = {
   snapshotStays: (p: Point & { most: number }) =>
     `older snapshot: entry ${p.index}, kept by max-snapshots ${p.most}`,
   snapshotAll: (p: Point) => `older snapshot: entry ${p.index}, kept: max-snapshots is off`,
-  snapshotGoes: (p: Point & { at: string }) =>
+  snapshotPurgeAt: (p: Point & { at: string }) =>
     `older snapshot: entry ${p.index}, the purge at ${p.at} deletes it`,
-  snapshotGoesSoon: (p: Point) => `older snapshot: entry ${p.index}, the next purge deletes it`,
+  snapshotPurgeNext: (p: Point) => `older snapshot: entry ${p.index}, the next purge deletes it`,
   saving: (p: Point) => `snapshot at entry ${p.index}, being written`,
   db: 'the key space (bbolt)',
   received: (p: { index: number }) => `the leader’s key space at entry ${p.index}, until it is applied`,
@@ -44,14 +44,14 @@ export const texts = {
   // File detail cards
   snapTitle: (p: Point) => `Snapshot at entry ${p.index}, term ${p.term}`,
   snapCrc: (p: { crc: string }) => `${p.crc}, valid`,
-  snapRefused: (p: { crc: string; error: string }) => `${p.crc}: ${p.error}`,
-  snapRefusedTitle: 'Unreadable snapshot',
+  snapRejected: (p: { crc: string; error: string }) => `${p.crc}: ${p.error}`,
+  snapRejectedTitle: 'Unreadable snapshot',
   snapVoters: 'voters',
   snapLearners: 'learners',
   snapData: 'members, as v2 JSON',
   snapHead: 'first bytes',
   dbTitle: 'The key space, a bbolt file',
-  dbRefused: (p: { error: string }) => `bbolt would not open it: ${p.error}`,
+  dbRejected: (p: { error: string }) => `bbolt would not open it: ${p.error}`,
   dbPages: (p: { high: number; used: number; free: number; size: number }) =>
     `${p.high} of ${p.size} B: ${p.used} used, ${p.free} free`,
   dbIndex: (p: { index: number; applied: number }) =>
@@ -62,7 +62,7 @@ export const texts = {
   dbBuckets: 'rows by bucket',
   size: 'size',
   // Settings
-  dials: 'Disk settings',
+  settingsTitle: 'Disk settings',
   fsync: 'fsync',
   segmentBytes: 'segment size',
   snapshotCount: 'snapshot-count',

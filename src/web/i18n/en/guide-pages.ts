@@ -22,7 +22,7 @@ export const texts = {
   contents: 'Contents',
   all: 'All questions',
   index: 'How etcd works: questions with interactive answers',
-  indexSays:
+  indexDescription:
     'Each answer is an etcd cluster that runs in your browser, on a simulated clock, network and disks. Break it, rewind it, ask it why.',
   inReleasesOrPart: (p: { releases: string }) => `Fully or partly affected releases: ${p.releases}`,
   inReleases: (p: { releases: string }) => `Affected releases: ${p.releases}`,

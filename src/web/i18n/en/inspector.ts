@@ -50,7 +50,7 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
       ? `${p.to} ignores it: with CheckQuorum, a leader stays in office as long as a majority responds.`
       : `${p.to} ignores it: it has heard from its leader, ${p.before.leader}, within the election timeout (CheckQuorum).`,
   'vote-counted': (p) =>
-    `${p.to} counts the ${p.m.reject ? 'refusal' : ballot(p)}. It has ${p.grants} of the ${p.quorum} ${ballot(p)}s that it needs.`,
+    `${p.to} counts the ${p.m.reject ? 'rejection' : ballot(p)}. It has ${p.grants} of the ${p.quorum} ${ballot(p)}s that it needs.`,
   'vote-duplicate': (p) => `${p.to} has already counted ${p.from}’s ${ballot(p)}, so nothing changes.`,
   'vote-late': (p) => `${p.to} ignores it: the ${ballot(p)} is over, and it is now a ${p.before.role}.`,
   'pre-vote-won': (p) => `With ${p.grants} pre-votes, ${p.to} has a majority and starts the real election.`,
@@ -97,7 +97,7 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
   campaigns: (p) =>
     `${p.to} starts an election for term ${p.after.term} at once, without a timeout or pre-vote.`,
   'cannot-campaign': (p) => `${p.to} ignores it: it cannot start an election now.`,
-  'transfer-begun': (p) => `${p.to} starts to transfer its leadership.`,
+  'transfer-started': (p) => `${p.to} starts to transfer its leadership.`,
   'transfer-ignored': (p) => `${p.to} starts no new transfer.`,
   'request-answered': (p) => `${p.to} replies at once, without adding anything to the log.`,
   'request-received': (p) => `${p.to} receives the request, but does not reply at once.`,
@@ -107,10 +107,10 @@ const drops: Readonly<Record<MessageDropReason, (p: Link) => string>> = {
   cut: (p) => `${p.to} never sees it: the network from ${p.from} to ${p.to} was cut.`,
   loss: (p) => `${p.to} never sees it: the network lost it.`,
   down: (p) => `${p.to} never sees it: the process that it was sent to was down.`,
-  reader: (p) => `${p.to} never sees it: you dropped it.`,
+  user: (p) => `${p.to} never sees it: you dropped it.`,
   address: (p) =>
     `${p.to} never sees it: neither it nor ${p.from} listens at the address that the other dials.`,
-  stranger: (p) => `${p.to} discards it: it belongs to a different cluster than ${p.from}.`,
+  'cluster-mismatch': (p) => `${p.to} discards it: it belongs to a different cluster than ${p.from}.`,
 }
 
 /** Texts of the message and member cards. They load with the cards. */
@@ -148,12 +148,12 @@ export const texts = {
   down: (p: { name: Name }) =>
     `${p.name} is down. These values are from its disk. etcd stores commitIndex too, which the paper treats as volatile.`,
   paused: (p: { name: Name }) => `${p.name} is paused, and learns nothing until it resumes.`,
-  oldLeader: (p: { name: Name; believed: Name; leader: Name; term: number }) =>
-    `${p.name} still believes that ${p.believed === p.name ? 'it' : p.believed} leads. It has not heard that ${p.leader} leads term ${p.term}.`,
+  oldLeader: (p: { name: Name; knownLeader: Name; leader: Name; term: number }) =>
+    `${p.name} still believes that ${p.knownLeader === p.name ? 'it' : p.knownLeader} leads. It has not heard that ${p.leader} leads term ${p.term}.`,
   unknownLeader: (p: { name: Name; leader: Name; term: number }) =>
     `${p.leader} leads term ${p.term}, but ${p.name} does not follow it yet.`,
-  goneLeader: (p: { name: Name; believed: Name }) =>
-    `${p.name} still believes that ${p.believed} leads, and will until it hears otherwise or its election timer fires.`,
+  goneLeader: (p: { name: Name; knownLeader: Name }) =>
+    `${p.name} still believes that ${p.knownLeader} leads, and will until it hears otherwise or its election timer fires.`,
   commitLags: (p: { name: Name; own: number; cluster: number }) =>
     `The cluster has committed up to ${p.cluster}, but ${p.name} knows only of ${p.own}. A follower learns it from leaderCommit.`,
   leaderCommitLags: (p: { name: Name; own: number; cluster: number }) =>

@@ -56,7 +56,7 @@ export const texts = {
   behind: (p: { next: number; n: number }) =>
     `behind: next ${p.next}, ${p.n} ${pluralize(p.n, 'revision', 'revisions')} to go`,
   waitsFor: (p: { next: number }) => `waiting for ${p.next}`,
-  onItsWay: 'in flight',
+  inFlight: 'in flight',
   heard: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'response', 'responses')}`,
   cancelled: (p: { text: string }) => `canceled: ${p.text}`,
   overtaken: 'etcdserver: mvcc: required revision has been compacted',

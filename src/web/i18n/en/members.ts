@@ -10,7 +10,7 @@ export const members = {
   connectedTo: (p: { name: string }) => `connected, per ${p.name}`,
   itself: 'itself',
   notConnected: 'not connected',
-  young: (p: { seconds: string }) => `${p.seconds} / 5 s`,
+  connectionAge: (p: { seconds: string }) => `${p.seconds} / 5 s`,
   quorum: (p: { voters: number; quorum: number }) =>
     `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}`,
   canLose: (p: { n: number }) => (p.n === 0 ? 'can lose no more' : `can lose ${p.n} more`),
@@ -33,18 +33,18 @@ export const members = {
     `The cluster version is still ${p.version}: you can roll back until the last member is upgraded.`,
   now: 'Now',
   addAllowed: (p: { member: string }) => `Add ${p.member} first: allowed`,
-  addRefused: (p: { member: string }) => `Add ${p.member} first: rejected`,
+  addRejected: (p: { member: string }) => `Add ${p.member} first: rejected`,
   addNotYet: (p: { member: string; at: string }) => `Add ${p.member} first: rejected until ${p.at} s`,
   addLoses: (p: { member: string }) => `Add ${p.member} first: loses the majority`,
   removeAllowed: (p: { member: string }) => `Remove ${p.member} first: allowed`,
-  removeRefused: (p: { member: string }) => `Remove ${p.member} first: rejected`,
+  removeRejected: (p: { member: string }) => `Remove ${p.member} first: rejected`,
   addStuck: (p: { member: string }) => `Add ${p.member} first: cannot be committed`,
   removeStuck: (p: { member: string }) => `Remove ${p.member} first: cannot be committed`,
   stuck: (p: { up: number; voters: number; needed: number }) =>
     `A membership change is a log entry: ${p.needed} of ${p.voters} must store it, and ${p.up} ${pluralize(p.up, 'is', 'are')} up and connected.`,
-  away: (p: { asked: string; away: readonly string[]; young: readonly string[] }) =>
-    `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.young.length === 0 ? '' : ` Connected for less than 5 s: ${p.young.join(', ')}.`}`,
-  tooYoung: (p: { asked: string; names: readonly string[] }) =>
+  away: (p: { asked: string; away: readonly string[]; recent: readonly string[] }) =>
+    `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.recent.length === 0 ? '' : ` Connected for less than 5 s: ${p.recent.join(', ')}.`}`,
+  connectedTooRecently: (p: { asked: string; names: readonly string[] }) =>
     `etcd counts a member once it has been connected to ${p.asked} for 5 s. Not long enough yet: ${p.names.join(', ')}.`,
   runs: (p: { up: number; voters: number; needed: number }) =>
     `${p.up} of ${p.voters} ${pluralize(p.voters, 'voter', 'voters')} ${pluralize(p.up, 'is', 'are')} up and connected, ${p.needed} ${pluralize(p.needed, 'is', 'are')} needed.`,
@@ -55,7 +55,7 @@ export const members = {
   asLearner: 'as learner',
   promote: (p: { name: string }) => `Promote ${p.name}`,
   remove: (p: { name: string }) => `Remove ${p.name}`,
-  stand: (p: { name: string }) => `Start an election on ${p.name}`,
+  startElection: (p: { name: string }) => `Start an election on ${p.name}`,
   transfer: (p: { name: string }) => `Make ${p.name} leader`,
   update: (p: { name: string }) => `Update ${p.name}…`,
   actionsOf: (p: { name: string }) => `Membership of ${p.name}`,
@@ -72,7 +72,7 @@ export const members = {
   serverLogs: 'Server logs',
   logOf: (p: { name: string }) => `Server log of ${p.name}`,
   whose: 'of',
-  everybody: 'all members',
+  allMembers: 'all members',
   namesForIds: 'names instead of IDs',
   noLines: 'Nothing has been logged yet.',
   waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,

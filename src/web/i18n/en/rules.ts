@@ -20,5 +20,5 @@ export const safetyRuleTexts = {
   ...names,
   off: (p: { rules: string }) => `Rule off: “${p.rules}”`,
   severalOff: (p: { n: number }) => pluralize(p.n, 'A rule is off', `${p.n} rules are off`),
-  linkSays: 'Anyone who opens the link sees which rule is off.',
+  linkNote: 'Anyone who opens the link sees which rule is off.',
 } as const

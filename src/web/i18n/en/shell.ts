@@ -19,11 +19,11 @@ export const appShellTexts = {
   revision: (p: { n: number }) => `revision ${p.n}`,
   invariants: (p: { n: number }) => pluralize(p.n, '1 invariant', `${p.n} invariants`),
   invariantsWatched: (p: { n: number }) => `${p.n} invariants checked`,
-  unjudged: 'not checked',
-  unjudgedLogs: 'The given logs have no history, so Raft’s invariants are not checked',
-  unjudgedWhy:
+  unchecked: 'not checked',
+  uncheckedLogs: 'The given logs have no history, so Raft’s invariants are not checked',
+  uncheckedWhy:
     'The history of these data dirs before they were copied is unknown, so the only check is that the members agree',
-  unjudgedTampered:
+  uncheckedTampered:
     'Data that a member had acknowledged was removed from its disk, so only one check remains: whether the members hold the same keys',
   invariantsHold: (p: { n: number }) => `${p.n} invariants are checked at every step, and all of them hold`,
   broken: (p: { n: number }) => pluralize(p.n, '1 invariant violated', `${p.n} invariants violated`),
@@ -85,7 +85,7 @@ export const appShellTexts = {
   tryAgain: 'Try again',
   crashedTitle: 'The page has stopped: part of it failed to render.',
   /** `text` is the English error message. Other languages format their own from the structured error. */
-  refusal: (p: { text: string; error: UserError | null }) => p.text,
+  userError: (p: { text: string; error: UserError | null }) => p.text,
   openRelease: (p: { version: string }) => `Open it in etcdscope ${p.version}`,
   dismiss: 'Dismiss',
   undo: 'Undo',

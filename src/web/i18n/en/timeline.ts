@@ -4,7 +4,7 @@ export const timelineTexts = {
   foldTimeline: 'Collapse the timeline',
   hidden: 'hidden until you answer',
   short: 'Timeline',
-  deck: 'Playback',
+  playbackControls: 'Playback',
   virtual: 'virtual',
   toStart: 'Go to start',
   stepBack: 'Step back',
@@ -15,7 +15,7 @@ export const timelineTexts = {
   jump: 'Jump to',
 
   speed: 'Speed',
-  director: 'Auto',
+  auto: 'Auto',
   slower: 'Slower',
   faster: 'Faster',
   tempo: (p: { factor: string }) => `Tempo ${p.factor}`,
@@ -25,7 +25,7 @@ export const timelineTexts = {
   'step message': 'by message',
 
   reasonElection: 'slow: election',
-  reasonRefusal: 'slow: a rejection',
+  reasonRejection: 'slow: a rejection',
   reasonWrite: 'slow: a request',
   reasonTruncation: 'slow: log truncated',
   reasonStepDown: 'slow: a leader steps down',
@@ -33,7 +33,7 @@ export const timelineTexts = {
   reasonHandover: 'slow: leader transfer',
   reasonSnapshot: 'slow: a snapshot',
   reasonReplay: 'slow: a restart',
-  reasonCalm: 'idle',
+  reasonIdle: 'idle',
   reasonLeaderless: 'waiting for a timer',
   reasonAfterAction: 'after your action',
   reasonHolding: 'holding',
@@ -49,9 +49,9 @@ export const timelineTexts = {
   notYet: 'not yet run',
   elected: (p: { member: string; term: number }) => `t${p.term} ${p.member} elected`,
   marks: 'Timeline markers',
-  goToMark: (p: { words: string; time: string; more: number }) =>
-    p.more > 0 ? `Go to ${p.words}, ${p.time}, and ${p.more} more` : `Go to ${p.words}, ${p.time}`,
-  broken: (p: { claim: string }) => `violated: ${p.claim}`,
+  goToMark: (p: { label: string; time: string; more: number }) =>
+    p.more > 0 ? `Go to ${p.label}, ${p.time}, and ${p.more} more` : `Go to ${p.label}, ${p.time}`,
+  broken: (p: { invariant: string }) => `violated: ${p.invariant}`,
   vote: (p: { term: number }) => `vote t${p.term}`,
   granted: 'granted',
   refused: 'rejected',

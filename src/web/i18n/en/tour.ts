@@ -79,5 +79,5 @@ export const tourTexts = {
   crashAnother: 'Crash another',
   crashMore: 'Crash one more',
   startOne: 'Restart one',
-  goOn: 'Continue',
+  continue: 'Continue',
 } as const

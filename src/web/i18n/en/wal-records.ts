@@ -22,7 +22,7 @@ export const texts = {
   committed: 'durable, committed',
   applied: 'committed and applied',
   overwritten: 'replaced by a later record',
-  place: (p: { offset: number; bytes: number }) => `@${p.offset} · ${p.bytes} B`,
+  position: (p: { offset: number; bytes: number }) => `@${p.offset} · ${p.bytes} B`,
   nobody: 'none',
   previous: 'Previous record',
   next: 'Next record',

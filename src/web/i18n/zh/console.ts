@@ -40,7 +40,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   errors: '标准错误',
   choices: '可以补全成',
   noCompletion: '没有能补全的。',
-  life: (p) => `${p.line} 的经过`,
+  lifecycle: (p) => `${p.line} 的经过`,
   noLife: '还没看到它的经过。',
   sent: (p) => `${p.at} → ${p.other}`,
   lost: (p) => `丢了：${p.at} → ${p.other}`,

@@ -76,7 +76,7 @@ export const texts: typeof english = {
     'read-index': (p) => `${p.to} 应用到条目 ${p.m.index} 之后，就可以处理这次读。`,
     campaigns: (p) => `${p.to} 立即发起任期 ${p.after.term} 的选举，不等超时，也不做预投票。`,
     'cannot-campaign': (p) => `${p.to} 忽略了它：它现在不能参选。`,
-    'transfer-begun': (p) => `${p.to} 开始移交领导权。`,
+    'transfer-started': (p) => `${p.to} 开始移交领导权。`,
     'transfer-ignored': (p) => `${p.to} 没有开始新的移交。`,
     'request-answered': (p) => `${p.to} 直接回复，不写日志。`,
     'request-received': (p) => `${p.to} 收到了请求，但没有立即回复。`,
@@ -85,9 +85,9 @@ export const texts: typeof english = {
     cut: (p) => `${p.to} 没有收到：从 ${p.from} 到 ${p.to} 的网络不通。`,
     loss: (p) => `${p.to} 没有收到：网络丢包。`,
     down: (p) => `${p.to} 没有收到：接收它的进程已经宕机。`,
-    reader: (p) => `${p.to} 没有收到：你丢弃了它。`,
+    user: (p) => `${p.to} 没有收到：你丢弃了它。`,
     address: (p) => `${p.to} 收不到它：它和 ${p.from} 都已经不在对方要连的地址上监听了。`,
-    stranger: (p) => `${p.to} 丢弃了它：它和 ${p.from} 不属于同一个集群。`,
+    'cluster-mismatch': (p) => `${p.to} 丢弃了它：它和 ${p.from} 不属于同一个集群。`,
   },
   messageCard: (p) => `${p.from} 发给 ${p.to} 的 ${p.name}`,
   memberCard: (p) => `${p.name} 的状态`,
@@ -118,9 +118,9 @@ export const texts: typeof english = {
   down: (p) => `${p.name} 已宕机，这些值来自它的磁盘。论文里 commitIndex 只在内存中，etcd 也把它写入磁盘。`,
   paused: (p) => `${p.name} 已暂停，恢复之前得不到任何消息。`,
   oldLeader: (p) =>
-    `${p.name} 仍以为${p.believed === p.name ? '自己' : ` ${p.believed} `}是领导者，还不知道 ${p.leader} 已是任期 ${p.term} 的领导者。`,
+    `${p.name} 仍以为${p.knownLeader === p.name ? '自己' : ` ${p.knownLeader} `}是领导者，还不知道 ${p.leader} 已是任期 ${p.term} 的领导者。`,
   unknownLeader: (p) => `${p.leader} 是任期 ${p.term} 的领导者，但 ${p.name} 还没有跟随它。`,
-  goneLeader: (p) => `${p.name} 仍以为 ${p.believed} 是领导者，要等收到新消息或选举超时才会改变。`,
+  goneLeader: (p) => `${p.name} 仍以为 ${p.knownLeader} 是领导者，要等收到新消息或选举超时才会改变。`,
   commitLags: (p) =>
     `集群已提交到 ${p.cluster}，但 ${p.name} 只知道提交到了 ${p.own}。跟随者要从 leaderCommit 得知。`,
   leaderCommitLags: (p) =>

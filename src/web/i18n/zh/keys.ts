@@ -52,7 +52,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   inStep: '已跟上',
   behind: (p) => `落后：接下来是 ${p.next}，还差 ${p.n} 个修订号`,
   waitsFor: (p) => `等待 ${p.next}`,
-  onItsWay: '在路上',
+  inFlight: '在路上',
   heard: (p) => `收到 ${p.n} 次通知`,
   cancelled: (p) => `已取消：${p.text}`,
   overtaken: 'etcdserver: mvcc: required revision has been compacted',

@@ -15,5 +15,5 @@ export const safetyRuleTexts: TranslatedCatalog<typeof en> = {
   'strict-reconfig-check': '成员变更检查',
   off: (p) => `已关闭规则：${p.rules}`,
   severalOff: (p) => `关闭了 ${p.n} 条规则`,
-  linkSays: '打开链接的人，会看到关了哪条规则。',
+  linkNote: '打开链接的人，会看到关了哪条规则。',
 }

@@ -67,5 +67,5 @@ export const tourTexts: TranslatedCatalog<typeof en> = {
   crashAnother: '再宕一台',
   crashMore: '再宕一台',
   startOne: '重启一台',
-  goOn: '继续',
+  continue: '继续',
 }

@@ -22,7 +22,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   committed: '已落盘，已提交',
   applied: '已提交，已应用',
   overwritten: '被后面的记录取代',
-  place: (p) => `@${p.offset} · ${p.bytes} B`,
+  position: (p) => `@${p.offset} · ${p.bytes} B`,
   nobody: '无',
   previous: '前一条记录',
   next: '后一条记录',

@@ -37,7 +37,7 @@ export const partitionLayer: Layer = (frame) => {
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
 export const linksLayer: Layer = ({ layout, world, has, detail }) => {
-  const isRow = detail.arrangement === 'abreast' && lineAxis(layout) !== null
+  const isRow = detail.arrangement === 'row' && lineAxis(layout) !== null
   if (!has('link') && !isRow) return []
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
   const seats = [...layout.positions].filter(([name]) => !removed.includes(name))

@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../text-width.ts'
 
 export type TimelinePointMark = Extract<
   TimelineMark,
-  { readonly kind: 'elected' | 'action' | 'news' | 'violation' | 'rules-off' }
+  { readonly kind: 'elected' | 'action' | 'notable' | 'violation' | 'rules-off' }
 >
 
 /** A mark positioned on the timeline overview. Marks less than 8 px apart are merged into one with a count. */
@@ -57,7 +57,7 @@ export function timelineLabelWidth(text: string): number {
 
 function rank(mark: TimelinePointMark): number {
   if (mark.kind === 'violation') return 4
-  if (mark.kind === 'news' || mark.kind === 'rules-off') return 3
+  if (mark.kind === 'notable' || mark.kind === 'rules-off') return 3
   if (mark.kind === 'elected') return 1
   return mark.input.kind === 'client' ? 0 : 2
 }

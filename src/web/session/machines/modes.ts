@@ -23,7 +23,7 @@ export const uiModesMachine = uiModesMachineSetup.createMachine({
     tool: stageToolStateNode,
     form: clientFormStateNode,
     branch: branchListStateNode,
-    reader: playbackHoldStateNode,
+    hold: playbackHoldStateNode,
     run: pendingRunChangeStateNode,
   },
 })

@@ -64,7 +64,7 @@ export type StoryMachineEvent =
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
-  | { readonly type: 'GOAL_CHECKED'; readonly judged: ExerciseGoalStatus }
+  | { readonly type: 'GOAL_CHECKED'; readonly goalStatus: ExerciseGoalStatus }
   /** Ends a drill and reveals the cluster, whether or not the user has solved it. */
   | { readonly type: 'REVEAL'; readonly at: Pos }
   | { readonly type: 'LEAVE' }
@@ -150,8 +150,8 @@ export const storyMachine = setup({
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
-    isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved !== null,
-    isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.judged.solved === null,
+    isSolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved !== null,
+    isUnsolved: ({ event }) => event.type === 'GOAL_CHECKED' && event.goalStatus.solved === null,
     isStep: ({ context, event }) => event.type === 'GO' && context.story?.steps[event.step] !== undefined,
     hasStep: ({ context, event }) =>
       event.type === 'GO' &&
@@ -194,7 +194,7 @@ export const storyMachine = setup({
     }),
     translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
-    recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.judged : {})),
+    recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.goalStatus : {})),
     restart: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
     reveal: assign({
       revealedAt: ({ context, event }) => (event.type === 'REVEAL' ? event.at : context.solved),

@@ -31,7 +31,7 @@ const holdMs = (pacing: PlaybackPacing, at: number): number =>
   Math.round(pacing.viewMs(at + 1) - pacing.viewMs(at))
 const heal: TraceEventData = { kind: 'input', input: { kind: 'heal' } }
 const rejection = (last: number): TraceEventData => ({
-  kind: 'append-refused',
+  kind: 'append-rejected',
   member: 'n2',
   leader: 'n1',
   prev: { index: 9, term: 2 },
@@ -62,7 +62,7 @@ test('the phase is linear in playback time and invertible', () => {
   const ms = pacing.viewMs(SECOND + 0.5)
   expect(ms - pacing.viewMs(SECOND)).toBeCloseTo(1750)
   expect(pacing.atViewMs(ms)).toBeCloseTo(SECOND + 0.5, 6)
-  expect([-1, 0.5, 1].map((by) => pacing.speedAt(SECOND + by).reason)).toEqual(['calm', 'holding', 'calm'])
+  expect([-1, 0.5, 1].map((by) => pacing.speedAt(SECOND + by).reason)).toEqual(['idle', 'holding', 'idle'])
 })
 
 test('even the first background write takes only 1.2 s', () => {

@@ -6,7 +6,7 @@ import type {
 import type { SimMicros } from '../../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = SlowMotionEpisodeKind | 'calm' | 'leaderless' | 'after-action' | 'holding'
+export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'after-action' | 'holding'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
 export interface ConstantSpeedInterval {
@@ -30,7 +30,7 @@ const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   election: 5 * SECOND,
   write: 5 * SECOND,
   truncation: 3 * SECOND,
-  refusal: 3 * SECOND,
+  rejection: 3 * SECOND,
   'step-down': 2 * SECOND,
   replay: 4 * SECOND,
   fault: 1.2 * SECOND,
@@ -141,7 +141,7 @@ function slowestOf(
 }
 
 function idleSpeed(led: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
-  if (led) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'calm' }
+  if (led) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'idle' }
   return afterAction
     ? { speed: IDLE_SPEED_AFTER_ACTION, reason: 'after-action' }
     : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }

@@ -49,7 +49,7 @@ function seconds(pacing: PlaybackPacing, { start, end }: SlowMotionEpisode): num
 const BUSY = segment(
   [
     episode('election', SECOND, SECOND + 80 * MS, { first: true, root: 5000 }),
-    episode('refusal', SECOND + 20 * MS, SECOND + 40 * MS, { root: 5000 }),
+    episode('rejection', SECOND + 20 * MS, SECOND + 40 * MS, { root: 5000 }),
     episode('write', 2 * SECOND, 2 * SECOND + 110 * MS),
     episode('write', 2 * SECOND + 60 * MS, 2 * SECOND + 170 * MS),
     episode('step-down', 4 * SECOND, 4 * SECOND + 5 * MS),
@@ -111,8 +111,8 @@ test('a user action restores the full budget for the next episode of each kind',
 
 test('a nested episode gets its own budget only if it has a different causal root', () => {
   const election = episode('election', SECOND, SECOND + 80 * MS, { root: 77 })
-  const inner = episode('refusal', SECOND + 20 * MS, SECOND + 22 * MS, { root: 77 })
-  const unrelated = episode('refusal', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
+  const inner = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 77 })
+  const unrelated = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
   expect(
     seconds(buildPlaybackPacing([segment([election, inner])], recordingWith(), 1), election),
   ).toBeCloseTo(5, 1)
@@ -131,7 +131,7 @@ test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a 
   expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
   expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 0.4, reason: 'after-action' })
   expect(pacing.speedAt(8 * SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
-  expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'calm' })
+  expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'idle' })
 })
 
 test('speed changes at most tenfold per 0.3 s of playback, and slows down before an episode starts', () => {
@@ -172,7 +172,7 @@ test('a long episode is capped at 1 s, and speeds stay within their bounds', () 
     1,
   )
   expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: 1 / 5, reason: 'election' })
-  expect(pacing.speedAt(3 * SECOND).reason).toBe('calm')
+  expect(pacing.speedAt(3 * SECOND).reason).toBe('idle')
   const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])], recordingWith(), 1)
   expect(tiny.speedAt(SECOND).speed).toBe(1 / 2000)
 })

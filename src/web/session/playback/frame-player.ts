@@ -260,7 +260,7 @@ export class FramePlayer {
   private hasHolds(): boolean {
     const { playback, view } = this.store.getState()
     return (
-      playback.speed === 'director' &&
+      playback.speed === 'auto' &&
       (!this.isNarrated || view.inside !== null) &&
       view.tour?.endedAtAction !== null
     )

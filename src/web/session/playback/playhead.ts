@@ -52,17 +52,17 @@ export class Playhead {
 
   /** Returns the time that `advance` would move to, without moving. */
   peekAdvance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): number {
-    const paced = this.pacing !== null && speed === 'director'
+    const paced = this.pacing !== null && speed === 'auto'
     const next = paced
       ? this.pacedTimeAfter(ms * tempo)
-      : this.at + ms * 1000 * (speed === 'director' ? 0.1 * tempo : speed)
+      : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * tempo : speed)
     return Math.max(this.at, Math.min(next, limit))
   }
 
   /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
   pace(speed: PlaybackSpeed, tempo: number): PlaybackPace {
-    if (speed !== 'director') return { speed, reason: 'fixed' }
-    if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'calm' }
+    if (speed !== 'auto') return { speed, reason: 'fixed' }
+    if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'idle' }
     const now = this.pacing.speedAt(this.micros())
     const moving = now.reason === 'holding' ? this.pacing.speedAt(this.micros() + 1) : now
     return { speed: moving.speed * tempo, reason: now.reason }

@@ -100,7 +100,7 @@ export interface DisplayedMoment {
   readonly events: readonly TraceEvent[]
 }
 
-export type PlaybackSpeed = 'director' | number
+export type PlaybackSpeed = 'auto' | number
 
 /** Playback speed settings. Whether playback is running is tracked in `session/machines/modes.ts`. */
 export interface PlaybackState {
@@ -120,7 +120,7 @@ export interface PlaybackPace {
 
 export type PlaybackPaceReason =
   | 'election'
-  | 'refusal'
+  | 'rejection'
   | 'write'
   | 'truncation'
   | 'step-down'
@@ -128,7 +128,7 @@ export type PlaybackPaceReason =
   | 'replay'
   | 'handover'
   | 'snapshot'
-  | 'calm'
+  | 'idle'
   | 'leaderless'
   | 'after-action'
   | 'holding'

@@ -5,7 +5,7 @@ import { PLAYGROUND_ROUTE } from '../route.ts'
 
 export function createInitialAppState(
   view: Partial<UiViewState> = {},
-  speed: PlaybackSpeed = 'director',
+  speed: PlaybackSpeed = 'auto',
 ): AppState {
   return {
     route: PLAYGROUND_ROUTE,

@@ -64,7 +64,7 @@ test('the same world always gives the same result, regardless of calls in betwee
 
 test('during playback, the coarse world follows roles at once and logs once per simulated second', () => {
   const select = createCoarseWorldSelector()
-  const show = (at: number, over: Partial<MemberView>, reason = 'calm') =>
+  const show = (at: number, over: Partial<MemberView>, reason = 'idle') =>
     select({
       moment: { pos: { at, seq: 0 }, world: world([member('n1', over)]) },
       playback: { pace: { speed: 1, reason } },

@@ -23,7 +23,7 @@ export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) 
     <section className={styles.card} aria-label={walRecordTitle(item, t)} style={termColorStyle(term)}>
       <header className={styles.head}>
         <strong>{walRecordTitle(item, t)}</strong>{' '}
-        <code>{t('place', { offset: item.offset, bytes: item.bytes })}</code>{' '}
+        <code>{t('position', { offset: item.offset, bytes: item.bytes })}</code>{' '}
         <span>{t(card.crcValid ? item.status : 'damaged')}</span>
       </header>
       <div className={styles.columns}>

@@ -28,7 +28,7 @@ export function WalStripItemShape({ item, id, scale, emphasis, damaged, label }:
       aria-label={label}
       className={item.status === 'overwritten' ? styles.overwritten : undefined}
       data-kind={isWalRecordGroup(item) ? 'fold' : item.kind}
-      data-standing={damaged ? 'damaged' : item.status}
+      data-status={damaged ? 'damaged' : item.status}
     >
       <title>{label}</title>
       {isWalRecordGroup(item) ? (

@@ -30,8 +30,8 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
   if (moment === null || route.page !== 'playground' || !moment.world.cluster.leaderHasQuorum) return null
   const { voters, running } = moment.world.cluster
   if (running === voters) return null
-  const last = moment.events.findLast(({ kind }) => kind === 'member-refused' || kind === 'input')
-  if (last?.kind !== 'member-refused' || last.what.verb !== 'member-add') return null
+  const last = moment.events.findLast(({ kind }) => kind === 'member-change-rejected' || kind === 'input')
+  if (last?.kind !== 'member-change-rejected' || last.what.verb !== 'member-add') return null
   return (
     moment.world.members.find(({ name, status }) => status === 'down' && last.missing.includes(name))?.name ??
     null

@@ -41,7 +41,7 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
         leads &&
         member.progress?.some(({ peer, state }) => peer === event.peer && state === event.state) === true
       )
-    case 'append-refused': {
+    case 'append-rejected': {
       const { index, term } = event.prev
       if (!isUp || member.lead !== event.leader || member.commit >= index) return false
       return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term

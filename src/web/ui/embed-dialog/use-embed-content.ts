@@ -80,7 +80,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     }
     const storyStep = opens === 'story' ? currentStep : null
     const caption =
-      storyStep === null ? [] : proseToTextParts(storyStep.say, storyStep.values, story?.lang ?? lang)
+      storyStep === null ? [] : proseToTextParts(storyStep.headline, storyStep.values, story?.lang ?? lang)
     return renderPoster(
       {
         still,

@@ -32,12 +32,12 @@ function explainLeaderBelief(
   const leader = world.members.find((one) => one.name === world.cluster.leader)
   if (leader !== undefined && lead !== leader.name && leader.term >= term) {
     const facts = { name, leader: leader.name, term: leader.term }
-    return lead === null ? t.unknownLeader(facts) : t.oldLeader({ ...facts, believed: lead })
+    return lead === null ? t.unknownLeader(facts) : t.oldLeader({ ...facts, knownLeader: lead })
   }
-  const believed = world.members.find((one) => one.name === lead)
-  return believed === undefined || believed.role === 'leader'
+  const knownLeader = world.members.find((one) => one.name === lead)
+  return knownLeader === undefined || knownLeader.role === 'leader'
     ? null
-    : t.goneLeader({ name, believed: believed.name })
+    : t.goneLeader({ name, knownLeader: knownLeader.name })
 }
 
 /** Returns the last index at which both logs have an entry of the same term, or 0 if there is none in memory. */

@@ -26,5 +26,10 @@ export function getCurrentStoryCaption({
   if (story === null || source === null) return null
   const format = (prose: StoryProse): readonly RichTextPart[] =>
     proseToTextParts(prose, source.values, story.lang)
-  return { source, text: format(source.say), note: source.note === null ? null : format(source.note), format }
+  return {
+    source,
+    text: format(source.headline),
+    note: source.note === null ? null : format(source.note),
+    format,
+  }
 }

@@ -7,15 +7,15 @@ export function formatFlightLabel(t: Translator, flight: Flight): string {
     case 'MsgApp':
       return t('stage.append', { from: flight.index + 1, to: flight.index + flight.entries })
     case 'MsgAppResp':
-      return flight.reject ? t('stage.appendRefused') : t('stage.stored', { index: flight.index })
+      return flight.reject ? t('stage.appendRejected') : t('stage.stored', { index: flight.index })
     case 'MsgVote':
       return t('stage.voteAsked')
     case 'MsgVoteResp':
-      return t(flight.reject ? 'stage.voteRefused' : 'stage.voteGranted')
+      return t(flight.reject ? 'stage.voteRejected' : 'stage.voteGranted')
     case 'MsgPreVote':
       return t('stage.preVoteAsked')
     case 'MsgPreVoteResp':
-      return t(flight.reject ? 'stage.preVoteRefused' : 'stage.preVoteGranted')
+      return t(flight.reject ? 'stage.preVoteRejected' : 'stage.preVoteGranted')
     case 'MsgSnap':
     case 'MsgSnapStatus':
       return t('stage.snapshot')

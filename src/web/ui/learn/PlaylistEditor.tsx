@@ -43,8 +43,8 @@ export function PlaylistEditor({
     setPresentationMode(session, true)
   }
   return (
-    <Dialog label={t('ownLecture')} className={styles.editor} onClose={onClose}>
-      <h2>{t('ownLecture')}</h2>
+    <Dialog label={t('customPlaylist')} className={styles.editor} onClose={onClose}>
+      <h2>{t('customPlaylist')}</h2>
       <ol>
         {names.map((name, i) => (
           <li key={name}>

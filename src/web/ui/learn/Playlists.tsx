@@ -98,7 +98,7 @@ export function PlaylistTile({
         )}
         <CommandButtons place="playlist" playlist={card.name} className={controls.button} />
         <button type="button" className={controls.button} onClick={() => setEditing(true)}>
-          {t('ownLecture')}
+          {t('customPlaylist')}
         </button>
       </div>
       <StoryList links={links} guide={guide} playlist={card.name} />

@@ -31,8 +31,8 @@ export function StoryStepList({ source }: { readonly source: StoryUrlRef }) {
         ? await session.query({ kind: 'play-story', text: found.value.text, seed: 1 })
         : null
       if (played?.ok !== true) return []
-      return played.value.steps.map(({ say, values }) =>
-        partsToPlainText(proseToTextParts(say, values, lang)),
+      return played.value.steps.map(({ headline, values }) =>
+        partsToPlainText(proseToTextParts(headline, values, lang)),
       )
     }
     void play()

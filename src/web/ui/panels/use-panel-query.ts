@@ -47,7 +47,7 @@ export function usePlayheadQuery<const Q, View>(
     { refresh: { key: () => store.getState().moment, throttleMs: THROTTLE_MS } },
   )
   if (data === null || !('why' in data)) return data
-  return t('shell.refusal', { text: formatUserError(data), error: data })
+  return t('shell.userError', { text: formatUserError(data), error: data })
 }
 
 /** Returns a panel's view at the playhead. See `usePlayheadQuery`. */

@@ -7,6 +7,6 @@ export function CaptionAreaToolPrompt() {
   const world = useCoarseWorld()
   const armed = useUiModeSelector(selectArmedTool)
   return world === null || armed === null ? null : (
-    <FaultToolPrompt world={world} armed={armed} placement="says" />
+    <FaultToolPrompt world={world} armed={armed} placement="hint" />
   )
 }

@@ -17,7 +17,7 @@ export function FaultToolPrompt({
 }: {
   readonly world: World
   readonly armed: ArmedStageTool
-  readonly placement: 'armed' | 'docked' | 'says'
+  readonly placement: 'armed' | 'docked' | 'hint'
 }) {
   const t = useT()
   const session = useSession()

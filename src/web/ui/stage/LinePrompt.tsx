@@ -10,7 +10,7 @@ export function LinePrompt() {
   const line = useApp(({ view }) => view.line)
   if (line === null) return null
   return (
-    <div className={`${styles.says} ${styles.linePrompt}`}>
+    <div className={`${styles.hint} ${styles.linePrompt}`}>
       <span>{t(`drag ${line.kind}`)}</span>
       <button
         type="button"

@@ -41,7 +41,7 @@ function msUntilNextFrame(session: Session): number {
   const coming = frames.slice(frameIndexAt(frames, { at: Math.floor(at), seq: END_OF_INSTANT_SEQ }) + 1)
   const next = coming.find(({ events }) => events.some(isInEventLog)) ?? coming.at(-1)
   if (next === undefined) return IDLE_POLL_MS
-  return speed === 'director'
+  return speed === 'auto'
     ? (session.viewMs(next.pos.at) - session.viewMs(at)) / tempo
     : (next.pos.at - at) / (1000 * speed)
 }

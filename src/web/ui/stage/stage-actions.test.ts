@@ -56,7 +56,7 @@ test("a member's first action is Crash, or Restart if it is down", () => {
 })
 
 test('a member on an older release is offered an upgrade to the next one', () => {
-  const calm = createHealthyTestWorld(2)
+  const idle = createHealthyTestWorld(2)
   const standing = (name: string, release: '3.6.17' | '3.7.4') => ({
     name,
     membership: 'voter' as const,
@@ -67,7 +67,7 @@ test('a member on an older release is offered an upgrade to the next one', () =>
     countsAfter: null,
   })
   const memberships = [standing('n1', '3.6.17'), standing('n2', '3.7.4')]
-  const world = { ...calm, cluster: { ...calm.cluster, memberships, version: '3.6.0' } }
+  const world = { ...idle, cluster: { ...idle.cluster, memberships, version: '3.6.0' } }
   const upgrade = (member: string) =>
     getStageActions({ kind: 'member', member }, world, t, 4000).find(({ id }) => id === 'upgrade')
   expect(upgrade('n1')).toMatchObject({
@@ -128,7 +128,7 @@ test('a partition separates the picked members from all the others', () => {
 })
 
 test('an added member can only be started or removed, and a removed member only shows its log', () => {
-  const calm = createHealthyTestWorld(3)
+  const idle = createHealthyTestWorld(3)
   const standing = (name: string, over: object) => ({
     name,
     membership: 'voter' as const,
@@ -143,7 +143,7 @@ test('an added member can only be started or removed, and a removed member only 
     standing('n2', { unstarted: true }),
     standing('n3', { membership: 'removed' as const }),
   ]
-  const world = { ...calm, cluster: { ...calm.cluster, memberships } }
+  const world = { ...idle, cluster: { ...idle.cluster, memberships } }
   expect(labels({ kind: 'member', member: 'n2' }, world, t, 4000)).toEqual(['Start n2', 'Remove member'])
   expect(labels({ kind: 'member', member: 'n3' }, world, t, 4000)).toEqual(['Server log'])
 })

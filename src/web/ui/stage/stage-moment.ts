@@ -24,7 +24,7 @@ export function transitionClock(
   speed: PlaybackSpeed,
   paced: ViewClock,
 ): Readonly<Record<keyof ViewClock, (time: number) => number>> {
-  if (speed === 'director') return { viewMs: (at) => paced.viewMs(at), atViewMs: (ms) => paced.atViewMs(ms) }
+  if (speed === 'auto') return { viewMs: (at) => paced.viewMs(at), atViewMs: (ms) => paced.atViewMs(ms) }
   // A side-by-side run has no speed while the main run is held.
   const microsPerMs = Math.max(0.1, 1000 * speed)
   return { viewMs: (at) => at / microsPerMs, atViewMs: (ms) => ms * microsPerMs }

@@ -15,7 +15,7 @@ import { getLanguagePack } from '../../i18n/translator.ts'
 export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {
   const now = getCurrentStoryCaption(context)
   if (now === null) return null
-  const placeholders = now.source.say.flatMap(({ kind, text }) => (kind === 'place' ? [text] : []))
+  const placeholders = now.source.headline.flatMap(({ kind, text }) => (kind === 'placeholder' ? [text] : []))
   // Next to the keys, members or leases views, count a write's copies only if the caption names it.
   const isLogView = ['log', 'nothing'].includes(now.source.sideView.view)
   const highlighted = now.source.highlights.filter(({ kind }) => isLogView || kind !== 'entry')

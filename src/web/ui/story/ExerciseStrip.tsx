@@ -28,13 +28,13 @@ interface ExerciseProps {
 export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readonly children: ReactNode }) {
   const t = useT('guide')
   const { hints: opened, story, problem, solved: at, goalsReached, captionValues, setupDiffers } = now.context
-  const [stop] = story?.steps ?? []
+  const [storyStep] = story?.steps ?? []
   const { goals = [], hints = [], solved = [], free = [] } = story?.task ?? {}
   const failed = now.matches('failed')
   const isSolved = now.matches('solved')
   const renderProse = (prose: StoryProse | null | undefined) => (
     <RichText
-      parts={proseToTextParts(prose ?? [], { ...stop?.values, ...captionValues }, story?.lang ?? t.lang)}
+      parts={proseToTextParts(prose ?? [], { ...storyStep?.values, ...captionValues }, story?.lang ?? t.lang)}
     />
   )
   const isUntouched =
@@ -62,18 +62,18 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
               t('failed')
             ) : isSolved ? (
               <>
-                <b>{t('solvedSaid')}</b> {renderProse(solved[0])}
+                <b>{t('solvedCaption')}</b> {renderProse(solved[0])}
               </>
             ) : (
-              renderProse(stop?.say)
+              renderProse(storyStep?.headline)
             )}
           </p>
           {!failed && !now.hasTag('attempting') && <p className={styles.hint}>{t('staging')}</p>}
           {problem !== null && <p className={styles.hint}>{problem}</p>}
-          {now.matches('attempting') && (setupDiffers || opened > 0 || stop?.note != null) && (
+          {now.matches('attempting') && (setupDiffers || opened > 0 || storyStep?.note != null) && (
             <p className={styles.hint} aria-live="polite">
               {opened > 0 && <small>{t('hintOf', { n: opened, of: hints.length })}</small>}
-              {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : stop?.note)}
+              {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
             </p>
           )}
           {isUntouched && !hasButtons && <p className={styles.hint}>{t('touchOne')}</p>}

@@ -130,7 +130,7 @@ export function StoryStepNav({
   )
 }
 
-function nextLabelKey(after: StoryUrlRef | null): 'toGuide' | 'toShelf' | 'nextLesson' | 'nextScene' {
+function nextLabelKey(after: StoryUrlRef | null): 'toGuide' | 'toBugCatalog' | 'nextLesson' | 'nextScene' {
   if (after === null) return 'toGuide'
-  return isBugCatalog(after) ? 'toShelf' : after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
+  return isBugCatalog(after) ? 'toBugCatalog' : after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
 }

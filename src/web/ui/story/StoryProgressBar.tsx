@@ -18,7 +18,7 @@ export function StoryProgressBar({ items }: { readonly items: readonly StoryNavI
         <li key={id}>
           <button
             type="button"
-            data-place={isCurrent ? 'here' : index < here ? 'before' : 'after'}
+            data-position={isCurrent ? 'here' : index < here ? 'before' : 'after'}
             aria-current={isCurrent ? 'step' : undefined}
             aria-label={name ?? t('step', { n: index + 1, of: items.length })}
             title={name ?? undefined}

@@ -70,7 +70,9 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       {embed !== null && allowsNavigation(embed) && nav}
       <div className={styles.content}>
         {/* Warn about a user-written story only outside an iframe, where no host page vouches for it. */}
-        {embed !== null && source.kind === 'story' && window.top === window && <small>{t('stranger')}</small>}
+        {embed !== null && source.kind === 'story' && window.top === window && (
+          <small>{t('unverifiedAuthor')}</small>
+        )}
         {now.matches('diverged') ? children : <StoryCaption now={now} asks={embed?.clip === undefined} />}
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}

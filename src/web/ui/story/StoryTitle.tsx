@@ -108,7 +108,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
       {!phone && closeButton}
       {/* On a phone, an assignment's start screen has already shown this warning. */}
       {source.kind === 'story' && parent === undefined && !(phone && story?.task != null) && (
-        <span className={styles.untrusted}>{t('stranger')}</span>
+        <span className={styles.untrusted}>{t('unverifiedAuthor')}</span>
       )}
       {isSourceOpen && story !== null && (
         <StorySourceDialog text={text} onClose={() => setSourceOpen(false)} />

@@ -32,12 +32,12 @@ export function buildStoryNavItems(
     }))
   }
   if (story === null || story.task !== null || randomQuestion !== null || story.steps.length < 2) return []
-  return story.steps.map(({ chapter, say, values }, index) => ({
+  return story.steps.map(({ chapter, headline, values }, index) => ({
     id: String(index),
     name:
       index > furthest
         ? null
-        : shortened(partsToPlainText(proseToTextParts(chapter ?? say, values, story.lang))),
+        : shortened(partsToPlainText(proseToTextParts(chapter ?? headline, values, story.lang))),
     isCurrent: index === step,
     event: (session) => session.story.send({ type: 'GO', step: index }),
   }))

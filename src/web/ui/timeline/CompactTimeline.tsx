@@ -29,7 +29,7 @@ export function CompactTimeline() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   const t = useT()
   return (
-    <div className={styles.time} role="group" aria-label={t('timeline.deck')}>
+    <div className={styles.time} role="group" aria-label={t('timeline.playbackControls')}>
       <PlaybackButtons />
       <SimTimeDisplay />
       <DisabledRulesWarning />

@@ -101,7 +101,7 @@ export const TimelineMarkButtons = memo(function TimelineMarkButtons(props: RowP
             style={{ left, top, width: Math.max(minSize, minSize / 2 + wide), height: minSize }}
             tabIndex={i === placed.length - 1 ? 0 : -1}
             aria-label={t('timeline.goToMark', {
-              words: text,
+              label: text,
               time: formatTimeForScreenReader(mark.at),
               more: count - 1,
             })}
@@ -147,7 +147,7 @@ function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
   const iconPath =
     mark.kind === 'rules-off'
       ? 'M0-6L6 5H-6ZM0-2V1.5'
-      : mark.kind === 'news'
+      : mark.kind === 'notable'
         ? notableEventIconPath(mark.event)
         : userActionIconPath(mark.input)
   return (
@@ -161,9 +161,9 @@ function MarkGlyph({ mark }: { readonly mark: TimelinePointMark }) {
 export function timelineMarkLabel(mark: TimelinePointMark, t: Translator): string {
   if (mark.kind === 'elected') return t('timeline.elected', { member: mark.member, term: mark.term })
   if (mark.kind === 'rules-off') return formatDisabledRules(mark.rules, t)[1] ?? ''
-  if (mark.kind === 'news') return notableEventLabel(mark.event, t.lang)
+  if (mark.kind === 'notable') return notableEventLabel(mark.event, t.lang)
   return mark.kind === 'violation'
-    ? t('timeline.broken', { claim: mark.claim })
+    ? t('timeline.broken', { invariant: mark.invariant })
     : userActionTimelineLabel(mark.input, t.lang)
 }
 

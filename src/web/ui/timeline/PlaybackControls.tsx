@@ -32,7 +32,7 @@ export function PlaybackControls() {
     <div
       className={styles.playbackControls}
       role="group"
-      aria-label={t('timeline.deck')}
+      aria-label={t('timeline.playbackControls')}
       data-control={control}
     >
       <div className={styles.inner}>
@@ -149,7 +149,7 @@ export function PlaybackSpeedIndicator() {
  */
 const SLOWDOWN_REASONS: ReadonlySet<PlaybackPaceReason> = new Set([
   'election',
-  'refusal',
+  'rejection',
   'write',
   'truncation',
   'step-down',
@@ -161,7 +161,7 @@ const SLOWDOWN_REASONS: ReadonlySet<PlaybackPaceReason> = new Set([
 
 const REASON_KEYS = {
   election: 'timeline.reasonElection',
-  refusal: 'timeline.reasonRefusal',
+  rejection: 'timeline.reasonRejection',
   write: 'timeline.reasonWrite',
   truncation: 'timeline.reasonTruncation',
   'step-down': 'timeline.reasonStepDown',
@@ -169,7 +169,7 @@ const REASON_KEYS = {
   snapshot: 'timeline.reasonSnapshot',
   fault: 'timeline.reasonFault',
   replay: 'timeline.reasonReplay',
-  calm: 'timeline.reasonCalm',
+  idle: 'timeline.reasonIdle',
   leaderless: 'timeline.reasonLeaderless',
   'after-action': 'timeline.reasonAfterAction',
   holding: 'timeline.reasonHolding',
@@ -204,7 +204,7 @@ export function SpeedRow() {
   const session = useSession()
   const [tempo, choose] = useState(() => TEMPOS.findIndex(({ factor }) => factor === session.clock().tempo))
   const choice = useApp(({ playback }) => playback.speed)
-  const odd = choice !== 'director' && !SPEEDS.some(({ speed }) => speed === choice)
+  const odd = choice !== 'auto' && !SPEEDS.some(({ speed }) => speed === choice)
   return (
     <div className={styles.speed}>
       <select
@@ -214,7 +214,7 @@ export function SpeedRow() {
         value={String(choice)}
         onChange={(event) => session.setSpeed(parseSpeed(event.target.value))}
       >
-        <option value="director">{t('timeline.director')}</option>
+        <option value="auto">{t('timeline.auto')}</option>
         {odd && <option value={String(choice)}>{formatPlaybackSpeed(choice)}</option>}
         {SPEEDS.map(({ speed, label }) => (
           <option key={speed} value={String(speed)}>
@@ -222,7 +222,7 @@ export function SpeedRow() {
           </option>
         ))}
       </select>
-      {choice === 'director' && (
+      {choice === 'auto' && (
         <span className={styles.tempo}>
           <button
             type="button"
@@ -260,5 +260,5 @@ export function SpeedRow() {
 }
 
 function parseSpeed(value: string): PlaybackSpeed {
-  return value === 'director' ? 'director' : Number(value)
+  return value === 'auto' ? 'auto' : Number(value)
 }

@@ -111,7 +111,7 @@ function useTourLayers(step: TourStep | null): void {
     if (introduced === null) return
     const fresh = introduced === '' ? [] : (introduced.split(' ') as readonly StageLayer[])
     const { layers: known } = session.store.getState().view.detail
-    const layers = STAGE_LAYERS.filter((sign) => known.includes(sign) || fresh.includes(sign))
+    const layers = STAGE_LAYERS.filter((layer) => known.includes(layer) || fresh.includes(layer))
     session.setView({ detail: { layers, named: fresh[0] ?? null } })
   }, [session, introduced])
 }
@@ -168,9 +168,9 @@ const BUTTON_KEYS = {
 
 function lookUp<T extends Partial<Record<TourCaptionKey, unknown>>>(
   table: T,
-  sentence: TourCaptionKey,
+  captionKey: TourCaptionKey,
 ): T[keyof T] | undefined {
-  return (table as Partial<Record<TourCaptionKey, T[keyof T]>>)[sentence]
+  return (table as Partial<Record<TourCaptionKey, T[keyof T]>>)[captionKey]
 }
 
 interface TourActionProps {
@@ -240,7 +240,7 @@ function TourAction({ step, player, onBusy }: TourActionProps) {
         className={`${controls.button} ${controls.solid}`}
         disabled={writes && word.trim() === ''}
       >
-        {t(writes ? 'write' : (lookUp(BUTTON_KEYS, captionKey) ?? 'goOn'))}
+        {t(writes ? 'write' : (lookUp(BUTTON_KEYS, captionKey) ?? 'continue'))}
       </button>
     </form>
   )

@@ -29,7 +29,7 @@ export function endTour(session: Session, keepCaption = false): void {
     half: null,
     tour: keepCaption ? last : null,
   })
-  session.setSpeed('director')
+  session.setSpeed('auto')
 }
 
 /** Leaves the tour for the playground. Unless the user has written to the tour's cluster, opens the default one. */

@@ -96,7 +96,7 @@ export class TourPlayer {
     const isMotionReduced = session.store.getState().view.motion === 'reduced'
     if (!isMotionReduced) session.play()
     await this.proceed(step, USER_CLIENT_NAME, key)
-    if (isMotionReduced || step.action.kind === 'go-on') await this.jump(isMotionReduced)
+    if (isMotionReduced || step.action.kind === 'continue') await this.jump(isMotionReduced)
   }
 
   private write(client: Name, to: Name, word: string): Promise<void> {
@@ -155,7 +155,7 @@ export class TourPlayer {
     const next = change?.step
     const isRepeat = next?.isPrelude === true && next.captionKey === step.captionKey
     if (next?.id === step.id && !isRepeat && !this.readSteps.has(tourStepKey(next))) return
-    const isDone = step.action.kind === 'go-on' && AUTO_ADVANCE_STEPS.has(step.id)
+    const isDone = step.action.kind === 'continue' && AUTO_ADVANCE_STEPS.has(step.id)
     if (isDone || (!this.userTookOver && !this.isTyping && step.id !== 'silent')) {
       void this.proceed(step, DEMO_CLIENT_NAME)
     }

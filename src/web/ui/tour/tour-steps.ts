@@ -36,7 +36,7 @@ export type TourStepAction =
   | { readonly kind: 'write'; readonly to: Name }
   | { readonly kind: 'act'; readonly input: Input }
   /** Advances to the next step. */
-  | { readonly kind: 'go-on' }
+  | { readonly kind: 'continue' }
 
 export interface TourStep {
   /** Topic of the step. Each topic is shown once, as long as there is another to show. */
@@ -114,7 +114,7 @@ export function pickTourStep(context: TourClusterState, seenSteps: readonly Tour
 /** Playback speed while only timers are running, in simulated seconds per real second. */
 export const TOUR_IDLE_SPEED = 0.1
 
-const GO_ON = { kind: 'go-on' } as const
+const CONTINUE = { kind: 'continue' } as const
 
 const FINAL_STEP: TourStep = {
   id: 'whole',
@@ -124,7 +124,7 @@ const FINAL_STEP: TourStep = {
   seconds: 0,
   speed: TOUR_IDLE_SPEED,
   isPrelude: false,
-  action: GO_ON,
+  action: CONTINUE,
   inside: null,
 }
 
@@ -231,7 +231,7 @@ function createStep(
     seconds: 5,
     speed: TOUR_IDLE_SPEED,
     isPrelude: false,
-    action: GO_ON,
+    action: CONTINUE,
     inside: null,
     ...rest,
   }
@@ -241,7 +241,7 @@ function noQuorumStep({ quorum, members, down }: RunFacts): TourStep {
   const first = down[0]
   const facts = { quorum: countCaptionValue(quorum), voters: countCaptionValue(members.length) }
   const action: TourStepAction =
-    first === undefined ? GO_ON : { kind: 'act', input: { kind: 'restart', member: first.name } }
+    first === undefined ? CONTINUE : { kind: 'act', input: { kind: 'restart', member: first.name } }
   return createStep('silent', 'silent', facts, { introduces: ['client'], speed: 0.3, action })
 }
 

@@ -18,7 +18,7 @@ export const texts = {
       : p.n === 0
         ? `does not fix ${pluralize(p.of, 'it', 'any of them')}.`
         : `fixes ${p.n} of them, and ${pluralize(p.of - p.n, '1 remains', `${p.of - p.n} remain`)}.`,
-  byWayOf: (p: { minors: readonly string[] }) => `Upgrade through ${p.minors.join(' and ')}.`,
+  upgradePath: (p: { minors: readonly string[] }) => `Upgrade through ${p.minors.join(' and ')}.`,
   hit: 'Am I affected?',
 
   yours: 'yours',

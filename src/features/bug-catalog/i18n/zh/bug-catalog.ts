@@ -12,7 +12,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   upgradeTo: '升级到',
   fixes: (p) =>
     p.n === p.of ? '就都修好了。' : p.n === 0 ? '也修不好。' : `能修好 ${p.n} 个，还剩 ${p.of - p.n} 个。`,
-  byWayOf: (p) => `中间要先升到 ${p.minors.join('、')}。`,
+  upgradePath: (p) => `中间要先升到 ${p.minors.join('、')}。`,
   hit: '我遇到了吗？',
 
   yours: '你的',

@@ -30,7 +30,7 @@ export const codeBlockMessages: CodeBlockMessages = {
           : `This page has no “${note.what}”, so that part was skipped.`
       case 'substituted':
         return `Using ${note.own} in place of ${note.written}.`
-      case 'supposed':
+      case 'assumed':
         return `Ran first, because the page assumes it: ${note.lines}`
       case 'fill-in':
         return `What value should replace ${note.placeholder}?`

@@ -28,7 +28,7 @@ export const codeBlockMessages: CodeBlockMessages = {
           : `本页没有“${note.what}”，已跳过。`
       case 'substituted':
         return `这里用 ${note.own} 代替 ${note.written}。`
-      case 'supposed':
+      case 'assumed':
         return `按本页的前提，已先执行：${note.lines}`
       case 'fill-in':
         return `${note.placeholder} 要填什么？`

@@ -25,10 +25,10 @@ export const texts = {
   without: (p: { rules: string }) => `off: ${p.rules}`,
   back: (p: { rule: string }) => `on again: ${p.rule}`,
 
-  alike: 'No significant difference so far.',
+  identical: 'No significant difference so far.',
   part: (p: { at: string }) => `The runs diverge at ${p.at}`,
   goThere: 'Go to the divergence',
-  stands: (p: { member: string; term: number }) => `${p.member} campaigns in term ${p.term}`,
+  campaigns: (p: { member: string; term: number }) => `${p.member} campaigns in term ${p.term}`,
   leads: (p: { member: string; term: number }) => `${p.member} leads in term ${p.term}`,
   committed: (p: { index: number; term: number }) => `entry ${p.index} of term ${p.term} is committed`,
   answered: (p: { text: string; status: ReplyStatus }) => `${p.text} ${describeOutcome(p.status)}`,

@@ -21,10 +21,10 @@ export const texts: TranslatedCatalog<typeof en> = {
   without: (p) => `去掉：${p.rules}`,
   back: (p) => `恢复：${p.rule}`,
 
-  alike: '到目前为止，没有要紧的不同。',
+  identical: '到目前为止，没有要紧的不同。',
   part: (p) => `从 ${p.at} 起不一样`,
   goThere: '去看分岔的地方',
-  stands: (p) => `${p.member} 参选，任期 ${p.term}`,
+  campaigns: (p) => `${p.member} 参选，任期 ${p.term}`,
   leads: (p) => `${p.member} 当选，任期 ${p.term}`,
   committed: (p) => `任期 ${p.term} 的条目 ${p.index} 已提交`,
   answered: (p) =>

@@ -17,9 +17,9 @@ export const texts = {
   logs: 'Server logs',
   tools: 'Diagnostic tools',
 
-  hands:
+  consoleHint:
     'Type the commands that you would use at work. You can also type start, stop, restart or wipe, followed by a member’s name.',
-  sinceRing: 'since the alert',
+  sinceAlert: 'since the alert',
   sinceBegin: 'since you started',
   lift: 'Reveal the cluster',
   ends: 'ends the drill',
@@ -33,7 +33,7 @@ export const texts = {
       ? 'Every write was acknowledged.'
       : `In total, ${p.n} ${pluralize(p.n, 'write was', 'writes were')} not acknowledged.`,
   happened: 'What happened',
-  rang: 'alert fires',
+  alertFired: 'alert fires',
   liftedHere: 'cluster revealed',
   overHere: 'resolved',
   quicker: (p: { n: number }) => pluralize(p.n, 'One command fixes it', `${p.n} commands fix it`),

@@ -48,7 +48,7 @@ export const texts = {
   ...(Object.fromEntries(Object.entries(charts).map(([id, text]) => [`chart-${id}`, text])) as {
     readonly [K in MetricsChartId as `chart-${K}`]: string
   }),
-  ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
+  ...(Object.fromEntries(Object.entries(alerts).map(([name, text]) => [`alert-${name}`, text])) as {
     readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string
   }),
 
@@ -57,7 +57,7 @@ export const texts = {
   alerts: 'Alerts',
   critical: 'critical',
   warning: 'warning',
-  calm: 'No alerts are firing.',
+  noAlerts: 'No alerts are firing.',
   rings: (p: { at: string }) => `firing since ${p.at}`,
   holds: (p: { since: string; left: string }) => `since ${p.since}; fires if it lasts ${p.left} more`,
   goOn: (p: { at: string }) => `Run until ${p.at}`,

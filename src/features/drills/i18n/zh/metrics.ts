@@ -32,7 +32,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   ...(Object.fromEntries(Object.entries(charts).map(([id, text]) => [`chart-${id}`, text])) as {
     readonly [K in MetricsChartId as `chart-${K}`]: string
   }),
-  ...(Object.fromEntries(Object.entries(alerts).map(([name, say]) => [`alert-${name}`, say])) as {
+  ...(Object.fromEntries(Object.entries(alerts).map(([name, text]) => [`alert-${name}`, text])) as {
     readonly [K in AlertName as `alert-${K}`]: (p: AlertTextParams) => string
   }),
 
@@ -41,7 +41,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   alerts: '告警',
   critical: '严重',
   warning: '警告',
-  calm: '当前没有告警。',
+  noAlerts: '当前没有告警。',
   rings: (p) => `${p.at} 触发`,
   holds: (p) => `从 ${p.since} 起；再持续 ${p.left} 就会触发`,
   goOn: (p) => `走到 ${p.at}`,

@@ -24,7 +24,7 @@ export function AlertList({
   const isFiring = groups.some(({ firesAt }) => firesAt <= now)
   return (
     <>
-      {!isFiring && <p className={styles.noAlerts}>{m('calm')}</p>}
+      {!isFiring && <p className={styles.noAlerts}>{m('noAlerts')}</p>}
       <ul className={styles.alerts} aria-label={m('alerts')}>
         {groups.map((group) => (
           <AlertRow

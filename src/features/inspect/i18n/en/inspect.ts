@@ -66,7 +66,7 @@ export const texts = {
   rehearse: (p: { to: string }) => `Rehearse the upgrade to ${p.to}`,
   runsHere: (p: { release: string }) =>
     `Your files are now running here, on etcd ${p.release}. Break anything you like: the original files are not modified.`,
-  upgradeGoes: (p: { to: string; done: number; of: number }) =>
+  upgradeRunning: (p: { to: string; done: number; of: number }) =>
     `Your files are now running here, and the upgrade proceeds automatically: ${p.done} of ${p.of} on ${p.to}.`,
   upgradeWaits: (p: { to: string; done: number; of: number }) =>
     `${p.done} of ${p.of} on ${p.to}. There is currently no leader.`,
@@ -186,14 +186,14 @@ export const texts = {
   'does-restore': (p: { member: string }) => `Create a new data dir for ${p.member}`,
   lastResort:
     'Use this plan only if no majority of the members can be started: it replaces the whole cluster.',
-  tellsOfLoss:
+  lossWarning:
     '--bump-revision and --mark-compacted are for clients that have cached the lost data: their watches are canceled, and they reload everything.',
   planEnds: (p: { members: number; revision: number; keys: number }) =>
     `In simulation, it ends with ${countWithNoun(p.members, 'member', 'members')}, revision ${p.revision} and ${countWithNoun(p.keys, 'key', 'keys')}.`,
   planFails: (p: { problem: string }) => `In simulation, it fails: ${p.problem}`,
-  planComes: 'Testing the recovery commands on a simulated cluster first…',
+  planPending: 'Testing the recovery commands on a simulated cluster first…',
   planPlay: 'Play it in the lab',
-  planGoes: 'Your files are now running here, and the commands below run one at a time.',
+  planRunning: 'Your files are now running here, and the commands below run one at a time.',
   planDone: (p: { n: number; leader: string }) =>
     `The cluster is back: ${countWithNoun(p.n, 'member runs', 'members run')}, and ${p.leader} leads.`,
   planSteps: 'Recovery steps',
@@ -303,7 +303,7 @@ export const texts = {
   index: 'index',
   term: 'term',
   kind: 'kind',
-  says: 'content',
+  content: 'content',
   offset: 'offset',
   replaced: 'replaced',
   noWal: 'There is no WAL among these files.',
@@ -334,7 +334,7 @@ export const texts = {
   allBytes: 'bytes',
   living: 'live',
   byResource: 'by resource',
-  eats: (p: { prefix: string; percent: number; old: boolean }) =>
+  largestPrefix: (p: { prefix: string; percent: number; old: boolean }) =>
     `${p.prefix} takes ${p.percent < 1 ? 'less than 1' : p.percent}% of the db${p.old ? ', most of it history' : ''}.`,
   mostlyFree: (p: { percent: number }) =>
     `${p.percent}% of the db is free pages, which only defragmentation reclaims.`,
@@ -344,7 +344,7 @@ export const texts = {
   historyBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} history`,
   freeBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} free pages`,
   otherBytes: (p: { bytes: number }) => `${humanBytes(p.bytes)} half-empty pages and etcd’s own records`,
-  dbIs: (p: { size: number; eaten: string }) => `The db is ${humanBytes(p.size)}. ${p.eaten}`,
+  dbIs: (p: { size: number; breakdown: string }) => `The db is ${humanBytes(p.size)}. ${p.breakdown}`,
   defragBlocks: DEFRAG_BLOCKS,
   givesBack: (p: { least: number }) =>
     `Compaction discards the history, and defragmentation reclaims the space, leaving about ${humanBytes(p.least)}.`,

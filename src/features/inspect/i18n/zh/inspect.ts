@@ -58,7 +58,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   upgradeHere: '在这里升级',
   rehearse: (p) => `演练升级到 ${p.to}`,
   runsHere: (p) => `你的集群已经在这里跑起来了，用的是 etcd ${p.release}。随便折腾，文件本身不会变。`,
-  upgradeGoes: (p) =>
+  upgradeRunning: (p) =>
     `你的集群已经在这里跑起来了，升级会自己走完：${p.of} 个成员里有 ${p.done} 个到了 ${p.to}。`,
   upgradeWaits: (p) => `${p.of} 个成员里有 ${p.done} 个到了 ${p.to}。现在没有领导者。`,
   upgradeDone: (p) => `升级到 ${p.to} 成功了：${p.n} 个成员在用它，领导者是 ${p.leader}。`,
@@ -146,13 +146,13 @@ export const texts: TranslatedCatalog<typeof en> = {
   'does-join': (p) => `用空的数据目录启动 ${p.member}`,
   'does-restore': (p) => `给 ${p.member} 建一个新的数据目录`,
   lastResort: '仅当无法启动过半成员时才使用这个方案：它会替换整个集群。',
-  tellsOfLoss:
+  lossWarning:
     '有些客户端还记得丢掉的改动。加上 --bump-revision 和 --mark-compacted，它们的监听就会中断，然后重新读一遍全部数据。',
   planEnds: (p) => `在这里先跑过一遍：最后有 ${p.members} 个成员，修订号 ${p.revision}，${p.keys} 个键。`,
   planFails: (p) => `在这里先跑过一遍，结果不行：${p.problem}`,
-  planComes: '正在模拟集群上把恢复用的命令先试一遍……',
+  planPending: '正在模拟集群上把恢复用的命令先试一遍……',
   planPlay: '在这里演练',
-  planGoes: '你的集群已经在这里跑起来了，下面的命令会一条一条地执行。',
+  planRunning: '你的集群已经在这里跑起来了，下面的命令会一条一条地执行。',
   planDone: (p) => `集群恢复了：${p.n} 个成员在运行，领导者是 ${p.leader}。`,
   planSteps: '一步一步恢复',
 
@@ -244,7 +244,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   index: '索引',
   term: '任期',
   kind: '种类',
-  says: '内容',
+  content: '内容',
   offset: '偏移',
   replaced: '已被取代',
   noWal: '这些文件里没有 WAL。',
@@ -273,7 +273,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   allBytes: '字节',
   living: '还在用',
   byResource: '按资源',
-  eats: (p) =>
+  largestPrefix: (p) =>
     `${p.prefix} 占了 db 的 ${p.percent < 1 ? '不到 1' : p.percent} %${p.old ? '，大半是历史' : ''}。`,
   mostlyFree: (p) => `db 有 ${p.percent} % 是空页：整理碎片才能还回来。`,
   emptyDb: '里面什么也没有。',
@@ -282,7 +282,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   historyBytes: (p) => `${en.bytes({ bytes: p.bytes })} 历史`,
   freeBytes: (p) => `${en.bytes({ bytes: p.bytes })} 空页`,
   otherBytes: (p) => `${en.bytes({ bytes: p.bytes })} 没写满的页和 etcd 自己的记录`,
-  dbIs: (p) => `db 有 ${en.bytes({ bytes: p.size })}。${p.eaten}`,
+  dbIs: (p) => `db 有 ${en.bytes({ bytes: p.size })}。${p.breakdown}`,
   defragBlocks: DEFRAG_BLOCKS,
   givesBack: (p) => `压缩历史会忘掉旧的，整理碎片才把空间还回来：之后大约 ${en.bytes({ bytes: p.least })}。`,
   showValue: '全部显示',

@@ -39,9 +39,7 @@ export function estimateVideoMs(session: Session, stretch: TimeStretch): number 
 
 function playbackMs(session: Session, { from, to }: TimeStretch): number {
   const { speed, tempo } = session.clock()
-  return speed === 'director'
-    ? (session.viewMs(to) - session.viewMs(from)) / tempo
-    : (to - from) / 1000 / speed
+  return speed === 'auto' ? (session.viewMs(to) - session.viewMs(from)) / tempo : (to - from) / 1000 / speed
 }
 
 /**
@@ -74,7 +72,7 @@ export async function* drawVideoFrames(
       yield { slide, seconds: (at < to ? frameMs : END_HOLD_MS) / 1000, progress }
       if (at >= to) return
       const next =
-        speed === 'director'
+        speed === 'auto'
           ? session.atViewMs(session.viewMs(at) + frameMs * tempo)
           : at + frameMs * 1000 * speed
       at = Math.min(to, Math.max(next, at + MIN_PHASE))

@@ -46,7 +46,7 @@ export function Handout({ list, onClose }: { readonly list: string | null; reado
       </div>
       <article className={styles.sheet} data-theme="light" data-handout="">
         <header>
-          <small>{isUserWritten ? tGuide('stranger') : 'etcdscope'}</small>
+          <small>{isUserWritten ? tGuide('unverifiedAuthor') : 'etcdscope'}</small>
           <h1>{title}</h1>
         </header>
         {stories === null && <p role="status">{t('preparing')}</p>}
@@ -55,9 +55,9 @@ export function Handout({ list, onClose }: { readonly list: string | null; reado
           <section key={story.title}>
             {list !== null && <h2>{story.title}</h2>}
             <ol className={styles.steps}>
-              {story.steps.map((stop, index) => (
-                <li key={stop.line}>
-                  <Step stop={stop} story={story} still={stills[index] as StillFrame} />
+              {story.steps.map((storyStep, index) => (
+                <li key={storyStep.line}>
+                  <Step storyStep={storyStep} story={story} still={stills[index] as StillFrame} />
                 </li>
               ))}
             </ol>
@@ -82,8 +82,8 @@ export function Handout({ list, onClose }: { readonly list: string | null; reado
                 {list !== null && <h3>{story.title}</h3>}
                 {story.steps
                   .filter(({ answers, asides, more }) => answers.length + asides.length + more.length > 0)
-                  .map((stop) => (
-                    <Answers key={stop.line} stop={stop} story={story} />
+                  .map((storyStep) => (
+                    <Answers key={storyStep.line} storyStep={storyStep} story={story} />
                   ))}
               </Fragment>
             ))}
@@ -96,20 +96,20 @@ export function Handout({ list, onClose }: { readonly list: string | null; reado
 }
 
 interface StepProps {
-  readonly stop: StoryStep
+  readonly storyStep: StoryStep
   readonly story: PlayedStory
 }
 
-function Step({ stop, story, still }: StepProps & { readonly still: StillFrame }) {
+function Step({ storyStep, story, still }: StepProps & { readonly still: StillFrame }) {
   const t = useT(handoutTexts)
-  const { say, note, answers, values, highlights } = stop
-  const n = story.steps.indexOf(stop) + 1
-  const parts = proseToTextParts(say, values, story.lang)
+  const { headline, note, answers, values, highlights } = storyStep
+  const n = story.steps.indexOf(storyStep) + 1
+  const parts = proseToTextParts(headline, values, story.lang)
   return (
     <>
       <StillFrameImage
         still={still}
-        detail={getCaptionDetailLevel(stop)}
+        detail={getCaptionDetailLevel(storyStep)}
         highlights={buildHighlights(highlights, parts)}
         label={still.inside === undefined ? t('picture', { n }) : buildAltText(still, null, story.lang)}
       />
@@ -136,30 +136,30 @@ function Step({ stop, story, still }: StepProps & { readonly still: StillFrame }
   )
 }
 
-function Answers({ stop, story }: StepProps) {
+function Answers({ storyStep, story }: StepProps) {
   const t = useT(handoutTexts)
   const renderProse = (prose: StoryProse | null, { values }: PlayedStoryCaption) => (
     <RichText parts={proseToTextParts(prose ?? [], values, story.lang)} />
   )
   return (
     <dl>
-      <dt>{story.steps.indexOf(stop) + 1}</dt>
-      {[...stop.answers, ...stop.asides].map(({ line, prose, right, captions }) => (
+      <dt>{story.steps.indexOf(storyStep) + 1}</dt>
+      {[...storyStep.answers, ...storyStep.asides].map(({ line, prose, right, captions }) => (
         <dd key={line} data-right={right === true || undefined}>
           <b>
-            {renderProse(prose, stop)}
+            {renderProse(prose, storyStep)}
             {right === true && ` (${t('right')})`}
           </b>
           {captions.map((one) => (
             <Fragment key={one.line}>
               {' '}
-              {renderProse(one.say, one)} {renderProse(one.note, one)}
+              {renderProse(one.headline, one)} {renderProse(one.note, one)}
             </Fragment>
           ))}
         </dd>
       ))}
-      {stop.more.map((prose, i) => (
-        <dd key={i}>{renderProse(prose, stop)}</dd>
+      {storyStep.more.map((prose, i) => (
+        <dd key={i}>{renderProse(prose, storyStep)}</dd>
       ))}
     </dl>
   )

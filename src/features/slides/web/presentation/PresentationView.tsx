@@ -182,7 +182,9 @@ export function PresentationView({
             onBreak={() => setToolsOpen(true)}
             onCode={() => setBlank('qr')}
           />
-          {now.context.source?.kind === 'story' && <p className={styles.task}>{tGuide('stranger')}</p>}
+          {now.context.source?.kind === 'story' && (
+            <p className={styles.task}>{tGuide('unverifiedAuthor')}</p>
+          )}
           {!isNarrating && <ExerciseInstructions now={now} />}
           {isNarrating ? <StoryCaption now={now} /> : <LiveCaption narration={narration.narration} />}
           <PlaylistTransition now={now} guide={guide} />
@@ -277,11 +279,12 @@ function ExerciseInstructions({
 }: {
   readonly now: StoryMachineState
 }) {
-  const [stop] = story?.steps ?? []
-  if (story?.task == null || stop === undefined) return null
+  const [storyStep] = story?.steps ?? []
+  if (story?.task == null || storyStep === undefined) return null
   return (
     <p className={styles.task}>
-      <b>{story.title}</b> {partsToPlainText(proseToTextParts(stop.say, stop.values, story.lang))}
+      <b>{story.title}</b>{' '}
+      {partsToPlainText(proseToTextParts(storyStep.headline, storyStep.values, story.lang))}
     </p>
   )
 }
@@ -295,7 +298,7 @@ function Progress({ now }: { readonly now: StoryMachineState }) {
   return (
     <ol className={styles.progress} aria-label={t('progress', { n: step + 1, of })}>
       {story?.steps.map(({ line }, index) => (
-        <li key={line} data-place={index < step ? 'before' : index === step ? 'here' : undefined} />
+        <li key={line} data-position={index < step ? 'before' : index === step ? 'here' : undefined} />
       ))}
     </ol>
   )

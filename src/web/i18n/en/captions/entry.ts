@@ -20,7 +20,7 @@ function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): reado
   switch (s.fate) {
     case 'committed':
       return p`${b`Committed`}: ${disks}; ${s.applied.length === 0 ? 'no running member has applied it' : p`applied on ${memberListParts(s.applied)}`}.`
-    case 'struck':
+    case 'superseded':
       return p`${b`Struck out`}: ${otherTerm} has committed another entry here, made by ${other}. It is still ${disks}, until they hear of it.`
     case 'lost':
       return p`${b`Committed, and lost`}: ${other} leads ${otherTerm} and has committed without it. It is still ${disks}.`
@@ -30,15 +30,15 @@ function formatEntryStatus(s: BrandedCaptionData<EntryReplicationStatus>): reado
       return s.reachable < s.quorum
         ? p`${b`Not committed`}: ${disks}, and ${leader} reaches only ${s.reachable} of the ${s.quorum} it needs, so here it cannot commit.`
         : p`${b`Not committed`}: ${disks}, and ${s.shortfall} more ${pluralize(s.shortfall, 'disk makes', 'disks make')} the quorum of ${s.quorum}.`
-    case 'unheard':
+    case 'awaiting-acks':
       return s.joint === null
         ? p`${b`Not committed`}: ${disks}, but ${leader} has heard of ${s.counted.length}, and it needs ${s.quorum}.`
         : p`${b`Not committed`}: ${disks}, but ${leader} has not heard of both majorities.`
-    case 'outrun':
+    case 'match-beyond-log':
       return p`${b`Not committed`}: ${disks}, but ${leader} gets confirmations of entries that its own log does not have.`
     case 'old-term':
       return p`${b`Not committed`}: ${disks}, but ${leader} leads ${termPart(s.leaderTerm)} and may count only entries of its own term (§5.4.2).`
-    case 'rivalled':
+    case 'contested':
       return p`${b`Not committed`}: ${disks}, and ${other} leads ${otherTerm} without it.`
     case 'leaderless':
       return p`${b`Not committed`}: ${disks}, and no leader has it to count its copies.`

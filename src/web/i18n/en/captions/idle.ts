@@ -17,7 +17,7 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
         : p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} A leader sends heartbeats, and each one resets a follower’s election timer.`
     case 'stuck':
       return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}, but is waiting for its disk.`} It sends no heartbeats until the fsync completes.`
-    case 'lonely':
+    case 'isolated-leader':
       return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)} without a majority.`} It has ${c.followers} of ${c.voters} voters, including itself, and the quorum is ${c.quorum}.`
     case 'asked':
       return p`${b`${memberListParts(c.candidates)} ${pluralize(c.candidates.length, 'is', 'are')} requesting votes.`} There is no leader until a candidate wins a majority.`

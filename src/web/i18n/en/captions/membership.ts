@@ -33,7 +33,7 @@ export const membershipCaptions = {
       ? p`${b`The cluster enters a joint configuration.`} Decisions need a majority of ${memberListParts(e.voters)}, and a majority of ${memberListParts(e.outgoing)}.`
       : p`${b`The cluster leaves the joint configuration.`} Its voters are now ${memberListParts(e.voters)}.`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
-  'member-refused': (e) =>
+  'member-change-rejected': (e) =>
     p`${b`${memberTextPart(e.member)} refuses to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}.`} ${formatReason(e)}.`,
 } satisfies EventCaptionTable
 
@@ -45,7 +45,9 @@ export const MEMBER_CHANGE_VERBS = {
   'member-list': 'list',
 } as const
 
-function formatReason(e: BrandedCaptionData<TraceEventOf<'member-refused'>>): readonly RichTextPart[] {
+function formatReason(
+  e: BrandedCaptionData<TraceEventOf<'member-change-rejected'>>,
+): readonly RichTextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`It does not know of any voter yet`

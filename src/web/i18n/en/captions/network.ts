@@ -22,9 +22,9 @@ export const networkCaptions = {
    * stage.
    */
   dropped: (e) =>
-    e.why === 'reader'
+    e.why === 'user'
       ? p`${b`A message from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is dropped`} (${e.type}).`
-      : e.why === 'stranger'
+      : e.why === 'cluster-mismatch'
         ? p`${b`${memberTextPart(e.to)} ignores ${memberTextPart(e.from)}’s message.`} It comes from another cluster.`
         : e.why === 'address'
           ? p`${b`${memberTextPart(e.from)} cannot reach ${memberTextPart(e.to)}.`} Each dials the address in its member list, where the other no longer listens.`

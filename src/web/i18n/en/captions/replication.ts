@@ -28,7 +28,7 @@ export const replicationCaptions = {
     const one = e.from === e.last
     return p`${b`${memberTextPart(e.member)} truncates ${one ? 'entry' : 'entries'} ${formatTruncatedRange(e)} of ${termListParts(truncatedEntryTerms(e))}${formatLostWrite(e.entries)}.`} The leader’s log has ${one ? 'an entry' : 'entries'} of ${termPart(e.newTerm)} there instead.${formatWereCommitted(e)}`
   },
-  'append-refused': (e) =>
+  'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
       ? p`${b`${memberTextPart(e.member)} has to catch up from the beginning.`} It lacks entry ${e.prev.index}, so it asks ${memberTextPart(e.leader)} for the whole log.`
       : p`${b`${memberTextPart(e.member)} rejects ${memberTextPart(e.leader)}’s AppendEntries.`} ${e.ownTerm === 0 ? p`It has no entry ${e.prev.index}` : p`Its entry ${e.prev.index} is from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so it asks the leader to back up to ${e.hint.index}.`,

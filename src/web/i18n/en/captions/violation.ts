@@ -9,7 +9,7 @@ import { memberListParts } from '../phrases.ts'
 import { INVARIANT_DESCRIPTIONS } from './invariants.ts'
 
 export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
-  p`${b`Invariant violated:`} ${INVARIANT_DESCRIPTIONS[e.claim] ?? e.claim}${involvedMembers(e.members)}; ${e.detail}.`
+  p`${b`Invariant violated:`} ${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}; ${e.detail}.`
 
 /**
  * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as

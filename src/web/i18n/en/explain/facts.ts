@@ -17,7 +17,7 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`${memberTextPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
 
-export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'left-open'>> = (f) =>
+export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'uncommitted-entries'>> = (f) =>
   p`${f.from === f.to ? 'Its entry' : 'Its entries'} ${entryRangeParts(f.from, f.to, f.term)} ${f.from === f.to ? 'is' : 'are'} not committed: the next leader decides what happens to ${f.from === f.to ? 'it' : 'them'}.`
 
 export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
@@ -32,16 +32,16 @@ export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> =
 export const readAppliedIndexFact: StateClaimTemplate<ClaimOfKind<'read-waits'>> = (f) =>
   p`It has applied ${f.applied}.`
 
-export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'loop-stuck'>> = (f) =>
+export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'blocked-on-disk'>> = (f) =>
   p`${memberTextPart(f.member)} is waiting for its disk, and its timers do not tick until the disk responds.`
 
 export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f) =>
   p`But ${memberTextPart(f.by)} leads ${termPart(f.term)} now. ${memberTextPart(f.member)} still thinks it is the leader, and does not see the renewals sent to ${memberTextPart(f.by)}.`
 
-export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'own-clock'>> = (f) =>
+export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'clock-skew'>> = (f) =>
   p`${memberTextPart(f.member)} uses its own clock, which runs at ${f.percent}% of real speed.`
 
-export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'passed-on'>> = (f) =>
+export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'forwarded-write'>> = (f) =>
   f.to === null
     ? p`${memberTextPart(f.member)} had held it, because it had no leader to forward it to.`
     : f.lost
@@ -73,7 +73,7 @@ export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> 
 }
 
 /** States the eventual outcome of a write that got no response: committed or truncated. */
-export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'came'>> = (f) => {
+export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'write-outcome'>> = (f) => {
   const leader = f.leader === null ? p`another leader` : memberTextPart(f.leader)
   if (f.outcome === 'committed')
     return f.revision === 0

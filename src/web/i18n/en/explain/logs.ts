@@ -5,7 +5,7 @@ import { truncatedEntryTerms } from '../../captions/caption-data.ts'
 import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'
 
 export const logExplanations = {
-  'append-refused': {
+  'append-rejected': {
     question: (e) => p`Why does ${memberTextPart(e.member)} reject ${memberTextPart(e.leader)}’s entries?`,
     answer: (e) =>
       p`They follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. Its AppendEntries response hints where the logs may match: at ${e.hint.index}.`,
@@ -47,19 +47,19 @@ export const logExplanations = {
       switch (s.fate) {
         case 'committed':
           return p`A leader has heard that a majority stored it. ${disks}`
-        case 'struck':
+        case 'superseded':
           return p`${otherTerm} has committed another entry at this index, created by ${other}.`
         case 'lost':
           return p`It was, and that should have been permanent. Then ${other}, the leader of ${otherTerm}, committed without it.`
         case 'counting':
           return p`${disks} ${s.joint === null ? p`${leader} has counted ${s.counted.length} and needs ${s.quorum}. ` : ''}Until then its client gets no response, because a response guarantees durability.`
-        case 'unheard':
+        case 'awaiting-acks':
           return p`${disks} Storing it is not enough: ${leader} must know that it is stored.`
-        case 'outrun':
+        case 'match-beyond-log':
           return p`${disks} A follower had committed further than ${leader}’s log reached, and acknowledged up to there. ${leader} could not commit up to an entry that it did not have.`
         case 'old-term':
           return p`${disks} It can still be overwritten by a leader whose last entry is from a later term (Figure 8). It is committed together with the first entry of ${termPart(s.leaderTerm)} that a majority has.`
-        case 'rivalled':
+        case 'contested':
           return p`${disks} ${other} leads ${otherTerm} without it, and truncates it from each log that it reaches. If a member that has it is elected after all, it can still be committed.`
         case 'leaderless':
           return p`${disks} If a member that has it is elected, it can still be committed; otherwise it can be overwritten.`

@@ -96,7 +96,7 @@ export const memberAndClientExplanations = {
         ? p`Several voters change at once, and a majority of ${memberListParts(e.voters)} need not share a member with a majority of ${memberListParts(e.outgoing)}. Entry ${e.index} started the joint configuration. ${e.auto ? 'The leader proposes leaving it automatically.' : 'It lasts until the leader is told to leave it.'}`
         : p`Entry ${e.index} ended the joint configuration. Only ${memberListParts(e.voters)} count now.`,
   },
-  'member-refused': {
+  'member-change-rejected': {
     question: (e) =>
       p`Why does ${memberTextPart(e.member)} refuse to ${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}?`,
     answer: (e) =>
@@ -104,7 +104,7 @@ export const memberAndClientExplanations = {
   },
 } satisfies WhyCardTemplatesByKind
 
-type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-refused'>>
+type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-change-rejected'>>
 
 function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
   const subject = memberTextPart(e.subject)

@@ -119,7 +119,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   handover: {
     rule: 'Only a member with the leader’s entire log is told to campaign. If that takes longer than an election timeout, the leader aborts the transfer and remains leader.',
   },
-  'told-to-campaign': {
+  'transfer-campaign': {
     rule: 'A campaign that the leader requested is marked as a transfer: voters respond even though they have a leader, and there is no pre-vote.',
   },
   probe: {

@@ -17,7 +17,7 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
         : p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}领导者不断发送心跳，每次心跳都会重置跟随者的选举定时器。`
     case 'stuck':
       return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但正在等待磁盘。`}fsync 完成之前，它发不出心跳。`
-    case 'lonely':
+    case 'isolated-leader':
       return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但跟随它的成员不过半。`}连它自己，${c.voters} 个投票成员中只有 ${c.followers} 个，法定人数是 ${c.quorum}。`
     case 'asked':
       return p`${b`${memberListParts(c.candidates)} 正在请求投票。`}有候选人获得过半选票之前，集群没有领导者。`

@@ -33,7 +33,7 @@ export const membershipCaptions = {
       ? p`${b`集群进入联合配置。`}${memberListParts(e.voters)} 要过半同意，${memberListParts(e.outgoing)} 也要过半同意。`
       : p`${b`集群退出联合配置。`}现在的投票成员是 ${memberListParts(e.voters)}。`,
   /** Caption for a rejected membership change, with the numbers behind the rejection. */
-  'member-refused': (e) =>
+  'member-change-rejected': (e) =>
     p`${b`${memberTextPart(e.member)} 拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}。`}${formatReason(e)}。`,
 } satisfies EventCaptionTable
 
@@ -45,7 +45,9 @@ export const MEMBER_CHANGE_VERBS = {
   'member-list': '列出',
 } as const
 
-function formatReason(e: BrandedCaptionData<TraceEventOf<'member-refused'>>): readonly RichTextPart[] {
+function formatReason(
+  e: BrandedCaptionData<TraceEventOf<'member-change-rejected'>>,
+): readonly RichTextPart[] {
   switch (e.reason) {
     case 'not-enough-started':
       if (e.voters === 0) return p`它还不知道有哪些投票成员`

@@ -22,9 +22,9 @@ export const networkCaptions = {
    * stage.
    */
   dropped: (e) =>
-    e.why === 'reader'
+    e.why === 'user'
       ? p`${b`${memberTextPart(e.from)} 发给 ${memberTextPart(e.to)} 的一条消息丢了`}（${e.type}）。`
-      : e.why === 'stranger'
+      : e.why === 'cluster-mismatch'
         ? p`${b`${memberTextPart(e.to)} 不理会 ${memberTextPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
         : e.why === 'address'
           ? p`${b`${memberTextPart(e.from)} 连不上 ${memberTextPart(e.to)}。`}双方连的都是成员名单里的地址，而对方已经不在那里监听了。`

@@ -19,7 +19,7 @@ export const replicationCaptions = {
       : null,
   truncated: (e) =>
     p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的日志在那里是${termPart(e.newTerm)}的条目。${formatWereCommitted(e)}`,
-  'append-refused': (e) =>
+  'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
       ? p`${b`${memberTextPart(e.member)} 需要从头追赶。`}它没有条目 ${e.prev.index}，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`
       : p`${b`${memberTextPart(e.member)} 拒绝了 ${memberTextPart(e.leader)} 的 AppendEntries。`}${e.ownTerm === 0 ? p`它没有条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退到 ${e.hint.index} 再试。`,

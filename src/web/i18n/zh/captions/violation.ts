@@ -9,7 +9,7 @@ import { memberListParts } from '../phrases.ts'
 import { INVARIANT_DESCRIPTIONS } from './invariants.ts'
 
 export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
-  p`${b`不变量被破坏：`}${INVARIANT_DESCRIPTIONS[e.claim] ?? e.claim}${involvedMembers(e.members)}。`
+  p`${b`不变量被破坏：`}${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}。`
 
 /**
  * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as

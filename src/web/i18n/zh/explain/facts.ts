@@ -15,7 +15,7 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举定时器。`
 
-export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'left-open'>> = (f) =>
+export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'uncommitted-entries'>> = (f) =>
   p`它的条目 ${entryRangeParts(f.from, f.to, f.term)} 还没有提交：去留由下一个领导者决定。`
 
 export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
@@ -30,16 +30,16 @@ export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> =
 export const readAppliedIndexFact: StateClaimTemplate<ClaimOfKind<'read-waits'>> = (f) =>
   p`它应用到了 ${f.applied}。`
 
-export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'loop-stuck'>> = (f) =>
+export const blockedOnDiskFact: StateClaimTemplate<ClaimOfKind<'blocked-on-disk'>> = (f) =>
   p`${memberTextPart(f.member)} 正在等磁盘。不管等多久，这期间它的定时器都不走。`
 
 export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f) =>
   p`可是${termPart(f.term)}的领导者已经是 ${memberTextPart(f.by)} 了。${memberTextPart(f.member)} 还以为自己是领导者，发给 ${memberTextPart(f.by)} 的续约它看不到。`
 
-export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'own-clock'>> = (f) =>
+export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'clock-skew'>> = (f) =>
   p`${memberTextPart(f.member)} 按自己的时钟计时，而它的时钟速度是正常的 ${f.percent}%。`
 
-export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'passed-on'>> = (f) =>
+export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'forwarded-write'>> = (f) =>
   f.to === null
     ? p`${memberTextPart(f.member)} 不知道谁是领导者，没法转发，就一直留着它。`
     : f.lost
@@ -71,7 +71,7 @@ export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> 
 }
 
 /** States the eventual outcome of a write that got no response: committed or truncated. */
-export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'came'>> = (f) => {
+export const writeOutcomeFact: StateClaimTemplate<ClaimOfKind<'write-outcome'>> = (f) => {
   const leader = f.leader === null ? p`另一个领导者` : memberTextPart(f.leader)
   if (f.outcome === 'committed')
     return f.revision === 0

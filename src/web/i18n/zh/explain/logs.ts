@@ -5,7 +5,7 @@ import { truncatedEntryTerms } from '../../captions/caption-data.ts'
 import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'
 
 export const logExplanations = {
-  'append-refused': {
+  'append-rejected': {
     question: (e) => p`${memberTextPart(e.member)} 为什么拒绝 ${memberTextPart(e.leader)} 的条目？`,
     answer: (e) =>
       p`它们接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。它在回复里说，两份日志也许到 ${e.hint.index} 是一致的。`,
@@ -43,19 +43,19 @@ export const logExplanations = {
       switch (s.fate) {
         case 'committed':
           return p`有领导者得知过半的成员存下了它。${disks}`
-        case 'struck':
+        case 'superseded':
           return p`${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。`
         case 'lost':
           return p`提交过，本该永远算数。后来 ${other} 领导${otherTerm}，提交的日志里却没有它。`
         case 'counting':
           return p`${disks}${s.joint === null ? p`${leader} 数到了 ${s.counted.length} 个，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
-        case 'unheard':
+        case 'awaiting-acks':
           return p`${disks}光存下还不够：得 ${leader} 知道才行。`
-        case 'outrun':
+        case 'match-beyond-log':
           return p`${disks}有跟随者提交得比 ${leader} 的日志还远，确认的也是那个位置。自己没有的条目，${leader} 提交不了。`
         case 'old-term':
           return p`${disks}它仍可能被截掉，只要最后条目任期更高的成员当选（图 8）。${termPart(s.leaderTerm)}的第一个条目过半存下时，它才一起提交。`
-        case 'rivalled':
+        case 'contested':
           return p`${disks}${other} 领导着${otherTerm}，没有这个条目，联系到谁就会从谁的日志里截掉它。要是有它的成员又当选了，它仍可能提交。`
         case 'leaderless':
           return p`${disks}有它的成员当选，它还能提交；没有它的成员当选，它就可能被截掉。`

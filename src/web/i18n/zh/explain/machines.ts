@@ -92,7 +92,7 @@ export const memberAndClientExplanations = {
         ? p`一次换了几个投票成员，${memberListParts(e.voters)} 的过半和 ${memberListParts(e.outgoing)} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要叫领导者离开，它才结束。'}`
         : p`结束也是一个条目：${e.index}。${memberListParts(e.voters)} 以外的成员不再算数。`,
   },
-  'member-refused': {
+  'member-change-rejected': {
     question: (e) =>
       p`${memberTextPart(e.member)} 为什么拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}？`,
     answer: (e) =>
@@ -100,7 +100,7 @@ export const memberAndClientExplanations = {
   },
 } satisfies WhyCardTemplatesByKind
 
-type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-refused'>>
+type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-change-rejected'>>
 
 function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
   const subject = memberTextPart(e.subject)

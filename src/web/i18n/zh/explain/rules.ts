@@ -102,7 +102,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   handover: {
     rule: '只有拿到领导者全部日志的成员，才会被叫去参选。超过一个选举超时还没成，领导者就作罢，继续领导。',
   },
-  'told-to-campaign': {
+  'transfer-campaign': {
     rule: '领导者叫谁参选，投票请求上会注明：别的成员就算还收得到领导者的消息，也会回复，而且没有预投票。',
   },
   probe: {

@@ -110,7 +110,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'one-group':
       return '网络分区至少要有两组。'
     case 'etcd':
-    case 'words':
+    case 'message':
       return r.text
     case 'no-run':
       return '还没有载入哪次运行。'
@@ -178,7 +178,7 @@ function formatUrlErrorZh(p: UrlError): string {
     case 'too-late':
       return '一次运行最长一小时（3600s）。'
     case 'no-speed':
-      return '请写“director”，或者 0.001 到 100 之间的数。'
+      return '请写“auto”，或者 0.001 到 100 之间的数。'
     case 'no-selection':
       return '这个页面上没有这样能选中的东西。'
     case 'no-stage':
@@ -187,7 +187,7 @@ function formatUrlErrorZh(p: UrlError): string {
       return '链接坏了，里面不是运行记录，也许没复制全。'
     case 'large-link':
       return '链接里的内容超过 1 MB。'
-    case 'words':
+    case 'message':
       return `读到的问题是：“${p.text}”。`
   }
 }

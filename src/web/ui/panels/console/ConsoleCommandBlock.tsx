@@ -32,7 +32,7 @@ export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
   const open = state !== 'ended' && state !== 'queues'
   const at = formatPos(line.startedAt ?? line.typedAt)
   return (
-    <li className={styles.line} data-chosen={isSelected || undefined} data-does={state}>
+    <li className={styles.line} data-chosen={isSelected || undefined} data-phase={state}>
       <div className={styles.head}>
         <Command line={line} isSelected={isSelected} onSelect={onSelect} title={t('typedAt', { at })} />
         {line.target !== null && <span className={styles.state}>{t('asked', { name: line.target })}</span>}

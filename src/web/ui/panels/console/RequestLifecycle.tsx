@@ -17,7 +17,7 @@ export function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
   const session = useSession()
   const until = useApp(({ run }) => run.seenTo)
   const pos = useApp(({ moment }) => moment?.pos ?? null)
-  const response = usePanelQuery({ about: 'life', line: line.number, until })
+  const response = usePanelQuery({ about: 'lifecycle', line: line.number, until })
   if (response === null) return null
   const steps = typeof response === 'string' ? [] : response.view.steps
   const first = steps[0]
@@ -28,7 +28,7 @@ export function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
     if (step.message > 0) session.select({ kind: 'message', id: step.message })
   }
   return (
-    <ol className={styles.lifecycle} aria-label={t('life', { line: line.text })}>
+    <ol className={styles.lifecycle} aria-label={t('lifecycle', { line: line.text })}>
       {steps.map((step, i) => {
         const isHere = pos !== null && comparePos(step.pos, pos) === 0
         const isAhead = pos !== null && comparePos(step.pos, pos) > 0

@@ -36,14 +36,14 @@ function scrollIntoView(element: HTMLElement | null): void {
 function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: SnapFileDetails }) {
   const t = useT(diskTexts)
   const { at, crc, error, voters, learners, dataBytes, bytes } = snap
-  const title = error === null ? t('snapTitle', at) : t('snapRefusedTitle')
+  const title = error === null ? t('snapTitle', at) : t('snapRejectedTitle')
   return (
     <DetailsCard
       path={path}
       title={title}
       rows={[
         [t('size'), t('bytes', { bytes: formatThousands(bytes) })],
-        ['crc', error === null ? t('snapCrc', { crc }) : t('snapRefused', { crc, error })],
+        ['crc', error === null ? t('snapCrc', { crc }) : t('snapRejected', { crc, error })],
         ...(error === null
           ? ([
               [t('snapVoters'), voters.join(' ')],
@@ -63,7 +63,7 @@ function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDe
   const size: readonly [string, string] = [t('size'), t('bytes', { bytes: formatThousands(bytes) })]
   const rows: Rows =
     error !== null
-      ? [size, ['', t('dbRefused', { error })]]
+      ? [size, ['', t('dbRejected', { error })]]
       : [
           size,
           [

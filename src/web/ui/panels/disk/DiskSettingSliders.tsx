@@ -27,7 +27,7 @@ export function DiskSettingSliders({
     void session.act({ kind: 'limit', setting, value })
   const bytes = (n: number): string => t('bytes', { bytes: formatThousands(n) })
   return (
-    <div className={styles.sliders} role="group" aria-label={t('dials')}>
+    <div className={styles.sliders} role="group" aria-label={t('settingsTitle')}>
       <StepSlider
         name={t('fsync')}
         hint={t('thisMember', { member })}

@@ -24,8 +24,8 @@ export function describeFileRole(why: DataDirFileRole, t: DiskPanelTranslator): 
       if (!why.willBePurged)
         return why.maxFiles === 0 ? t('releasedAll') : t('releasedStays', { most: why.maxFiles })
       return why.purgeAt === null
-        ? t('releasedGoesSoon')
-        : t('releasedGoes', { at: formatPurgeTime(why.purgeAt) })
+        ? t('releasedPurgeNext')
+        : t('releasedPurgeAt', { at: formatPurgeTime(why.purgeAt) })
     case 'ready':
       return t('ready', { seq: String(why.seq) })
     case 'snapshot':
@@ -36,8 +36,8 @@ export function describeFileRole(why: DataDirFileRole, t: DiskPanelTranslator): 
           ? t('snapshotAll', why.at)
           : t('snapshotStays', { ...why.at, most: why.maxFiles })
       return why.purgeAt === null
-        ? t('snapshotGoesSoon', why.at)
-        : t('snapshotGoes', { ...why.at, at: formatPurgeTime(why.purgeAt) })
+        ? t('snapshotPurgeNext', why.at)
+        : t('snapshotPurgeAt', { ...why.at, at: formatPurgeTime(why.purgeAt) })
     case 'saving':
       return t('saving', why.at)
     case 'received':

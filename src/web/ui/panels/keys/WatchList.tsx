@@ -45,7 +45,7 @@ function stateText(t: KeysPanelTranslator, watcher: WatcherView, revision: numbe
     if (compactRevision > 0) return t('cancelled', { text: t('overtaken') })
     return state === 'ok' ? t('ended') : text
   }
-  if (next === null) return t('onItsWay')
+  if (next === null) return t('inFlight')
   if (synced) return next > revision + 1 ? t('waitsFor', { next }) : t('inStep')
   return t('behind', { next, n: Math.max(0, revision - next + 1) })
 }

@@ -135,7 +135,7 @@ export const MemberLogColumn = memo(function MemberLogColumn({
             )}
             mark={
               isEntryHighlighted(highlights, member, { index, term })
-                ? 'lit'
+                ? 'highlighted'
                 : cellEmphasis(selection, hovered, { member: member.name, index, term, written })
             }
             state={logCellState(member, index)}
@@ -157,7 +157,7 @@ export const MemberLogColumn = memo(function MemberLogColumn({
   )
 })
 
-type CellEmphasis = 'selected' | 'linked' | 'lit' | 'none'
+type CellEmphasis = 'selected' | 'linked' | 'highlighted' | 'none'
 
 /**
  * Returns how a log cell is emphasized by the selection and hover. `written` is the key that the entry writes, or ''
@@ -232,7 +232,7 @@ const Cell = memo(function Cell({ member, index, term, top, label, shown, mark, 
       <span className={styles.tab} data-glyph="">
         {term}
       </span>
-      <span className={styles.label} data-words="">
+      <span className={styles.label} data-cell-label="">
         {shown}
       </span>
       {state === 'applied' && (

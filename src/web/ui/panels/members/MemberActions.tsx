@@ -105,7 +105,7 @@ function Buttons({ member, world, view, selected }: ActionsProps & { readonly vi
       )}
       {selected && isRunningVoter && member.role !== 'leader' && (
         <Button
-          label={m('stand', { name })}
+          label={m('startElection', { name })}
           onPress={withRefocus(() => void session.act({ kind: 'campaign', member: name }))}
         />
       )}

@@ -45,7 +45,7 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
   const { kind, up, needed, voters, disconnected, recentlyConnected } = preview
   const label = m('quorum', { voters, quorum: needed })
   return (
-    <li className={styles.plan} data-refused={preview.rejected || undefined}>
+    <li className={styles.plan} data-rejected={preview.rejected || undefined}>
       <strong>{heading()}</strong>
       {!preview.stuck && (
         <>
@@ -65,11 +65,11 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
     if (kind === 'now') return m('now')
     if (kind === 'remove') {
       if (preview.stuck) return m('removeStuck', { member })
-      return m(preview.rejected ? 'removeRefused' : 'removeAllowed', { member })
+      return m(preview.rejected ? 'removeRejected' : 'removeAllowed', { member })
     }
     if (preview.rejected && preview.countsFrom !== null)
       return m('addNotYet', { member, at: formatSeconds(preview.countsFrom) })
-    if (preview.rejected) return m('addRefused', { member })
+    if (preview.rejected) return m('addRejected', { member })
     if (preview.stuck) return m('addStuck', { member })
     return m(up < needed ? 'addLoses' : 'addAllowed', { member })
   }
@@ -83,8 +83,8 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
         voters: names.length,
         needed: quorum,
       })
-    if (disconnected.length > 0) return m('away', { asked, away: disconnected, young: recentlyConnected })
-    if (recentlyConnected.length > 0) return m('tooYoung', { asked, names: recentlyConnected })
+    if (disconnected.length > 0) return m('away', { asked, away: disconnected, recent: recentlyConnected })
+    if (recentlyConnected.length > 0) return m('connectedTooRecently', { asked, names: recentlyConnected })
     if (kind === 'add' && up < needed) return m('loses', { up, voters, needed, name: next })
     return m('runs', { up, voters, needed })
   }

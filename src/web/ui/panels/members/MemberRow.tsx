@@ -81,6 +81,6 @@ export function MemberRow({ member, world, at, details }: RowProps) {
     if (since === null) return m('notConnected')
     const age = at - since
     if (at > (view?.countsAfter ?? Infinity)) return formatLocalizedDuration(age, t.lang)
-    return m('young', { seconds: formatSeconds(age - (age % 100_000)) })
+    return m('connectionAge', { seconds: formatSeconds(age - (age % 100_000)) })
   }
 }

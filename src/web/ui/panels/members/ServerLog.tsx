@@ -64,7 +64,7 @@ export function ServerLogFilter({
             session.setView({ serverLog: { member: target.value === '' ? null : target.value } })
           }
         >
-          <option value="">{m('everybody')}</option>
+          <option value="">{m('allMembers')}</option>
           {members.map(({ name }) => (
             <option key={name} value={name}>
               {name}

@@ -7,7 +7,7 @@ import type { TraceEventOf } from '../../../../model/events/trace.ts'
  */
 export interface MemberChangeEvents {
   readonly sent: TraceEventOf<'client-sent'>
-  readonly refused: TraceEventOf<'member-refused'> | null
+  readonly refused: TraceEventOf<'member-change-rejected'> | null
   readonly done: TraceEventOf<'client-done'> | null
 }
 
@@ -25,11 +25,13 @@ export function findLastMemberChange(
   )
   if (sent?.kind !== 'client-sent') return null
   const { request } = sent
-  const refused = events.findLast((event) => event.kind === 'member-refused' && event.request === request)
+  const refused = events.findLast(
+    (event) => event.kind === 'member-change-rejected' && event.request === request,
+  )
   const done = events.findLast((event) => event.kind === 'client-done' && event.request === request)
   return {
     sent,
-    refused: refused?.kind === 'member-refused' ? refused : null,
+    refused: refused?.kind === 'member-change-rejected' ? refused : null,
     done: done?.kind === 'client-done' ? done : null,
   }
 }

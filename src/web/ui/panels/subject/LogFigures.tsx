@@ -125,7 +125,7 @@ export function LogsFigure({ world }: FigureProps) {
                   return (
                     <td key={member.name}>
                       {cell(member, index)}
-                      {truncated !== undefined && <del>{chip(truncated, truncated.term, 'struck')}</del>}
+                      {truncated !== undefined && <del>{chip(truncated, truncated.term, 'truncated')}</del>}
                     </td>
                   )
                 })}

@@ -65,5 +65,5 @@ export interface PaintWorkerRequest {
 /** A message from the paint worker: first whether it can paint, then acknowledgments of painted updates. */
 export type PaintWorkerResponse =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'unfit' }
+  | { readonly kind: 'unsupported' }
   | { readonly kind: 'shown'; readonly ackId: number }

@@ -55,7 +55,7 @@ async function begin(canvas: OffscreenCanvas, fonts: readonly FontSource[]): Pro
     if (typeof requestAnimationFrame !== 'function' || ctx === null) throw new Error('no canvas')
     post({ kind: 'ready' })
   } catch {
-    post({ kind: 'unfit' })
+    post({ kind: 'unsupported' })
   }
 }
 
