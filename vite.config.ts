@@ -36,7 +36,7 @@ const LANGUAGE_CHUNKS = otherLangs(DEFAULT_LANG).map((lang) => ({
  * faster.
  */
 const NODE_NATIVE_MODULES =
-  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|scene)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|renderer)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
 /**
  * One build works everywhere: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque

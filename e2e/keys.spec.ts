@@ -79,13 +79,13 @@ test('deleting and recreating a key gives two generations, dragging the read lin
   )
 
   // Drag the read line from the newest revision, past the tombstone, to the second put.
-  const [flag, mark] = [
+  const [flag, marker] = [
     await readLine(page).boundingBox(),
     await lane(page, 'a').getByRole('option').nth(1).boundingBox(),
   ]
   await page.mouse.move(flag!.x + flag!.width / 2, flag!.y + flag!.height / 2)
   await page.mouse.down()
-  await page.mouse.move(mark!.x + mark!.width + 2, flag!.y + 5, { steps: 5 })
+  await page.mouse.move(marker!.x + marker!.width + 2, flag!.y + 5, { steps: 5 })
   await page.mouse.up()
   await expect(readLine(page)).toHaveAttribute('aria-valuenow', '3')
   await expect(row(page, 'a').getByRole('cell').last()).toHaveText(readCellPattern('two'))

@@ -10,7 +10,7 @@ import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('timeline marks seek to their exact position, and stay visible after seeking backward', async ({
+test('timeline markers seek to their exact position, and stay visible after seeking backward', async ({
   page,
   site,
 }) => {
@@ -26,7 +26,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
   const note = page.getByText(`${first} crashed`)
   await expect(note).toBeVisible()
 
-  await test.step('after seeking to the start, the marks remain but the note about the crash is hidden', async () => {
+  await test.step('after seeking to the start, the markers remain but the note about the crash is hidden', async () => {
     await locatePlaybackControls(page).getByRole('button', { name: 'Go to start' }).click()
     await expect.poll(now).toBe(0)
     await expect(crash).toBeVisible()
@@ -39,7 +39,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
     await expect(page.getByText(`vote ${term}`, { exact: true }).first()).toBeVisible()
   })
 
-  await test.step('a mark seeks to the first step at which the election or crash has happened', async () => {
+  await test.step('a marker seeks to the first step at which the election or crash has happened', async () => {
     await election.click()
     await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
     await crash.click()
@@ -47,7 +47,7 @@ test('timeline marks seek to their exact position, and stay visible after seekin
     await expect(note).toBeVisible()
   })
 
-  await test.step('undoing a later action removes its mark and leaves the playhead in place', async () => {
+  await test.step('undoing a later action removes its marker and leaves the playhead in place', async () => {
     await election.focus()
     await page.keyboard.press('Enter')
     await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)

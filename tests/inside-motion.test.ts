@@ -4,15 +4,15 @@ import { posAtEndOfInstant } from '../src/model/position.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import { randomRecording } from '../src/sim/fuzz/random-run.ts'
-import { distance, overlapArea } from '../src/web/scene/geometry.ts'
-import type { StageMoment, StageOptions } from '../src/web/scene/input.ts'
-import { textBox, type Mark } from '../src/web/scene/mark.ts'
+import { distance, overlapArea } from '../src/web/renderer/geometry.ts'
+import type { StageMoment, StageOptions } from '../src/web/renderer/input.ts'
+import { textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
-import { drawTestScene } from './support/worlds.ts'
-import { minInsideHeight } from '../src/web/scene/inside/cutaway.ts'
+import { drawTestStage } from './support/worlds.ts'
+import { minInsideHeight } from '../src/web/renderer/inside/cutaway.ts'
 
 /** Checks the motion inside a member frame by frame. tests/inside-true.test.ts checks what it shows. */
 
@@ -32,7 +32,7 @@ const [MAX_MOVE, MAX_FADE] = [40, 0.7]
 function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
   const { world, events, at, viewMs, storage, subjects } = sample
   const inside = { member: MEMBER, half: null, entry: null, key: null, line: null }
-  return drawTestScene(world, { events, at, viewMs, storage, subjects, inside, size: SIZES[0], ...overrides })
+  return drawTestStage(world, { events, at, viewMs, storage, subjects, inside, size: SIZES[0], ...overrides })
     .marks
 }
 
@@ -145,7 +145,7 @@ test('marks keep distinct IDs while a member opens or closes', () => {
   const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
   for (const [from, to] of [views, views.toReversed()])
     for (const share of [0.1, 0.5, 0.9]) {
-      const ids = drawTestScene(world, to, { from: drawTestScene(world, from).layout, share }).marks.map(
+      const ids = drawTestStage(world, to, { from: drawTestStage(world, from).layout, share }).marks.map(
         ({ id }) => id,
       )
       expect(ids).toEqual([...new Set(ids)])

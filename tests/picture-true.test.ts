@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
 import { randomRecording } from '../src/sim/fuzz/random-run.ts'
-import { boxCenter, distance } from '../src/web/scene/geometry.ts'
-import { listDrawnItems, type DrawnItem } from '../src/web/scene/mark.ts'
+import { boxCenter, distance } from '../src/web/renderer/geometry.ts'
+import { listDrawnItems, type DrawnItem } from '../src/web/renderer/mark.ts'
 import { entryIndexTermKey } from '../src/web/session/store/entry-store.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { fuzzSeeds } from './support/seeds.ts'
-import { drawTestScene } from './support/worlds.ts'
+import { drawTestStage } from './support/worlds.ts'
 import { flightEnd } from '../src/model/protocol/view/world.ts'
 
 /** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
@@ -21,7 +21,7 @@ const MAX_LINK = 1000
 function draw({ world, flights, events, entries, at, viewMs }: PlaybackSample): readonly DrawnItem[] {
   const entryAt = (index: number, term: number, member?: string) =>
     entries.get(entryIndexTermKey(index, term), member)
-  const { marks } = drawTestScene(world, { flights: flights.values(), events, entryAt, at, viewMs })
+  const { marks } = drawTestStage(world, { flights: flights.values(), events, entryAt, at, viewMs })
   if (new Set(marks.map(({ id }) => id)).size < marks.length)
     throw new Error(`two marks share an ID at ${at}`)
   if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity)))

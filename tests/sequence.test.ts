@@ -7,12 +7,12 @@ import type { Recording } from '../src/model/recording/recording.ts'
 import { randomRecording } from '../src/sim/fuzz/random-run.ts'
 import { texts as en } from '../src/web/i18n/en/sequence.ts'
 import { texts as zh } from '../src/web/i18n/zh/sequence.ts'
-import { overlapArea } from '../src/web/scene/geometry.ts'
-import { textBox } from '../src/web/scene/mark.ts'
-import { formatSequenceAsMermaid } from '../src/web/scene/timeline/mermaid.ts'
-import { defaultSequenceScale, layoutSequence } from '../src/web/scene/timeline/sequence-frame.ts'
-import { buildSequenceModel, mergeSequenceData } from '../src/web/scene/timeline/sequence-model.ts'
-import { buildSequenceScene, listSequenceArrows } from '../src/web/scene/timeline/sequence-scene.ts'
+import { overlapArea } from '../src/web/renderer/geometry.ts'
+import { textBox } from '../src/web/renderer/mark.ts'
+import { formatSequenceAsMermaid } from '../src/web/renderer/timeline/mermaid.ts'
+import { defaultSequenceScale, layoutSequence } from '../src/web/renderer/timeline/sequence-frame.ts'
+import { buildSequenceModel, mergeSequenceData } from '../src/web/renderer/timeline/sequence-model.ts'
+import { buildSequenceDrawing, listSequenceArrows } from '../src/web/renderer/timeline/sequence-drawing.ts'
 import { buildSequenceData } from '../src/worker/panels/sequence.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { fuzzSeeds } from './support/seeds.ts'
@@ -28,7 +28,7 @@ function play(recording: Recording, hasHeartbeats = false) {
     buildSequenceData(run.peek(posAtEndOfInstant(to)), { about: 'sequence', since, hasHeartbeats }, to)
   run.moveTo(posAtEndOfInstant(END))
   const data = query(0, END)
-  return { run, query, data, model: buildSequenceModel(data, run.history.marks, recording.config, EN) }
+  return { run, query, data, model: buildSequenceModel(data, run.history.markers, recording.config, EN) }
 }
 
 function playInputs(...inputs: readonly Input[]) {
@@ -67,7 +67,7 @@ test.each(fuzzSeeds(8))('in random run %i, no texts overlap and no mark ID repea
   const recording = randomRecording(seed, END)
   const { run, data } = play(recording, seed % 4 === 0)
   const t = seed % 2 === 0 ? EN : ({ ...zh, lang: 'zh' } as const)
-  const model = buildSequenceModel(data, run.history.marks, recording.config, t)
+  const model = buildSequenceModel(data, run.history.markers, recording.config, t)
   for (const size of [DESKTOP, { width: 390, height: 400 }])
     for (let at = 0; at <= END; at += END / 12) {
       const frame = layoutSequence(
@@ -77,7 +77,7 @@ test.each(fuzzSeeds(8))('in random run %i, no texts overlap and no mark ID repea
         { scale: defaultSequenceScale(size.width), from: null },
         t.lang,
       )
-      const marks = buildSequenceScene(model, frame, PLAIN, t)
+      const marks = buildSequenceDrawing(model, frame, PLAIN, t)
       expect(new Set(marks.map(({ id }) => id)).size).toBe(marks.length)
       expect(
         marks.filter((mark) =>
@@ -115,7 +115,7 @@ test('a crash and the election after it fit one picture', () => {
     { scale: defaultSequenceScale(DESKTOP.width), from: null },
     'en',
   )
-  const texts = buildSequenceScene(model, frame, PLAIN, EN).flatMap((mark) =>
+  const texts = buildSequenceDrawing(model, frame, PLAIN, EN).flatMap((mark) =>
     mark.kind === 'text' ? [mark.text] : [],
   )
   expect(texts).toEqual(

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 
 import type { StillFrame } from '../src/model/protocol/view/guide.ts'
 import type { StageLayer } from '../src/model/protocol/view/layers.ts'
-import { inflateBox, overlapArea } from '../src/web/scene/geometry.ts'
-import { textBox, type Mark } from '../src/web/scene/mark.ts'
+import { inflateBox, overlapArea } from '../src/web/renderer/geometry.ts'
+import { textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { isLeaderCutOff } from '../src/model/protocol/view/reachability.ts'
-import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
+import { buildStillFrameDrawing } from '../src/web/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
 import { hasStoryFigure, parseStorySideView, SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
 import type { PlayedStory } from '../src/model/story/story.ts'
@@ -61,7 +61,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
       return ids.flatMap((id) =>
         STAGES.flatMap((size) =>
           (['en', 'zh'] as const).flatMap((lang) => {
-            const marks = buildStillFrameScene(stills[i]!, lang, {
+            const marks = buildStillFrameDrawing(stills[i]!, lang, {
               size,
               detail: getCaptionDetailLevel(step),
             })
@@ -90,7 +90,7 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
         ]
         return [...STAGES, ...TINY].flatMap((size) =>
           (['en', 'zh'] as const).flatMap((lang) => {
-            const marks = buildStillFrameScene(still, lang, { size, detail: shown, highlights })
+            const marks = buildStillFrameDrawing(still, lang, { size, detail: shown, highlights })
             const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
             return found.map(
               (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
@@ -159,7 +159,7 @@ test('no step of the first lessons shows two new visual conventions at once', ()
   const crowded = LESSONS.flatMap((page) =>
     storyWithStills(page).stills.flatMap((still, step) => {
       const shown = getCaptionDetailLevel(storyWithStills(page).story.steps[step]!)
-      const marks = buildStillFrameScene(still, 'en', { size: STAGES[0]!, detail: shown })
+      const marks = buildStillFrameDrawing(still, 'en', { size: STAGES[0]!, detail: shown })
       const fresh = Object.keys(CONVENTIONS).filter(
         (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
       )

@@ -41,7 +41,7 @@ function pageOf(lang: 'en' | 'zh', name: string): ParsedStoryPage {
 function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'lab')
-      return [`lab ${block.mark ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
+      return [`lab ${block.modifier ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
     return block.kind === 'list'
       ? block.items.flatMap(({ right, blocks: inner }) => [
           ...(right === null ? [] : [String(right)]),

@@ -6,7 +6,7 @@ import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { formatEntryLabel } from '../src/web/i18n/format.ts'
 import { createCatalogTranslator } from '../src/web/i18n/translator.ts'
 import { WORKLOAD_CLIENT_NAME } from '../src/model/input/client-name.ts'
-import { buildStillFrameScene } from '../src/web/scene/still-scene.ts'
+import { buildStillFrameDrawing } from '../src/web/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry-store.ts'
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { allStoryCaptions } from '../src/model/story/story.ts'
@@ -15,7 +15,7 @@ import { storyCommandsUpTo } from '../src/web/ui/panels/subject/figure-data.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
-import { formatCommand, formatRequestState } from '../src/web/scene/request-text.ts'
+import { formatCommand, formatRequestState } from '../src/web/renderer/request-text.ts'
 
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'raft-lecture')
@@ -76,7 +76,7 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
   const missing = buildStoryStillFrames(story).flatMap((still, step) =>
     NARROW.flatMap((size) => {
       const { highlights, checks } = story.steps[step]!
-      const ids = buildStillFrameScene(still, 'en', {
+      const ids = buildStillFrameDrawing(still, 'en', {
         size,
         highlights: buildHighlights(highlights, []),
       }).map(({ id }) => id.replace(/:(state|alert):\d+$/, ':answer'))

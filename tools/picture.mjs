@@ -15,8 +15,8 @@ const VIEWPORT = { width: 1100, height: 720 }
 const FRAME_MS = 100
 /** How long the first and the last frame stay. */
 const HOLD_MS = 1200
-/** The *Show me* buttons to press. A scene is recorded until its caption matches `until`, and then for `thenMs`. */
-const SCENES = [
+/** The *Show me* buttons to press. A demo is recorded until its caption matches `until`, and then for `thenMs`. */
+const DEMOS = [
   { button: 'An election', until: /is elected leader/, thenMs: 1200 },
   { button: 'A commit', until: /commits entry/, thenMs: 2600 },
   { button: 'WAL rotation', until: /segment is full,/, thenMs: 5400 },
@@ -40,14 +40,14 @@ await page.clock.pauseAt(600_000)
 
 const frames = [await page.screenshot()]
 async function recordFrame() {
-  if (frames.length === MAX_FRAMES) throw new Error('A scene never reached its caption. Update SCENES.')
+  if (frames.length === MAX_FRAMES) throw new Error('A demo never reached its caption. Update DEMOS.')
   await page.clock.runFor(FRAME_MS)
   frames.push(await page.screenshot())
 }
 
-for (const { button, until, thenMs } of SCENES) {
+for (const { button, until, thenMs } of DEMOS) {
   await page.getByRole('button', { name: button, exact: true }).dispatchEvent('click')
-  // The worker plans the scene in real time.
+  // The worker plans the demo in real time.
   await page.waitForTimeout(2000)
   while (!until.test(await page.evaluate(() => window.etcdscope?.drawn().caption ?? ''))) await recordFrame()
   for (let elapsed = 0; elapsed < thenMs; elapsed += FRAME_MS) await recordFrame()

@@ -26,7 +26,7 @@ export class SimFrameBuilder {
   private writtenPos: Pos
   private world: World
   private traced: number
-  private marks: number
+  private markers: number
   private entries: number
   private segments: number
   /** The open pacing segment, as last sent to the page. */
@@ -54,7 +54,7 @@ export class SimFrameBuilder {
     this.world = world
     this.writtenPos = run.sim.pos
     this.traced = run.sim.trace.length
-    this.marks = run.history.marks.length
+    this.markers = run.history.markers.length
     this.entries = run.history.entries.count
     this.segments = run.closedSegments
     for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
@@ -113,7 +113,7 @@ export class SimFrameBuilder {
       frames: this.frames,
       flights: [...this.flights.values()],
       entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
-      marks: history.marks.slice(this.marks),
+      markers: history.markers.slice(this.markers),
       eventLog: this.eventLog,
       segments: segments.length === 1 && open === this.openSegment ? [] : segments,
       storage: this.storageSteps,
@@ -126,7 +126,7 @@ export class SimFrameBuilder {
     this.openSegment = open
     this.eventLog = []
     this.flights.clear()
-    this.marks = Math.max(this.marks, history.marks.length)
+    this.markers = Math.max(this.markers, history.markers.length)
     this.entries = Math.max(this.entries, history.entries.count)
     this.segments += segments.length - 1
     return report

@@ -127,8 +127,8 @@ test('a loaded run shows its initial state and elects a leader when played', () 
   expect(worker.reset.pos.at).toBe(0)
   expect(worker.reset.world.members.map(({ status }) => status)).toEqual(['running', 'running', 'running'])
   worker.watch(3_000_000)
-  const marks = worker.frames().flatMap((frames) => frames.marks)
-  expect(marks.some(({ kind }) => kind === 'elected')).toBe(true)
+  const markers = worker.frames().flatMap((frames) => frames.markers)
+  expect(markers.some(({ kind }) => kind === 'elected')).toBe(true)
   expect(worker.frames().at(-1)?.simulatedTo).toBe(3_000_000)
 })
 
@@ -153,7 +153,7 @@ test('seeking back and forward again gives the same hash, world and messages', (
   expect(again.world).toEqual(there.world)
   expect(again.flights).toEqual(there.flights)
   expect(again.recent).toEqual(there.recent)
-  expect(again.marks).toEqual(there.marks)
+  expect(again.markers).toEqual(there.markers)
   expect(again.epoch).toBeGreaterThan(there.epoch)
 })
 
@@ -357,7 +357,7 @@ test('pacing depends only on the recording, not on what was played', () => {
   const one = acted.at(seconds(6))
   const other = loaded(one.recording, seconds(6)).reset
   expect(other.segments).toEqual(one.segments)
-  expect(other.marks).toEqual(one.marks)
+  expect(other.markers).toEqual(one.markers)
 })
 
 test('a panel query is answered for its own position without moving the run', async () => {

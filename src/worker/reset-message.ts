@@ -38,7 +38,7 @@ export function buildRunResetMessage(
     flights: buildRecentFlightViews(sim),
     entries: history.entries.listFor(sim),
     recent: recentOf(run),
-    marks: [...history.marks],
+    markers: [...history.markers],
     eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
     segments: run.segmentsFor(storage?.member ?? null),
     storage: storage?.recent ?? [],

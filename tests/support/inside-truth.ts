@@ -4,11 +4,11 @@ import { DB_PATH } from '../../src/etcd/server/storage/backend.ts'
 import { STORAGE_LIMITS, type StorageStep } from '../../src/model/protocol/view/storage.ts'
 import { dataDirFiles } from '../../src/sim/cluster/data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
-import { listDrawnItems, type DrawnItem } from '../../src/web/scene/mark.ts'
+import { listDrawnItems, type DrawnItem } from '../../src/web/renderer/mark.ts'
 import type { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/views/world.ts'
 import { readKeyBucket, readWalEntries, type ReadRow } from './independent-readers.ts'
-import { drawTestScene } from './worlds.ts'
+import { drawTestStage } from './worlds.ts'
 
 interface Picture {
   /** Returns the drawn items of a kind, from left to right. */
@@ -24,7 +24,7 @@ export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): 
   const inside = { member: member.name, half: null, entry: null, key: null, line: null }
   // Placing the clients' cards would take most of the test's time.
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
-  const { marks } = drawTestScene(world, { inside, storage: [step], at: sim.pos.at, isStill: true })
+  const { marks } = drawTestStage(world, { inside, storage: [step], at: sim.pos.at, isStill: true })
   const picture: Picture = {
     items: (kind) =>
       listDrawnItems(marks)

@@ -12,8 +12,8 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { UndoHistory } from '../../src/worker/undo-history.ts'
 import { buildRunResetMessage } from '../../src/worker/reset-message.ts'
 import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
-import type { StageMoment } from '../../src/web/scene/input.ts'
-import { listRecentSubjects } from '../../src/web/scene/inside/subject.ts'
+import type { StageMoment } from '../../src/web/renderer/input.ts'
+import { listRecentSubjects } from '../../src/web/renderer/inside/subject.ts'
 
 /** The page's state in one frame of playback. */
 export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | 'subjects'>> {

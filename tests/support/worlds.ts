@@ -1,11 +1,15 @@
 import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
 import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
-import type { StageMoment, StageOptions } from '../../src/web/scene/input.ts'
-import { buildStageScene, type LayoutTween, type StageScene } from '../../src/web/scene/stage-scene.ts'
-import { STILL_OPTIONS } from '../../src/web/scene/still-scene.ts'
+import type { StageMoment, StageOptions } from '../../src/web/renderer/input.ts'
+import {
+  buildStageDrawing,
+  type LayoutTween,
+  type StageDrawing,
+} from '../../src/web/renderer/stage-drawing.ts'
+import { STILL_OPTIONS } from '../../src/web/renderer/still-drawing.ts'
 
-/** Simulated time of the hand-built fixtures that the scene tests use. */
+/** Simulated time of the hand-built fixtures that the renderer tests use. */
 export const FIXTURE_TIME = 12_462_000
 
 export function createTestMemberView(name: string, overrides: Partial<MemberView> = {}): MemberView {
@@ -105,11 +109,11 @@ export function createTestFlight(id: number, overrides: Partial<Flight> = {}): F
 }
 
 /** Draws a world in English at `FIXTURE_TIME`. A millisecond of playback takes 10 simulated microseconds. */
-export function drawTestScene(
+export function drawTestStage(
   world: World,
   overrides: Partial<StageOptions & StageMoment> = {},
   tween: LayoutTween | null = null,
-): StageScene {
+): StageDrawing {
   const input = {
     ...STILL_OPTIONS,
     size: { width: 1260, height: 650 },
@@ -124,5 +128,5 @@ export function drawTestScene(
     restedAt: null,
     ...overrides,
   }
-  return buildStageScene(input, input, createCatalogTranslator('picture', 'en'), tween)
+  return buildStageDrawing(input, input, createCatalogTranslator('picture', 'en'), tween)
 }

@@ -14,7 +14,7 @@ export interface StorageTiming {
 
 /**
  * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
- * (`PHASE_MS` in web/scene/inside/transitions.ts) plus 300 ms.
+ * (`PHASE_MS` in web/renderer/inside/transitions.ts) plus 300 ms.
  */
 const TIMINGS = {
   written: [2200, 'log', 'wal'],

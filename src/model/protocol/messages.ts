@@ -8,7 +8,7 @@ import type { TraceEvent } from '../events/trace.ts'
 import type { EventLogEntry } from './view/event-log.ts'
 import type { WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from './view/plan.ts'
-import type { TimelineMark } from './view/timeline-mark.ts'
+import type { TimelineMarker } from './view/timeline-marker.ts'
 import type {
   ClientView,
   ClusterView,
@@ -187,7 +187,7 @@ export interface RunResetMessage {
   readonly entries: readonly EntryView[]
   /** The last 200 event log entries up to `pos` (no server log lines or heartbeats), oldest first. */
   readonly recent: readonly TraceEvent[]
-  readonly marks: readonly TimelineMark[]
+  readonly markers: readonly TimelineMarker[]
   /** The most recent server log lines and membership requests up to `pos`. */
   readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
@@ -203,7 +203,7 @@ export interface SimFrameBatch {
   /** New flights and flights whose outcome changed. A later record replaces an earlier one with the same ID. */
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
-  readonly marks: readonly TimelineMark[]
+  readonly markers: readonly TimelineMarker[]
   readonly eventLog: readonly EventLogEntry[]
   /** Updated pacing segments, which replace the trailing ones with the same `from`. Earlier segments are unchanged. */
   readonly segments: readonly PacingSegment[]

@@ -28,7 +28,7 @@ export type LabBlockModifier = (typeof LAB_BLOCK_MODIFIERS)[number]
 export interface LabBlock {
   readonly kind: 'lab'
   readonly line: number
-  readonly mark: LabBlockModifier | null
+  readonly modifier: LabBlockModifier | null
   readonly lines: readonly LabBlockLine[]
 }
 

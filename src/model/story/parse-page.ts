@@ -161,14 +161,14 @@ function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryMarkd
 }
 
 function labOf(lines: readonly string[], named: string, line: number): LabBlock {
-  const mark = LAB_BLOCK_MODIFIERS.find((one) => one === named) ?? null
-  if (mark === null && named !== '')
+  const modifier = LAB_BLOCK_MODIFIERS.find((one) => one === named) ?? null
+  if (modifier === null && named !== '')
     throw new StorySyntaxError(
       line,
       `"lab" may be followed by ${LAB_BLOCK_MODIFIERS.slice(0, -1).join(', ')} or ${LAB_BLOCK_MODIFIERS.at(-1)}, not by "${named}"`,
     )
   const script = lines.map((text, i) => ({ text: text.trim(), line: line + 1 + i }))
-  return { kind: 'lab', line, mark, lines: script.filter(({ text }) => text !== '') }
+  return { kind: 'lab', line, modifier, lines: script.filter(({ text }) => text !== '') }
 }
 
 function newlinesIn(text: string): number {

@@ -9,9 +9,9 @@ import type { MemberView } from '../../model/protocol/view/world.ts'
 import type { PlayedStory, StoryStep } from '../../model/story/story.ts'
 import { formatEntryLabel } from '../../web/i18n/format.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { boxPath } from '../../web/scene/geometry.ts'
-import { shapeMark, termFillColor, textMark, type Mark, type TextMark } from '../../web/scene/mark.ts'
-import { estimateTextWidth, truncateText, wrapText } from '../../web/scene/text-width.ts'
+import { boxPath } from '../../web/renderer/geometry.ts'
+import { shapeMark, termFillColor, textMark, type Mark, type TextMark } from '../../web/renderer/mark.ts'
+import { estimateTextWidth, truncateText, wrapText } from '../../web/renderer/text-width.ts'
 import { formatKeyForDisplay } from '../../web/ui/panels/key-text.ts'
 import {
   formatMemberValue,

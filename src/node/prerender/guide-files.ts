@@ -15,7 +15,7 @@ import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/
 import { buildArticlePage } from './article-page.ts'
 import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
-import { drawStepPoster } from './poster-scene.ts'
+import { drawStepPoster } from './poster-drawing.ts'
 import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
 import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'

@@ -11,7 +11,7 @@ import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { serializePoster, type PosterDrawing } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
-import { drawRunPoster } from './poster-scene.ts'
+import { drawRunPoster } from './poster-drawing.ts'
 import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */

@@ -4,9 +4,9 @@ import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
-import type { StageSize } from '../../web/scene/layout-constraints.ts'
-import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
-import { escapeXml, marksToSvg } from '../../web/scene/to-svg-string.ts'
+import type { StageSize } from '../../web/renderer/layout-constraints.ts'
+import { buildStillFrameDrawing } from '../../web/renderer/still-drawing.ts'
+import { escapeXml, marksToSvg } from '../../web/renderer/to-svg-string.ts'
 import { hasStoryFigure } from '../../model/story/side-view.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
@@ -39,7 +39,7 @@ export function buildLoadingPosterScript(
   const renderSvg = (size: StageSize): string => {
     // No image if a question hides the members, or if the step shows two runs side by side.
     if (storyStep.sideView.view === 'only clients' || storyStep.beside !== null) return ''
-    const marks = buildStillFrameScene(still, lang, {
+    const marks = buildStillFrameDrawing(still, lang, {
       size,
       detail: getCaptionDetailLevel(storyStep),
       rulesOff,

@@ -1,8 +1,8 @@
 import { defined } from '../../base/assert.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../../web/i18n/side-by-side-summary.ts'
-import { transformMarks, shapeMark, textMark, type Mark } from '../../web/scene/mark.ts'
-import { buildStillFrameScene } from '../../web/scene/still-scene.ts'
-import { estimateTextWidth, truncateText } from '../../web/scene/text-width.ts'
+import { transformMarks, shapeMark, textMark, type Mark } from '../../web/renderer/mark.ts'
+import { buildStillFrameDrawing } from '../../web/renderer/still-drawing.ts'
+import { estimateTextWidth, truncateText } from '../../web/renderer/text-width.ts'
 import type { StoryStep, PlayedStory } from '../../model/story/story.ts'
 import {
   NARROW_POSTER_SIZE,
@@ -37,7 +37,7 @@ export function drawTwoRunsPoster(
   const summaries = summarizeSideBySideRuns(config, beside, lang)
   // Half a poster has no room for messages, and the outcomes are its subject.
   const drawStage = (side: 0 | 1, width: number, height: number): readonly Mark[] =>
-    buildStillFrameScene({ ...stills[side], flights: [] }, lang, {
+    buildStillFrameDrawing({ ...stills[side], flights: [] }, lang, {
       size: { width, height },
       detail,
       highlights,

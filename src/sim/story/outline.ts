@@ -220,21 +220,21 @@ class Outliner {
     }
   }
 
-  private lab({ mark, lines, line }: LabBlock, at: WalkState): void {
-    if (mark === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
-    if (mark === 'again') {
+  private lab({ modifier, lines, line }: LabBlock, at: WalkState): void {
+    if (modifier === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
+    if (modifier === 'again') {
       if (this.routeToQuestion === null)
         throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
       this.startRoute(at, this.routeToQuestion, 'main')
     }
-    if (mark === 'solution' || mark === 'near-miss') {
+    if (modifier === 'solution' || modifier === 'near-miss') {
       if (at.role === 'main') this.routeToQuestion = [...at.items]
-      this.startRoute(at, this.routeToQuestion ?? [], mark)
+      this.startRoute(at, this.routeToQuestion ?? [], modifier)
     }
     const parsed = lines.flatMap((one) => parseStoryLine(one) ?? [])
     at.fresh = true
     at.highlights = []
-    if (mark === 'beside') {
+    if (modifier === 'beside') {
       at.last = null
       at.items.push({ kind: 'beside', line, lines: parsed })
       return

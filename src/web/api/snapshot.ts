@@ -42,11 +42,11 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
   }
 }
 
-/** Returns the fatal exits of members up to the displayed moment, taken from the timeline marks. */
+/** Returns the fatal exits of members up to the displayed moment, taken from the timeline markers. */
 function findFatalExits({ run, moment }: AppState): MomentSnapshot['died'] {
-  return run.marks.flatMap((mark) => {
-    if (mark.kind !== 'notable' || moment === null || comparePos(mark, moment.pos) > 0) return []
-    const { event } = mark
+  return run.markers.flatMap((marker) => {
+    if (marker.kind !== 'notable' || moment === null || comparePos(marker, moment.pos) > 0) return []
+    const { event } = marker
     if (event.kind !== 'stopped' || event.why !== 'fatal') return []
     return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
   })

@@ -18,7 +18,7 @@ const EmbedDialog = lazyComponent(
   async () => (await import('../ui/embed-dialog/EmbedDialog.tsx')).EmbedDialog,
 )
 const NewClusterDialog = lazyComponent(
-  async () => (await import('../ui/panels/guide/NewClusterDialog.tsx')).NewClusterDialog,
+  async () => (await import('../ui/new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
 )
 
 /** The header's "More" menu. It includes Share if `onShare` is given, for headers with no room for that button. */

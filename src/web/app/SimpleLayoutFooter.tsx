@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../base/format-seconds.ts'
 import { useT } from '../i18n/use-t.ts'
-import { buildTimelineLaneSpans } from '../scene/timeline/lanes.ts'
+import { buildTimelineLaneSpans } from '../renderer/timeline/lanes.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { RequestButton } from '../../model/story/story-layers.ts'
@@ -48,8 +48,8 @@ function ExerciseToolbar({ buttons }: { readonly buttons: readonly RequestButton
 /** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
 function LeaderChangeTimeline() {
   const t = useT('guide')
-  const [marks, now] = useApp(({ run, moment }) => [run.marks, moment?.pos.at ?? 0])
-  const [before, after] = buildTimelineLaneSpans(marks, now + 1)
+  const [markers, now] = useApp(({ run, moment }) => [run.markers, moment?.pos.at ?? 0])
+  const [before, after] = buildTimelineLaneSpans(markers, now + 1)
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .sort((a, b) => a.from - b.from)
     .slice(-2)

@@ -1,5 +1,5 @@
 import { useT } from '../i18n/use-t.ts'
-import { buildLegendMember, LEGEND_SIZE } from '../scene/legend.ts'
+import { buildLegendMember, LEGEND_SIZE } from '../renderer/legend.ts'
 import { useWorldWithoutTimers } from '../session/session-context.tsx'
 import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
 import styles from './HelpDialog.module.css'

@@ -8,7 +8,7 @@ import { urlHashToDestination } from './page-url.ts'
 import { undoStackFromHistoryState, startRouter } from './router.ts'
 import { startSimulationWorker } from './start-worker.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
-import { captureDrawnItems } from '../ui/stage/scene-capture.ts'
+import { captureDrawnItems } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/element/api.d.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */

@@ -1,11 +1,11 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
 import { BEGINNER_DETAIL_LEVEL, hasLayer } from '../../model/protocol/view/layers.ts'
-import { measureDisc, slotBox } from '../scene/disc.ts'
-import { boxPath, circlePath } from '../scene/geometry.ts'
-import { layoutStage } from '../scene/layout.ts'
-import { shapeMark, textMark, transformMarks } from '../scene/mark.ts'
-import { marksToSvg } from '../scene/to-svg-string.ts'
+import { measureDisc, slotBox } from '../renderer/disc.ts'
+import { boxPath, circlePath } from '../renderer/geometry.ts'
+import { layoutStage } from '../renderer/layout.ts'
+import { shapeMark, textMark, transformMarks } from '../renderer/mark.ts'
+import { marksToSvg } from '../renderer/to-svg-string.ts'
 
 /**
  * The members and keys of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
-import { seatMembers } from '../scene/seating.ts'
+import { seatMembers } from '../renderer/seating.ts'
 import type { AppState } from './store/app-state.ts'
 
 /** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */

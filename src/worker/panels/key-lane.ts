@@ -6,7 +6,7 @@ import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type {
   KeyGenerationView,
   KeyHistoryLane,
-  KeyChangeMark,
+  KeyChangeMarker,
   KeyValueView,
 } from '../../model/protocol/view/keys.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
@@ -34,7 +34,7 @@ export function buildKeyHistoryLane(
   return {
     key,
     generations: mergeGenerations(generations, index, columns),
-    marks: marksOf(kv, generations, index, columns, origins),
+    markers: marksOf(kv, generations, index, columns, origins),
     read: readAt(kv, index, at),
   }
 }
@@ -82,17 +82,17 @@ interface Group {
   deletes: number
 }
 
-/** Builds one mark per column. A value is looked up only for a change that is alone in its column. */
+/** Builds one marker per column. A value is looked up only for a change that is alone in its column. */
 function marksOf(
   kv: KvStore,
   generations: readonly KeyGeneration[],
   { open }: KeyIndex,
   columns: RevisionColumnRange,
   origins: RevisionToEntryLookup,
-): readonly KeyChangeMark[] {
+): readonly KeyChangeMarker[] {
   const groups: Group[] = []
   for (const generation of generations) addToGroups(groups, generation, generation !== open, columns)
-  return groups.map(({ column, first, last, puts, deletes }): KeyChangeMark => {
+  return groups.map(({ column, first, last, puts, deletes }): KeyChangeMarker => {
     const { index, term } = origins.entryFor(last.main)
     if (puts + deletes > 1) {
       return { kind: 'fold', column, first: first.main, last: last.main, puts, deletes, term }

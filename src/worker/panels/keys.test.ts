@@ -8,7 +8,7 @@ import { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { KeysPanelQuery, KeySpaceView, KeyChangeMark } from '../../model/protocol/view/keys.ts'
+import type { KeysPanelQuery, KeySpaceView, KeyChangeMarker } from '../../model/protocol/view/keys.ts'
 import { buildKeysPanelResponse } from './keys.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
@@ -125,19 +125,24 @@ test('the read column matches the reference model at that revision, or shows why
   )
 })
 
-test('single-revision marks match the changes between consecutive revisions of the model', () => {
+test('single-revision markers match the changes between consecutive revisions of the model', () => {
   fc.assert(
     fc.property(history, (ops) => {
       const { kv, maps } = played(ops)
       const { rows, columns } = queryKeys(kv)
-      for (const { key: name, marks } of rows)
-        for (const mark of marks) {
-          if (mark.kind === 'fold') throw new Error('a column of one revision holds one change of a key')
-          expect(mark.revision).toBe(columns.from + mark.column)
-          expect(mark).toMatchObject({ index: mark.revision + 8, term: 3 })
-          const held = maps[mark.revision]?.get(nameOf(name))
-          if (mark.kind === 'delete') expect(held).toBeUndefined()
-          else expect(held).toMatchObject({ create: mark.create, mod: mark.revision, version: mark.version })
+      for (const { key: name, markers } of rows)
+        for (const marker of markers) {
+          if (marker.kind === 'fold') throw new Error('a column of one revision holds one change of a key')
+          expect(marker.revision).toBe(columns.from + marker.column)
+          expect(marker).toMatchObject({ index: marker.revision + 8, term: 3 })
+          const held = maps[marker.revision]?.get(nameOf(name))
+          if (marker.kind === 'delete') expect(held).toBeUndefined()
+          else
+            expect(held).toMatchObject({
+              create: marker.create,
+              mod: marker.revision,
+              version: marker.version,
+            })
         }
       // No change after the compaction revision is missing.
       for (let revision = Math.max(2, kv.compactRev + 1); revision < maps.length; revision++) {
@@ -146,7 +151,9 @@ test('single-revision marks match the changes between consecutive revisions of t
           .filter((name) => before!.get(name)?.mod !== after!.get(name)?.mod)
           .sort(byBytes)
         const marked = rows
-          .filter(({ marks }) => marks.some((mark) => mark.kind !== 'fold' && mark.revision === revision))
+          .filter(({ markers }) =>
+            markers.some((marker) => marker.kind !== 'fold' && marker.revision === revision),
+          )
           .map((row) => nameOf(row.key))
         expect(marked).toEqual(changed)
       }
@@ -155,18 +162,18 @@ test('single-revision marks match the changes between consecutive revisions of t
   )
 })
 
-test('folded columns have one mark each and count the same changes', () => {
+test('folded columns have one marker each and count the same changes', () => {
   fc.assert(
     fc.property(history, fc.integer({ min: 2, max: 9 }), (ops, per) => {
       const { kv } = played(ops)
       const single = queryKeys(kv)
       const folded = queryKeys(kv, { per })
-      for (const [i, { marks }] of folded.rows.entries()) {
-        const columns = marks.map(({ column }) => column)
+      for (const [i, { markers }] of folded.rows.entries()) {
+        const columns = markers.map(({ column }) => column)
         expect(new Set(columns).size).toBe(columns.length)
-        const all = single.rows[i]!.marks
-        expect(sum(marks, 'put')).toBe(sum(all, 'put'))
-        expect(sum(marks, 'delete')).toBe(sum(all, 'delete'))
+        const all = single.rows[i]!.markers
+        expect(sum(markers, 'put')).toBe(sum(all, 'put'))
+        expect(sum(markers, 'delete')).toBe(sum(all, 'delete'))
       }
     }),
     { numRuns: caseCount(200) },
@@ -232,19 +239,19 @@ test('the response for 2,000 keys with 50,000 revisions contains only one screen
     kv.put(encodeUtf8(`key/${String((i * 7919) % 2000).padStart(5, '0')}`), encodeUtf8(`v${i}`))
   const all = queryKeys(kv, { first: 1500, rows: 24, columns: 20, per: 0 })
   expect([all.keys, all.rows.length, all.columns.per]).toEqual([2000, 24, 2500])
-  for (const { marks } of all.rows) {
-    expect(marks.length).toBeLessThanOrEqual(20)
-    expect(sum(marks, 'put')).toBe(25)
+  for (const { markers } of all.rows) {
+    expect(markers.length).toBeLessThanOrEqual(20)
+    expect(sum(markers, 'put')).toBe(25)
   }
   const newest = queryKeys(kv, { rows: 24, columns: 20 })
   expect(newest.columns.from).toBe(50_001 - 19)
   expect(JSON.stringify(newest).length).toBeLessThan(10_000)
 })
 
-function sum(marks: readonly KeyChangeMark[], kind: 'put' | 'delete'): number {
-  return marks.reduce((total, mark) => {
-    if (mark.kind === 'fold') return total + (kind === 'put' ? mark.puts : mark.deletes)
-    return total + (mark.kind === kind ? 1 : 0)
+function sum(markers: readonly KeyChangeMarker[], kind: 'put' | 'delete'): number {
+  return markers.reduce((total, marker) => {
+    if (marker.kind === 'fold') return total + (kind === 'put' ? marker.puts : marker.deletes)
+    return total + (marker.kind === kind ? 1 : 0)
   }, 0)
 }
 

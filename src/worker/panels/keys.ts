@@ -91,7 +91,7 @@ function columnsOf({ columns, per, from }: KeysPanelQuery, newest: number): Revi
   return { from: Math.max(FIRST_REVISION, wanted), per: each, count }
 }
 
-/** Aligns folded columns to fixed revisions, so that marks do not shift while the view follows the newest revision. */
+/** Aligns folded columns to fixed revisions, so that markers do not shift while the view follows the newest revision. */
 function aligned(from: number, per: number): number {
   if (per === 1 || from === FIRST_REVISION) return from
   return Math.ceil((from - FIRST_REVISION) / per) * per + FIRST_REVISION

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
-import type { TimelineMark } from '../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../model/protocol/view/timeline-marker.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { hasTimelineMarker } from '../../model/events/event-display.ts'
@@ -8,14 +8,14 @@ import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/tra
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
 
-type Lane = Extract<TimelineMark, { readonly kind: 'lane' }>
+type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 
 /** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
 
-/** Beyond this log index, background commits get a mark only if it would be apart from the last one on the timeline. */
-const MAX_INDEX_WITH_EVERY_MARK = 2000
+/** Beyond this log index, background commits get a marker only if it would be apart from the last one on the timeline. */
+const MAX_INDEX_WITH_EVERY_MARKER = 2000
 const TIMELINE_RESOLUTION = 500
 
 /** Identifies the log entry that created an MVCC revision. */
@@ -28,11 +28,11 @@ export interface RevisionSourceEntry {
 }
 
 /**
- * Whole-run data for the page, collected once from the events in order: timeline marks, entry texts and write outcomes.
+ * Whole-run data for the page, collected once from the events in order: timeline markers, entry texts and write outcomes.
  * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
 export class RunHistory {
-  readonly marks: TimelineMark[] = []
+  readonly markers: TimelineMarker[] = []
   readonly entries = new LogEntryCatalog()
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
@@ -48,7 +48,7 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    if (hasTimelineMarker(event)) this.mark(event, { kind: 'notable', event })
+    if (hasTimelineMarker(event)) this.addMarker(event, { kind: 'notable', event })
     switch (event.kind) {
       case 'started':
         return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
@@ -64,10 +64,10 @@ export class RunHistory {
       case 'term':
         return this.lane(event, event.member, { term: event.to })
       case 'input':
-        return this.mark(event, { kind: 'action', input: event.input })
+        return this.addMarker(event, { kind: 'action', input: event.input })
       case 'election':
         if (event.result === 'won' && !event.pre)
-          this.mark(event, { kind: 'elected', member: event.member, term: event.term })
+          this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })
         return
       case 'committed':
         if (event.leads) this.committed(event)
@@ -87,17 +87,17 @@ export class RunHistory {
   }
 
   addViolation(violation: InvariantViolationView, id: number, seq: number): void {
-    this.marks.push({ id, at: violation.at, seq, kind: 'violation', invariant: violation.invariant })
+    this.markers.push({ id, at: violation.at, seq, kind: 'violation', invariant: violation.invariant })
   }
 
   /** Discards everything from trace event `id` on. */
   truncateFrom(id: number): void {
     this.outcomes.truncateFrom(id)
-    while ((this.marks.at(-1)?.id ?? -1) >= id) this.marks.pop()
+    while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
-    for (const mark of this.marks) if (mark.kind === 'lane') this.lanes.set(mark.member, mark)
+    for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
   }
 
   private appended(event: TraceEventOf<'appended'>): void {
@@ -117,14 +117,14 @@ export class RunHistory {
     let byUser = false
     for (let index = event.from; index <= event.to; index++)
       byUser = this.userWriteIndexes.has(index) || byUser
-    if (!byUser && event.to > MAX_INDEX_WITH_EVERY_MARK) {
-      const last = this.marks.findLast(({ kind }) => kind === 'commit')
+    if (!byUser && event.to > MAX_INDEX_WITH_EVERY_MARKER) {
+      const last = this.markers.findLast(({ kind }) => kind === 'commit')
       if (event.at - (last?.at ?? 0) < event.at / TIMELINE_RESOLUTION) return
     }
-    this.mark(event, { kind: 'commit', member: event.member, index: event.to, byUser })
+    this.addMarker(event, { kind: 'commit', member: event.member, index: event.to, byUser })
   }
 
-  /** Adds a lane mark for a member. A later change in the same step replaces the earlier one. */
+  /** Adds a lane marker for a member. A later change in the same step replaces the earlier one. */
   private lane(event: TraceEvent, member: Name, change: LaneChange): void {
     const before = this.lanes.get(member)
     const { role, term, status } = {
@@ -135,7 +135,7 @@ export class RunHistory {
       ...change,
     }
     if (before?.role === role && before.term === term && before.status === status) return
-    const mark: Lane = {
+    const marker: Lane = {
       id: event.id,
       at: event.at,
       seq: event.seq,
@@ -145,16 +145,16 @@ export class RunHistory {
       term,
       status,
     }
-    this.lanes.set(member, mark)
-    const last = this.marks.at(-1)
+    this.lanes.set(member, marker)
+    const last = this.markers.at(-1)
     const sameStep =
       last?.kind === 'lane' && last.member === member && last.at === event.at && last.seq === event.seq
-    if (sameStep) this.marks.pop()
-    this.marks.push(mark)
+    if (sameStep) this.markers.pop()
+    this.markers.push(marker)
   }
 
-  private mark(event: TraceEvent, facts: DistributiveOmit<TimelineMark, 'id' | 'at' | 'seq'>): void {
-    this.marks.push({ id: event.id, at: event.at, seq: event.seq, ...facts })
+  private addMarker(event: TraceEvent, facts: DistributiveOmit<TimelineMarker, 'id' | 'at' | 'seq'>): void {
+    this.markers.push({ id: event.id, at: event.at, seq: event.seq, ...facts })
   }
 }
 

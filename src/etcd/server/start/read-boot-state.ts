@@ -54,7 +54,7 @@ export interface BootStateResult<Db> {
 
 /**
  * Follows etcd's startup order for an existing WAL: opens the backend, loads the newest snapshot that the WAL lists,
- * and reads the WAL from there. It never modifies the files, so both the server and the inspector use it. `openDb` must
+ * and reads the WAL from there. It never modifies the files, so both the server and Inspect use it. `openDb` must
  * fail with etcd's fatal log line.
  */
 export function readBootState<

@@ -3,8 +3,8 @@ import { useRef, useState } from 'react'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { SessionProvider, useSession } from '../../../web/session/session-context.tsx'
 import type { Session } from '../../../web/session/session.ts'
-import { timelineOverviewLengthMs } from '../../../web/scene/timeline/axis.ts'
-import { buildTimelineLaneSpans } from '../../../web/scene/timeline/lanes.ts'
+import { timelineOverviewLengthMs } from '../../../web/renderer/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../../web/renderer/timeline/lanes.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { useElementSize } from '../../../web/ui/kit/use-size.ts'
 import { useThrottledSelector } from '../../../web/ui/kit/use-throttled-selector.ts'
@@ -72,7 +72,7 @@ function Lines({
         </SessionProvider>
         {divergesAt !== null && (
           <path
-            className={styles.divergenceMark}
+            className={styles.divergenceMarker}
             d={`M${x(divergesAt).toFixed(1)} 4v${2 * ROW - 8}m0 -${2 * ROW - 8}l5 5l-5 5l-5 -5z`}
           />
         )}
@@ -86,12 +86,12 @@ function Lines({
 
 /** One run's row, drawn as far as it has been simulated. An overlay hides the part not yet played. */
 function LeaderRow({ x, y }: { readonly x: (at: number) => number; readonly y: number }) {
-  const marks = useThrottledSelector(({ run }) => run.marks, 200)
+  const markers = useThrottledSelector(({ run }) => run.markers, 200)
   const knownTo = useThrottledSelector(({ run }) => run.simulatedTo, 1000)
   return (
     <>
       <path className={styles.leaderless} d={`M0 ${y}H${x(knownTo).toFixed(1)}`} />
-      {buildTimelineLaneSpans(marks, knownTo).map((span) => {
+      {buildTimelineLaneSpans(markers, knownTo).map((span) => {
         const [x1, x2] = [x(span.from), x(span.to)]
         return (
           <g key={`${span.member} ${span.from}`}>

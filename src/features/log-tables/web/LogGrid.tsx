@@ -18,7 +18,7 @@ import { useTexts } from '../../../web/i18n/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** An entry's status according to the answers. */
-export type EntryMark = 'safe' | 'lost' | 'compared' | 'violation'
+export type EntryMarker = 'safe' | 'lost' | 'compared' | 'violation'
 
 const MOVES: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowUp: [-1, 0],
@@ -42,7 +42,7 @@ export function LogGrid({
   readonly table: LogTable
   /** The name of the row to shade, or null. */
   readonly highlightedRow: string | null
-  readonly marksOf: (row: LogRow, index: number) => readonly EntryMark[]
+  readonly marksOf: (row: LogRow, index: number) => readonly EntryMarker[]
   readonly onChange: (table: LogTable) => void
 }) {
   const t = useTexts(logTableTexts)

@@ -21,7 +21,7 @@ import { useRetainedState } from '../../../web/ui/kit/use-retained-state.ts'
 import { ElectionAnswers, type AnswerFocus } from './ElectionAnswers.tsx'
 import { ExerciseDialog } from './ExerciseDialog.tsx'
 import { electionStory, historyStory } from './log-stories.ts'
-import { LogGrid, type EntryMark } from './LogGrid.tsx'
+import { LogGrid, type EntryMarker } from './LogGrid.tsx'
 import styles from './LogTablePage.module.css'
 import { textToUrlValue, urlValueToText } from './table-edits.ts'
 import { useVerdict } from './use-verdict.ts'
@@ -94,15 +94,15 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
     hasRepairs && selected?.wins === true
       ? predictRepair(table, selected.candidate).filter(({ loses }) => loses > 0)
       : []
-  const marksOf = ({ name, terms }: LogRow, index: number): readonly EntryMark[] => {
-    const applies: Readonly<Record<EntryMark, boolean>> = {
+  const marksOf = ({ name, terms }: LogRow, index: number): readonly EntryMarker[] => {
+    const applies: Readonly<Record<EntryMarker, boolean>> = {
       safe: index <= commonPrefixLength(safe, terms),
       lost: repairs.some((one) => one.name === name && index > one.keeps),
       compared:
         focus?.voter != null && index === terms.length && [focus.candidate, focus.voter].includes(name),
       violation: violation?.cells.some((cell) => cell.name === name && cell.index === index) ?? false,
     }
-    return (Object.keys(applies) as EntryMark[]).filter((mark) => applies[mark])
+    return (Object.keys(applies) as EntryMarker[]).filter((mark) => applies[mark])
   }
   const play = (page: string): void => session.openStory({ kind: 'story', id: compressTextForUrl(page) })
   const playgroundHash = formatUrlHash({

@@ -67,8 +67,8 @@ export interface KeyHistoryLane {
   readonly key: string
   /** The key's generations that overlap the window, oldest first. */
   readonly generations: readonly KeyGenerationView[]
-  /** The key's changes in column order, with at most one mark per column. */
-  readonly marks: readonly KeyChangeMark[]
+  /** The key's changes in column order, with at most one marker per column. */
+  readonly markers: readonly KeyChangeMarker[]
   /** The key's value at the read revision. Null if it did not exist then or the read failed. */
   readonly read: KeyValueView | null
 }
@@ -84,10 +84,10 @@ export interface KeyGenerationView {
   readonly compacted: number
 }
 
-export type KeyChangeMark =
+export type KeyChangeMarker =
   | ({ readonly kind: 'put'; readonly column: number } & KeyChangeView & KeyValueView)
   | ({ readonly kind: 'delete'; readonly column: number } & KeyChangeView)
-  /** Several changes that share a column, merged into one mark. */
+  /** Several changes that share a column, merged into one marker. */
   | {
       readonly kind: 'fold'
       readonly column: number

@@ -48,8 +48,8 @@ export const timelineTexts = {
   speedAxis: 'speed',
   notYet: 'not yet run',
   elected: (p: { member: string; term: number }) => `t${p.term} ${p.member} elected`,
-  marks: 'Timeline markers',
-  goToMark: (p: { label: string; time: string; more: number }) =>
+  markers: 'Timeline markers',
+  goToMarker: (p: { label: string; time: string; more: number }) =>
     p.more > 0 ? `Go to ${p.label}, ${p.time}, and ${p.more} more` : `Go to ${p.label}, ${p.time}`,
   broken: (p: { invariant: string }) => `violated: ${p.invariant}`,
   vote: (p: { term: number }) => `vote t${p.term}`,

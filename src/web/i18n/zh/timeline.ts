@@ -51,8 +51,8 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   speedAxis: '速度',
   notYet: '还没运行到',
   elected: (p) => `t${p.term} ${p.member} 当选`,
-  marks: '这次运行的标记',
-  goToMark: (p) =>
+  markers: '这次运行的标记',
+  goToMarker: (p) =>
     p.more > 0 ? `跳到 ${p.time}：${p.label}，另有 ${p.more} 处` : `跳到 ${p.time}：${p.label}`,
   broken: (p) => `没守住：${p.invariant}`,
   vote: (p) => `拉票 t${p.term}`,

@@ -10,14 +10,14 @@ import type { UserError } from '../../../model/recording/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
 import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
-import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
 import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
-import type { InsideOptions } from '../../scene/input.ts'
+import type { InsideOptions } from '../../renderer/input.ts'
 import type { PlanTopic } from '../../../model/protocol/view/plan.ts'
 
 /**
@@ -58,7 +58,7 @@ export interface RunState {
   readonly flights: ReadonlyMap<number, Flight>
   /** Contents of log entries, keyed by `${index}:${term}`. */
   readonly entries: LogEntryStore
-  readonly marks: readonly TimelineMark[]
+  readonly markers: readonly TimelineMarker[]
   /** The event log, oldest first. May include events after the displayed moment. */
   readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
@@ -76,8 +76,8 @@ export interface AbandonedRunBranch {
   readonly recording: Recording
   readonly userActions: readonly UndoPoint[]
   readonly seenTo: SimMicros
-  /** Timeline marks from the start of the run up to `seenTo`. */
-  readonly marks: readonly TimelineMark[]
+  /** Timeline markers from the start of the run up to `seenTo`. */
+  readonly markers: readonly TimelineMarker[]
 }
 
 export interface PlaybackFrame {

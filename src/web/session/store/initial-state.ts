@@ -32,7 +32,7 @@ export const EMPTY_RUN_STATE: RunState = {
   frames: [],
   flights: new Map(),
   entries: LogEntryStore.EMPTY,
-  marks: [],
+  markers: [],
   eventLog: [],
   segments: [],
   storage: [],

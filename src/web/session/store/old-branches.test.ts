@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { RunResetMessage } from '../../../model/protocol/messages.ts'
-import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
@@ -90,13 +90,20 @@ test('seeking keeps the branches, loading another run clears them, and reloading
   expect(updateAbandonedBranches(present, to(crashes(5), 'load'))).toBe(branches)
 })
 
-test('a branch keeps its marks up to the played time and can be found by its recording', () => {
-  const mark = (at: number): TimelineMark => ({ id: at, at, seq: 0, kind: 'elected', member: 'n1', term: 2 })
+test('a branch keeps its markers up to the played time and can be found by its recording', () => {
+  const marker = (at: number): TimelineMarker => ({
+    id: at,
+    at,
+    seq: 0,
+    kind: 'elected',
+    member: 'n1',
+    term: 2,
+  })
   const branches = updateAbandonedBranches(
-    run(crashes(), 20, { marks: [mark(2), mark(15), mark(25)] }),
+    run(crashes(), 20, { markers: [marker(2), marker(15), marker(25)] }),
     to(crashes(5)),
   )
-  expect(branches[0]?.marks.map(({ at }) => at)).toEqual([2, 15])
+  expect(branches[0]?.markers.map(({ at }) => at)).toEqual([2, 15])
   expect(findAbandonedBranch(branches, crashes())).toBe(branches[0])
   expect(findAbandonedBranch(branches, crashes(5))).toBeUndefined()
 })

@@ -13,12 +13,12 @@ export function updateAbandonedBranches(
   before: RunState,
   { reason, recording }: RunResetMessage,
 ): readonly AbandonedRunBranch[] {
-  const { branches, recording: left, userActions, seenTo, marks } = before
+  const { branches, recording: left, userActions, seenTo, markers } = before
   if (reason === 'load') return left !== null && isSame(left, recording) ? branches : []
   if (reason === 'seek' || left === null) return branches
   const all = [
     ...branches,
-    { recording: left, userActions, seenTo, marks: marks.filter(({ at }) => at <= seenTo) },
+    { recording: left, userActions, seenTo, markers: markers.filter(({ at }) => at <= seenTo) },
   ]
   return all
     .filter((branch) => !isContainedIn(branch, recording, Infinity))

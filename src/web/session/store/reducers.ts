@@ -53,7 +53,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
       ...reset.flights.map((flight) => [flight.id, flight] as const),
     ]),
     entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
-    marks: reset.marks,
+    markers: reset.markers,
     eventLog: reset.eventLog,
     segments: focusSegments(reset.segments, state.view),
     // The cutaway keeps its contents while it closes.
@@ -100,7 +100,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
     entries: state.run.entries
       .with(report.entries, isEntryShown(frames[0]?.world))
       .at(state.moment?.eventCount ?? Infinity),
-    marks: report.marks.length === 0 ? state.run.marks : [...state.run.marks, ...report.marks],
+    markers: report.markers.length === 0 ? state.run.markers : [...state.run.markers, ...report.markers],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
     segments: withSegments(state.run.segments, focusSegments(report.segments, state.view)),
     storage: withStorage(state.run, report.storage),

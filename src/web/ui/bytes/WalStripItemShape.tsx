@@ -6,7 +6,7 @@ import { isWalRecordGroup } from './bytes-texts.ts'
 import styles from './WalRecordStrip.module.css'
 import { truncateWalStripLabel, WAL_STRIP_LAYOUT } from './strip-geometry.ts'
 
-interface StripItemMarkProps {
+interface StripItemShapeProps {
   readonly item: WalStripItem
   /** DOM id of the strip, used as the prefix of its pattern ids and option ids. */
   readonly id: string
@@ -17,7 +17,7 @@ interface StripItemMarkProps {
 }
 
 /** Draws one WAL record, or a collapsed group of records, and its node in the CRC chain. */
-export function WalStripItemShape({ item, id, scale, emphasis, damaged, label }: StripItemMarkProps) {
+export function WalStripItemShape({ item, id, scale, emphasis, damaged, label }: StripItemShapeProps) {
   const x = item.offset * scale
   const width = Math.max(1, item.bytes * scale - 1)
   return (

@@ -3,7 +3,7 @@ import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../../scene/mark.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../renderer/mark.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 const MAX_REVISIONS = 4

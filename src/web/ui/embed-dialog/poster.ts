@@ -7,11 +7,11 @@ import { createCatalogTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { EntryLookup } from '../../../model/protocol/view/world.ts'
-import type { StageSize } from '../../scene/layout-constraints.ts'
-import type { CaptionHighlights } from '../../scene/highlights.ts'
-import type { Mark, ColorToken } from '../../scene/mark.ts'
-import { buildStillFrameScene } from '../../scene/still-scene.ts'
-import { marksToSvg, marksToSvgElements } from '../../scene/to-svg-string.ts'
+import type { StageSize } from '../../renderer/layout-constraints.ts'
+import type { CaptionHighlights } from '../../renderer/highlights.ts'
+import type { Mark, ColorToken } from '../../renderer/mark.ts'
+import { buildStillFrameDrawing } from '../../renderer/still-drawing.ts'
+import { marksToSvg, marksToSvgElements } from '../../renderer/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
@@ -69,7 +69,7 @@ export function drawStagePoster(
 ): PosterDrawing {
   const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
   const draw = (size: StageSize): readonly Mark[] =>
-    buildStillFrameScene(still, lang, {
+    buildStillFrameDrawing(still, lang, {
       size,
       detail,
       highlights,

@@ -1,6 +1,6 @@
 import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
 import type { RichTextPart } from '../../i18n/text-part.ts'
-import type { CaptionHighlights } from '../../scene/highlights.ts'
+import type { CaptionHighlights } from '../../renderer/highlights.ts'
 
 /** Combines a story step's highlight targets with the members and writes that its caption names. */
 export function buildHighlights(

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
-import { findHighlightedEntries, type CaptionHighlights } from '../../scene/highlights.ts'
+import { findHighlightedEntries, type CaptionHighlights } from '../../renderer/highlights.ts'
 import { buildHighlights } from './build-highlights.ts'
 import { getCurrentStoryCaption } from './current-caption.ts'
 

@@ -6,7 +6,7 @@ import { getPanelComponent } from './index.ts'
 
 const StoryFigure = lazyComponent(async () => (await import('./subject/StoryFigure.tsx')).StoryFigure)
 const FailoverTimePlot = lazyComponent(
-  async () => (await import('./guide/FailoverDistribution.tsx')).FailoverTimePlot,
+  async () => (await import('../new-cluster/FailoverDistribution.tsx')).FailoverTimePlot,
 )
 
 /** Renders a story's side view, loading its code on first use. */

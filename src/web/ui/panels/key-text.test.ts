@@ -22,7 +22,7 @@ test('a long key is truncated in the middle to fit', () => {
   expect(truncateMiddle('short', 8)).toBe('short')
 })
 
-test('large numbers in a mark are abbreviated, never cut off', () => {
+test('large numbers in a marker are abbreviated, never cut off', () => {
   const put = { column: 0, revision: 2, sub: 0, index: 1, term: 1, value: new Uint8Array(), valueBytes: 0 }
   const at = { create: 2, mod: 2, lease: '0' }
   const versions = [1, 9999, 12_345].map((version) =>

@@ -1,4 +1,4 @@
-import type { KeyChangeMark } from '../../../model/protocol/view/keys.ts'
+import type { KeyChangeMarker } from '../../../model/protocol/view/keys.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
 
 /**
@@ -88,11 +88,12 @@ function escapeByte(byte: number): string {
   return `\\x${byte.toString(16).padStart(2, '0')}`
 }
 
-/** Returns the short label of a mark on the key timeline: a put's version, or the number of grouped changes. */
-export function keyVersionLabel(mark: KeyChangeMark): string {
-  if (mark.kind === 'delete') return ''
-  if (mark.kind === 'put') return mark.version < 10_000 ? String(mark.version) : shortCount(mark.version)
-  const changes = mark.puts + mark.deletes
+/** Returns the short label of a marker on the key timeline: a put's version, or the number of grouped changes. */
+export function keyVersionLabel(marker: KeyChangeMarker): string {
+  if (marker.kind === 'delete') return ''
+  if (marker.kind === 'put')
+    return marker.version < 10_000 ? String(marker.version) : shortCount(marker.version)
+  const changes = marker.puts + marker.deletes
   return changes < 100 ? `×${changes}` : shortCount(changes)
 }
 

@@ -10,16 +10,20 @@ import {
 
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
-import { clamp } from '../../scene/geometry.ts'
-import { formatSequenceAsMermaid } from '../../scene/timeline/mermaid.ts'
-import { defaultSequenceScale, layoutSequence, MIN_TERM_PITCH } from '../../scene/timeline/sequence-frame.ts'
-import type { SequenceModel } from '../../scene/timeline/sequence-model.ts'
-import { buildSequenceScene } from '../../scene/timeline/sequence-scene.ts'
+import { clamp } from '../../renderer/geometry.ts'
+import { formatSequenceAsMermaid } from '../../renderer/timeline/mermaid.ts'
+import {
+  defaultSequenceScale,
+  layoutSequence,
+  MIN_TERM_PITCH,
+} from '../../renderer/timeline/sequence-frame.ts'
+import type { SequenceModel } from '../../renderer/timeline/sequence-model.ts'
+import { buildSequenceDrawing } from '../../renderer/timeline/sequence-drawing.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
-import { registerStageCapture, type CapturedScene } from '../stage/scene-capture.ts'
+import { registerStageCapture, type CapturedDrawing } from '../stage/drawing-capture.ts'
 import { SvgMarks } from '../stage/SvgMarks.tsx'
 import { animateSequence } from './animate-sequence.ts'
 import styles from './SequenceView.module.css'
@@ -67,7 +71,7 @@ export function SequenceDiagram({
   const camera = { scale: defaultSequenceScale(fullWidth) * zoom, from: pan?.from ?? null }
   const frame = layoutSequence(model, size, at, camera, t.lang)
   const marks =
-    size.width === 0 ? [] : buildSequenceScene(model, frame, { messages: [selected, hovered], stretch }, t)
+    size.width === 0 ? [] : buildSequenceDrawing(model, frame, { messages: [selected, hovered], stretch }, t)
 
   const panTo = (x: number): void => {
     session.pause()
@@ -93,10 +97,10 @@ export function SequenceDiagram({
     zoom: (factor) => move(0, factor),
     toMermaid: () => formatSequenceAsMermaid(model, stretch ?? frame, t),
   }))
-  const capture = useEffectEvent((): CapturedScene | null => {
+  const capture = useEffectEvent((): CapturedDrawing | null => {
     const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang)
-    const drawn = buildSequenceScene(model, now, { messages: [selected], stretch: null }, t)
-    const animate: CapturedScene['animate'] = (shown, frameSize, mustFit) =>
+    const drawn = buildSequenceDrawing(model, now, { messages: [selected], stretch: null }, t)
+    const animate: CapturedDrawing['animate'] = (shown, frameSize, mustFit) =>
       animateSequence(session, shown, frameSize, hasHeartbeats, t, mustFit)
     return ref.current && { marks: drawn, size, element: ref.current, animate }
   })

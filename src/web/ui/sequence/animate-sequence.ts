@@ -1,11 +1,11 @@
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import type { StageSize } from '../../scene/layout-constraints.ts'
-import type { Mark } from '../../scene/mark.ts'
-import { defaultSequenceScale, layoutSequence } from '../../scene/timeline/sequence-frame.ts'
-import { buildSequenceModel, type SequenceModel } from '../../scene/timeline/sequence-model.ts'
-import { buildSequenceScene } from '../../scene/timeline/sequence-scene.ts'
-import type { SequenceTexts } from '../../scene/timeline/sequence-text.ts'
+import type { StageSize } from '../../renderer/layout-constraints.ts'
+import type { Mark } from '../../renderer/mark.ts'
+import { defaultSequenceScale, layoutSequence } from '../../renderer/timeline/sequence-frame.ts'
+import { buildSequenceModel, type SequenceModel } from '../../renderer/timeline/sequence-model.ts'
+import { buildSequenceDrawing } from '../../renderer/timeline/sequence-drawing.ts'
+import type { SequenceTexts } from '../../renderer/timeline/sequence-text.ts'
 import type { Session } from '../../session/session.ts'
 
 /** How much simulated time is loaded at once, in microseconds. */
@@ -30,12 +30,12 @@ export function animateSequence(
       const until = posAtEndOfInstant(Math.ceil(Math.min(stretch.to, at + BATCH)))
       const response = await session.queryPanel({ about: 'sequence', since: 0, hasHeartbeats }, until)
       if (!response.ok) throw new Error(response.error.why)
-      const { marks } = session.store.getState().run
-      model = buildSequenceModel(response.value.view.sequence, marks, session.recording().config, t)
+      const { markers } = session.store.getState().run
+      model = buildSequenceModel(response.value.view.sequence, markers, session.recording().config, t)
     }
     const fitted = layoutSequence(model, size, at, camera, t.lang, stretch)
     const fits = stretch.to - stretch.from <= BATCH && fitted.scale >= camera.scale * 0.6
     const frame = fits || mustFit ? fitted : layoutSequence(model, size, at, camera, t.lang)
-    return buildSequenceScene(model, frame, { messages: [], stretch: null }, t)
+    return buildSequenceDrawing(model, frame, { messages: [], stretch: null }, t)
   }
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 
 import { useT, useTexts } from '../../i18n/use-t.ts'
-import type { SequenceTexts } from '../../scene/timeline/sequence-text.ts'
+import type { SequenceTexts } from '../../renderer/timeline/sequence-text.ts'
 import { sequenceTexts } from '../../i18n/sequence-texts.ts'
 
 export function useSequenceTexts(): SequenceTexts {

@@ -9,10 +9,10 @@ import {
 
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
-import { clamp, distance, type Point } from '../../scene/geometry.ts'
-import type { SequenceFrame } from '../../scene/timeline/sequence-frame.ts'
-import type { SequenceModel } from '../../scene/timeline/sequence-model.ts'
-import { hitTestSequence, listSequenceArrows } from '../../scene/timeline/sequence-scene.ts'
+import { clamp, distance, type Point } from '../../renderer/geometry.ts'
+import type { SequenceFrame } from '../../renderer/timeline/sequence-frame.ts'
+import type { SequenceModel } from '../../renderer/timeline/sequence-model.ts'
+import { hitTestSequence, listSequenceArrows } from '../../renderer/timeline/sequence-drawing.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { toLocalPoint } from '../kit/local-point.ts'
 

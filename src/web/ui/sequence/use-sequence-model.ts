@@ -7,7 +7,7 @@ import {
   buildSequenceModel,
   mergeSequenceData,
   type SequenceModel,
-} from '../../scene/timeline/sequence-model.ts'
+} from '../../renderer/timeline/sequence-model.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 
 /** How far beyond the playhead messages are loaded, in simulated microseconds. More are loaded when half is left. */
@@ -52,9 +52,9 @@ export function useSequenceModel(hasHeartbeats: boolean): SequenceModel | null {
       unsubscribe()
     }
   }, [session, hasHeartbeats])
-  const [marks, config] = useApp(({ run }) => [run.marks, run.recording?.config] as const)
+  const [markers, config] = useApp(({ run }) => [run.markers, run.recording?.config] as const)
   return useMemo(
-    () => (data === null || config === undefined ? null : buildSequenceModel(data, marks, config, t)),
-    [data, marks, config, t],
+    () => (data === null || config === undefined ? null : buildSequenceModel(data, markers, config, t)),
+    [data, markers, config, t],
   )
 }

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { StageOptions } from '../../scene/input.ts'
-import { buildStageScene, type LayoutTween } from '../../scene/stage-scene.ts'
+import type { StageOptions } from '../../renderer/input.ts'
+import { buildStageDrawing, type LayoutTween } from '../../renderer/stage-drawing.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { getCssZoom } from '../kit/local-point.ts'
 import { startFrameLoop } from './frame-loop.ts'
@@ -20,7 +20,7 @@ import styles from './Stage.module.css'
 import { usePaintThread } from './use-paint-thread.ts'
 
 /**
- * Drives playback, and paints the scene on a canvas while it runs. After a moment, a worker takes over on a second
+ * Drives playback, and paints the drawing on a canvas while it runs. After a moment, a worker takes over on a second
  * canvas. Both are hidden from screen readers, because the stage's buttons have the same information.
  */
 export function AnimationCanvas({
@@ -73,7 +73,7 @@ export function AnimationCanvas({
       nowMs < nextPaintMs.current ? null : currentStageMoment(session),
     ]
     if (ctx === null || moment === null) return false
-    const { marks, isBusy } = buildStageScene(options, moment, t, tween)
+    const { marks, isBusy } = buildStageDrawing(options, moment, t, tween)
     nextPaintMs.current = isBusy ? -Infinity : nowMs + IDLE_REPAINT_MS
     paintCanvas(ctx, marks, size, ratio, palette.current.use)
     return false

@@ -10,7 +10,7 @@ import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import styles from './ClientForm.module.css'
-import { formatCommand, formatRequestState } from '../../scene/request-text.ts'
+import { formatCommand, formatRequestState } from '../../renderer/request-text.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3

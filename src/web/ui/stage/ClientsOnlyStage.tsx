@@ -2,7 +2,7 @@ import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'
-import { formatCommand, formatRequestState } from '../../scene/request-text.ts'
+import { formatCommand, formatRequestState } from '../../renderer/request-text.ts'
 
 /**
  * Replaces the stage while it would give away the answer to a question, and shows only the clients' requests and

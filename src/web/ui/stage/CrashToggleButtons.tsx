@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
-import { boxAround, clampBoxToStage } from '../../scene/geometry.ts'
-import type { StageLayout } from '../../scene/layout.ts'
+import { boxAround, clampBoxToStage } from '../../renderer/geometry.ts'
+import type { StageLayout } from '../../renderer/layout.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import styles from './Stage.module.css'
 

@@ -4,7 +4,7 @@ import { useLayoutEffect, useState, type ReactNode } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { World } from '../../../model/protocol/view/world.ts'
-import { estimateTextWidth } from '../../scene/text-width.ts'
+import { estimateTextWidth } from '../../renderer/text-width.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
@@ -12,12 +12,12 @@ import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
 import { sendSimInputs } from './use-tool.ts'
-import { boxCenter, inflateBox } from '../../scene/geometry.ts'
-import type { StageLayout } from '../../scene/layout.ts'
-import type { DrawnItem } from '../../scene/mark.ts'
-import { outerRimPoint } from '../../scene/place-box.ts'
-import { placeBoxCached } from '../../scene/placement.ts'
-import { findTargetBox, type SelectableStageItem } from '../../scene/selection.ts'
+import { boxCenter, inflateBox } from '../../renderer/geometry.ts'
+import type { StageLayout } from '../../renderer/layout.ts'
+import type { DrawnItem } from '../../renderer/mark.ts'
+import { outerRimPoint } from '../../renderer/place-box.ts'
+import { placeBoxCached } from '../../renderer/placement.ts'
+import { findTargetBox, type SelectableStageItem } from '../../renderer/selection.ts'
 import { Menu, MenuItem } from '../kit/Menu.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
 
@@ -27,8 +27,8 @@ const TOOLBAR_HEIGHT = 46
 /** The number of actions that get a button, plus a member's State where there is room. The rest are in a menu. */
 const MAX_BUTTONS = 4
 
-const MessageCard = lazyComponent(async () => (await import('../inspector/MessageCard.tsx')).MessageCard)
-const MemberCard = lazyComponent(async () => (await import('../inspector/MemberCard.tsx')).MemberCard)
+const MessageCard = lazyComponent(async () => (await import('../selection-card/MessageCard.tsx')).MessageCard)
+const MemberCard = lazyComponent(async () => (await import('../selection-card/MemberCard.tsx')).MemberCard)
 
 interface ToolbarProps {
   readonly world: World

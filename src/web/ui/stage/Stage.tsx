@@ -14,8 +14,8 @@ import { getStoryMode } from '../../session/machines/story-state.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
-import { clamp } from '../../scene/geometry.ts'
-import type { StageSize } from '../../scene/layout-constraints.ts'
+import { clamp } from '../../renderer/geometry.ts'
+import type { StageSize } from '../../renderer/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
 import { useCaptionHighlights } from '../kit/use-highlights.ts'
@@ -24,7 +24,7 @@ import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { LazySelectionToolbar } from './lazy-controls.ts'
 import { CrashToggleButtons } from './CrashToggleButtons.tsx'
-import { registerStageCapture } from './scene-capture.ts'
+import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
 import { InFlightMessageButtons, StageHitTargets } from './StageHitTargets.tsx'
@@ -32,18 +32,18 @@ import { StageControls } from './StageControls.tsx'
 import { useReservedBoxes } from './use-stage-controls.ts'
 import { useStageShortcuts } from './use-stage-shortcuts.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
-import type { StageOptions } from '../../scene/input.ts'
-import { listDrawnItems } from '../../scene/mark.ts'
-import { layoutSeating, seatMembers } from '../../scene/seating.ts'
-import { hitTestStage, type SelectableStageItem } from '../../scene/selection.ts'
-import { buildStageScene } from '../../scene/stage-scene.ts'
+import type { StageOptions } from '../../renderer/input.ts'
+import { listDrawnItems } from '../../renderer/mark.ts'
+import { layoutSeating, seatMembers } from '../../renderer/seating.ts'
+import { hitTestStage, type SelectableStageItem } from '../../renderer/selection.ts'
+import { buildStageDrawing } from '../../renderer/stage-drawing.ts'
 import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { InsideControls } from './InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside-selection.ts'
-import { minInsideHeight } from '../../scene/inside/cutaway.ts'
+import { minInsideHeight } from '../../renderer/inside/cutaway.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -89,7 +89,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (
-            <StageScene
+            <StageDrawing
               world={world}
               size={size}
               isHalf={isHalf}
@@ -104,7 +104,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
 }
 
-function StageScene({
+function StageDrawing({
   world,
   size,
   isHalf,
@@ -141,7 +141,7 @@ function StageScene({
   const section = useRef<HTMLElement>(null)
   const buildMarks = () => {
     const moment = currentStageMoment(session)
-    return moment === null ? [] : buildStageScene(options, moment, pictureTexts, tween).marks
+    return moment === null ? [] : buildStageDrawing(options, moment, pictureTexts, tween).marks
   }
   const capture = useEffectEvent(
     () => section.current && { marks: buildMarks(), size, element: section.current },
@@ -161,7 +161,7 @@ function StageScene({
     const still = { ...options, isStill: true }
     return moment === null
       ? []
-      : listDrawnItems(buildStageScene(still, { ...moment, world }, pictureTexts).marks)
+      : listDrawnItems(buildStageDrawing(still, { ...moment, world }, pictureTexts).marks)
   }, [session, options, world, pictureTexts])
   return (
     <section

@@ -1,9 +1,9 @@
 import { useMemo, useSyncExternalStore, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { StageOptions } from '../../scene/input.ts'
-import { listDrawnItems, type DrawnItem } from '../../scene/mark.ts'
-import { buildStageScene, type LayoutTween } from '../../scene/stage-scene.ts'
+import type { StageOptions } from '../../renderer/input.ts'
+import { listDrawnItems, type DrawnItem } from '../../renderer/mark.ts'
+import { buildStageDrawing, type LayoutTween } from '../../renderer/stage-drawing.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { AnimationCanvas } from './AnimationCanvas.tsx'
@@ -12,7 +12,7 @@ import styles from './Stage.module.css'
 import { SvgMarks } from './SvgMarks.tsx'
 
 /**
- * Paints the scene: on a canvas during playback, and as SVG while it stands still, where text stays sharp at any zoom.
+ * Paints the drawing: on a canvas during playback, and as SVG while it stands still, where text stays sharp at any zoom.
  * `children` gets the items of the still picture, or null during playback.
  */
 export function StagePicture({
@@ -32,7 +32,7 @@ export function StagePicture({
   )
   const marks = useMemo(() => {
     const moment = stillAt === null || version.length === 0 ? null : currentStageMoment(session)
-    return moment === null ? null : buildStageScene(options, moment, t, tween).marks
+    return moment === null ? null : buildStageDrawing(options, moment, t, tween).marks
   }, [session, stillAt, version, options, t, tween])
   const items = useMemo(() => (marks === null ? null : listDrawnItems(marks)), [marks])
   return (

@@ -1,11 +1,11 @@
 import { memo } from 'react'
 
-import { isSameMark, type Mark, type ColorToken } from '../../scene/mark.ts'
+import { isSameMark, type Mark, type ColorToken } from '../../renderer/mark.ts'
 
 const MONO = { fontFamily: 'var(--mono)' }
 const HALO = { paintOrder: 'stroke' } as const
 
-/** Renders scene marks as SVG elements. Re-renders only when the array's identity changes. */
+/** Renders marks as SVG elements. Re-renders only when the array's identity changes. */
 export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
   return marks.map((mark) => <MarkShape key={mark.id} mark={mark} />)
 })

@@ -1,5 +1,5 @@
-import type { Mark, ShapeMark, TextMark, ColorToken } from '../../scene/mark.ts'
-import type { StageSize } from '../../scene/layout-constraints.ts'
+import type { Mark, ShapeMark, TextMark, ColorToken } from '../../renderer/mark.ts'
+import type { StageSize } from '../../renderer/layout-constraints.ts'
 import type { SerializedPalette } from './painter/messages.ts'
 
 /**

@@ -1,7 +1,7 @@
-import type { ColorToken } from '../../scene/mark.ts'
-import { marksToSvg } from '../../scene/to-svg-string.ts'
+import type { ColorToken } from '../../renderer/mark.ts'
+import { marksToSvg } from '../../renderer/to-svg-string.ts'
 import { readCanvasPalette } from './paint-canvas.ts'
-import { captureStageScene } from './scene-capture.ts'
+import { captureStageDrawing } from './drawing-capture.ts'
 
 /** Returns a function that resolves color tokens to `#rrggbb`, because not all SVG viewers support oklch. */
 export function createHexColorResolver(element: Element): (token: ColorToken) => string {
@@ -32,12 +32,12 @@ export function installPrintRenderer(): () => void {
   sheet.style.cssText = 'position:absolute;inset:0;z-index:9'
   let { theme } = root.dataset
   const draw = (): void => {
-    const scene = captureStageScene()
-    if (scene === null) return
+    const drawing = captureStageDrawing()
+    if (drawing === null) return
     theme = root.dataset.theme
     root.dataset.theme = 'light'
-    scene.element.append(sheet)
-    sheet.innerHTML = marksToSvg(scene.marks, scene.size, createHexColorResolver(sheet), { minify: true })
+    drawing.element.append(sheet)
+    sheet.innerHTML = marksToSvg(drawing.marks, drawing.size, createHexColorResolver(sheet), { minify: true })
     for (const side of ['width', 'height']) sheet.firstElementChild?.setAttribute(side, '100%')
   }
   const clear = (): void => {

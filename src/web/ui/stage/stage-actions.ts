@@ -5,7 +5,7 @@ import type { MemberView, World } from '../../../model/protocol/view/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { isNetworkLinkUp } from '../../../model/protocol/view/reachability.ts'
-import type { SelectableStageItem } from '../../scene/selection.ts'
+import type { SelectableStageItem } from '../../renderer/selection.ts'
 import {
   createLinkCutFaults,
   createSlowDiskFault,

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
-import type { Box } from '../../scene/geometry.ts'
+import type { Box } from '../../renderer/geometry.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import {
@@ -79,7 +79,7 @@ export function useStageControls() {
 }
 
 /**
- * Returns the boxes, in stage pixels, that floating controls cover and the scene must avoid. They match
+ * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
  * `StageControls.module.css`.
  */
 export function useReservedBoxes({

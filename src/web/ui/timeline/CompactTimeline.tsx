@@ -6,8 +6,8 @@ import { useT } from '../../i18n/use-t.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
-import { timelineOverviewLengthMs } from '../../scene/timeline/axis.ts'
-import { buildTimelineLaneSpans } from '../../scene/timeline/lanes.ts'
+import { timelineOverviewLengthMs } from '../../renderer/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../renderer/timeline/lanes.ts'
 import controls from '../kit/controls.module.css'
 import { termLineCssColor } from '../kit/term-colors.ts'
 import { useElementSize } from '../kit/use-size.ts'
@@ -46,7 +46,7 @@ export function CompactTimeline() {
   )
 }
 
-/** Warns that a safety rule is disabled, which the full timeline shows as a mark. */
+/** Warns that a safety rule is disabled, which the full timeline shows as a marker. */
 function DisabledRulesWarning() {
   const t = useT()
   const config = useApp(({ run }) => run.recording?.config ?? null)
@@ -97,7 +97,7 @@ function Track({ width }: { readonly width: number }) {
   const slider = useRef<HTMLDivElement>(null)
   const head = useRef<HTMLDivElement>(null)
   const cover = useRef<HTMLDivElement>(null)
-  const marks = useThrottledSelector(({ run }) => run.marks, 200)
+  const markers = useThrottledSelector(({ run }) => run.markers, 200)
   const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
   // During a story question, the rest of the run is hidden and a label after the playhead says so.
   const trackWidth = isHidden ? Math.max(width / 2, width - HIDDEN_LABEL_WIDTH) : width
@@ -115,10 +115,10 @@ function Track({ width }: { readonly width: number }) {
       if (wanted !== total) setTotal(wanted)
     },
   )
-  const leaders = buildTimelineLaneSpans(marks, Math.min(knownTo, session.atViewMs(total))).filter(
+  const leaders = buildTimelineLaneSpans(markers, Math.min(knownTo, session.atViewMs(total))).filter(
     ({ role }) => role === 'leader',
   )
-  const acts = marks.filter((mark) => mark.kind === 'action')
+  const acts = markers.filter((marker) => marker.kind === 'action')
   return (
     <div className={styles.scrubArea} {...scrub}>
       <svg width={width} height={2 * MIDDLE} aria-hidden="true">

@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3'
 import { useMemo, useRef, useState } from 'react'
 
 import { useApp, useSession } from '../../session/session-context.tsx'
-import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import {
@@ -10,13 +10,13 @@ import {
   timelineDetailAnchorMs,
   timelineDetailStartMs,
   timelineOverviewLengthMs,
-} from '../../scene/timeline/axis.ts'
-import { layoutTimeline, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
+} from '../../renderer/timeline/axis.ts'
+import { layoutTimeline, type TimelineLayout } from '../../renderer/timeline/timeline-layout.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
 import { AbandonedBranchLanes } from './branches/AbandonedBranchLanes.tsx'
 import { TimelineDetail } from './TimelineDetail.tsx'
-import { TimelineMarkButtons, TimelineMarkRow } from './MarkRow.tsx'
+import { TimelineMarkerButtons, TimelineMarkerRow } from './MarkerRow.tsx'
 import { UnplayedTimelineCover } from './UnplayedTimelineCover.tsx'
 import { TimelineOverview } from './TimelineOverview.tsx'
 import { PlayheadLine } from './PlayheadLine.tsx'
@@ -44,8 +44,8 @@ export function Timeline() {
   )
 }
 
-/** Returns a mark at time 0 for the safety rules that are disabled for the whole run, if any. */
-function rulesOffMark(config: ClusterConfig | null): readonly TimelineMark[] {
+/** Returns a marker at time 0 for the safety rules that are disabled for the whole run, if any. */
+function rulesOffMarker(config: ClusterConfig | null): readonly TimelineMarker[] {
   const rules = config === null ? [] : getDisabledSafetyRules(config)
   return rules.length === 0 ? [] : [{ id: -1, at: 0, seq: 0, kind: 'rules-off', rules }]
 }
@@ -78,9 +78,9 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
   const veil = useRef<HTMLDivElement>(null)
   const frame = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLDivElement>(null)
-  const happened = useThrottledSelector(({ run }) => run.marks, 200)
+  const happened = useThrottledSelector(({ run }) => run.markers, 200)
   const config = useApp(({ run }) => run.recording?.config ?? null)
-  const marks = useMemo(() => [...rulesOffMark(config), ...happened], [config, happened])
+  const markers = useMemo(() => [...rulesOffMarker(config), ...happened], [config, happened])
   const segments = useThrottledSelector(({ run }) => run.segments, 1000)
   const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
   const x = useMemo(() => scaleLinear([0, total], [x0, x0 + inner]), [total, x0, inner])
@@ -147,7 +147,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
         <TimelineOverview
           layout={layout}
           members={members}
-          marks={marks}
+          markers={markers}
           time={time}
           x={x}
           knownTo={knownTo}
@@ -166,9 +166,9 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
         className={styles.veil}
         style={{ width: VEIL_PX, height: layout.lanes.top + laneHeight(layout) }}
       />
-      <PlayheadLine ref={cursor} top={layout.marks.top} bottom={layout.lanes.top + laneHeight(layout)} />
+      <PlayheadLine ref={cursor} top={layout.markers.top} bottom={layout.lanes.top + laneHeight(layout)} />
       <svg className={styles.drawing} width={width} height={height} aria-hidden="true">
-        <TimelineMarkRow layout={layout} marks={marks} x={x} />
+        <TimelineMarkerRow layout={layout} markers={markers} x={x} />
       </svg>
       {layout.detail !== null && (
         <div
@@ -183,7 +183,7 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
           detail={layout.detail}
           members={members}
           clients={clients}
-          marks={marks}
+          markers={markers}
           time={time}
           anchor={anchor}
           x0={x0}
@@ -193,8 +193,8 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
       )}
       <div className={styles.scrubArea} {...scrub}>
         <TimeSlider slider={slider} className={styles.slider} onKeyDown={onKeyDown} />
-        {/* A narrow timeline has no mark buttons, because each touch target would cover too much of it. */}
-        {layout.left >= 40 && <TimelineMarkButtons layout={layout} marks={marks} x={x} />}
+        {/* A narrow timeline has no marker buttons, because each touch target would cover too much of it. */}
+        {layout.left >= 40 && <TimelineMarkerButtons layout={layout} markers={markers} x={x} />}
       </div>
       {layout.branches !== null && <AbandonedBranchLanes layout={layout} x={x} />}
     </>

@@ -3,21 +3,25 @@ import { memo, useMemo, useRef, type RefObject } from 'react'
 import { clientDisplayName } from '../../i18n/format.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
 import type { Flight } from '../../../model/protocol/view/world.ts'
 import {
   TIMELINE_DETAIL_LENGTH_MS,
   timelineDetailPlayheadFractions,
   timelineDetailStartMs,
   type PlaybackTimeScale,
-} from '../../scene/timeline/axis.ts'
+} from '../../renderer/timeline/axis.ts'
 import {
   buildTimelineLaneSpans,
   partitionSeparates,
   buildPartitionSpans,
-} from '../../scene/timeline/lanes.ts'
-import { buildSpaceTimeDiagram, crossPath, type MergedFlightPath } from '../../scene/timeline/space-time.ts'
-import { laneCenterY, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
+} from '../../renderer/timeline/lanes.ts'
+import {
+  buildSpaceTimeDiagram,
+  crossPath,
+  type MergedFlightPath,
+} from '../../renderer/timeline/space-time.ts'
+import { laneCenterY, type TimelineLayout } from '../../renderer/timeline/timeline-layout.ts'
 import { termLineCssColor } from '../kit/term-colors.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
 import { TimelineLaneBar } from './TimelineLaneBar.tsx'
@@ -34,7 +38,7 @@ interface DetailProps {
   readonly detail: NonNullable<TimelineLayout['detail']>
   readonly members: readonly string[]
   readonly clients: readonly string[]
-  readonly marks: readonly TimelineMark[]
+  readonly markers: readonly TimelineMarker[]
   readonly time: PlaybackTimeScale
   /** Viewer time in ms at which the content's layout starts. The strip slides the content from there. */
   readonly anchor: number
@@ -140,7 +144,7 @@ const Content = memo(function Content({
   detail,
   members,
   clients,
-  marks,
+  markers,
   time,
   anchor,
   inner,
@@ -190,7 +194,7 @@ const Content = memo(function Content({
           <StaticContent
             detail={detail}
             members={members}
-            marks={marks}
+            markers={markers}
             time={time}
             anchor={anchor}
             inner={inner}
@@ -231,16 +235,16 @@ const Content = memo(function Content({
   }
 })
 
-type StaticContentProps = Pick<DetailProps, 'detail' | 'members' | 'marks' | 'time' | 'anchor' | 'inner'>
+type StaticContentProps = Pick<DetailProps, 'detail' | 'members' | 'markers' | 'time' | 'anchor' | 'inner'>
 
 /** Draws the parts of the strip that do not depend on messages: partitions, lanes and ticks. */
-const StaticContent = memo(function StaticContent({ detail, members, marks, ...axis }: StaticContentProps) {
+const StaticContent = memo(function StaticContent({ detail, members, markers, ...axis }: StaticContentProps) {
   const { fromAt, toAt, x, width } = contentAxis(axis)
   const lanes = detail.lanes
-  const spans = buildTimelineLaneSpans(marks, toAt).filter((span) => span.to > fromAt)
+  const spans = buildTimelineLaneSpans(markers, toAt).filter((span) => span.to > fromAt)
   return (
     <>
-      {buildPartitionSpans(marks, toAt)
+      {buildPartitionSpans(markers, toAt)
         .filter((partition) => partition.to > fromAt)
         .map((partition, i) =>
           members

@@ -1,4 +1,4 @@
-import type { TimelineLaneSpan } from '../../scene/timeline/lanes.ts'
+import type { TimelineLaneSpan } from '../../renderer/timeline/lanes.ts'
 import { termFillCssColor, termLineCssColor } from '../kit/term-colors.ts'
 
 interface BarProps {

@@ -1,13 +1,13 @@
 import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import type { TimelineMark } from '../../../model/protocol/view/timeline-mark.ts'
-import type { TimelineOverviewScale, PlaybackTimeScale } from '../../scene/timeline/axis.ts'
-import { buildTimelineLaneSpans } from '../../scene/timeline/lanes.ts'
-import { timelineCommitTicks } from '../../scene/timeline/marks.ts'
-import { speedCurvePaths } from '../../scene/timeline/pacing-line.ts'
-import { laneCenterY, type TimelineLayout } from '../../scene/timeline/timeline-layout.ts'
-import { buildTimeAxisTicks } from '../../scene/timeline/ticks.ts'
+import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
+import type { TimelineOverviewScale, PlaybackTimeScale } from '../../renderer/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../renderer/timeline/lanes.ts'
+import { timelineCommitTicks } from '../../renderer/timeline/markers.ts'
+import { speedCurvePaths } from '../../renderer/timeline/pacing-line.ts'
+import { laneCenterY, type TimelineLayout } from '../../renderer/timeline/timeline-layout.ts'
+import { buildTimeAxisTicks } from '../../renderer/timeline/ticks.ts'
 import { TimelineLaneBar } from './TimelineLaneBar.tsx'
 import styles from './Timeline.module.css'
 import { hideWhenClippedProps } from './unclipped-labels.ts'
@@ -15,7 +15,7 @@ import { hideWhenClippedProps } from './unclipped-labels.ts'
 interface OverviewProps {
   readonly layout: TimelineLayout
   readonly members: readonly string[]
-  readonly marks: readonly TimelineMark[]
+  readonly markers: readonly TimelineMarker[]
   readonly time: PlaybackTimeScale
   readonly x: TimelineOverviewScale
   /** The latest simulated time that is known, whether simulated in the current window or played earlier. */
@@ -26,7 +26,7 @@ interface OverviewProps {
 export const TimelineOverview = memo(function TimelineOverview({
   layout,
   members,
-  marks,
+  markers,
   time,
   x: scale,
   knownTo,
@@ -63,7 +63,7 @@ export const TimelineOverview = memo(function TimelineOverview({
           </text>
         ))}
       <g>
-        {buildTimelineLaneSpans(marks, end).map((span, i) => (
+        {buildTimelineLaneSpans(markers, end).map((span, i) => (
           <TimelineLaneBar
             key={i}
             x1={x(span.from)}
@@ -74,7 +74,7 @@ export const TimelineOverview = memo(function TimelineOverview({
             collapsed={lanes.collapsed}
           />
         ))}
-        {timelineCommitTicks(marks, x, 7).map((notch, i) => (
+        {timelineCommitTicks(markers, x, 7).map((notch, i) => (
           <path
             key={i}
             className={styles.notch}

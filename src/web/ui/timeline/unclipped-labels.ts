@@ -1,7 +1,7 @@
 import { useLayoutEffect, type RefObject } from 'react'
 
 import { useSession } from '../../session/session-context.tsx'
-import { estimateTextWidth } from '../../scene/text-width.ts'
+import { estimateTextWidth } from '../../renderer/text-width.ts'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 
 /**

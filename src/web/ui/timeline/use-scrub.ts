@@ -35,7 +35,7 @@ export function useTimelineScrub(
 ): ScrubHandlers {
   const session = useSession()
   const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
-  /** The x coordinate of a pointer press on a mark, which becomes either a click or a drag. Null otherwise. */
+  /** The x coordinate of a pointer press on a marker, which becomes either a click or a drag. Null otherwise. */
   const pressed = useRef<number | null>(null)
   const lockedNow = (): boolean => {
     const lock = session.store.getState().view.embed?.lock

@@ -9,7 +9,7 @@ import { pickTourStep, type TourClusterState, type TourStep, type TourStepId } f
 function buildTourClusterState({ run, moment }: AppState, frame?: PlaybackFrame): TourClusterState | null {
   const { world, pos } = frame ?? moment ?? {}
   if (world === undefined || pos === undefined) return null
-  const elected = run.marks.findLast(({ kind, at }) => kind === 'elected' && at <= pos.at)?.at ?? 0
+  const elected = run.markers.findLast(({ kind, at }) => kind === 'elected' && at <= pos.at)?.at ?? 0
   const crash = run.recording?.inputs.findLast((one) => one.input.kind === 'crash' && one.pos.at < elected)
   const entryAt: EntryLookup = (index, term) => run.entries.get(entryIndexTermKey(index, term))
   const failoverMicros = crash === undefined ? null : elected - crash.pos.at

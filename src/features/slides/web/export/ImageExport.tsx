@@ -7,7 +7,7 @@ import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { Session } from '../../../../web/session/session.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/download-blob.ts'
-import { captureStageScene } from '../../../../web/ui/stage/scene-capture.ts'
+import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
 import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
@@ -40,7 +40,7 @@ export function ImageExport({
         ? shown.to
         : picked?.from === shown.from && picked.to === shown.to
           ? picked.at
-          : suggestMoment(session.store.getState().run.marks, shown)
+          : suggestMoment(session.store.getState().run.markers, shown)
   const { still, isCurrent } = useStill(isSequence ? (shown?.from ?? null) : null, at)
   const save = (blob: Blob | null, extension: string): void => {
     const name = `${still?.stem}.${extension}`
@@ -141,10 +141,10 @@ function useStill(from: number | null, at: number | null): { still: Still | null
     const draw = async (): Promise<Still | null> => {
       const { view } = page.store.getState()
       if (at === null) {
-        const scene = captureStageScene()
+        const drawing = captureStageDrawing()
         return (
-          scene && {
-            slide: composeSlide(scene, readCaption(page, lang)),
+          drawing && {
+            slide: composeSlide(drawing, readCaption(page, lang)),
             stem: formatFileStem(view, page.playhead()),
           }
         )
@@ -154,7 +154,7 @@ function useStill(from: number | null, at: number | null): { still: Still | null
       const picture =
         from === null
           ? undefined
-          : await captureStageScene()?.animate?.({ from, to: at }, PICTURE_SIZE, true)(at)
+          : await captureStageDrawing()?.animate?.({ from, to: at }, PICTURE_SIZE, true)(at)
       const slide = await drawSlide(page, session, at, lang, picture)
       return { slide, stem: from === null ? formatFileStem(view, at) : formatFileStem(view, from, at) }
     }

@@ -1,6 +1,6 @@
 import type { SimMicros } from '../../../../model/position.ts'
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
-import type { TimelineMark } from '../../../../model/protocol/view/timeline-mark.ts'
+import type { TimelineMarker } from '../../../../model/protocol/view/timeline-marker.ts'
 import type { AppState } from '../../../../web/session/store/app-state.ts'
 
 export type StretchPreset = 'selected' | 'election' | 'action' | 'all'
@@ -13,13 +13,13 @@ export function suggestStretches(
   { run, view }: Pick<AppState, 'run' | 'view'>,
   now: SimMicros,
 ): readonly (TimeStretch & { readonly preset: StretchPreset })[] {
-  const marks = run.marks.filter(({ at }) => at <= now)
+  const markers = run.markers.filter(({ at }) => at <= now)
   const end = Math.max(now, run.seenTo)
   // One action may be several inputs, as with Show me.
   const actedAt = run.userActions
     .map(({ inputs }) => run.recording?.inputs[inputs]?.pos.at ?? Infinity)
     .findLast((at) => at <= now)
-  const election = findLastElection(marks)
+  const election = findLastElection(markers)
   const recent = [
     ...(election === null ? [] : [{ preset: 'election', ...election } as const]),
     ...(actedAt === undefined ? [] : [{ preset: 'action', from: actedAt - LEAD_IN, to: now } as const]),
@@ -34,16 +34,16 @@ export function suggestStretches(
 }
 
 /** Returns the stretch from just before the old leader's crash, or else the winner's timeout, until the winner's first appends have arrived. */
-function findLastElection(marks: readonly TimelineMark[]): TimeStretch | null {
-  const won = marks.findLast((mark) => mark.kind === 'elected')
+function findLastElection(markers: readonly TimelineMarker[]): TimeStretch | null {
+  const won = markers.findLast((marker) => marker.kind === 'elected')
   if (won === undefined) return null
-  const lane = marks
-    .filter((mark) => mark.kind === 'lane')
+  const lane = markers
+    .filter((marker) => marker.kind === 'lane')
     .filter(({ member, at }) => member === won.member && at <= won.at)
   const began = lane[lane.findLastIndex(({ role }) => role === 'follower') + 1] ?? won
-  const old = marks.filter((mark) => mark.kind === 'elected').at(-2)
-  const ended = marks
-    .filter((mark) => mark.kind === 'lane')
+  const old = markers.filter((marker) => marker.kind === 'elected').at(-2)
+  const ended = markers
+    .filter((marker) => marker.kind === 'lane')
     .find(
       ({ member, at, role, status }) =>
         member === old?.member && at > old.at && (role !== 'leader' || status === 'down'),
@@ -56,12 +56,14 @@ function findLastElection(marks: readonly TimelineMark[]): TimeStretch | null {
 const VOTE_REQUEST_SHARE = 0.3
 
 /** Returns the moment of a stretch to show in an image: while the votes of its last election are requested, or else its end. */
-export function suggestMoment(marks: readonly TimelineMark[], { from, to }: TimeStretch): SimMicros {
-  const won = marks.filter((mark) => mark.kind === 'elected').findLast(({ at }) => from <= at && at <= to)
+export function suggestMoment(markers: readonly TimelineMarker[], { from, to }: TimeStretch): SimMicros {
+  const won = markers
+    .filter((marker) => marker.kind === 'elected')
+    .findLast(({ at }) => from <= at && at <= to)
   if (won === undefined) return to
   const began =
-    marks
-      .filter((mark) => mark.kind === 'lane')
+    markers
+      .filter((marker) => marker.kind === 'lane')
       .findLast(({ member, role, at }) => member === won.member && role === 'candidate' && at <= won.at) ??
     won
   return Math.max(from, Math.round(began.at + (won.at - began.at) * VOTE_REQUEST_SHARE))

@@ -4,12 +4,12 @@ import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
 import { formatDisabledRules } from '../../../../web/i18n/captions/disabled-rules.ts'
 import { createCatalogTranslator, getTranslator } from '../../../../web/i18n/translator.ts'
-import type { StageOptions } from '../../../../web/scene/input.ts'
-import type { Mark } from '../../../../web/scene/mark.ts'
-import { buildStageScene } from '../../../../web/scene/stage-scene.ts'
+import type { StageOptions } from '../../../../web/renderer/input.ts'
+import type { Mark } from '../../../../web/renderer/mark.ts'
+import { buildStageDrawing } from '../../../../web/renderer/stage-drawing.ts'
 import { createSession } from '../../../../web/session/create-session.ts'
 import type { Session } from '../../../../web/session/session.ts'
-import { captureStageScene } from '../../../../web/ui/stage/scene-capture.ts'
+import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { composeSlide, FIXED_CAPTION_HEIGHT, readCaption, type Slide } from './slide.ts'
 
@@ -54,7 +54,7 @@ export async function* drawVideoFrames(
 ): AsyncGenerator<VideoFrame> {
   const { from, to } = stretch
   const { speed, tempo } = page.clock()
-  const drawSequence = captureStageScene()?.animate?.(stretch, PICTURE_SIZE)
+  const drawSequence = captureStageDrawing()?.animate?.(stretch, PICTURE_SIZE)
   const frameMs = 1000 / FRAMES_PER_SECOND
   const session = createExportSession(page, from, lang)
   try {
@@ -114,7 +114,7 @@ export async function drawSlide(
   const moment = currentStageMoment(session)
   const texts = createCatalogTranslator('picture', lang)
   const marks =
-    picture ?? (moment === null ? [] : buildStageScene(frameOptions(page, lang), moment, texts).marks)
+    picture ?? (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts).marks)
   return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang), captionHeight)
 }
 

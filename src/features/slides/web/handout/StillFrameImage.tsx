@@ -3,8 +3,8 @@ import { useMemo } from 'react'
 import { useT } from '../../../../web/i18n/use-t.ts'
 import type { StillFrame } from '../../../../model/protocol/view/guide.ts'
 import type { StageDetailLevel } from '../../../../model/protocol/view/layers.ts'
-import type { CaptionHighlights } from '../../../../web/scene/highlights.ts'
-import { buildStillFrameScene } from '../../../../web/scene/still-scene.ts'
+import type { CaptionHighlights } from '../../../../web/renderer/highlights.ts'
+import { buildStillFrameDrawing } from '../../../../web/renderer/still-drawing.ts'
 import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
 
 /** Stage size for print. It uses the presentation layout, whose few, large labels match the text beside it. */
@@ -24,7 +24,7 @@ export function StillFrameImage({
 }) {
   const { lang } = useT()
   const marks = useMemo(
-    () => buildStillFrameScene(still, lang, { size: SIZE, detail, highlights }),
+    () => buildStillFrameDrawing(still, lang, { size: SIZE, detail, highlights }),
     [still, highlights, detail, lang],
   )
   return (

@@ -8,7 +8,7 @@ import { canShowCaptionFigure } from '../../../../web/ui/story/can-show-figure.t
 import type { PresentationSidebarPlan } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
 import { PresentationLog } from './PresentationLog.tsx'
-import { formatCommand, formatRequestState } from '../../../../web/scene/request-text.ts'
+import { formatCommand, formatRequestState } from '../../../../web/renderer/request-text.ts'
 
 /**
  * Widths in presentation pixels: a figure, the log table without members, and a member's column in a small and a large

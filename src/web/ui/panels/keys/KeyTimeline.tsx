@@ -171,10 +171,10 @@ function Transactions({
 }) {
   const t = useT(keyPanelTexts)
   const ends = new Map<number, readonly [number, number]>()
-  for (const [i, { marks }] of space.rows.entries())
-    for (const mark of marks) {
-      if (mark.kind === 'fold') continue
-      ends.set(mark.revision, [ends.get(mark.revision)?.[0] ?? space.first + i, space.first + i])
+  for (const [i, { markers }] of space.rows.entries())
+    for (const marker of markers) {
+      if (marker.kind === 'fold') continue
+      ends.set(marker.revision, [ends.get(marker.revision)?.[0] ?? space.first + i, space.first + i])
     }
   return [...ends]
     .filter(([, [from, to]]) => to > from)

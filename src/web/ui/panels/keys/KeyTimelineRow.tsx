@@ -2,7 +2,7 @@ import { type KeyboardEvent, type PointerEvent, useState } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { KeyHistoryLane, KeyChangeMark, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import type { KeyHistoryLane, KeyChangeMarker, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import brackets from '../../kit/brackets.module.css'
 import { toLocalPoint } from '../../kit/local-point.ts'
 import { termLineCssColor } from '../../kit/term-colors.ts'
@@ -48,8 +48,8 @@ export function KeyTimelineRow({
   const highlighted = useApp(({ view }) => toEntry(view.hover) ?? toEntry(view.selection))
   const [active, setActive] = useState<number | null>(null)
   const name = formatKeyForDisplay(lane.key)
-  const at = active !== null && active < lane.marks.length ? active : lane.marks.length - 1
-  const id = (i: number): string => `key-mark-${rank}-${i}`
+  const at = active !== null && active < lane.markers.length ? active : lane.markers.length - 1
+  const id = (i: number): string => `key-marker-${rank}-${i}`
   const choose = (i: number): void => {
     setActive(i)
     session.select({ kind: 'key', key: lane.key })
@@ -79,7 +79,7 @@ export function KeyTimelineRow({
           className={styles.lane}
           role="listbox"
           aria-label={t('lane', { key: name })}
-          aria-activedescendant={lane.marks.length > 0 ? id(at) : undefined}
+          aria-activedescendant={lane.markers.length > 0 ? id(at) : undefined}
           tabIndex={isTabStop ? 0 : -1}
           onKeyDown={onKeyDown}
           onPointerMove={(event) => hover(nearest(event))}
@@ -98,21 +98,21 @@ export function KeyTimelineRow({
               space={space}
             />
           ))}
-          {lane.marks.map((mark, i) => (
+          {lane.markers.map((marker, i) => (
             <Mark
-              key={mark.column}
+              key={marker.column}
               id={id(i)}
-              mark={mark}
-              x={(mark.column + 0.5) * axis.step}
-              label={markAriaLabel(t, name, mark)}
+              marker={marker}
+              x={(marker.column + 0.5) * axis.step}
+              label={markerAriaLabel(t, name, marker)}
               chosen={selected && i === at}
               linked={
-                isHighlighted(mark, highlighted) ||
-                (read > 0 && mark.kind === 'put' && lane.read?.mod === mark.revision)
+                isHighlighted(marker, highlighted) ||
+                (read > 0 && marker.kind === 'put' && lane.read?.mod === marker.revision)
               }
             />
           ))}
-          {selected && <Ruler lane={lane} mark={lane.marks[at]} axis={axis} />}
+          {selected && <Ruler lane={lane} marker={lane.markers[at]} axis={axis} />}
         </span>
       </span>
       <ReadCell lane={lane} width={widths.read} />
@@ -121,25 +121,25 @@ export function KeyTimelineRow({
 
   function nearest(event: PointerEvent | React.MouseEvent): number {
     const { x } = toLocalPoint(event, event.currentTarget)
-    const gap = (mark: KeyChangeMark): number => Math.abs((mark.column + 0.5) * axis.step - x)
+    const gap = (marker: KeyChangeMarker): number => Math.abs((marker.column + 0.5) * axis.step - x)
     let best = -1
-    for (const [i, mark] of lane.marks.entries())
-      if (gap(mark) < 15 && (best < 0 || gap(mark) < gap(lane.marks[best] as KeyChangeMark))) best = i
+    for (const [i, marker] of lane.markers.entries())
+      if (gap(marker) < 15 && (best < 0 || gap(marker) < gap(lane.markers[best] as KeyChangeMarker))) best = i
     return best
   }
 
   function hover(i: number): void {
-    const mark = lane.marks[i]
-    const known = mark !== undefined && mark.kind !== 'fold' && mark.index > 0
-    session.hover(known ? { kind: 'entry', member, index: mark.index, term: mark.term } : null)
+    const marker = lane.markers[i]
+    const known = marker !== undefined && marker.kind !== 'fold' && marker.index > 0
+    session.hover(known ? { kind: 'entry', member, index: marker.index, term: marker.term } : null)
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
-    if (step !== 0) choose(Math.max(0, Math.min(lane.marks.length - 1, at + step)))
+    if (step !== 0) choose(Math.max(0, Math.min(lane.markers.length - 1, at + step)))
     else if (event.key === 'Enter') {
-      const mark = lane.marks[at]
-      if (mark !== undefined) onRead(mark.kind === 'fold' ? mark.last : mark.revision)
+      const marker = lane.markers[at]
+      if (marker !== undefined) onRead(marker.kind === 'fold' ? marker.last : marker.revision)
     } else return
     event.preventDefault()
     event.stopPropagation()
@@ -155,12 +155,12 @@ function toEntry(one: { readonly kind: string } | null): EntryAt | null {
   return one?.kind === 'entry' ? (one as unknown as EntryAt) : null
 }
 
-function isHighlighted(mark: KeyChangeMark, highlighted: EntryAt | null): boolean {
+function isHighlighted(marker: KeyChangeMarker, highlighted: EntryAt | null): boolean {
   return (
     highlighted !== null &&
-    mark.kind !== 'fold' &&
-    mark.index === highlighted.index &&
-    mark.term === highlighted.term
+    marker.kind !== 'fold' &&
+    marker.index === highlighted.index &&
+    marker.term === highlighted.term
   )
 }
 
@@ -195,20 +195,20 @@ function Generation({
 
 function Mark({
   id,
-  mark,
+  marker,
   x,
   label,
   chosen,
   linked,
 }: {
   readonly id: string
-  readonly mark: KeyChangeMark
+  readonly marker: KeyChangeMarker
   readonly x: number
   readonly label: string
   readonly chosen: boolean
   readonly linked: boolean
 }) {
-  const text = keyVersionLabel(mark)
+  const text = keyVersionLabel(marker)
   return (
     <span
       id={id}
@@ -218,11 +218,11 @@ function Mark({
       title={label}
       data-glyph=""
       data-long={text.length > 2 || undefined}
-      className={styles[mark.kind]}
-      style={{ left: x, ['--term' as string]: termLineCssColor(mark.term) }}
+      className={styles[marker.kind]}
+      style={{ left: x, ['--term' as string]: termLineCssColor(marker.term) }}
     >
       {text}
-      {mark.kind === 'delete' && (
+      {marker.kind === 'delete' && (
         <svg viewBox="-5 -5 10 10" width="10" height="10" aria-hidden="true">
           <path d="M-4-4L4 4M-4 4L4-4" fill="none" stroke="currentColor" strokeWidth="2" />
         </svg>
@@ -237,14 +237,14 @@ function Mark({
 /** Underlines the range from create_revision to mod_revision of the selected version. */
 function Ruler({
   lane,
-  mark,
+  marker,
   axis,
 }: {
   readonly lane: KeyHistoryLane
-  readonly mark: KeyChangeMark | undefined
+  readonly marker: KeyChangeMarker | undefined
   readonly axis: RevisionAxis
 }) {
-  const shown = mark?.kind === 'put' ? mark : lane.read
+  const shown = marker?.kind === 'put' ? marker : lane.read
   if (shown === null) return null
   const [from, to] = [
     clampToRevisionAxis(axis, revisionCenterX(axis, shown.create)),
@@ -274,18 +274,18 @@ function ReadCell({ lane, width }: { readonly lane: KeyHistoryLane; readonly wid
   )
 }
 
-function markAriaLabel(t: KeysPanelTranslator, key: string, mark: KeyChangeMark): string {
-  switch (mark.kind) {
+function markerAriaLabel(t: KeysPanelTranslator, key: string, marker: KeyChangeMarker): string {
+  switch (marker.kind) {
     case 'put':
       return t('put', {
         key,
-        revision: mark.revision,
-        version: mark.version,
-        value: truncateMiddle(bytesToDisplayText(mark.value), 60),
+        revision: marker.revision,
+        version: marker.version,
+        value: truncateMiddle(bytesToDisplayText(marker.value), 60),
       })
     case 'delete':
-      return t('tombstone', { key, revision: mark.revision })
+      return t('tombstone', { key, revision: marker.revision })
     case 'fold':
-      return t('fold', { key, ...mark })
+      return t('fold', { key, ...marker })
   }
 }

@@ -23,13 +23,15 @@ export function SelectedKeyDetails({
   const t = useT(keyPanelTexts)
   const session = useSession()
   const hover = useApp(({ view }) => (view.hover?.kind === 'entry' ? view.hover : null))
-  const hoveredMark = lane.marks.find(
-    (mark) => mark.kind === 'put' && hover !== null && mark.index === hover.index,
+  const hoveredMarker = lane.markers.find(
+    (marker) => marker.kind === 'put' && hover !== null && marker.index === hover.index,
   )
-  const shown = hoveredMark?.kind === 'put' ? hoveredMark : lane.read
-  const last = lane.marks.findLast((mark) => mark.kind === 'delete' && mark.revision <= space.read.revision)
-  const mark = lane.marks.find((one) => one.kind === 'put' && one.revision === shown?.mod)
-  const entry = mark !== undefined && mark.kind === 'put' && mark.index > 0 ? mark : null
+  const shown = hoveredMarker?.kind === 'put' ? hoveredMarker : lane.read
+  const last = lane.markers.findLast(
+    (marker) => marker.kind === 'delete' && marker.revision <= space.read.revision,
+  )
+  const marker = lane.markers.find((one) => one.kind === 'put' && one.revision === shown?.mod)
+  const entry = marker !== undefined && marker.kind === 'put' && marker.index > 0 ? marker : null
   return (
     <p className={styles.detail}>
       <b className={styles.mono}>

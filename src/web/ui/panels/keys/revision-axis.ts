@@ -2,7 +2,7 @@ import { scaleLinear, type ScaleLinear } from 'd3'
 
 import type { RevisionColumnScale } from '../../../../model/protocol/view/keys.ts'
 
-/** Minimum column width in pixels, enough for a mark with its version number. */
+/** Minimum column width in pixels, enough for a marker with its version number. */
 export const MIN_REVISION_COLUMN_WIDTH = 26
 /** Width in pixels of the space for future revisions, to the right of the latest one. */
 export const FUTURE_REVISIONS_MARGIN_PX = 14

@@ -1,6 +1,6 @@
 import { type Lang, pickByLang } from '../../../../base/lang.ts'
 import type { MessageCatalog } from '../../../i18n/catalog.ts'
-import type { PictureTexts } from '../../../scene/input.ts'
+import type { PictureTexts } from '../../../renderer/input.ts'
 import {
   IDLE_REPAINT_MS,
   paintCanvas,
@@ -8,9 +8,9 @@ import {
   type CanvasPalette,
 } from '../paint-canvas.ts'
 import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
-import { SceneAnimator } from './scene-animator.ts'
-import { inflateBox, overlapArea } from '../../../scene/geometry.ts'
-import type { Mark } from '../../../scene/mark.ts'
+import { StageAnimator } from './stage-animator.ts'
+import { inflateBox, overlapArea } from '../../../renderer/geometry.ts'
+import type { Mark } from '../../../renderer/mark.ts'
 import { findDamage, paintedBox } from './damage.ts'
 
 /**
@@ -25,7 +25,7 @@ const PICTURE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/picture.
 
 /** The worker's `FontFaceSet`, which the DOM typings do not declare. */
 const scope = self as unknown as { readonly fonts?: FontFaceSet }
-const animator = new SceneAnimator(pictureTextsFor)
+const animator = new StageAnimator(pictureTextsFor)
 /** Null until the worker is ready. Firefox throws if `getContext` is called twice on a transferred canvas. */
 let ctx: OffscreenCanvasRenderingContext2D | null = null
 let frame = 0
@@ -81,11 +81,11 @@ function next(nowMs: number): void {
 
 function paint(nowMs: number): void {
   const settings = animator.settings()
-  const scene = animator.sceneAt(performance.timeOrigin + nowMs)
-  if (ctx === null || settings === null || scene === null) return
-  if (!dirty && !scene.isBusy && !wasBusy && nowMs - paintedMs < IDLE_REPAINT_MS) return
+  const drawing = animator.drawingAt(performance.timeOrigin + nowMs)
+  if (ctx === null || settings === null || drawing === null) return
+  if (!dirty && !drawing.isBusy && !wasBusy && nowMs - paintedMs < IDLE_REPAINT_MS) return
   dirty = false
-  wasBusy = scene.isBusy
+  wasBusy = drawing.isBusy
   paintedMs = nowMs
   const { options, ratio, colors } = settings
   const { size } = options
@@ -100,8 +100,8 @@ function paint(nowMs: number): void {
     palette = { of: colors, use: { ...colors, color: (token) => colors.byToken[token] ?? '' } }
     painted = null
   }
-  const damage = painted === null ? [{ x: 0, y: 0, ...size }] : findDamage(painted, scene.marks)
-  const boxes = damage.length === 0 ? [] : scene.marks.map(paintedBox)
+  const damage = painted === null ? [{ x: 0, y: 0, ...size }] : findDamage(painted, drawing.marks)
+  const boxes = damage.length === 0 ? [] : drawing.marks.map(paintedBox)
   for (const area of damage) {
     // Whole device pixels, so that the edges of the area leave no seam.
     const [left, top] = [Math.floor(area.x * ratio), Math.floor(area.y * ratio)]
@@ -114,14 +114,14 @@ function paint(nowMs: number): void {
     const around = inflateBox(area, 2)
     paintCanvas(
       ctx,
-      scene.marks.filter((_, i) => overlapArea(boxes[i] ?? area, around) > 0),
+      drawing.marks.filter((_, i) => overlapArea(boxes[i] ?? area, around) > 0),
       size,
       ratio,
       palette.use,
     )
     ctx.restore()
   }
-  painted = scene.marks
+  painted = drawing.marks
 }
 
 function post(report: PaintWorkerResponse): void {

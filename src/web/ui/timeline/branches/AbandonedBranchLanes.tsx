@@ -3,9 +3,9 @@ import type { PointerEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { TimelineOverviewScale } from '../../../scene/timeline/axis.ts'
-import { buildTimelineLaneSpans } from '../../../scene/timeline/lanes.ts'
-import type { TimelineLayout } from '../../../scene/timeline/timeline-layout.ts'
+import type { TimelineOverviewScale } from '../../../renderer/timeline/axis.ts'
+import { buildTimelineLaneSpans } from '../../../renderer/timeline/lanes.ts'
+import type { TimelineLayout } from '../../../renderer/timeline/timeline-layout.ts'
 import { Popover } from '../../kit/Popover.tsx'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import { AbandonedBranchList } from './AbandonedBranchList.tsx'
@@ -123,7 +123,7 @@ function BranchListButton({
 }
 
 function leaders({ from, branch }: AbandonedBranchSummary) {
-  return buildTimelineLaneSpans(branch.marks, branch.seenTo).filter(
+  return buildTimelineLaneSpans(branch.markers, branch.seenTo).filter(
     ({ role, status, to }) => role === 'leader' && status !== 'down' && to > from,
   )
 }

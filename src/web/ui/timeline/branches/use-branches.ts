@@ -5,9 +5,9 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import { START_POS, type SimMicros } from '../../../../model/position.ts'
 import { findRecordingDivergence } from '../../../../model/recording/recording-divergence.ts'
 import type { AbandonedRunBranch } from '../../../session/store/app-state.ts'
-import type { TimelinePointMark } from '../../../scene/timeline/marks.ts'
+import type { TimelinePointMarker } from '../../../renderer/timeline/markers.ts'
 import { formatClock } from '../clock-text.ts'
-import { timelineMarkLabel } from '../MarkRow.tsx'
+import { timelineMarkerLabel } from '../MarkerRow.tsx'
 
 export interface AbandonedBranchSummary {
   readonly branch: AbandonedRunBranch
@@ -33,7 +33,7 @@ export function useAbandonedBranches(): readonly AbandonedBranchSummary[] {
       const ahead = branch.recording.inputs.filter(
         ({ pos }) => pos.at >= from && pos.at > branch.seenTo,
       ).length
-      const seen = joinLabels(abandonedBranchLabels(branch, from, (mark) => timelineMarkLabel(mark, t)))
+      const seen = joinLabels(abandonedBranchLabels(branch, from, (marker) => timelineMarkerLabel(marker, t)))
       const description = seen ?? (ahead > 0 ? t('branches.recorded', { n: ahead }) : null)
       const name = t('branches.name', {
         from: formatClock(from),
@@ -46,16 +46,17 @@ export function useAbandonedBranches(): readonly AbandonedBranchSummary[] {
   }, [branches, present, session, t])
 }
 
-/** Returns the labels of a branch's first action after the fork and of its last mark. */
+/** Returns the labels of a branch's first action after the fork and of its last marker. */
 export function abandonedBranchLabels(
-  { marks }: Pick<AbandonedRunBranch, 'marks'>,
+  { markers }: Pick<AbandonedRunBranch, 'markers'>,
   from: SimMicros,
-  text: (mark: TimelinePointMark) => string,
+  text: (marker: TimelinePointMarker) => string,
 ): readonly string[] {
-  const points = marks.filter(
-    (mark): mark is TimelinePointMark => mark.at >= from && mark.kind !== 'lane' && mark.kind !== 'commit',
+  const points = markers.filter(
+    (marker): marker is TimelinePointMarker =>
+      marker.at >= from && marker.kind !== 'lane' && marker.kind !== 'commit',
   )
   const first = points.find(({ kind }) => kind === 'action') ?? points[0]
   const last = points.at(-1)
-  return [...new Set([first, last].flatMap((mark) => (mark === undefined ? [] : [text(mark)])))]
+  return [...new Set([first, last].flatMap((marker) => (marker === undefined ? [] : [text(marker)])))]
 }

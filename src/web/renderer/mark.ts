@@ -1,0 +1,217 @@
+import type { Name } from '../../model/name.ts'
+import type { Box, Point } from './geometry.ts'
+import { estimateTextWidth } from './text-width.ts'
+
+/** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
+export type ColorToken =
+  | `t${number}`
+  | `f${number}`
+  | 'bg0'
+  | 'bg1'
+  | 'bg2'
+  | 'bg3'
+  | 'l1'
+  | 'l2'
+  | 'l3'
+  | 'i1'
+  | 'i2'
+  | 'i3'
+  | 'i4'
+  | 'on-term'
+  | 'on-fill'
+  | 'bad'
+
+/**
+ * A shape or text on the stage. Marks are flat and serializable, so the SVG, canvas and export renderers paint the same
+ * list, in order.
+ */
+export type Mark = ShapeMark | TextMark
+
+interface MarkBase {
+  /** Identifier that is unique within the drawing. */
+  readonly id: string
+  readonly x: number
+  readonly y: number
+  /** Rotation in degrees, clockwise. */
+  readonly rotate: number
+  readonly scale: number
+  readonly opacity: number
+  /** Set on the one mark that stands for a whole thing, such as a member or a token. */
+  readonly item: MarkItem | undefined
+}
+
+/** Describes the thing that a mark stands for. `box` is in the mark's own coordinates. */
+export interface MarkItem {
+  readonly kind:
+    | 'member'
+    | 'entry'
+    | 'key'
+    | 'snapshot'
+    | 'token'
+    | 'message'
+    | 'client'
+    | 'quorum'
+    | 'callout'
+    | 'annotation'
+    | 'partition'
+    | 'wal-segment'
+    | 'wal-record'
+    | 'damaged-record'
+    | 'revision'
+    | 'db-row'
+    | 'db-page'
+    | 'watch'
+    | 'lease'
+    | 'line'
+    | 'label'
+  readonly member?: Name
+  readonly text?: string
+  /** Inside a member, the log entry that the thing is, holds or results from. */
+  readonly entry?: { readonly index: number; readonly term: number } | undefined
+  /** The revision of a dot or a row. */
+  readonly revision?: number
+  readonly box: Box
+}
+
+/** A thing on the stage, with its box in stage pixels. `id` is stable while it moves. */
+export interface DrawnItem extends MarkItem {
+  readonly id: string
+}
+
+/** Lists the things that the marks show, in paint order. */
+export function listDrawnItems(marks: readonly Mark[]): readonly DrawnItem[] {
+  const items: DrawnItem[] = []
+  for (const { id, item, x, y, scale } of marks) {
+    if (item === undefined) continue
+    const { box } = item
+    const [width, height] = [box.width * scale, box.height * scale]
+    items.push({ ...item, id, box: { x: x + box.x * scale, y: y + box.y * scale, width, height } })
+  }
+  return items
+}
+
+export interface ShapeMark extends MarkBase {
+  readonly kind: 'shape'
+  /** SVG path data, also accepted by `Path2D`. */
+  readonly d: string
+  readonly fill: ColorToken | null
+  readonly stroke: ColorToken | null
+  readonly width: number
+  /** Alternating dash and gap lengths. Empty for a solid line. */
+  readonly dash: readonly number[]
+  readonly round: boolean
+}
+
+export interface TextMark extends MarkBase {
+  readonly kind: 'text'
+  readonly text: string
+  readonly size: number
+  readonly weight: number
+  readonly mono: boolean
+  readonly anchor: 'start' | 'middle' | 'end'
+  readonly fill: ColorToken
+  /**
+   * Color of an outline that keeps lines beneath from crossing the text, normally the background color. Null for none.
+   */
+  readonly halo: ColorToken | null
+}
+
+// Marks are built hundreds of times per frame. Listing their fields is ten times as fast as spreading defaults.
+export function shapeMark(
+  id: string,
+  d: string,
+  paint: Partial<Omit<ShapeMark, 'kind' | 'id' | 'd'>>,
+): ShapeMark {
+  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item } = paint
+  const { fill = null, stroke = null, width = 1, dash = SOLID, round = false } = paint
+  return { kind: 'shape', id, x, y, rotate, scale, opacity, item, d, fill, stroke, width, dash, round }
+}
+
+export function textMark(
+  id: string,
+  text: string,
+  paint: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
+): TextMark {
+  const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item } = paint
+  const { size = 14, weight = 420, mono = false, anchor = 'middle', fill = 'i1', halo = null } = paint
+  return {
+    kind: 'text',
+    id,
+    x,
+    y,
+    rotate,
+    scale,
+    opacity,
+    item,
+    text,
+    size,
+    weight,
+    mono,
+    anchor,
+    fill,
+    halo,
+  }
+}
+
+const SOLID: readonly number[] = []
+
+/** Returns the box of an unrotated text's capital letters, in stage pixels. */
+export function textBox({ text, x, y, size, scale, weight, mono, anchor }: TextMark): Box {
+  const [width, height] = [estimateTextWidth(text, size * scale, weight, mono), 0.72 * size * scale]
+  return { x: x - width * { start: 0, middle: 0.5, end: 1 }[anchor], y: y - height, width, height }
+}
+
+/** Returns whether two marks paint the same. */
+export function isSameMark(a: Mark, b: Mark): boolean {
+  if (a.id !== b.id || a.x !== b.x || a.y !== b.y || a.fill !== b.fill) return false
+  if (a.rotate !== b.rotate || a.scale !== b.scale || a.opacity !== b.opacity) return false
+  if (a.kind === 'shape')
+    return (
+      b.kind === 'shape' &&
+      a.d === b.d &&
+      a.stroke === b.stroke &&
+      a.width === b.width &&
+      a.round === b.round &&
+      (a.dash === b.dash || a.dash.join() === b.dash.join())
+    )
+  return (
+    b.kind === 'text' &&
+    a.text === b.text &&
+    a.size === b.size &&
+    a.weight === b.weight &&
+    a.mono === b.mono &&
+    a.anchor === b.anchor &&
+    a.halo === b.halo
+  )
+}
+
+/** Scales, fades and rotates (in degrees) marks drawn around the origin, and moves them to a point. */
+export function transformMarks(
+  marks: readonly Mark[],
+  { x, y, scale = 1, opacity = 1, rotate = 0 }: Point & Partial<Pick<Mark, 'scale' | 'opacity' | 'rotate'>>,
+): readonly Mark[] {
+  if (scale <= 0 || opacity <= 0) return []
+  if (x === 0 && y === 0 && scale === 1 && opacity === 1 && rotate === 0) return marks
+  const turn = (rotate * Math.PI) / 180
+  const [cos, sin] = [Math.cos(turn) * scale, Math.sin(turn) * scale]
+  return marks.map((mark) => {
+    const copy = mark.kind === 'shape' ? shapeMark(mark.id, mark.d, mark) : textMark(mark.id, mark.text, mark)
+    const moved: { -readonly [K in keyof MarkBase]: MarkBase[K] } = copy
+    moved.x = x + mark.x * cos - mark.y * sin
+    moved.y = y + mark.x * sin + mark.y * cos
+    moved.scale *= scale
+    moved.opacity *= opacity
+    moved.rotate += rotate
+    return copy
+  })
+}
+
+/** Returns the color of a term for lines, outlines and numbers. The eight hues repeat. */
+export function termLineColor(term: number): ColorToken {
+  return term < 1 ? 'i3' : `t${((term - 1) % 8) + 1}`
+}
+
+/** Returns the color of a term for large filled areas behind text. */
+export function termFillColor(term: number): ColorToken {
+  return term < 1 ? 'bg3' : `f${((term - 1) % 8) + 1}`
+}

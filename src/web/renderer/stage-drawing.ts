@@ -1,0 +1,138 @@
+import { easeCubicInOut } from 'd3'
+
+import { flightEnd, resetsTimer } from '../../model/protocol/view/world.ts'
+import { measureDisc } from './disc.ts'
+import { computeMotion, MAX_EFFECT_MS } from './effects.ts'
+import type { Frame, FrameContext, Layer, Motion } from './frame.ts'
+import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
+import { annotationLayer } from './layers/annotation.ts'
+import { clientsLayer, layoutClientCards } from './layers/clients.ts'
+import { membersLayer } from './layers/members.ts'
+import { messagesLayer, routesLayer } from './layers/messages.ts'
+import { linksLayer, partitionLayer } from './layers/network.ts'
+import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './layers/overlays.ts'
+import { talliesLayer } from './layers/tallies.ts'
+import type { StageLayout } from './layout.ts'
+import type { Mark } from './mark.ts'
+import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
+import { cutawayLayer } from './inside/cutaway-layer.ts'
+import type { StageLayer } from '../../model/protocol/view/layers.ts'
+
+/** The layers in paint order. The callout is painted over all of them. */
+const LAYERS: readonly Layer[] = [
+  partitionLayer,
+  linksLayer,
+  routesLayer,
+  clientsLayer,
+  cutawayLayer,
+  membersLayer,
+  talliesLayer,
+  notesLayer,
+  messagesLayer,
+  selectionLayer,
+  annotationLayer,
+]
+
+/** The layers for which there is no room beside an opened member. */
+const CLUSTER_LAYERS: ReadonlySet<StageLayer> = new Set(['decision', 'votes', 'quorum'])
+
+/** One frame of the stage. */
+export interface StageDrawing {
+  /** The marks in paint order. Their IDs are unique. */
+  readonly marks: readonly Mark[]
+  readonly layout: GlidingLayout
+  /** Whether anything other than the election timers is moving. */
+  readonly isBusy: boolean
+}
+
+/** A change of layout that no event causes, such as after a resize or a jump. `share` runs from 0 to 1. */
+export interface LayoutTween {
+  readonly from: StageLayout
+  readonly share: number
+}
+
+/**
+ * Draws the stage. This is the only renderer: the playground, stories, embeds and posters differ in their options. It is
+ * a pure function, and cheap enough to call in every frame.
+ */
+export function buildStageDrawing(
+  options: StageOptions,
+  moment: StageMoment,
+  t: PictureTexts,
+  tween: LayoutTween | null = null,
+): StageDrawing {
+  const { at, viewMs, restedAt, world } = moment
+  const nowMs = viewMs(at)
+  // At a story's step inside a member, only a snapshot in transit is worth covering anything.
+  const isQuiet = options.inside?.focus != null && options.highlights !== null
+  const context: FrameContext = {
+    ...options,
+    ...moment,
+    t,
+    // While the user places a line, the member stands still and no message covers it.
+    ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
+    flights: [...(options.inside?.line == null ? moment.flights : [])].filter(
+      (flight) =>
+        flight.sent.at <= at &&
+        (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
+        (flightEnd(flight) >= Math.floor(at) ||
+          (resetsTimer(flight) && at - flight.arrivesAt < options.electionMicros) ||
+          nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
+    ),
+    has: (layer) =>
+      options.detail.layers.includes(layer) && (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
+    age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
+  }
+  const motion = computeMotion(context)
+  const { layout, glide } = arrange(context, motion, tween)
+  const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
+  const disc = measureDisc(layout, context.has, digits)
+  const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
+  const marks: Mark[] = []
+  for (const layer of LAYERS) marks.push(...layer(frame, marks))
+  const callout = calloutLayer(frame, marks)
+  const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
+  return {
+    marks: [...hideCoveredText(marks, callout), ...callout],
+    layout,
+    isBusy:
+      callout.length > 0 ||
+      // Transitions inside a member may last as long as a hold.
+      moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
+      marks.some(({ id }) => id.startsWith('message:')) ||
+      moment.events.slice(-1).some((event) => isRecent(event.at)),
+  }
+}
+
+/** Positions the members, gliding through the changes of seating that are under way. */
+function arrange(
+  context: FrameContext,
+  { reseatings, callout }: Motion,
+  tween: LayoutTween | null,
+): Pick<Frame, 'layout' | 'glide'> {
+  const seating = seatMembers(context.world)
+  // Each step is a layout, and how far the members have come toward it from the steps before.
+  const steps: { readonly to: StageLayout; readonly share: number }[] = []
+  let earlier = seating
+  for (const { undo, progress } of reseatings.toReversed()) {
+    steps.unshift({ to: layoutSeating(earlier, context), share: easeCubicInOut(progress) })
+    earlier = undo(earlier)
+  }
+  let from = layoutSeating(earlier, context)
+  if (callout?.ghost !== undefined) {
+    const { ghost, member, presence } = callout
+    const groups =
+      seating.groups?.map((group) => (group.includes(member) ? [...group, ghost] : group)) ?? null
+    steps.push({
+      to: layoutSeating({ members: [...seating.members, ghost], groups }, context),
+      share: easeCubicInOut(presence),
+    })
+  }
+  if (steps.length === 0 && tween !== null) {
+    steps.push({ to: from, share: easeCubicInOut(tween.share) })
+    from = tween.from
+  }
+  const layout = steps.reduce<GlidingLayout>((soFar, { to, share }) => blendLayouts(soFar, to, share), from)
+  const { to, share } = steps.at(-1) ?? { to: from, share: 1 }
+  return { layout, glide: { from: share < 1 ? (steps.at(-2)?.to ?? from) : to, to, share } }
+}

@@ -1,0 +1,75 @@
+import type { Lang } from '../../base/lang.ts'
+import type { StillFrame } from '../../model/protocol/view/guide.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import type { EntryLookup } from '../../model/protocol/view/world.ts'
+import { createCatalogTranslator } from '../i18n/translator.ts'
+import type { StageMoment, StageOptions } from './input.ts'
+import { minInsideHeight } from './inside/cutaway.ts'
+import { transformMarks, type Mark } from './mark.ts'
+import { buildStageDrawing } from './stage-drawing.ts'
+
+/** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
+const PLAYBACK_MS_PER_MICRO = 0.1
+
+/** The least width in pixels at which a segment's name and state fit on one line. */
+const MIN_INSIDE_WIDTH = 360
+
+/** The options of a picture that stands still and has no controls. */
+export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
+  reserved: [],
+  detail: FULL_DETAIL_LEVEL,
+  selection: null,
+  hover: null,
+  picked: [],
+  highlights: null,
+  rulesOff: [],
+  isStill: true,
+  showsIdleClients: false,
+}
+
+/** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,
+ * and `events` add the callout of a decision at this instant. */
+export function buildStillFrameDrawing(
+  { world, flights, entries, at, electionMs, inside }: StillFrame,
+  lang: Lang,
+  {
+    entryAt,
+    events = [],
+    ...options
+  }: Pick<StageOptions, 'size'> & Partial<StageOptions> & Partial<Pick<StageMoment, 'entryAt' | 'events'>>,
+): readonly Mark[] {
+  const lookUp: EntryLookup = (index, term, member) => {
+    const same = entries.filter((entry) => entry.index === index && entry.term === term)
+    return same.findLast((entry) => entry.member === member) ?? same[0]
+  }
+  const { width, height } = options.size
+  // A still cannot scroll, so a cutaway that does not fit is drawn smaller.
+  const scale =
+    inside === undefined ? 1 : Math.min(1, height / minInsideHeight(0, false), width / MIN_INSIDE_WIDTH)
+  const opened = inside && {
+    size: { width: width / scale, height: height / scale },
+    inside: {
+      member: inside.storage.member,
+      focus: inside.focus,
+      key: inside.key,
+      half: null,
+      entry: null,
+      line: null,
+    },
+  }
+  const { marks } = buildStageDrawing(
+    { ...STILL_OPTIONS, electionMicros: electionMs * 1000, ...options, ...opened },
+    {
+      storage: inside === undefined ? [] : [{ pos: { at, seq: 0 }, causes: [], view: inside.storage }],
+      world,
+      flights,
+      events,
+      entryAt: entryAt ?? lookUp,
+      at,
+      restedAt: at,
+      viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
+    },
+    createCatalogTranslator('picture', lang),
+  )
+  return transformMarks(marks, { x: 0, y: 0, scale })
+}

@@ -1,0 +1,197 @@
+import { useId, useState, type ReactNode } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useSession } from '../../session/session-context.tsx'
+import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import { START_POS } from '../../../model/position.ts'
+import { settingRange } from '../../../model/recording/settings.ts'
+import controls from '../kit/controls.module.css'
+import { Dialog } from '../kit/Dialog.tsx'
+import { ReleaseSelect } from '../kit/ReleaseSelect.tsx'
+import {
+  CLUSTER_FORM_SETTINGS,
+  parseClusterForm,
+  recordingToClusterForm,
+  MAX_RANDOM_SEED,
+  type NewClusterFormValues,
+  type ClusterFormError,
+} from './cluster-form.ts'
+import styles from './NewClusterDialog.module.css'
+import { newClusterTexts } from '../../i18n/new-cluster-texts.ts'
+
+const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+
+const UNITS = {
+  workload: null,
+  heartbeatMs: 'ms',
+  electionMs: 'ms',
+  snapshotCount: 'entries',
+  walSegmentBytes: 'bytes',
+} as const
+
+/** A dialog for configuring a new cluster without editing the URL. */
+export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT(newClusterTexts)
+  const session = useSession()
+  const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
+  const parsed = parseClusterForm(form)
+  const update = (change: Partial<NewClusterFormValues>): void =>
+    setForm((before) => ({ ...before, ...change }))
+  return (
+    <Dialog label={t('title')} className={styles.dialog} onClose={onClose}>
+      <form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (!parsed.ok) return
+          onClose()
+          void session.startRun(parsed.value, form.isPaper ? START_POS : PLAYGROUND_START_POS)
+        }}
+      >
+        <h2>{t('title')}</h2>
+        <Row label={t('members')}>
+          {(id) => (
+            <select
+              id={id}
+              className={controls.select}
+              value={form.members}
+              onChange={(event) => update({ members: event.target.value })}
+            >
+              {SIZES.map((n) => (
+                <option key={n} value={n}>
+                  {t('membersOf', { n, spare: Math.floor((n - 1) / 2) })}
+                </option>
+              ))}
+            </select>
+          )}
+        </Row>
+        <Row label={t('release')}>
+          {(id) => <ReleaseSelect id={id} value={form.release} onChoose={(release) => update({ release })} />}
+        </Row>
+        <Row label={t('paper')} hint={t('paperHint')}>
+          {(id) => (
+            <>
+              <input
+                id={id}
+                aria-describedby={`${id}-hint`}
+                type="checkbox"
+                checked={form.isPaper}
+                onChange={({ target }) =>
+                  update({ isPaper: target.checked, ...(target.checked && { workload: '0' }) })
+                }
+              />
+              <a href={`guide/${t.lang}/raft-paper.html`} target="_blank" rel="noreferrer">
+                {t('paperLink')}
+              </a>
+            </>
+          )}
+        </Row>
+        {form.isPaper && (
+          <Row label={t('oneEntry')}>
+            {(id) => (
+              <input
+                id={id}
+                type="checkbox"
+                checked={form.isOneEntry}
+                onChange={({ target }) => update({ isOneEntry: target.checked })}
+              />
+            )}
+          </Row>
+        )}
+        {CLUSTER_FORM_SETTINGS.map((field) => (
+          <NumberRow
+            key={field}
+            label={t(field)}
+            hint={t(`${field}Hint`)}
+            unit={UNITS[field] === null ? '' : t(UNITS[field])}
+            range={settingRange(field)}
+            value={form[field]}
+            onChange={(value) => update({ [field]: value })}
+          />
+        ))}
+        <NumberRow
+          label={t('seed')}
+          hint={t('seedHint')}
+          unit=""
+          range={[0, MAX_RANDOM_SEED]}
+          value={form.seed}
+          onChange={(seed) => update({ seed })}
+        />
+        <p role="status" className={styles.problem}>
+          {parsed.ok ? '' : <FormErrorText problem={parsed.error} />}
+        </p>
+        <div className={styles.actions}>
+          <button type="button" className={controls.button} onClick={onClose}>
+            {t('cancel')}
+          </button>
+          <button type="submit" className={`${controls.button} ${controls.solid}`} disabled={!parsed.ok}>
+            {t('start')}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  )
+}
+
+function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
+  const t = useT(newClusterTexts)
+  if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
+  const { field, min, max } = problem
+  return t('notWhole', { field: t(field), least: min, most: max })
+}
+
+function NumberRow({
+  label,
+  hint,
+  unit,
+  range: [least, most],
+  value,
+  onChange,
+}: {
+  readonly label: string
+  readonly hint: string
+  readonly unit: string
+  readonly range: readonly [number, number]
+  readonly value: string
+  readonly onChange: (value: string) => void
+}) {
+  return (
+    <Row label={label} hint={hint}>
+      {(id) => (
+        <>
+          <input
+            id={id}
+            aria-describedby={`${id}-hint`}
+            type="number"
+            inputMode="numeric"
+            className={controls.field}
+            min={least}
+            max={most}
+            value={value}
+            onChange={(event) => onChange(event.target.value)}
+          />
+          <span>{unit}</span>
+        </>
+      )}
+    </Row>
+  )
+}
+
+function Row({
+  label,
+  hint = '',
+  children,
+}: {
+  readonly label: string
+  readonly hint?: string
+  readonly children: (id: string) => ReactNode
+}) {
+  const id = useId()
+  return (
+    <div className={styles.row}>
+      <label htmlFor={id}>{label}</label>
+      <div className={styles.input}>{children(id)}</div>
+      {hint !== '' && <small id={`${id}-hint`}>{hint}</small>}
+    </div>
+  )
+}

@@ -1,0 +1,82 @@
+import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
+
+import { useT } from '../../i18n/use-t.ts'
+import { useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import styles from './Card.module.css'
+import { useSelectionCardTexts } from './selection-card-texts.ts'
+import type { Field } from './message-fields.ts'
+
+/** The frame of the message and member cards. It fills its parent's width, and has two columns if that is wide. */
+export function Card({
+  label,
+  title,
+  subtitle,
+  tag = '',
+  children,
+}: {
+  readonly label: string
+  readonly title: string
+  readonly subtitle: string
+  /** etcd's name for the subject. */
+  readonly tag?: string
+  readonly children: ReactNode
+}) {
+  const t = useT()
+  const session = useSession()
+  return (
+    <section className={styles.card} aria-label={label}>
+      <div className={styles.head}>
+        <p>
+          <b>{title}</b> <span>{subtitle}</span>
+        </p>
+        <code>{tag}</code>
+        <button
+          type="button"
+          className={controls.quiet}
+          aria-label={t('stage.close')}
+          onClick={() => session.select(null)}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+      <div className={styles.body}>{children}</div>
+    </section>
+  )
+}
+
+export function FieldTable({ fields }: { readonly fields: readonly Field[] }) {
+  const t = useSelectionCardTexts()
+  return (
+    <table className={styles.fields}>
+      <thead>
+        <tr>
+          <th scope="col">{t.paper}</th>
+          <th scope="col">etcd</th>
+          <th scope="col">{t.value}</th>
+        </tr>
+      </thead>
+      {fields.map(([paper, etcd, value]) => {
+        const text = String(value)
+        const isLong = text.length > 9
+        return (
+          <tbody key={`${paper} ${etcd}`}>
+            <tr>
+              <th scope="row">{paper ?? '–'}</th>
+              <td>{etcd ?? '–'}</td>
+              <td className={styles.value}>{isLong ? '' : text}</td>
+            </tr>
+            {isLong && (
+              <tr>
+                <td className={styles.value} colSpan={3}>
+                  {text}
+                </td>
+              </tr>
+            )}
+          </tbody>
+        )
+      })}
+    </table>
+  )
+}

@@ -1,0 +1,71 @@
+import type { DrawnMark } from '../../../embed/element/api.d.ts'
+import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
+import type { StageSize } from '../../renderer/layout-constraints.ts'
+import { listDrawnItems, type Mark } from '../../renderer/mark.ts'
+import { getCssZoom } from '../kit/local-point.ts'
+
+/** A capture of the marks that are on the stage right now, used for exporting, printing and `drawn()`. */
+export interface CapturedDrawing {
+  readonly marks: readonly Mark[]
+  readonly size: StageSize
+  readonly element: HTMLElement
+  /** In the sequence view, returns a function that draws the frames of a stretch's video, for increasing times. With `mustFit`, it never scrolls. */
+  readonly animate?: (
+    stretch: TimeStretch,
+    size: StageSize,
+    mustFit?: boolean,
+  ) => (at: number) => Promise<readonly Mark[]>
+}
+
+const sources = new Set<() => CapturedDrawing | null>()
+
+/** Registers the function that captures a mounted stage. Returns a function that unregisters it. */
+export function registerStageCapture(source: () => CapturedDrawing | null): () => void {
+  sources.add(source)
+  return () => void sources.delete(source)
+}
+
+/** Captures the stage that was mounted first, which in a comparison is the user's own run. Null if there is none. */
+export function captureStageDrawing(): CapturedDrawing | null {
+  const [first] = sources
+  return first?.() ?? null
+}
+
+/**
+ * Lists the things on the stage and in a story's figure, with boxes as `[x, y, width, height]` in CSS pixels from the
+ * viewport's corner.
+ */
+export function captureDrawnItems(): readonly DrawnMark[] {
+  return [...captureStageItems(), ...captureFigureItems()]
+}
+
+/** Figures are HTML. Their parts are marked with `data-drawn`, which holds the kind. */
+function captureFigureItems(): readonly DrawnMark[] {
+  return Array.from(document.querySelectorAll<HTMLElement>('[data-drawn]'), (element, i) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    const kind = element.dataset.drawn ?? ''
+    const text = element.innerText
+    return {
+      kind,
+      id: `figure:${i}`,
+      text,
+      ...(kind === 'member' && { member: text }),
+      box: [x, y, width, height],
+    }
+  })
+}
+
+/** Of two runs side by side, the second has its IDs prefixed. One that is behind a tab is left out. */
+function captureStageItems(): readonly DrawnMark[] {
+  return [...sources].flatMap((capture, i) => {
+    const drawing = capture()
+    if (drawing === null || drawing.element.closest('section[inert]') !== null) return []
+    const { left, top } = drawing.element.getBoundingClientRect()
+    const zoom = getCssZoom(drawing.element)
+    return listDrawnItems(drawing.marks).map(({ id, box: { x, y, width, height }, ...item }): DrawnMark => ({
+      ...item,
+      id: i === 0 ? id : `second:${id}`,
+      box: [left + x * zoom, top + y * zoom, width * zoom, height * zoom],
+    }))
+  })
+}
