@@ -58,7 +58,7 @@ export async function waitForLeader(page: Page, excluded: readonly string[] = []
 }
 
 /** Opens the playground's Details if they are closed. */
-export async function openDetails(page: Page | Frame): Promise<void> {
+async function openDetails(page: Page | Frame): Promise<void> {
   const details = page.getByRole('button', { name: 'Details', exact: true })
   if ((await details.getAttribute('aria-expanded')) === 'false') await details.click()
 }
@@ -241,7 +241,7 @@ export function forEachInputDevice(row: number, declare: (device: InputDeviceDri
 }
 
 /** Presses `key` repeatedly until `target` has focus. */
-export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
+async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
   await expect(target).toBeVisible()
   // Resolving a locator by role scans the whole page, so do it once and not after every key.
   const handle = await target.elementHandle()

@@ -30,7 +30,7 @@ export interface ExpectedDataDir {
   readonly dirs: Readonly<Record<string, ExpectedDataDirMember>>
 }
 
-export interface ExpectedDataDirMember {
+interface ExpectedDataDirMember {
   readonly cluster_id: string
   readonly member_id: string
   readonly hardstate: { readonly term: number; readonly vote: string; readonly commit: number }
@@ -58,7 +58,7 @@ export interface ExpectedDataDirMember {
   }
 }
 
-export interface ExpectedDataDirKey {
+interface ExpectedDataDirKey {
   readonly key: string
   readonly value: string
   readonly create_revision: number

@@ -11,8 +11,3 @@ export interface ByteSource {
 export function byteSourceFromArray(bytes: Uint8Array): ByteSource {
   return { size: bytes.length, read: (from, to) => bytes.subarray(from, to) }
 }
-
-/** Returns a source limited to the first `size` bytes of `source`. */
-export function truncateByteSource(source: ByteSource, size: number): ByteSource {
-  return { size, read: (from, to) => source.read(from, Math.min(to, size)) }
-}

@@ -17,7 +17,7 @@ import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
 /** How far ahead, in simulated time, a seek searches for an event. */
-export const EVENT_SEARCH_HORIZON_MICROS: SimMicros = 120_000_000
+const EVENT_SEARCH_HORIZON_MICROS: SimMicros = 120_000_000
 const CHUNK: SimMicros = 100_000
 
 type EventPredicate = (event: TraceEvent) => boolean

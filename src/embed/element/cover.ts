@@ -105,7 +105,7 @@ function findPosterName(element: Element): string | null {
 }
 
 /** Returns the child that contains an image supplied by the page's author, if any. */
-export function findCustomCoverImage(element: Element): Element | undefined {
+function findCustomCoverImage(element: Element): Element | undefined {
   return [...element.children].find((child) => child.matches(':is(img,picture,svg),:has(img,svg)'))
 }
 

@@ -134,6 +134,6 @@ export function decodeBucketName(key: Uint8Array): string {
   return String.fromCharCode(...key.subarray(0, 1024))
 }
 
-export function toDataView(bytes: Uint8Array): DataView {
+function toDataView(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 }

@@ -49,7 +49,7 @@ export interface ParsedBoltPage {
  * A parsed page element. `child` is set in a branch page; `bucket` is the bucket's root page if a leaf's value is a
  * bucket.
  */
-export interface ParsedBoltElement extends BoltRow {
+interface ParsedBoltElement extends BoltRow {
   readonly child: ParsedBoltPage | null
   readonly bucket: ParsedBoltPage | null
 }
@@ -126,7 +126,7 @@ function readBucket(pages: BoltPageReader, value: Uint8Array): ParsedBoltPage {
 }
 
 /** Returns all leaf elements under a page, in key order. */
-export function collectLeafRows(page: ParsedBoltPage): readonly ParsedBoltElement[] {
+function collectLeafRows(page: ParsedBoltPage): readonly ParsedBoltElement[] {
   if (page.leaf) return page.items
   const rows: ParsedBoltElement[] = []
   for (const { child } of page.items)

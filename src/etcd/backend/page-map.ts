@@ -1,6 +1,6 @@
 import type { BoltFile, ParsedBoltPage } from './bolt-reader.ts'
 
-export type BoltPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
+type BoltPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
 /**
  * The kind of every page in a db file, and the pages that belong to one bucket's tree. A page that no tree reaches is

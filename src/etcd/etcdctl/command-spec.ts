@@ -44,7 +44,7 @@ export const ETCDCTL_HELP_GROUPS = [
   'Authentication commands',
   'Utility commands',
 ] as const
-export type EtcdctlHelpGroup = (typeof ETCDCTL_HELP_GROUPS)[number]
+type EtcdctlHelpGroup = (typeof ETCDCTL_HELP_GROUPS)[number]
 
 /** Resolves command specs for a release, keeping only the commands and flags that it has. */
 export function commandsForRelease(

@@ -1,7 +1,7 @@
 /** Hex formatting that matches the output of Go's libraries. */
 
 /** Formats a byte as two hex digits. */
-export function hexByte(byte: number): string {
+function hexByte(byte: number): string {
   return byte.toString(16).padStart(2, '0')
 }
 

@@ -112,7 +112,7 @@ export function formatResponseSimple(
   }
 }
 
-export function formatKeyValue({ key, value }: KeyValue, { hex, valueOnly }: SimplePrintOptions): string {
+function formatKeyValue({ key, value }: KeyValue, { hex, valueOnly }: SimplePrintOptions): string {
   const format = hex ? hexEscapeBytes : decodeUtf8
   return valueOnly ? `${format(value)}\n` : `${format(key)}\n${format(value)}\n`
 }

@@ -95,7 +95,7 @@ export interface SnapshotStatus {
  * Options for `snapshot restore`, which creates a data directory for a member of a new cluster from the backup at
  * `path`.
  */
-export interface SnapshotRestoreOptions {
+interface SnapshotRestoreOptions {
   readonly path: string
   readonly dir: string
   readonly name: string
@@ -107,7 +107,7 @@ export interface SnapshotRestoreOptions {
   readonly skipHashCheck: boolean
 }
 
-export interface DbFileKvHash {
+interface DbFileKvHash {
   readonly hash: number
   readonly revision: number
   readonly compactRevision: number

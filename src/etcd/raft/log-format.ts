@@ -5,7 +5,7 @@ import { type AnyConfChange, asV2, isConfChangeV2 } from './confchange/conf-chan
 import type { RaftRelease } from './release.ts'
 
 /** The raft log's indexes and offsets, as printed in the log line about restoring a snapshot. */
-export interface RaftLogIndexes {
+interface RaftLogIndexes {
   readonly committed: number
   readonly applied: number
   readonly applying: number

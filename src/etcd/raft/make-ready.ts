@@ -128,7 +128,7 @@ function sameSoftState(a: SoftState, b: SoftState): boolean {
   return a.lead === b.lead && a.role === b.role
 }
 
-export function sameHardState(a: HardState, b: HardState): boolean {
+function sameHardState(a: HardState, b: HardState): boolean {
   return a.term === b.term && a.vote === b.vote && a.commit === b.commit
 }
 

@@ -19,7 +19,7 @@ import { formatTrackerConfig } from './tracker/tracker-config.ts'
 type OutgoingMessage = { -readonly [K in keyof Message]: Message[K] }
 
 /** Flags for the Raft safety rules that are disabled on this node. Each flag is checked in exactly one place. */
-export interface DisabledRaftRules {
+interface DisabledRaftRules {
   readonly staleLogVoteCheck: boolean
   readonly commitOwnTerm: boolean
   readonly logMatchingCheck: boolean

@@ -33,8 +33,8 @@ import { step, tick } from './step.ts'
 import type { MemoryStorage } from './storage.ts'
 
 export type { RaftConfig } from './config.ts'
-export type { Ready, ReadState, SoftState } from './ready.ts'
-export type { PeerProgressStatus, RaftStatus } from './status.ts'
+export type { Ready, SoftState } from './ready.ts'
+export type { RaftStatus } from './status.ts'
 
 /**
  * Null if raft accepted the proposal. `ErrProposalDropped` means no known leader, a transfer in progress or too much

@@ -3,7 +3,7 @@ import type { Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
 import type { RaftProgressInfo } from './tracker/progress.ts'
 
-export interface PeerProgressStatus extends RaftProgressInfo {
+interface PeerProgressStatus extends RaftProgressInfo {
   readonly id: Id64
 }
 

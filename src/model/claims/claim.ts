@@ -83,8 +83,6 @@ export type ClusterStateClaim =
       readonly lost: boolean
     }
 
-export type ClusterStateClaimKind = ClusterStateClaim['kind']
-
 /** The replication and commit status of one log entry across the cluster. */
 export interface EntryReplicationStatus extends TermAndIndex {
   readonly kind: 'entry'

@@ -40,7 +40,7 @@ export const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
 const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
 
 /** Parses and validates the output of `encodeDataDirs` for the given member names, using bounded memory. */
-export function parseDataDirs(text: string, names: readonly Name[]): Result<ImportedDataDirs> {
+function parseDataDirs(text: string, names: readonly Name[]): Result<ImportedDataDirs> {
   const bytes = fromBase64url(text)
   const message = bytes === null ? 'broken' : inflateBounded(bytes, MAX_DATA_DIRS_BYTES + METADATA_BYTES)
   if (typeof message === 'string') return err(DAMAGED_MESSAGE)

@@ -46,7 +46,7 @@ export function findDemoSceneForEvent(event: TraceEvent): string | null {
 }
 
 /** Returns whether an event is the send, receipt or drop of a message. */
-export function isNetworkMessageEvent(event: TraceEvent): boolean {
+function isNetworkMessageEvent(event: TraceEvent): boolean {
   return event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped'
 }
 

@@ -49,7 +49,7 @@ export interface GetRequest {
   readonly maxCreateRevision?: number
 }
 
-export type SortOrder = 'ASCEND' | 'DESCEND'
+type SortOrder = 'ASCEND' | 'DESCEND'
 export type SortTarget = 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE'
 
 export interface DelRequest {
@@ -92,7 +92,7 @@ export type MembershipRequest =
   /** Lists the members, through a quorum if `linearizable`. Releases that predate the option answer locally. */
   | { readonly verb: 'member-list'; readonly linearizable?: true }
 
-export type LeaseRequest =
+type LeaseRequest =
   /** Grants a lease with a `ttl` in seconds. If `id` is 0, the member picks an ID. */
   | { readonly verb: 'lease-grant'; readonly ttl: number; readonly id: string }
   | { readonly verb: 'lease-revoke'; readonly id: string }
@@ -101,7 +101,7 @@ export type LeaseRequest =
   /** Renews a lease, either `once` or every third of its TTL until the lease is gone. */
   | { readonly verb: 'lease-keep-alive'; readonly id: string; readonly once: boolean }
 
-export type MaintenanceRequest =
+type MaintenanceRequest =
   | { readonly verb: 'compaction'; readonly revision: number; readonly physical: boolean }
   | { readonly verb: 'status' }
   /** Hashes the key space at `revision`; 0 means the current revision. */
@@ -171,7 +171,7 @@ export interface WatchRequest {
 }
 
 /** Requests a progress notification for the client's watches. */
-export interface WatchProgressRequest {
+interface WatchProgressRequest {
   readonly verb: 'watch-progress'
 }
 

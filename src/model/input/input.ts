@@ -56,7 +56,7 @@ export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
  * compiler requires its effect (`src/sim/cluster/faults`), its labels and its icon (`web/i18n`), and a test requires an
  * entry in `docs/lab-script.md`.
  */
-export const SIM_INPUT_SPECS = {
+const SIM_INPUT_SPECS = {
   // Processes
   /** Kills the process immediately. Writes that were not fsynced are lost. */
   crash: {

@@ -42,7 +42,7 @@ export interface PeerMetrics {
 }
 
 /** Status code counts and latencies of the completed calls to one gRPC method. */
-export interface GrpcMethodMetrics {
+interface GrpcMethodMetrics {
   readonly codes: ReadonlyMap<GrpcCode, number>
   readonly took: Histogram
 }

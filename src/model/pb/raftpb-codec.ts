@@ -107,8 +107,7 @@ const MESSAGE_SCHEMA = pb.message<Message>({
 
 export const { encode: encodeEntry, decode: decodeEntry } = ENTRY_SCHEMA
 export const { encode: encodeHardState, decode: decodeHardState } = HARD_STATE_SCHEMA
-export const { encode: encodeConfState, decode: decodeConfState } = CONF_STATE_SCHEMA
-export const { encode: encodeSnapshotMetadata, decode: decodeSnapshotMetadata } = SNAPSHOT_METADATA_SCHEMA
+export const { encode: encodeSnapshotMetadata } = SNAPSHOT_METADATA_SCHEMA
 export const { encode: encodeSnapshot, decode: decodeSnapshot } = SNAPSHOT_SCHEMA
 export const { encode: encodeConfChange, decode: decodeConfChange } = CONF_CHANGE_SCHEMA
 export const { encode: encodeConfChangeV2, decode: decodeConfChangeV2 } = CONF_CHANGE_V2_SCHEMA

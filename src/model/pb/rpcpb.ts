@@ -157,7 +157,7 @@ export type ApiResponse =
   /** A downgrade response. `version` is the cluster version. */
   | { readonly kind: 'downgrade'; readonly header: ResponseHeader; readonly version: string }
 
-export type AuthResponse =
+type AuthResponse =
   /** The response to any request that changes users or roles, or enables or disables authentication. */
   | { readonly kind: 'auth-changed'; readonly header: ResponseHeader }
   | {

@@ -62,7 +62,7 @@ function endOf({ terms }: LogRow): LogEnd {
  * Returns the servers that could become leader with the log that they have now, once all are running. That includes
  * a server that can win only after an earlier leader has truncated some voters' logs.
  */
-export function listFutureLeaders(table: LogTable): readonly LogRow[] {
+function listFutureLeaders(table: LogTable): readonly LogRow[] {
   /** For each server, the logs that the leaders found so far can leave it with, by their text. */
   const reachable = table.map(({ terms }) => new Map([[terms.join(), terms]]))
   const canVote = (voter: number, { terms }: LogRow): boolean =>

@@ -47,7 +47,7 @@ type PlainActionErrorCode =
   | 'one-group'
 
 /** Why the worker cannot carry out a request from the page. */
-export type WorkerError =
+type WorkerError =
   | { readonly why: PlainWorkerErrorCode }
   | {
       readonly why: 'none-ahead' | 'none-behind'
@@ -55,7 +55,7 @@ export type WorkerError =
     }
 
 /** An error that the page raises itself, without the worker. */
-export type PageError =
+type PageError =
   | { readonly why: PlainPageErrorCode }
   | { readonly why: 'worker-stopped'; readonly message: string }
   /** An invalid recording. `problem` is the parser's message, which names the field. */

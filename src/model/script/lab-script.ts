@@ -55,11 +55,11 @@ export type LabScriptAction =
   | { readonly kind: 'set'; readonly assignment: string }
 
 /** The names of etcd's command-line tools. */
-export const ETCD_TOOLS = ['etcdctl', 'etcdutl'] as const
-export type EtcdToolName = (typeof ETCD_TOOLS)[number]
+const ETCD_TOOLS = ['etcdctl', 'etcdutl'] as const
+type EtcdToolName = (typeof ETCD_TOOLS)[number]
 const SERVER = 'etcd'
 
-export type LabWaitCondition = 'leader' | 'committed' | 'healthy'
+type LabWaitCondition = 'leader' | 'committed' | 'healthy'
 
 export const WAIT_FOR_ENTRY = /^wait until (\S+) has entry (\d{1,9}) of term (\d{1,9})$/
 

@@ -1,9 +1,7 @@
 import { formatSeconds } from '../../base/format-seconds.ts'
 import type { TermAndIndex } from '../pb/raft-state.ts'
-import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
-import type { RunMoment } from './moment.ts'
 
 /** A value from a run that fills a caption's placeholder. It is pure data; each language formats it. */
 export type CaptionValue =
@@ -34,16 +32,8 @@ export function memberCaptionValue(name: Name | null | undefined): CaptionValue 
   return name == null ? null : { kind: 'member', member: name }
 }
 
-export function membersCaptionValue(names: readonly Name[]): CaptionValue | null {
-  return names.length === 0 ? null : { kind: 'members', members: names }
-}
-
 export function termCaptionValue(term: number | undefined): CaptionValue | null {
   return term === undefined ? null : { kind: 'term', term }
-}
-
-export function termAndIndexCaptionValue(at: TermAndIndex | null | undefined): CaptionValue | null {
-  return at == null ? null : { kind: 'point', term: at.term, index: at.index }
 }
 
 export function entryIndexCaptionValue(at: TermAndIndex | null | undefined): CaptionValue | null {
@@ -72,45 +62,4 @@ export function secondsCaptionValue(micros: SimMicros | undefined): CaptionValue
 /** Creates a caption value for a size in whole kilobytes (1000 bytes). */
 export function kilobytesCaptionValue(bytes: number): CaptionValue {
   return { kind: 'number', text: String(Math.round(bytes / 1000)) }
-}
-
-/** Returns the placeholder values available to every caption: members and clients by name, and cluster-wide numbers. */
-export function commonCaptionValues(m: RunMoment): CaptionValues {
-  const counting = m.members.filter(({ membership }) => membership === 'voter')
-  const up = counting.filter(({ status }) => status === 'running').length
-  const needed = quorumSize(counting.length)
-  return {
-    ...writeValues(m),
-    ...Object.fromEntries(m.members.map(({ name }) => [name, memberCaptionValue(name)])),
-    c1: { kind: 'client', client: 'c1' },
-    c2: { kind: 'client', client: 'c2' },
-    leader: memberCaptionValue(m.leader?.name),
-    term: termCaptionValue(m.leader?.term),
-    voters: countCaptionValue(counting.length),
-    quorum: countCaptionValue(needed),
-    up: countCaptionValue(up),
-    down: countCaptionValue(counting.length - up),
-    spare: countCaptionValue(counting.length - needed),
-  }
-}
-
-/**
- * Returns a placeholder for each written value: `{red}` is the entry that wrote `red`, or the plain value until a
- * leader has appended it.
- */
-function writeValues(m: RunMoment): CaptionValues {
-  return Object.fromEntries(
-    m.requests('put').flatMap(({ command }) => {
-      const [, key = '', value = ''] = /^put (\w+) (\w+)$/.exec(command) ?? []
-      const write = `${key}=${value}`
-      const entry = m.entry(write)
-      if (value === '') return []
-      return [
-        [
-          value,
-          entry === null ? codeCaptionValue(value) : ({ kind: 'write', ...entry, text: write } as const),
-        ],
-      ]
-    }),
-  )
 }

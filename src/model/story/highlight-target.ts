@@ -1,6 +1,4 @@
-import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { Name } from '../input/input.ts'
-import type { RunMoment } from './moment.ts'
 
 /**
  * Something on the stage, in the log, on the timeline or in a panel that is highlighted while a caption refers to it.
@@ -26,52 +24,10 @@ export type HighlightTarget =
   | { readonly kind: 'quorum' }
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: null }
 
-export function memberHighlights(...names: readonly (Name | undefined)[]): readonly HighlightTarget[] {
-  return names.flatMap((name) => (name === undefined ? [] : [{ kind: 'member', member: name } as const]))
-}
-
-export function electionTimerHighlights(names: readonly Name[]): readonly HighlightTarget[] {
-  return names.map((member) => ({ kind: 'timer', member }))
-}
-
 export function voteHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'votes', member }))
-}
-
-export function diskHighlights(names: readonly Name[]): readonly HighlightTarget[] {
-  return names.map((member) => ({ kind: 'disk', member }))
 }
 
 export function logEndHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
   return names.map((member) => ({ kind: 'log-end', member }))
 }
-
-/** Highlights a write's entry in every log that has it. */
-export function writtenEntryHighlights(m: RunMoment, text: string): readonly HighlightTarget[] {
-  const entry: TermAndIndex | null = m.entry(text)
-  if (entry === null) return []
-  const { index, term } = entry
-  return m.members
-    .filter((one) => one.has(entry))
-    .map(({ name }) => ({ kind: 'entry', member: name, index, term }))
-}
-
-/** Highlights a write's entry on the members that have it on disk. */
-export function durableEntryHighlights(m: RunMoment, text: string): readonly HighlightTarget[] {
-  const entry = m.entry(text)
-  return writtenEntryHighlights(m, text).filter(
-    (target) => 'member' in target && m.member(target.member).stores(entry),
-  )
-}
-
-/** Highlights all in-flight messages of the given type. */
-export function inFlightMessageHighlights(m: RunMoment, type: string): readonly HighlightTarget[] {
-  const ended = new Set([...m.events('received'), ...m.events('dropped')].map(({ msg }) => msg))
-  return m
-    .events('sent')
-    .filter((sent) => sent.type === type && !ended.has(sent.msg))
-    .map(({ msg }) => ({ kind: 'message', id: msg }))
-}
-
-export const PARTITION_HIGHLIGHT: HighlightTarget = { kind: 'partition' }
-export const QUORUM_HIGHLIGHT: HighlightTarget = { kind: 'quorum' }

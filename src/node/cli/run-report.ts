@@ -35,7 +35,7 @@ export interface RunReport {
   readonly client: readonly LabLineResult[]
 }
 
-export interface RunReportMember {
+interface RunReportMember {
   readonly name: string
   readonly id: string
   readonly role: RaftRole | 'down'

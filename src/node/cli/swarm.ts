@@ -84,11 +84,7 @@ function mergeReports(args: ParsedArgs, io: CommandIo): number {
  * Fuzzes a range of seeds in this process, printing each failure to `io` if given. With a safety rule off, stops at the
  * first violation.
  */
-export function fuzzSeedRange(
-  { first, last }: SeedRange,
-  options: FuzzOptions,
-  io: CommandIo | null,
-): FuzzReport {
+function fuzzSeedRange({ first, last }: SeedRange, options: FuzzOptions, io: CommandIo | null): FuzzReport {
   let report = EMPTY_FUZZ_REPORT
   for (let seed = first; seed <= last; seed++) {
     const plain = runFuzzSeed(seed, { ...options, stopsAtViolation: true })

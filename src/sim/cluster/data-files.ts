@@ -101,7 +101,7 @@ export function switchDataDir(
 }
 
 /** Refreshes a stopped member's cached disk state after the files in its data dir were replaced. */
-export function onDataDirChanged(cluster: SimClusterState, member: SimMember): void {
+function onDataDirChanged(cluster: SimClusterState, member: SimMember): void {
   member.diskState = readPersistedRaftState(member.disk)
   member.lastKvStore = null
   member.diskTampered = true

@@ -1,6 +1,5 @@
 import { assert } from '../../base/assert.ts'
 import type { Member } from '../../model/pb/membership.ts'
-import type { Name } from '../../model/input/input.ts'
 import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { serverFlagType } from '../../etcd/etcdctl/server-flags.ts'
@@ -185,7 +184,7 @@ function pickEarlyQueries(
   })
 }
 
-export function scheduleTick(cluster: SimClusterState, member: SimMember): void {
+function scheduleTick(cluster: SimClusterState, member: SimMember): void {
   member.nextTickAt = member.tickAfter(cluster.at)
   cluster.scheduleTick(member)
 }
@@ -208,9 +207,4 @@ function emitBootstrapEntries(
     own: false,
     entries: isFirst ? entries.map((entry) => summarizeEntryPayload(entry, nameOf)) : [],
   })
-}
-
-/** Returns the names of the members that are running or paused, in member order. */
-export function runningMemberNames(cluster: SimClusterState): readonly Name[] {
-  return cluster.members.filter(({ status }) => status !== 'down').map(({ name }) => name)
 }

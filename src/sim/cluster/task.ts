@@ -10,7 +10,7 @@ import { Heap } from '../../base/heap.ts'
  */
 export type SimTask = SimTaskSchedule & SimTaskPayload
 
-export interface SimTaskSchedule {
+interface SimTaskSchedule {
   readonly at: SimMicros
   readonly rank: number
   readonly order: number

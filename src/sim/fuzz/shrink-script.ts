@@ -91,7 +91,7 @@ interface ScriptResult {
  * Plays a script as `run --script` does, until it violates `invariant` or reaches `until`. Returns null if the script is
  * invalid.
  */
-export function playCandidateScript(
+function playCandidateScript(
   seed: number,
   script: string,
   invariant: string | null,

@@ -263,13 +263,13 @@ function parseMemberCondition(words: readonly string[]): StoryCondition | null {
   }
 }
 
-export interface ParsedMemberPredicate {
+interface ParsedMemberPredicate {
   readonly row: StoryMemberPredicate
   readonly slots: PatternSlotValues
 }
 
 /** Parses the predicate that follows a subject, such as `has color=red on disk`. Returns null if none matches. */
-export function parseMemberPredicate(words: readonly string[]): ParsedMemberPredicate | null {
+function parseMemberPredicate(words: readonly string[]): ParsedMemberPredicate | null {
   for (const row of STORY_MEMBER_PREDICATES) {
     const slots = matchConditionPattern(row.singular, words) ?? matchConditionPattern(row.plural, words)
     if (slots !== null) return { row, slots }
@@ -278,7 +278,7 @@ export function parseMemberPredicate(words: readonly string[]): ParsedMemberPred
 }
 
 /** Returns the members that satisfy a predicate. */
-export function membersMatchingPredicate(
+function membersMatchingPredicate(
   context: StoryEvalContext,
   { row, slots }: ParsedMemberPredicate,
 ): readonly MemberAtMoment[] {

@@ -47,7 +47,7 @@ export interface StoryBranchOutline {
   readonly captions: readonly number[]
 }
 
-export interface StoryStepOutline {
+interface StoryStepOutline {
   /** The index of this step's caption in the outline. */
   readonly caption: number
   readonly chapter: StoryProse | null

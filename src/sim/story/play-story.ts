@@ -44,7 +44,7 @@ export interface PlayStoryOptions {
 }
 
 /** Default number of additional seeds to try when a run does not match its story. */
-export const DEFAULT_STORY_SEED_RETRIES = 5
+const DEFAULT_STORY_SEED_RETRIES = 5
 
 /** A parsed story page and its outline, before anything is played. */
 export interface ParsedStory {

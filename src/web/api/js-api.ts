@@ -270,7 +270,7 @@ function currentLessonStep({ story }: Session): { readonly lesson: string; reado
 }
 
 /** Returns the public API events that a change of app state emits. */
-export function apiEventsForStateChange(before: AppState, after: AppState): readonly ApiEvent[] {
+function apiEventsForStateChange(before: AppState, after: AppState): readonly ApiEvent[] {
   const out: ApiEvent[] = []
   if (!selectIsReady(before) && selectIsReady(after)) out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {

@@ -343,7 +343,7 @@ function parseEngine(text: string): UrlParseResult<string> {
     : err({ is: 'message', text: 'expected a version, like 1.0.0' })
 }
 
-export function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
+function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
   const parts = text.split(':')
   const [kind = '', a = '', b = '', c = ''] = parts
   const name = /^[A-Za-z0-9._-]{1,64}$/

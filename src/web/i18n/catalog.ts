@@ -10,7 +10,10 @@ export type TranslatedCatalog<A extends MessageCatalog> = {
   readonly [K in keyof A]: A[K] extends (p: infer P) => string ? (p: P) => string : string
 }
 
-/** Marks an English string that stands in for a missing translation. Returns it unchanged. */
+/**
+ * Marks an English string that stands in for a missing translation. Returns it unchanged.
+ * @public Unused while every text is translated.
+ */
 export function markUntranslated<T>(text: T): T {
   return text
 }
@@ -32,7 +35,7 @@ export interface TranslatorOf<C extends MessageCatalog> {
 /** A catalog: the name of one in the language pack, or one that loads with the code that uses it. */
 export type CatalogRef = CatalogName | Texts<MessageCatalog>
 
-export type CatalogOf<C extends CatalogRef> = C extends CatalogName
+type CatalogOf<C extends CatalogRef> = C extends CatalogName
   ? Catalogs[C]
   : C extends Texts<infer T extends MessageCatalog>
     ? T

@@ -6,7 +6,7 @@ import type { LanguagePack } from './language.ts'
 import { defineTexts } from './texts.ts'
 
 /** Key of a text in any catalog, in the form `area.key`. */
-export type TranslationKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
+type TranslationKey = { [A in CatalogName]: `${A}.${keyof Catalogs[A] & string}` }[CatalogName]
 
 type TextOf<K> = K extends `${infer A}.${infer B}`
   ? A extends CatalogName

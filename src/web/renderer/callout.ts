@@ -31,7 +31,7 @@ export type CalloutBlock =
       readonly decides: boolean
     }
 
-export interface LogTail {
+interface LogTail {
   readonly member: Name
   /** The entry's term at each of the block's indexes: 0 if there is no entry, null if it is unknown. */
   readonly terms: readonly (number | null)[]

@@ -14,7 +14,7 @@ export interface SvgOptions {
 }
 
 const FONT = "'Inter V', Inter, 'Noto Sans CJK SC', system-ui, sans-serif"
-export const MONO_FONTS = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
+const MONO_FONTS = "'JBM V', 'JetBrains Mono', ui-monospace, monospace"
 
 /** Serializes marks to a standalone SVG document, in paint order. */
 export function marksToSvg(

@@ -1,6 +1,9 @@
 import type { StoryUrlRef } from '../../model/story/source.ts'
 
-/** The parameters of each top-level page, by name. A feature adds its pages with `declare module`. */
+/**
+ * The parameters of each top-level page, by name.
+ * @public A feature adds its pages with `declare module`.
+ */
 export interface RouteParams {
   playground: object
   learn: object

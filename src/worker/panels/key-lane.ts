@@ -156,7 +156,7 @@ const EMPTY_VALUE: KeyValueView = {
   lease: '0',
 }
 
-export function revisionToColumn(revision: number, { from, per }: RevisionColumnRange): number {
+function revisionToColumn(revision: number, { from, per }: RevisionColumnRange): number {
   return Math.floor((revision - from) / per)
 }
 

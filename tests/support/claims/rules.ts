@@ -300,14 +300,13 @@ export function rulesRefutedByEvent(event: TraceEvent, seen: ClaimCheckEvidence)
 }
 
 /** Maps each invariant checker to the rules that its violation refutes. */
-export const WHY_CARD_RULES_BY_INVARIANT: ReadonlyMap<InvariantDefinition, readonly WhyCardRuleId[]> =
-  new Map([
-    [electionSafetyChecker, ['majority-wins', 'later-term']],
-    [leaderCompletenessChecker, ['up-to-date', 'leaders-log', 'commit']],
-    [logMatchingChecker, ['log-matching']],
-    [checkQuorumChecker, ['check-quorum']],
-    [linearizabilityChecker, ['read-index']],
-  ])
+const WHY_CARD_RULES_BY_INVARIANT: ReadonlyMap<InvariantDefinition, readonly WhyCardRuleId[]> = new Map([
+  [electionSafetyChecker, ['majority-wins', 'later-term']],
+  [leaderCompletenessChecker, ['up-to-date', 'leaders-log', 'commit']],
+  [logMatchingChecker, ['log-matching']],
+  [checkQuorumChecker, ['check-quorum']],
+  [linearizabilityChecker, ['read-index']],
+])
 
 /** Checks every cited rule throughout one run. */
 export class WhyCardRuleMonitor {

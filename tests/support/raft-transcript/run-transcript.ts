@@ -19,7 +19,7 @@ import {
 import { unifiedDiff } from './unified-diff.ts'
 
 /** A directive whose output differs from the expected output. */
-export interface DirectiveOutputMismatch {
+interface DirectiveOutputMismatch {
   readonly directive: DataDrivenDirective
   readonly diff: string
 }

@@ -29,7 +29,7 @@ const END_MICROS = 8_000_000
 const REQUERY_TIMES = [4_000_000, END_MICROS]
 
 /** The report that `why-fuzz --json` prints. */
-export interface WhyCardFuzzReport {
+interface WhyCardFuzzReport {
   readonly runs: number
   readonly asked: number
   readonly claims: number

@@ -101,7 +101,7 @@ export function handleInvalidConfChange(server: ServerState, host: ServerHost): 
 }
 
 /** Decodes the new members that a ConfChangeV2 carries in its context. */
-export function decodeAddedMembers({ context }: ConfChangeV2): readonly Member[] {
+function decodeAddedMembers({ context }: ConfChangeV2): readonly Member[] {
   if (context === null) return []
   return decodeUtf8(context)
     .split('\n')

@@ -6,7 +6,7 @@ import type { SimMicros } from '../../../model/position.ts'
  * A snapshot being sent to a member. It blocks log compaction until `until`, which is null while the transfer is in
  * progress.
  */
-export interface OutgoingSnapshot {
+interface OutgoingSnapshot {
   readonly to: Id64
   readonly index: number
   readonly until: SimMicros | null

@@ -29,7 +29,7 @@ export type CodeBlockNote =
  * A piece of a command's output. `in` is input typed by the user or on their behalf; `log` is a line of the program's
  * log.
  */
-export type CommandOutputChunk =
+type CommandOutputChunk =
   | { readonly to: 'out' | 'err' | 'in' | 'log'; readonly text: string }
   | { readonly to: 'note'; readonly note: CodeBlockNote }
 

@@ -107,7 +107,7 @@ function checkPage(
  * Runs a page's blocks from top to bottom, answering password prompts and stopping commands that keep running. Returns
  * one result per runnable block.
  */
-export function runDocsCodeBlocks(
+function runDocsCodeBlocks(
   blocks: readonly DocsCodeBlock[],
   release: EtcdRelease,
 ): readonly CodeBlockResult[] {

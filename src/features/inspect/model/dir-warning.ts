@@ -43,7 +43,7 @@ export type DataDirWarning =
   /** etcd 3.7 crashes on `entry`. It skips that entry once 3.6 has written a snapshot. */
   | { readonly kind: 'snapshot-before-3.7'; readonly entry: number }
 
-export interface DataDirsOfCluster {
+interface DataDirsOfCluster {
   readonly cluster: string
   readonly dirs: readonly string[]
 }

@@ -127,7 +127,7 @@ export interface BootVerdictSummary {
   } | null
 }
 
-export interface ReleaseBootSummary {
+interface ReleaseBootSummary {
   readonly boots: boolean
   /** The fatal log line that this release exits with, or null. */
   readonly fatal: string | null
@@ -187,7 +187,7 @@ export interface InspectedWalSummary {
   readonly files: readonly WalFileSummary[]
 }
 
-export interface WalFileSummary {
+interface WalFileSummary {
   readonly name: string
   readonly size: number
   readonly used: number
@@ -348,7 +348,7 @@ export interface SpaceUsageView {
 }
 
 /** The storage used by the keys and values under one prefix. */
-export interface SpaceUsageRow {
+interface SpaceUsageRow {
   readonly prefix: string
   readonly keys: number
   readonly revisions: number

@@ -3,7 +3,7 @@ import { searchHistory } from './search.ts'
 import { commonPrefixLength, compareLogs, majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
 
 /** An entry in a table. `index` counts from 1. */
-export interface LogCell {
+interface LogCell {
   readonly name: string
   readonly index: number
   readonly term: number

@@ -25,7 +25,7 @@ export interface LogNode {
 }
 
 /** A term that has entries in the table, or a run of terms that have none. The last period never ends. */
-export interface Period {
+interface Period {
   readonly first: number
   readonly last: number
   /** The log of the term's leader when it was elected, and after its last visible entry. Null for a run without entries. */

@@ -7,7 +7,7 @@ import type { EntryKind } from '../../events/trace.ts'
  * the start of the file.
  */
 
-export type WalRecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' | 'unknown'
+type WalRecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' | 'unknown'
 
 /**
  * The status of a WAL record: only in the page cache, on disk, known to be committed, applied, or overwritten by a

@@ -98,7 +98,7 @@ export type KeyChangeMarker =
       readonly term: number
     }
 
-export interface KeyChangeView {
+interface KeyChangeView {
   readonly revision: number
   readonly sub: number
   /** The index of the log entry that made the change, or 0 if unknown. */

@@ -29,7 +29,7 @@ export interface BoltFileView {
   readonly tree: BoltTreeView | null
 }
 
-export type DbPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
+type DbPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
 export interface BoltPageRange {
   readonly kind: DbPageKind

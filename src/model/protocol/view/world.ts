@@ -85,7 +85,7 @@ export interface KeyListView {
 export const MAX_LISTED_KEYS = 5
 
 /** A key and its value in a member's key list, both truncated to fit on the stage. */
-export interface KeyListItem {
+interface KeyListItem {
   readonly key: string
   readonly value: string
   /** Whether the previous process had this key and the current one has not yet confirmed it. Drawn faded. */

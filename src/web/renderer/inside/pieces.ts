@@ -25,7 +25,7 @@ export interface Pose extends Box {
 }
 
 /** The data of each kind of piece. */
-export interface PieceData {
+interface PieceData {
   readonly entry: { readonly entry: EntrySummary }
   readonly marker: object
   readonly tray: { readonly segment: WalSegmentView }

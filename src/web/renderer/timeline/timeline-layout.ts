@@ -17,7 +17,7 @@ export interface TimelineLayout {
   } | null
 }
 
-export interface TimelineBand {
+interface TimelineBand {
   readonly top: number
   readonly height: number
 }

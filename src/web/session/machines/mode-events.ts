@@ -37,7 +37,7 @@ export type UiModeEvent =
   /** A change to the run has started or finished. Each `CHANGE` needs a matching `CHANGED`. */
   | { readonly type: 'CHANGE' | 'CHANGED' }
 
-export interface UiModesMachineContext {
+interface UiModesMachineContext {
   /** The armed tool, or null. */
   readonly tool: ArmedStageTool | null
   readonly holds: number

@@ -45,6 +45,6 @@ export function maxSpeedWithin(micros: SimMicros, ms: number): number {
  * Returns the simulated microseconds that one frame may batch: none at low speeds, otherwise half an animation frame's
  * worth.
  */
-export function frameBatchMicros(speed: number): SimMicros {
+function frameBatchMicros(speed: number): SimMicros {
   return speed <= MAX_UNBATCHED_SPEED ? 0 : Math.round(speed * 8000)
 }

@@ -103,7 +103,7 @@ export interface DisplayedMoment {
 export type PlaybackSpeed = 'auto' | number
 
 /** Playback speed settings. Whether playback is running is tracked in `session/machines/modes.ts`. */
-export interface PlaybackState {
+interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**
    * Current speed and the reason for it, updated at most 10 times per second. `held` means playback is waiting for the
@@ -211,7 +211,7 @@ export interface UiViewState {
   readonly isRunPrivate: boolean
 }
 
-export interface TourState {
+interface TourState {
   /** Ids of the tour steps shown so far, in order. */
   readonly seenSteps: readonly string[]
   /**
@@ -243,7 +243,7 @@ export interface StoryClip {
   readonly last: number
 }
 
-export type SimulationStatus =
+type SimulationStatus =
   | { readonly kind: 'loading' }
   | { readonly kind: 'ready' }
   | {

@@ -20,7 +20,7 @@ export function createInitialAppState(
   }
 }
 
-export const EMPTY_RUN_STATE: RunState = {
+const EMPTY_RUN_STATE: RunState = {
   epoch: -1,
   recording: null,
   done: 0,
@@ -41,9 +41,9 @@ export const EMPTY_RUN_STATE: RunState = {
   branches: [],
 }
 
-export const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
+const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }
 
-export const DEFAULT_VIEW_STATE: UiViewState = {
+const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
   isSequence: false,
   stretch: null,

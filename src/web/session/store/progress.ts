@@ -9,7 +9,7 @@ export interface GuideProgress {
   readonly last: { readonly source: StoryUrlRef; readonly step: number } | null
 }
 
-export const EMPTY_GUIDE_PROGRESS: GuideProgress = { seen: [], last: null }
+const EMPTY_GUIDE_PROGRESS: GuideProgress = { seen: [], last: null }
 
 export function loadGuideProgress(): GuideProgress {
   try {

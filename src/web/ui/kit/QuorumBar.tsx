@@ -1,7 +1,7 @@
 import styles from './QuorumBar.module.css'
 import { termColorStyle } from './term-colors.ts'
 
-export type VoterAckState = 'acked' | 'stored' | 'missing' | 'down'
+type VoterAckState = 'acked' | 'stored' | 'missing' | 'down'
 
 export interface QuorumBarVoter {
   readonly name: string

@@ -30,6 +30,6 @@ export function useCaptionHighlights(): CaptionHighlights | null {
 }
 
 /** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */
-export function selectStoryContextIfAtStep(now: StoryMachineState): StoryMachineState['context'] | null {
+function selectStoryContextIfAtStep(now: StoryMachineState): StoryMachineState['context'] | null {
   return now.matches('here') ? now.context : null
 }

@@ -17,7 +17,7 @@ export const CLUSTER_FORM_SETTINGS = [
   'snapshotCount',
   'walSegmentBytes',
 ] as const
-export type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
+type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
 
 /** Raw field values of the new-cluster form. */
 export type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'members' | 'seed', string>> & {

@@ -75,14 +75,14 @@ export function getMessageActions(message: number, t: Translator): readonly Stag
 }
 
 /** Returns the Crash action, or Restart for a member that is down. */
-export function crashOrRestartAction({ name, status }: MemberView, t: Translator): StageAction {
+function crashOrRestartAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'down'
     ? { id: 'restart', label: t('stage.restart'), inputs: [{ kind: 'restart', member: name }] }
     : { id: 'crash', label: t('stage.crash'), inputs: [{ kind: 'crash', member: name }] }
 }
 
 /** Returns the Pause action, or Resume for a member that is paused. */
-export function pauseOrResumeAction({ name, status }: MemberView, t: Translator): StageAction {
+function pauseOrResumeAction({ name, status }: MemberView, t: Translator): StageAction {
   return status === 'paused'
     ? { id: 'resume', label: t('stage.resume'), inputs: [{ kind: 'resume', member: name }] }
     : { id: 'pause', label: t('stage.pause'), inputs: [{ kind: 'pause', member: name }] }

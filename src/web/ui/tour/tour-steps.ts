@@ -32,7 +32,7 @@ export interface TourClusterState {
 }
 
 /** Action performed by a tour step's button. */
-export type TourStepAction =
+type TourStepAction =
   | { readonly kind: 'write'; readonly to: Name }
   | { readonly kind: 'act'; readonly input: Input }
   /** Advances to the next step. */
@@ -183,7 +183,7 @@ function mostUpToDate(members: readonly MemberView[]): MemberView | undefined {
 }
 
 /** Returns whether a key is confirmed in a member's key list. */
-export function hasConfirmedKey({ list }: MemberView, word: string): boolean {
+function hasConfirmedKey({ list }: MemberView, word: string): boolean {
   return list.items.some(({ key, unconfirmed }) => key === word && !unconfirmed)
 }
 

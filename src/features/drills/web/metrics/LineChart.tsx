@@ -59,7 +59,7 @@ export function LineChart({
 }
 
 /** Formats the label of a chart value, such as `n1 and n3: 1` or `122 ms`. */
-export function formatPeakLabel(
+function formatPeakLabel(
   { lines, value }: Pick<ChartPeak, 'lines' | 'value'>,
   id: LineChartId,
   m: MetricsTranslator,

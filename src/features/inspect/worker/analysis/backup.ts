@@ -15,7 +15,7 @@ import type { Json } from '../../model/big-json.ts'
  * - `cut`: the file is truncated, for example by an interrupted upload.
  * - `no-hash`: a db copied from a data directory.
  */
-export type BackupIntegrity = 'whole' | 'opened' | 'changed' | 'cut' | 'no-hash'
+type BackupIntegrity = 'whole' | 'opened' | 'changed' | 'cut' | 'no-hash'
 
 export interface InspectedBackup extends BackupCheck {
   readonly file: string

@@ -25,7 +25,7 @@ import {
 } from './verdict.ts'
 import { hasVoterQuorum, collectDataDirWarnings } from './warnings.ts'
 
-export interface MinorReleaseBootOutcome extends BootOutcome {
+interface MinorReleaseBootOutcome extends BootOutcome {
   /** The last patch release that fails when later ones boot, or null if all patches behave alike. */
   readonly lastFailingPatch: EtcdRelease | null
 }

@@ -16,7 +16,7 @@ import styles from './KeyTimeline.module.css'
 import type { KeyTimelineWidths } from './timeline-widths.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
-export const KEY_TIMELINE_ROW_HEIGHT = 32
+const KEY_TIMELINE_ROW_HEIGHT = 32
 const LANE_HEIGHT_TOUCH = 44
 
 /** A virtualized table of key histories, with one row per key along a revision axis. */

@@ -62,7 +62,7 @@ interface FixtureMemberOptions {
   readonly progress?: boolean
 }
 
-export function fixtureMember(name: string, of: FixtureMemberOptions): MemberView {
+function fixtureMember(name: string, of: FixtureMemberOptions): MemberView {
   const isLeader = of.role === 'leader'
   return {
     name,

@@ -132,7 +132,7 @@ function ActiveJointConfig({ world, autoLeave }: { readonly world: World; readon
 }
 
 /** Shows the incoming and outgoing voters of a joint configuration, each with its own quorum bar. */
-export function JointQuorumBars({
+function JointQuorumBars({
   incoming,
   outgoing,
   world,
