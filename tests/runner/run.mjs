@@ -28,6 +28,7 @@ const STAGES = {
   lint: () => command('oxlint', '-c', 'oxlint.config.js', '--deny-warnings', '.'),
   format: () => command('oxfmt', '--check', '.'),
   layers: () => command('node', 'tools/layers.mjs'),
+  unused: () => command('knip', '--no-progress'),
   build: () => command('vite', 'build', '--logLevel', 'error'),
   conventions: () => vitest('conventions', 'tests/tidy.test.ts'),
   unit: () => vitest('unit'),
@@ -36,7 +37,7 @@ const STAGES = {
   browsers: () => vitest('browsers', '--config', 'tests/browsers/vitest.config.ts'),
   conformance: () => vitest('conformance', '--config', 'tests/conformance/vitest.config.ts'),
 }
-const STATIC = ['types', 'lint', 'format', 'layers', 'build']
+const STATIC = ['types', 'lint', 'format', 'layers', 'unused', 'build']
 const SUITES = {
   check: [...STATIC, 'conventions'],
   test: [...STATIC, 'unit', 'e2e'],

@@ -114,8 +114,10 @@ function logPieces(
   return [...cells, { kind: 'marker', id: 'log:commit', pose: pose({ ...log, x, width: 0 }) }]
 }
 
-/** The height in pixels of the line with a segment's name, and the width of the narrowest readable record per digit. */
-export const [NAME_HEIGHT, DIGIT_WIDTH] = [20, 7]
+/** The height in pixels of the line with a segment's name. */
+export const NAME_HEIGHT = 20
+/** The width in pixels of the narrowest readable record, per digit. */
+const DIGIT_WIDTH = 7
 
 /** Stacks the segments with the newest on top. Those for which there is no room keep only their name and an edge. */
 function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): readonly Piece[] {

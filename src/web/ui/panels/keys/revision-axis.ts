@@ -3,9 +3,9 @@ import { scaleLinear, type ScaleLinear } from 'd3'
 import type { RevisionColumnScale } from '../../../../model/protocol/view/keys.ts'
 
 /** Minimum column width in pixels, enough for a marker with its version number. */
-export const MIN_REVISION_COLUMN_WIDTH = 26
+const MIN_REVISION_COLUMN_WIDTH = 26
 /** Width in pixels of the space for future revisions, to the right of the latest one. */
-export const FUTURE_REVISIONS_MARGIN_PX = 14
+const FUTURE_REVISIONS_MARGIN_PX = 14
 
 /** Maps revisions to x coordinates in a strip that is `width` pixels wide. */
 export interface RevisionAxis {

@@ -47,7 +47,7 @@ export function useAbandonedBranches(): readonly AbandonedBranchSummary[] {
 }
 
 /** Returns the labels of a branch's first action after the fork and of its last marker. */
-export function abandonedBranchLabels(
+function abandonedBranchLabels(
   { markers }: Pick<AbandonedRunBranch, 'markers'>,
   from: SimMicros,
   text: (marker: TimelinePointMarker) => string,
