@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import ts from 'typescript'
 import { expect, test } from 'vitest'
 
 import { DEFAULT_LANG, LANGS, otherLangs } from '../src/base/lang.ts'
@@ -72,9 +73,9 @@ const DIALECT: Readonly<Record<string, string>> = {
 const DIALECT_EXCEPTIONS = /token : 'anew'|^src\/web\/search\/(tokenize|synonyms)\.ts/
 
 /** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
-function findDialect(text: string): readonly string[] {
+function findDialect(text: string, dialect = DIALECT): readonly string[] {
   const words = text.replace(/([a-z])([A-Z])/g, '$1 $2').replaceAll('_', ' ')
-  return Object.entries(DIALECT).flatMap(([pattern, instead]) => {
+  return Object.entries(dialect).flatMap(([pattern, instead]) => {
     const found = new RegExp(`\\b${pattern}\\b`, 'i').exec(words)
     return found === null ? [] : [`"${found[0]}" (write: ${instead})`]
   })
@@ -95,6 +96,83 @@ test('code and documentation do not use the old dialect', () => {
     .filter(({ where, line }) => !DIALECT_EXCEPTIONS.test(where + line))
     .flatMap(({ where, line }) => findDialect(line).map((use) => `${where}: ${use}`))
   expect(uses).toEqual([])
+})
+
+/** Words that are ordinary English in a sentence, but dialect in a name. */
+const NAME_DIALECT: Readonly<Record<string, string>> = {
+  '(tells?|told|says?|said)': 'caption, headline, report',
+  manner: 'mode',
+  '(un)?judged?': 'check, verify',
+  believed: 'known',
+  stranger: 'untrusted, cluster mismatch',
+  calm: 'idle',
+  came: 'outcome',
+  lonely: 'isolated',
+  struck: 'truncated, superseded',
+  rivalled: 'contested',
+  director: 'auto',
+  'refusals?': 'rejection, error',
+  hall: 'presentation',
+  shelf: 'bug catalog',
+  deck: 'playback controls',
+  night: 'dark, incident',
+  abreast: 'row',
+  ink: 'color',
+  lit: 'highlighted',
+  news: 'notable',
+  '(stage|sequence|frame|poster)[ -]scene': 'drawing',
+  'timeline[ -]marks?': 'timeline marker',
+}
+
+/** String literals that are dialect, although a variable may have the same name. */
+const LITERAL_DIALECT = ["'reader'", "'words'", "'truth'"]
+
+/** Names that are part of a public interface, as `file: name`. */
+const PUBLIC_NAMES = [
+  // A key in the output of `story --json`.
+  /^src\/node\/cli\/story\.ts: say$/,
+  // The argument of `seek('next refusal')`.
+  /\/(messages|user-error(-text)?|js-api|jump|JumpToEventRows|find-position)\.tsx?: '?refusal'?$/,
+  // A key in the output of `inspect --json`.
+  /: told_bytes$/,
+]
+
+/** Returns a module's identifiers and, in single quotes, its string literals that look like names. */
+function listNames(file: string, text: string): readonly string[] {
+  const names = new Set<string>()
+  const visit = (node: ts.Node): void => {
+    if (ts.isIdentifier(node)) names.add(node.text)
+    if (ts.isStringLiteral(node) && /^[a-z][\w.-]*$/.test(node.text)) names.add(`'${node.text}'`)
+    ts.forEachChild(node, visit)
+  }
+  visit(ts.createSourceFile(file, text, ts.ScriptTarget.Latest))
+  return [...names]
+}
+
+function findNameDialect(name: string): readonly string[] {
+  return LITERAL_DIALECT.includes(name) ? ['(write: user, message, bool)'] : findDialect(name, NAME_DIALECT)
+}
+
+test('the name check finds identifiers and literals, but not comments or sentences', () => {
+  const names = listNames('a.ts', `const isCalm = f('told', 'reader', reader, 'as it said') // struck`)
+  expect(names.filter((name) => findNameDialect(name).length > 0)).toEqual(['isCalm', "'told'", "'reader'"])
+})
+
+test('file names, identifiers and string literals do not use the old dialect', { timeout: 120_000 }, () => {
+  const uses = source
+    .filter((file) => /^src\/.*(?<!\.test)\.tsx?$/.test(file))
+    .flatMap((file) =>
+      [file, ...listNames(file, read(file))]
+        .filter((name) => !PUBLIC_NAMES.some((pattern) => pattern.test(`${file}: ${name}`)))
+        .flatMap((name) => findNameDialect(name).map((use) => `${file}: ${name} ${use}`)),
+    )
+  expect(uses).toEqual([])
+})
+
+test('the renderer does not use the word scene, which means a kind of story', () => {
+  const renderer = source.filter((file) => /^src\/web\/(renderer|ui\/stage)\//.test(file))
+  expect(renderer.length).toBeGreaterThan(20)
+  expect(renderer.filter((file) => /scene/i.test(file + read(file)))).toEqual([])
 })
 
 test('no file has a vague name such as utils or helpers', () => {

@@ -20,7 +20,7 @@ export function storyStepHighlights(
         ? actionHighlights(action.line.action, now)
         : []
   const all = [...named, ...highlights.flatMap((one) => explicitHighlights(one, now))]
-  return [...new Map(all.map((lit) => [JSON.stringify(lit), lit])).values()]
+  return [...new Map(all.map((highlighted) => [JSON.stringify(highlighted), highlighted])).values()]
 }
 
 function explicitHighlights(

@@ -7,7 +7,7 @@ import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from './
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 
 /** The appearance of a message. */
-export type MessageLook =
+export type MessageStyle =
   /** A write or another log entry. It becomes the row of entry `index`, if that is known. */
   | {
       readonly shape: 'token'
@@ -23,12 +23,12 @@ export type MessageLook =
   | { readonly shape: 'snapshot'; readonly text: string }
 
 /** Returns what a message looks like with the frame's layers, or null if they hide it. */
-export function describeMessage(flight: Flight, frame: Frame): MessageLook | null {
+export function describeMessage(flight: Flight, frame: Frame): MessageStyle | null {
   const { has, t, world, entryAt } = frame
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
-  const ifAll = (look: MessageLook): MessageLook | null => (showsAll ? look : null)
+  const ifAll = (look: MessageStyle): MessageStyle | null => (showsAll ? look : null)
   const showsVotes = has('votes') || has('ballot')
   if (!showsAll && (to?.status === 'down' || (from?.status === 'down' && has('value')))) return null
   switch (type) {
@@ -48,9 +48,9 @@ export function describeMessage(flight: Flight, frame: Frame): MessageLook | nul
     case 'MsgApp': {
       if (flight.entries === 0) {
         // The commit index rides on an empty append. Between small discs, there is no room to say so.
-        const isNews = flight.commit > (to?.commit ?? 0) && !frame.disc.hasTiles
+        const isNotable = flight.commit > (to?.commit ?? 0) && !frame.disc.hasTiles
         return ifAll(
-          isNews
+          isNotable
             ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
             : { shape: 'dot', isResponse: false },
         )
@@ -146,7 +146,7 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): bo
  * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
  * its index, as its row does. Returns null for any other message.
  */
-function shortLabel({ type, from, to }: Flight, look: MessageLook, { disc, layout }: Frame): string | null {
+function shortLabel({ type, from, to }: Flight, look: MessageStyle, { disc, layout }: Frame): string | null {
   const seats = [...layout.positions.keys()]
   if (!disc.hasTiles || seats.length <= 5) return null
   // The copy that crosses the ring has the most room.
@@ -166,7 +166,7 @@ const MAX_TOKEN_COLUMNS = 18
 /** Draws a message around the origin, and returns its marks and its box. */
 export function messageGlyph(
   flight: Flight,
-  look: MessageLook,
+  look: MessageStyle,
   frame: Frame,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame

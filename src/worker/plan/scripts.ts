@@ -41,10 +41,10 @@ const ELECTION_TIMEOUTS = 6
 /** Heartbeat intervals to search for a gap in the traffic. */
 const QUIET_SEARCH = 15
 /** After an input or an election, the caption is about that for up to this long, and not about heartbeats. */
-const NEWS_MICROS: SimMicros = 1_000_000
+const NOTABLE_EVENT_MICROS: SimMicros = 1_000_000
 /** The share of the election timeout for which a follower misses heartbeats. */
 const STARVED_SHARE = 0.6
-/** Enough trace events to cover `NEWS_MICROS`. */
+/** Enough trace events to cover `NOTABLE_EVENT_MICROS`. */
 const RECENT_EVENTS = 2000
 
 function requireTwoVoters({ voters, sim }: Rehearsal): PlanObstacle | null {
@@ -55,11 +55,11 @@ function requireTwoVoters({ voters, sim }: Rehearsal): PlanObstacle | null {
 function showHeartbeats(from: Rehearsal): PlanResult {
   const beat = from.heartbeatMicros
   const { trace } = from.sim
-  const news = trace
+  const notable = trace
     .since(trace.length - RECENT_EVENTS)
     .findLast(({ kind }) => kind === 'input' || kind === 'election')
   const idle = from.clone()
-  if (news !== undefined) idle.wait(Math.max(0, news.at + NEWS_MICROS - idle.now))
+  if (notable !== undefined) idle.wait(Math.max(0, notable.at + NOTABLE_EVENT_MICROS - idle.now))
   const rehearsal = skipToQuiet(idle, 2 * beat + STARVED_SHARE * from.electionMicros)
   rehearsal.wait(beat / 10)
   const received = slowDownHeartbeat(rehearsal, null)

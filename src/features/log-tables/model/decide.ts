@@ -63,8 +63,8 @@ function findBlockedTerm(table: LogTable): number | null {
     const own = older[table.findIndex((row) => row.terms.includes(term))] ?? []
     const isTip = (log: readonly number[]): boolean =>
       older.every((other) => other.length <= log.length || commonPrefixLength(log, other) < log.length)
-    const refusing = new Set(older.filter((log) => isTip(log) && compareLogs(log, own) > 0).map(String))
-    return table.length - refusing.size < majorityOf(table)
+    const rejecting = new Set(older.filter((log) => isTip(log) && compareLogs(log, own) > 0).map(String))
+    return table.length - rejecting.size < majorityOf(table)
   }
   return terms.find(isBlocked) ?? null
 }

@@ -54,6 +54,6 @@ export const timelineTexts = {
   broken: (p: { invariant: string }) => `violated: ${p.invariant}`,
   vote: (p: { term: number }) => `vote t${p.term}`,
   granted: 'granted',
-  refused: 'rejected',
+  rejected: 'rejected',
   append: (p: { index: number }) => `append ${p.index}`,
 } as const

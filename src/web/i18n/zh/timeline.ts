@@ -57,6 +57,6 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   broken: (p) => `没守住：${p.invariant}`,
   vote: (p) => `拉票 t${p.term}`,
   granted: '给票',
-  refused: '拒绝',
+  rejected: '拒绝',
   append: (p) => `追加 ${p.index}`,
 }

@@ -24,7 +24,7 @@ import {
 import { isFlightRelevantToCaption } from '../highlights.ts'
 import { findEntrySlot } from '../log-tail.ts'
 import { shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
-import { describeMessage, messageGlyph, type MessageLook } from '../message-glyph.ts'
+import { describeMessage, messageGlyph, type MessageStyle } from '../message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
 import type { StageLayout } from '../layout.ts'
@@ -136,7 +136,7 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
   })
 }
 
-function withoutText(look: Exclude<MessageLook, { shape: 'dot' }>): MessageLook {
+function withoutText(look: Exclude<MessageStyle, { shape: 'dot' }>): MessageStyle {
   if (look.shape === 'tag')
     return { shape: 'tag', text: look.text.endsWith('?') || look.note !== undefined ? '?' : '' }
   return { ...look, text: '' }
@@ -150,7 +150,7 @@ function namedMessages({ selection, highlights }: Frame): readonly number[] {
 }
 
 /** Returns the messages to draw, with the dots first. A story's step leaves out those that its caption cannot be about. */
-function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly look: MessageLook }[] {
+function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly look: MessageStyle }[] {
   const { flights, highlights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
@@ -176,11 +176,11 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
     .sort((a, b) => paintRank(a.look) - paintRank(b.look))
 }
 
-function paintRank({ shape }: MessageLook): number {
+function paintRank({ shape }: MessageStyle): number {
   return shape === 'dot' ? 0 : shape === 'snapshot' ? 2 : 1
 }
 
-function messageMarks(flight: Flight, look: MessageLook, frame: Frame): readonly Mark[] {
+function messageMarks(flight: Flight, look: MessageStyle, frame: Frame): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
   const { marks, box } = messageGlyph(flight, look, frame)
   const track = findTrack(flight, look, box, frame)
@@ -288,7 +288,7 @@ interface Track {
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
 function findTrack(
   flight: Flight,
-  look: MessageLook,
+  look: MessageStyle,
   glyph: Box,
   { layout, cards, world, disc, inside }: Frame,
 ): Track | null {

@@ -1,6 +1,6 @@
 import styles from './ChapterCard.module.css'
 
-const { solid, tint, outline, faint, vacant, gray, ink } = styles
+const { solid, tint, outline, faint, vacant, gray, color } = styles
 
 /** Draws `count` tiles in a row, starting at (`x`, `y`). */
 function tiles(x: number, y: number, count: number, className: string | undefined, width = 23, height = 20) {
@@ -31,9 +31,9 @@ const PICTOGRAMS = [
     {[0, 1, 2, 3].map((i) => (
       <circle key={i} className={i < 2 ? tint : vacant} cx={27.5 + i * 35} cy="34" r="15" />
     ))}
-    {tiles(41, 66, 2, ink, 15, 15)}
+    {tiles(41, 66, 2, color, 15, 15)}
     {tiles(77, 66, 1, faint, 15, 15)}
-    <rect className={ink} x="97" y="61" width="2" height="25" />
+    <rect className={color} x="97" y="61" width="2" height="25" />
     {tiles(104, 66, 1, faint, 15, 15)}
   </>,
   // The revisions of three keys.

@@ -231,7 +231,7 @@ const Content = memo(function Content({
   )
 
   function flightLabel(flight: Flight): string {
-    return flight.type === 'MsgVoteResp' ? t('timeline.refused') : t('timeline.vote', { term: flight.term })
+    return flight.type === 'MsgVoteResp' ? t('timeline.rejected') : t('timeline.vote', { term: flight.term })
   }
 })
 

@@ -30,21 +30,21 @@ export function LastMemberChange({ pos }: { readonly pos: Pos }) {
     box.current?.scrollIntoView({ block: 'nearest' })
   }, [failedRequest])
   if (last === null) return null
-  const { sent, refused, done } = last
-  const reason = refused === null ? null : formatEventCaption(refused, t.lang)
+  const { sent, rejected, done } = last
+  const reason = rejected === null ? null : formatEventCaption(rejected, t.lang)
   return (
     <section className={styles.response} ref={box} aria-label={m('answer')}>
       <pre>
         <b>{`$ etcdctl ${formatClientCommand(sent.what)}`}</b>
       </pre>
       <pre role="status">{done === null ? m('waiting', { to: sent.to }) : done.text}</pre>
-      {refused !== null && reason !== null && (
+      {rejected !== null && reason !== null && (
         <p>
           <RichText parts={reason} />{' '}
           <button
             type="button"
             className={controls.link}
-            onClick={() => why.open({ kind: 'event', event: refused })}
+            onClick={() => why.open({ kind: 'event', event: rejected })}
           >
             {t('why.why')}
           </button>

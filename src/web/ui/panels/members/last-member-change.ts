@@ -7,7 +7,7 @@ import type { TraceEventOf } from '../../../../model/events/trace.ts'
  */
 export interface MemberChangeEvents {
   readonly sent: TraceEventOf<'client-sent'>
-  readonly refused: TraceEventOf<'member-change-rejected'> | null
+  readonly rejected: TraceEventOf<'member-change-rejected'> | null
   readonly done: TraceEventOf<'client-done'> | null
 }
 
@@ -25,13 +25,13 @@ export function findLastMemberChange(
   )
   if (sent?.kind !== 'client-sent') return null
   const { request } = sent
-  const refused = events.findLast(
+  const rejected = events.findLast(
     (event) => event.kind === 'member-change-rejected' && event.request === request,
   )
   const done = events.findLast((event) => event.kind === 'client-done' && event.request === request)
   return {
     sent,
-    refused: refused?.kind === 'member-change-rejected' ? refused : null,
+    rejected: rejected?.kind === 'member-change-rejected' ? rejected : null,
     done: done?.kind === 'client-done' ? done : null,
   }
 }
