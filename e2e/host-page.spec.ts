@@ -22,7 +22,7 @@ const SNIPPET = formatSnippet('html', {
     width: 720,
     height: 480,
     alt: 'A cluster.',
-    sentence: 'Five members have no leader yet.',
+    caption: 'Five members have no leader yet.',
     src: svgToDataUrl('<svg xmlns="http://www.w3.org/2000/svg" width="720" height="480"/>'),
   },
 }).replace(/^<script.*/, '')

@@ -67,7 +67,7 @@ test('the shortcode loads the requested version’s script once, and includes ea
 })
 
 test('the Hugo snippets of a playground, a clip and a moment become the same elements as in HTML', () => {
-  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Key {{% a', sentence: 'Who {{< leads?' }
+  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Key {{% a', caption: 'Who {{< leads?' }
   const snippets = [
     { attributes: playgroundAttributes('wal') },
     { attributes: Object.entries({ scene: 'lease-keepalive', until: '2' }) },

@@ -10,7 +10,7 @@ test('quotes in a value are escaped for each format', () => {
 })
 
 test.each(SNIPPET_FORMAT_IDS)('a %s snippet includes a custom poster and its caption, escaped', (format) => {
-  const poster = { src: 'own.svg', width: 720, height: 378, alt: '"n5" <there>.', sentence: 'Who {leads}?' }
+  const poster = { src: 'own.svg', width: 720, height: 378, alt: '"n5" <there>.', caption: 'Who {leads}?' }
   expect(formatSnippet(format, { site: '', attributes: [['src', 'outage.md']], poster })).toMatch(
     /<p>Who &#123;leads&#125;\?<\/p>\s+<img alt="&quot;n5&quot; &lt;there>." .* src="own.svg" \/>/,
   )

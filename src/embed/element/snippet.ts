@@ -26,7 +26,7 @@ export interface EmbedPoster {
   /** Alternative text that describes the image. */
   readonly alt: string
   /** Caption shown below the image. */
-  readonly sentence: string
+  readonly caption: string
 }
 
 export function svgToDataUrl(svg: string): string {
@@ -67,10 +67,10 @@ export function formatSnippet(
     : `<script src="${escapeAttribute(site)}etcd-scope.js" defer></script>\n${element}`
 }
 
-function formatPoster({ src, alt, sentence }: EmbedPoster, isJsx: boolean): string {
+function formatPoster({ src, alt, caption }: EmbedPoster, isJsx: boolean): string {
   const style = isJsx ? "{{ maxWidth: '100%' }}" : '"max-width:100%"'
-  const caption = escapeBraces(escapeText(sentence))
-  return `\n  <p>${caption}</p>\n  <img alt="${escapeBraces(escapeAttribute(alt))}" style=${style} src="${escapeAttribute(src)}" />\n`
+  const escapedCaption = escapeBraces(escapeText(caption))
+  return `\n  <p>${escapedCaption}</p>\n  <img alt="${escapeBraces(escapeAttribute(alt))}" style=${style} src="${escapeAttribute(src)}" />\n`
 }
 
 /** Escapes braces, which would start an expression in MDX and a shortcode in Hugo. */

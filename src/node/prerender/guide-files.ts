@@ -60,14 +60,14 @@ export function prerenderStoryFiles(
     const posters = story.steps.map((step, i) =>
       once(() => serializePoster(drawStepPoster(story, step, stillAt(i)), palettes)),
     )
-    const listTexts = (field: 'sentence' | 'alt') => posters.map((poster) => poster()[field])
+    const listTexts = (field: 'caption' | 'alt') => posters.map((poster) => poster()[field])
     return [
       lazyFile(`guide/${lang}/${id}.html`, () =>
         renderGuidePage(buildStaticStoryPage(card, page, story, guide, listTexts('alt')), site),
       ),
       lazyFile(
         captionsScriptPath(lang, id),
-        () => captionsFile(lang, id, listTexts('sentence'), listTexts('alt')).text,
+        () => captionsFile(lang, id, listTexts('caption'), listTexts('alt')).text,
       ),
       lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story)),
       ...story.steps.map((_, i) =>

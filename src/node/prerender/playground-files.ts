@@ -20,7 +20,7 @@ export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDr
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: at, sideView }] })
   return {
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
-    sentence: createCatalogTranslator(guidePageTexts, lang)('playground', { view }),
+    caption: createCatalogTranslator(guidePageTexts, lang)('playground', { view }),
   }
 }
 
@@ -32,11 +32,8 @@ export function prerenderPlaygroundFiles({
   return languages.flatMap(({ guide: { lang } }) =>
     PLAYGROUND_VIEWS.flatMap((view) => {
       const name = playgroundPosterName(view)
-      const { svg, sentence, alt } = serializePoster(drawPlaygroundPoster(view, lang), palettes)
-      return [
-        { path: storyPosterPath(lang, name, 1), text: svg },
-        captionsFile(lang, name, [sentence], [alt]),
-      ]
+      const { svg, caption, alt } = serializePoster(drawPlaygroundPoster(view, lang), palettes)
+      return [{ path: storyPosterPath(lang, name, 1), text: svg }, captionsFile(lang, name, [caption], [alt])]
     }),
   )
 }

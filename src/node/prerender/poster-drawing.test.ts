@@ -59,7 +59,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
       ] as const) {
         const marks = drawing[layout]
         const subjects = listSubjects(marks)
-        report(layout, findMissingSubjects(drawing.sentence, keys, subjects))
+        report(layout, findMissingSubjects(drawing.caption, keys, subjects))
         if (subject !== undefined && !subjects.some(({ kind }) => kind === subject.kind))
           report(layout, [subject.kind])
         for (const mark of marks) {
@@ -69,7 +69,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
             report(layout, [`"${mark.text}" is cut off`])
         }
       }
-      report('alt', findMissingSubjects(drawing.sentence, keys, [{ kind: 'figure', text: drawing.alt }]))
+      report('alt', findMissingSubjects(drawing.caption, keys, [{ kind: 'figure', text: drawing.alt }]))
       if (subject?.alt.test(drawing.alt) === false) report('alt', [drawing.alt])
     }
   }

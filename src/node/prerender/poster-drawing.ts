@@ -51,7 +51,7 @@ export function drawStepPoster(
       : drawFigurePoster(figure, isCovered ? null : content, lang, selected))
   return {
     ...drawing,
-    sentence: caption,
+    caption,
     alt: addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang),
   }
 }
@@ -88,9 +88,9 @@ function drawFigurePoster(
       ),
       narrow: place(0, 0, NARROW_POSTER_SIZE.height),
       alt: describePosterFigure(figure),
-      sentence: '',
+      caption: '',
     }
-  const { wide, alt, sentence } = drawStagePoster(stage, lang, selected, {
+  const { wide, alt, caption } = drawStagePoster(stage, lang, selected, {
     ...POSTER_SIZE,
     width: stageWidth,
   })
@@ -105,6 +105,6 @@ function drawFigurePoster(
       ...place(0, MEMBER_ROW_HEIGHT, NARROW_POSTER_SIZE.height),
     ],
     alt: `${alt} ${describePosterFigure(figure)}`,
-    sentence,
+    caption,
   }
 }

@@ -125,7 +125,7 @@ class StoryRenderer {
     const { story, card } = this
     const { lang } = story
     this.facts = allStoryCaptions(story).find((caption) => caption.line === line)?.values ?? this.facts
-    const stepIndex = story.steps.findIndex((stop) => stop.line === line)
+    const stepIndex = story.steps.findIndex((storyStep) => storyStep.line === line)
     if (stepIndex < 0) return html`<p>${this.renderProse(prose)}</p>`
     const { kind, id } = pageNameToStoryRef(card.name)
     const picture = html`<img

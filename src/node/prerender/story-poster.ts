@@ -50,7 +50,7 @@ export function buildLoadingPosterScript(
   const hasFigure = hasStoryFigure(storyStep.sideView)
   const poster: StoryPoster = {
     title: escapeXml(title),
-    sentence: escapeXml(partsToPlainText(headline)),
+    caption: escapeXml(partsToPlainText(headline)),
     isAlone: !hasFigure,
     desktop: renderSvg(hasFigure ? STAGE_SIZES.desktop : STAGE_SIZES.alone),
     // On a phone, the step's figure replaces the stage.

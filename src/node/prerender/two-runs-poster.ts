@@ -74,7 +74,7 @@ export function drawTwoRunsPoster(
     wide: [...wide, shapeMark('dividers', dividers, { stroke: 'l2' })],
     narrow,
     alt: `${describe(0)} ${describe(1)}`,
-    sentence: '',
+    caption: '',
   }
 }
 

@@ -361,7 +361,7 @@ class RoutePlayer {
     this.now = this.read()
     // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
     // being tracked.
-    if (this.outline.steps.some((stop) => stop.caption === index) || caption.last !== null) {
+    if (this.outline.steps.some((storyStep) => storyStep.caption === index) || caption.last !== null) {
       const places = caption.headline.flatMap(({ kind, text }) =>
         kind === 'placeholder' ? (caption.placeholders.get(text) ?? []) : [],
       )

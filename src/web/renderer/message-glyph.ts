@@ -28,7 +28,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
-  const ifAll = (look: MessageStyle): MessageStyle | null => (showsAll ? look : null)
+  const ifAll = (style: MessageStyle): MessageStyle | null => (showsAll ? style : null)
   const showsVotes = has('votes') || has('ballot')
   if (!showsAll && (to?.status === 'down' || (from?.status === 'down' && has('value')))) return null
   switch (type) {
@@ -146,14 +146,14 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): bo
  * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
  * its index, as its row does. Returns null for any other message.
  */
-function shortLabel({ type, from, to }: Flight, look: MessageStyle, { disc, layout }: Frame): string | null {
+function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, layout }: Frame): string | null {
   const seats = [...layout.positions.keys()]
   if (!disc.hasTiles || seats.length <= 5) return null
   // The copy that crosses the ring has the most room.
   if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
   if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
   if (type === 'MsgHeartbeat') return ''
-  return type === 'MsgApp' && look.shape === 'token' ? String(look.index) : null
+  return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }
 
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
@@ -166,18 +166,18 @@ const MAX_TOKEN_COLUMNS = 18
 /** Draws a message around the origin, and returns its marks and its box. */
 export function messageGlyph(
   flight: Flight,
-  look: MessageStyle,
+  style: MessageStyle,
   frame: Frame,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame
   const id = `message:${flight.id}`
   const size = clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
   const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
-  if (look.shape === 'dot') {
-    const radius = size * (look.isResponse ? 0.26 : 0.4)
+  if (style.shape === 'dot') {
+    const radius = size * (style.isResponse ? 0.26 : 0.4)
     const box = boxAround(ORIGIN, 2 * radius, 2 * radius)
     const text = flight.type === 'MsgHeartbeat' ? t('heartbeat') : flight.type
-    const paint = look.isResponse ? ({ fill: 'bg0', stroke: hue, width: 1.3 } as const) : { fill: hue }
+    const paint = style.isResponse ? ({ fill: 'bg0', stroke: hue, width: 1.3 } as const) : { fill: hue }
     return {
       box,
       marks: [
@@ -185,24 +185,24 @@ export function messageGlyph(
       ],
     }
   }
-  const mono = look.shape === 'token'
-  const label = shortLabel(flight, look, frame) ?? look.text
+  const mono = style.shape === 'token'
+  const label = shortLabel(flight, style, frame) ?? style.text
   const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
-  const note = look.shape === 'tag' ? look.note : undefined
+  const note = style.shape === 'tag' ? style.note : undefined
   const icon =
-    look.shape === 'snapshot' ? CYLINDER : look.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
-  const iconWidth = icon === null ? 0 : size * (look.shape === 'snapshot' ? 1.5 : 1.1)
+    style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
+  const iconWidth = icon === null ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
   const noteSize = Math.max(layout.minFontSize, 0.88 * size)
   const textWidth = Math.max(
     estimateTextWidth(text, size, 640, mono),
     estimateTextWidth(note ?? '', noteSize),
   )
-  const height = size * (note !== undefined ? 3 : look.shape === 'snapshot' ? 2.4 : 1.7)
+  const height = size * (note !== undefined ? 3 : style.shape === 'snapshot' ? 2.4 : 1.7)
   const box = boxAround(ORIGIN, text === '' ? height : iconWidth + textWidth + size, height)
-  const isSolid = mono || look.shape === 'snapshot' || (look.shape === 'answer' && flight.reject)
-  const isColored = look.shape === 'tag' && look.isColored === true && has('term')
+  const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && flight.reject)
+  const isColored = style.shape === 'tag' && style.isColored === true && has('term')
   const paint = isSolid
-    ? ({ fill: mono && look.isInternal ? 'i3' : 'i1' } as const)
+    ? ({ fill: mono && style.isInternal ? 'i3' : 'i1' } as const)
     : ({
         fill: isColored ? termFillColor(flight.term) : 'bg2',
         stroke: isColored ? hue : 'i1',
@@ -211,11 +211,11 @@ export function messageGlyph(
   const textColor = isSolid ? 'bg0' : 'i1'
   const item = {
     kind: mono ? 'token' : 'message',
-    text: look.text === '' && flight.type === 'MsgAppResp' ? t('ack', flight) : look.text,
+    text: style.text === '' && flight.type === 'MsgAppResp' ? t('ack', flight) : style.text,
     box,
   } as const
   const marks: Mark[] = [
-    shapeMark(id, boxPath(box, look.shape === 'answer' ? height : 4), { ...paint, item }),
+    shapeMark(id, boxPath(box, style.shape === 'answer' ? height : 4), { ...paint, item }),
   ]
   if (icon !== null) {
     const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2

@@ -45,8 +45,8 @@ export function findMomentAtScriptLine(
   const all = runs.flatMap(({ recording, lines }, run) => [
     ...lines.map((one) => ({ line: one.line, recording, pos: one.to, printed: one.printed })),
     ...steps
-      .filter((stop) => stop.run === run)
-      .map((stop) => ({ line: stop.line, recording, pos: stop.pos, printed: '' })),
+      .filter((storyStep) => storyStep.run === run)
+      .map((storyStep) => ({ line: storyStep.line, recording, pos: storyStep.pos, printed: '' })),
   ])
   const reached = all.filter((one) => one.line <= line).sort((a, b) => b.line - a.line)[0]
   const [first] = runs

@@ -51,21 +51,21 @@ const MAX_MESSAGES = 80
 /** Darkens the link under each message that is more than a dot. Discs are painted over it. */
 export const routesLayer: Layer = (frame) => {
   const routes = new Map<string, Mark>()
-  for (const { flight, look } of visibleMessages(frame)) {
+  for (const { flight, style } of visibleMessages(frame)) {
     const [from, to] = [flight.from, flight.to].map((end) => frame.layout.positions.get(end))
     if (
       from === undefined ||
       to === undefined ||
       frame.at >= flightEnd(flight) ||
       frame.at < flight.sent.at + 1 ||
-      (look.shape === 'dot' && frame.has('link'))
+      (style.shape === 'dot' && frame.has('link'))
     )
       continue
     const id = `route:${[flight.from, flight.to].sort().join(':')}`
     routes.set(
       id,
       shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), {
-        stroke: look.shape === 'dot' ? 'l2' : 'l3',
+        stroke: style.shape === 'dot' ? 'l2' : 'l3',
       }),
     )
   }
@@ -84,17 +84,17 @@ export const messagesLayer: Layer = (frame, below) => {
   const background = frame.world.clients.find(
     ({ name }) => name === WORKLOAD_CLIENT_NAME && (isJoining || frame.demo != null),
   )
-  return visibleMessages(frame).flatMap(({ flight, look }) => {
+  return visibleMessages(frame).flatMap(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
     const isBackground = background?.requests.some(({ request }) => request === flight.request) === true
-    const isHousekeeping = look.shape === 'token' && look.isInternal && flight.entries === 1 && isJoining
+    const isHousekeeping = style.shape === 'token' && style.isInternal && flight.entries === 1 && isJoining
     const opacity =
       isBackground || isHousekeeping
         ? BACKGROUND_OPACITY
         : isBystander
           ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
           : 1
-    return transformMarks(messageMarks(flight, look, frame), { x: 0, y: 0, opacity })
+    return transformMarks(messageMarks(flight, style, frame), { x: 0, y: 0, opacity })
   })
 }
 
@@ -114,9 +114,9 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
   const messages = visibleMessages(frame).toSorted(
     (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
   )
-  return messages.flatMap(({ flight, look }) => {
-    if (look.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, look, frame)
-    for (const variant of [look, withoutText(look)]) {
+  return messages.flatMap(({ flight, style }) => {
+    if (style.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, style, frame)
+    for (const variant of [style, withoutText(style)]) {
       const { marks, box } = messageGlyph(flight, variant, frame)
       const track = findTrack(flight, variant, box, frame)
       if (track === null) break
@@ -136,10 +136,10 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
   })
 }
 
-function withoutText(look: Exclude<MessageStyle, { shape: 'dot' }>): MessageStyle {
-  if (look.shape === 'tag')
-    return { shape: 'tag', text: look.text.endsWith('?') || look.note !== undefined ? '?' : '' }
-  return { ...look, text: '' }
+function withoutText(style: Exclude<MessageStyle, { shape: 'dot' }>): MessageStyle {
+  if (style.shape === 'tag')
+    return { shape: 'tag', text: style.text.endsWith('?') || style.note !== undefined ? '?' : '' }
+  return { ...style, text: '' }
 }
 
 /** Returns the numbers of the messages that are selected or highlighted. */
@@ -150,7 +150,7 @@ function namedMessages({ selection, highlights }: Frame): readonly number[] {
 }
 
 /** Returns the messages to draw, with the dots first. A story's step leaves out those that its caption cannot be about. */
-function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly look: MessageStyle }[] {
+function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
   const { flights, highlights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
@@ -170,20 +170,20 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
     .filter(isShown)
     .slice(-MAX_MESSAGES)
     .flatMap((flight) => {
-      const look = describeMessage(flight, frame)
-      return look === null ? [] : { flight, look }
+      const style = describeMessage(flight, frame)
+      return style === null ? [] : { flight, style }
     })
-    .sort((a, b) => paintRank(a.look) - paintRank(b.look))
+    .sort((a, b) => paintRank(a.style) - paintRank(b.style))
 }
 
 function paintRank({ shape }: MessageStyle): number {
   return shape === 'dot' ? 0 : shape === 'snapshot' ? 2 : 1
 }
 
-function messageMarks(flight: Flight, look: MessageStyle, frame: Frame): readonly Mark[] {
+function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
-  const { marks, box } = messageGlyph(flight, look, frame)
-  const track = findTrack(flight, look, box, frame)
+  const { marks, box } = messageGlyph(flight, style, frame)
+  const track = findTrack(flight, style, box, frame)
   if (track === null) return []
   const end = flightEnd(flight)
   const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, frame))
@@ -203,9 +203,9 @@ function messageMarks(flight: Flight, look: MessageStyle, frame: Frame): readonl
       ),
     )
     const row =
-      look.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, look.index, frame) : null
-    const db = look.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
-    const origin = row ?? db ?? (look.shape === 'dot' ? point : track.origin)
+      style.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, style.index, frame) : null
+    const db = style.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
+    const origin = row ?? db ?? (style.shape === 'dot' ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
@@ -229,20 +229,20 @@ function messageMarks(flight: Flight, look: MessageStyle, frame: Frame): readonl
       opacity,
     }
     return [
-      ...(look.shape === 'dot' && flight.dropped.why === 'down' ? [] : [cross]),
+      ...(style.shape === 'dot' && flight.dropped.why === 'down' ? [] : [cross]),
       ...transformMarks(marks, pose),
     ]
   }
   const progress = age(end) / landingMs(flight, frame)
-  const row = look.shape === 'token' ? rowCenter(flight.to, look.index, frame) : null
+  const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
   const cell =
-    look.shape === 'answer' && look.counts
+    style.shape === 'answer' && style.counts
       ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, flight.reject, frame))
       : null
   const target =
     row ??
     cell ??
-    (look.shape === 'snapshot'
+    (style.shape === 'snapshot'
       ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
       : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
@@ -288,7 +288,7 @@ interface Track {
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
 function findTrack(
   flight: Flight,
-  look: MessageStyle,
+  style: MessageStyle,
   glyph: Box,
   { layout, cards, world, disc, inside }: Frame,
 ): Track | null {
@@ -321,7 +321,7 @@ function findTrack(
   // On a short link, the message overlaps the discs rather than standing still.
   const inset = Math.min(halfOf(glyph), 0.2 * Math.max(0, length - start - end))
   // Dots keep to their right, so that requests and responses pass each other.
-  const side = look.shape === 'dot' ? 5 : 0
+  const side = style.shape === 'dot' ? 5 : 0
   const along = (by: number): Point => ({
     x: from.center.x + ux * by - uy * side,
     y: from.center.y + uy * by + ux * side,

@@ -307,8 +307,8 @@ export const storyMachine = setup({
       invoke: {
         src: 'seek',
         input: ({ context }) => {
-          const stop = getStoryMoment(context)
-          return { ...stop, pos: stop.from ?? stop.pos }
+          const storyStep = getStoryMoment(context)
+          return { ...storyStep, pos: storyStep.from ?? storyStep.pos }
         },
         onDone: 'playing',
       },
@@ -390,16 +390,16 @@ export function isStoryNarrating(snapshot: StoryMachineState): boolean {
 
 /** Returns whether a quiz question is waiting for an answer. */
 export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
-  const stop = getCurrentStoryStep(snapshot.context)
-  return snapshot.matches('here') && snapshot.context.answer === null && (stop?.answers.length ?? 0) > 0
+  const storyStep = getCurrentStoryStep(snapshot.context)
+  return snapshot.matches('here') && snapshot.context.answer === null && (storyStep?.answers.length ?? 0) > 0
 }
 
 /** Returns whether an unanswered quiz question hides the stage and the panels, as `show only clients` asks. */
 export function isClusterHiddenByQuiz(snapshot: StoryMachineState): boolean {
-  const stop = getCurrentStoryStep(snapshot.context)
+  const storyStep = getCurrentStoryStep(snapshot.context)
   return (
-    stop?.sideView.view === 'only clients' &&
-    stop.answers.length > 0 &&
+    storyStep?.sideView.view === 'only clients' &&
+    storyStep.answers.length > 0 &&
     snapshot.context.answer === null &&
     isStoryNarrating(snapshot)
   )

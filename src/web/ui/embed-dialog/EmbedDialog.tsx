@@ -115,7 +115,7 @@ export function EmbedDialog({ onClose }: { readonly onClose: () => void }) {
               <button
                 type="button"
                 className={controls.button}
-                onClick={() => void copyText(`${picture.sentence} ${picture.alt}`)}
+                onClick={() => void copyText(`${picture.caption} ${picture.alt}`)}
               >
                 {t('copyAlt')}
               </button>

@@ -42,7 +42,7 @@ export interface PosterContent {
 }
 
 /** The marks of a poster at `POSTER_SIZE` and at `NARROW_POSTER_SIZE`, with its alt text and caption. */
-export interface PosterDrawing extends Pick<EmbedPoster, 'alt' | 'sentence'> {
+export interface PosterDrawing extends Pick<EmbedPoster, 'alt' | 'caption'> {
   readonly wide: readonly Mark[]
   readonly narrow: readonly Mark[]
 }
@@ -82,7 +82,7 @@ export function drawStagePoster(
     wide: draw(wideSize),
     narrow: draw(NARROW_POSTER_SIZE),
     alt: buildAltText(still, selected, lang),
-    sentence: caption ?? createCatalogTranslator(embedDialogTexts, lang)('run', { seconds }),
+    caption: caption ?? createCatalogTranslator(embedDialogTexts, lang)('run', { seconds }),
   }
 }
 
@@ -92,7 +92,7 @@ export function drawStagePoster(
  * such as mail clients, get the wide layout in the light theme.
  */
 export function serializePoster(
-  { wide, narrow, alt, sentence }: PosterDrawing,
+  { wide, narrow, alt, caption }: PosterDrawing,
   palettes: ThemePalettes,
 ): SvgPoster {
   // Whole pixels compress better.
@@ -107,12 +107,12 @@ export function serializePoster(
   )
   const rules = [...classes].map(([declaration, name]) => `.${name}{${declaration}}`).join('')
   const css = rules + darkThemeCss([...wide, ...narrow], classes, palettes) + narrowLayoutCss()
-  const metadata = { title: alt, desc: sentence }
+  const metadata = { title: alt, desc: caption }
   const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(
     '</svg>',
     () => `${body}\n</svg>`,
   )
-  return { ...POSTER_SIZE, svg, src: svgToDataUrl(svg), alt, sentence }
+  return { ...POSTER_SIZE, svg, src: svgToDataUrl(svg), alt, caption }
 }
 
 /** Shortens serialized marks, because the package has hundreds of posters. Repeated outlines are defined once. */

@@ -69,7 +69,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
 
   function picture(): EmbedPoster {
     const { run } = session.store.getState()
-    if (moment === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), sentence: '' }
+    if (moment === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), caption: '' }
     const at = session.playhead()
     const still = {
       world: moment.world,

@@ -21,15 +21,15 @@ export function FollowUpQuestionsButton({ context }: { readonly context: StoryMa
   const session = useSession()
   const [isOpen, open] = useState(false)
   const now = getCurrentStoryCaption(context)
-  const stop = getCurrentStoryStep(context)
-  if (now === null || stop === null) return null
-  const asides = context.answer === null ? stop.asides : []
+  const storyStep = getCurrentStoryStep(context)
+  if (now === null || storyStep === null) return null
+  const asides = context.answer === null ? storyStep.asides : []
   const { more } = now.source
   if (asides.length + more.length === 0) return null
   const label = t(asides.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
   const ask = (index: number): void => {
     open(false)
-    session.story.send({ type: 'ANSWER', answer: stop.answers.length + index })
+    session.story.send({ type: 'ANSWER', answer: storyStep.answers.length + index })
   }
   return (
     <>

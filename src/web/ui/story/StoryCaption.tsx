@@ -55,14 +55,16 @@ function ChosenAnswer({
   readonly context: StoryMachineContext
 }) {
   const t = useT('guide')
-  const stop = getCurrentStoryStep({ story, step: replied?.step ?? step })
-  const branch = [...(stop?.answers ?? []), ...(stop?.asides ?? [])][replied?.answer ?? answer ?? -1]
-  if (story === null || stop === null || branch === undefined) return null
+  const storyStep = getCurrentStoryStep({ story, step: replied?.step ?? step })
+  const branch = [...(storyStep?.answers ?? []), ...(storyStep?.asides ?? [])][
+    replied?.answer ?? answer ?? -1
+  ]
+  if (story === null || storyStep === null || branch === undefined) return null
   const renderBranch = ({ prose }: StoryBranch) => (
-    <RichText parts={proseToTextParts(prose, stop.values, story.lang)} />
+    <RichText parts={proseToTextParts(prose, storyStep.values, story.lang)} />
   )
   if (branch.right === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
-  const right = stop.answers.find((one) => one.right === true)
+  const right = storyStep.answers.find((one) => one.right === true)
   const gap = getLanguagePack(t.lang).locale.space
   return (
     <p className={styles.chosenAnswer}>

@@ -277,8 +277,8 @@ function firstLeaderSteps(
   }
   const soon = members.some((one) => !hasConfirmedKey(one, word))
   const facts = { word: codeCaptionValue(word), voters: countCaptionValue(members.length) }
-  const [sentence, seconds] = soon ? (['storedSoon', 3] as const) : (['stored', 2.2] as const)
-  return [createStep('stored', sentence, facts, { introduces: ['client'], seconds, action: crash })]
+  const [captionKey, seconds] = soon ? (['storedSoon', 3] as const) : (['stored', 2.2] as const)
+  return [createStep('stored', captionKey, facts, { introduces: ['client'], seconds, action: crash })]
 }
 
 /** Returns the steps for when as many members are down as the quorum allows. */

@@ -15,10 +15,10 @@ test.each(LECTURE)(
   (name) => {
     const story = playBuiltInStory(name)
     const kinds = new Map<number, string>()
-    for (const stop of story.steps.filter(({ beside }) => beside === null)) {
-      const has = [...new Set(planPresentationSidebar(story, stop)?.all)].sort().join()
-      expect(has).toBe(kinds.get(stop.run) ?? has)
-      kinds.set(stop.run, has)
+    for (const storyStep of story.steps.filter(({ beside }) => beside === null)) {
+      const has = [...new Set(planPresentationSidebar(story, storyStep)?.all)].sort().join()
+      expect(has).toBe(kinds.get(storyStep.run) ?? has)
+      kinds.set(storyStep.run, has)
     }
   },
 )
