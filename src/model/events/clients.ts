@@ -79,7 +79,7 @@ export type ClientEvent =
     }
   /** One response on a stream, such as a watch or a lease keep-alive. */
   | {
-      readonly kind: 'client-heard'
+      readonly kind: 'stream-response'
       readonly client: Name
       readonly request: number
       readonly what: ClientRequest
@@ -130,7 +130,7 @@ export const CLIENT_EVENT_SPECS = {
     },
   },
   'client-retry': { hashed: null, display: 'captioned', priority: 'other' },
-  'client-heard': {
+  'stream-response': {
     hashed: ['client', 'request', 'text', 'revision'],
     display: 'captioned',
     priority: 'other',

@@ -64,7 +64,7 @@ describe('a lease', () => {
     sim.apply({ kind: 'client', client: 'c1', request, to: [follower] })
     runSimFor(sim, 12)
     expect(leaseKeyCounts(sim)).toEqual([2, 2, 2])
-    const received = traceEventsOfKind(sim, 'client-heard')
+    const received = traceEventsOfKind(sim, 'stream-response')
     expect(received.length).toBeGreaterThan(9)
     const open = received[0]?.request ?? 0
     sim.apply({ kind: 'interrupt', client: 'c1', request: open })
@@ -149,7 +149,7 @@ test('a run with leases and watches continues identically from a clone taken at 
     expect(deepSnapshotObject(copy)).toEqual(deepSnapshotObject(sim))
     expect(copy.hash()).toBe(sim.hash())
   }
-  expect(traceEventsOfKind(sim, 'client-heard').map(({ text }) => text.split('\n')[0])).toEqual([
+  expect(traceEventsOfKind(sim, 'stream-response').map(({ text }) => text.split('\n')[0])).toEqual([
     '',
     'PUT',
     'PUT',
@@ -177,7 +177,7 @@ test('a watch on an isolated member receives nothing until the partition heals, 
   sim.apply({ kind: 'partition', groups: [[follower], others] })
   putAndWait(sim, name, 'a', '2')
   putAndWait(sim, name, 'a', '3')
-  const received = (): readonly string[] => traceEventsOfKind(sim, 'client-heard').map(({ text }) => text)
+  const received = (): readonly string[] => traceEventsOfKind(sim, 'stream-response').map(({ text }) => text)
   expect(received()).toEqual([''])
   sim.apply({ kind: 'heal' })
   runSimFor(sim, 5)

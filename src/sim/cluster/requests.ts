@@ -45,7 +45,7 @@ export function endClientRequest(
     cluster.workload = { ...workload, to: (workload.to + 1) % members.length }
 }
 
-/** Records a response on a stream that stays open, and emits `client-heard`. */
+/** Records a response on a stream that stays open, and emits `stream-response`. */
 export function receiveStreamResponse(
   cluster: SimClusterState,
   client: Name,
@@ -55,7 +55,7 @@ export function receiveStreamResponse(
 ): void {
   const { request, what, received } = opened
   cluster.emit({
-    kind: 'client-heard',
+    kind: 'stream-response',
     client,
     request,
     what,

@@ -64,7 +64,7 @@ export class TraceIndex {
     else list.push(event)
     if (event.kind === 'sent') this.inFlight.set(event.msg, event)
     if (event.kind === 'received' || event.kind === 'dropped') this.inFlight.delete(event.msg)
-    if (event.kind === 'client-sent' || event.kind === 'client-heard' || event.kind === 'client-done')
+    if (event.kind === 'client-sent' || event.kind === 'stream-response' || event.kind === 'client-done')
       this.client(event)
     if (event.kind !== 'appended') return
     for (const { kind, key, value, term, index } of event.entries) {
@@ -73,7 +73,7 @@ export class TraceIndex {
     }
   }
 
-  private client(event: TraceEventOf<'client-sent' | 'client-heard' | 'client-done'>): void {
+  private client(event: TraceEventOf<'client-sent' | 'stream-response' | 'client-done'>): void {
     const { request } = event
     const existing = this.requests.get(request)
     switch (event.kind) {
@@ -93,7 +93,7 @@ export class TraceIndex {
           if (startsWithWords(command, words)) this.last.set(words, request)
         return
       }
-      case 'client-heard':
+      case 'stream-response':
         // A stream's first response only confirms that it is open.
         if (existing !== undefined && event.text !== '')
           this.requests.set(request, { ...existing, watchOutput: [...existing.watchOutput, event.text] })

@@ -103,7 +103,7 @@ class RequestTracker {
       case 'read-index':
         if (event.request !== this.request) return
         return this.add(event, event.stage === 'asked' ? 'read-asked' : 'read-confirmed', event.member, '')
-      case 'client-heard':
+      case 'stream-response':
         if (event.request !== this.request || event.text === '') return
         return this.add(event, 'heard', event.client, this.server)
       case 'client-done':

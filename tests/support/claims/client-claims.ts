@@ -74,7 +74,7 @@ export const clientClaimCheckers = {
     const { state } = asked
     return state === status && asked.text === text && asked.revision === revision && asked.value === value
   },
-  'client-heard': ({ client, request, what, text }, seen) => {
+  'stream-response': ({ client, request, what, text }, seen) => {
     const sent = seen.requestSent(request)
     const last = findRequest(seen.sim, client, request)?.received.last.at(-1)
     const isAnswer = last === undefined || formatReplyAsEtcdctl(what, last) === text

@@ -16,7 +16,7 @@ const NAME = 'lease-ttl'
 const EVENT_KINDS = [
   'input',
   'client-sent',
-  'client-heard',
+  'stream-response',
   'client-done',
   'client-retry',
   'lease-expired',
@@ -70,7 +70,7 @@ function checker(
             pending.set(request, { at, received: 0 })
           // A client that revokes its lease no longer relies on it.
           if (what.verb === 'lease-revoke') expiries.set(normalizeLeaseId(what.id), 0)
-        } else if (event.kind === 'client-heard' || event.kind === 'client-done') {
+        } else if (event.kind === 'stream-response' || event.kind === 'client-done') {
           const before = pending.get(event.request)
           if (before === undefined) continue
           const received = before.received + 1

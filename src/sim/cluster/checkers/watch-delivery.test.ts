@@ -20,7 +20,7 @@ function countViolations(responses: readonly string[]): number {
   })
   Object.assign(findClientRequest(sim.cluster, request)!.opened, { received: { count: last.length, last } })
   const what = { verb: 'watch', key: '', span: { kind: 'from-key' }, revision: 5, filters: [] }
-  const facts = [{ kind: 'client-sent', what }, ...responses.map(() => ({ kind: 'client-heard' }))]
+  const facts = [{ kind: 'client-sent', what }, ...responses.map(() => ({ kind: 'stream-response' }))]
   const events = facts.map((fact, id) => ({ id, at: id, seq: 1, client: 'c1', request, ...fact }))
   return watchDeliveryChecker.create().observe(events as unknown as TraceEvent[], sim).length
 }

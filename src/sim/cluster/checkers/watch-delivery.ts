@@ -15,7 +15,7 @@ import { findStreamResponse } from './stream-response.ts'
 import { appliedKeyChanges } from './key-changes.ts'
 
 const NAME = 'watch-delivery'
-const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'client-heard'] as const
+const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'stream-response'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
@@ -76,7 +76,7 @@ function checker(
         if (event.kind === 'client-done') watches.delete(request)
         if (event.kind === 'client-retry')
           watches.set(request, { ...watch, next: Math.min(watch.next, watch.resumes) })
-        if (event.kind !== 'client-heard') continue
+        if (event.kind !== 'stream-response') continue
         const received = watch.received + 1
         const response = findStreamResponse(sim, request, received)
         if (response?.kind !== 'watch') {

@@ -37,7 +37,7 @@ export const clientCaptions = {
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */
-  'client-heard': (e) => {
+  'stream-response': (e) => {
     if (e.what.verb === 'lease-keep-alive')
       return p`${b`${clientWithVerb(e.client, 'renews', 'renew')} lease ${codeTextPart(e.what.id)}.`} Its TTL starts over.`
     const watch = codeTextPart(formatClientCommand(e.what))

@@ -28,7 +28,7 @@ export const clientCaptions = {
     }
   },
   /** A watch gets an empty response when it is created and after a long time without events. */
-  'client-heard': (e) => {
+  'stream-response': (e) => {
     if (e.what.verb === 'lease-keep-alive')
       return p`${b`${clientPart(e.client)}续了租约 ${codeTextPart(e.what.id)}`}：重新从头计时。`
     return e.text === ''
