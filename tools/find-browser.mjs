@@ -29,7 +29,7 @@ const SYSTEM_BROWSERS = [
 /**
  * Returns the path of a Chromium that starts successfully, trying `CHROMIUM_PATH`, Playwright's copy and the system's.
  * Otherwise installs one, with apt as root on Debian or with Playwright. Throws if none can be found or installed.
- * @param {(text: string) => void} say Receives progress messages.
+ * @param {(text: string) => void} log Receives progress messages.
  * @returns {Promise<string>}
  */
 export async function findBrowser(log = () => {}) {
