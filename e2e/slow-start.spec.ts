@@ -47,7 +47,7 @@ test('a lazy panel appears as soon as its chunk arrives, without waiting for a t
   await page.clock.pauseAt(3_600_000)
   await locatePageLink(page, 'Inspect').click()
   release()
-  await expect(page.getByRole('tabpanel').getByRole('textbox')).toBeVisible()
+  await expect(page.getByRole('tabpanel').getByRole('heading', { level: 2 })).toBeVisible()
 })
 
 test.describe('on a first visit', () => {

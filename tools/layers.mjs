@@ -65,7 +65,7 @@ const rules = [
     from: { path: '^src/features/[^/]+/(web|worker)[.]tsx?$' },
     to: {
       path: '^src/features/',
-      pathNot: '/i18n/labels[.]ts$',
+      pathNot: '/(i18n/labels|model/constants)[.]ts$',
       dynamic: false,
       dependencyTypesNot: ['type-only'],
     },

@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import { createPortal } from 'react-dom'
 import { create } from 'zustand'
 
@@ -24,6 +25,9 @@ const { setState } = useOpenDialogs
 
 function Dialogs() {
   const { isExporting, handout } = useOpenDialogs()
+  const page = useApp(({ route }) => route.page)
+  // The Back button can leave the page that the handout belongs to.
+  useEffect(() => setState({ handout: null }), [page])
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
   const isLoaded = useApp(({ status }) => ['ready', 'halted', 'failed'].includes(status.kind))
   return (

@@ -12,7 +12,7 @@ import { createSession } from '../session/create-session.ts'
 import { createPublicApi } from './js-api.ts'
 import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from './url-state.ts'
 import { installFeatures } from '../session/features.ts'
-import { listPages } from '../session/pages.ts'
+import { listPages, parseRoute } from '../session/pages.ts'
 
 installFeatures(features)
 afterAll(() => installFeatures({}))
@@ -59,6 +59,13 @@ test('no combination of values prevents the run from opening', () => {
   const param = fc.tuple(fc.constantFrom(...KEYS), fc.constantFrom(...VALUES))
   fc.assert(fc.property(fc.array(param, { minLength: 2, maxLength: 30, size: 'max' }), expectUsable))
 })
+
+test.each(['page=inspect', 'page=learn', 'compare=preVote:false', 'create=script'])(
+  'a story takes precedence over %s',
+  (key) => {
+    expect(parseRoute(open(`lesson=votes&${key}`).state).page).toBe('story')
+  },
+)
 
 test('a time after the end of a run is one error', () => {
   expect(open('seed=1&t=36000s').errors).toEqual([

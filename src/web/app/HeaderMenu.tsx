@@ -68,7 +68,7 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
   const embed = (): void => (isPrivate ? session.showNotice('error', t('shell.privateOpen')) : onEmbed())
   return (
     <>
-      <CommandMenuItems place="run-menu" />{' '}
+      <CommandMenuItems place="run-menu" />
       {hasTour && (
         <MenuItem title="E" onSelect={() => restartTour(session)}>
           {t('shell.takeTour')}
@@ -80,7 +80,7 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
           {t('shell.embed')}
         </MenuItem>
       )}
-      <CommandMenuItems place="save-picture" />{' '}
+      <CommandMenuItems place="save-picture" />
     </>
   )
 }

@@ -20,7 +20,7 @@ export function TeachPage() {
       <ul>
         {tools.map((tool) => (
           <Tool key={tool.label} {...tool} />
-        ))}{' '}
+        ))}
         <li>
           <a href={galleryPath(t.lang)}>
             <b>{gallery('link')}</b>

@@ -48,7 +48,8 @@ test('no UI or guide text uses a term that the Chinese glossary forbids', () => 
   // Skip vocabulary that users type: search terms and metric names in story scripts.
   const texts = [...under('../../'), ...under('../../../guide/zh/')]
     .filter(
-      (file) => !file.startsWith('../search/') && file !== '../../web/i18n/zh/from-model/metric-names.ts',
+      (file) =>
+        !file.startsWith('../../web/search/') && file !== '../../web/i18n/zh/from-model/metric-names.ts',
     )
     .map((file) => [file, read(file).replace(/^search: .*/m, '')] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(150)

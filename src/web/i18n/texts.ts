@@ -35,10 +35,13 @@ export function tryLoadTranslations(lang: Lang): Promise<void> {
   return loadTranslations(lang).catch(() => undefined)
 }
 
-/** Waits for an `import()`, and then for the texts that it declares, in every language that is already loaded. */
+/**
+ * Waits for an `import()`, and then for the texts that it declares, in every language that is already loaded. Texts that fail
+ * to load stay in English, and the next call tries them again.
+ */
 export async function withTranslations<T>(importing: Promise<T>): Promise<T> {
   const imported = await importing
-  await Promise.all([...loadedLangs].map(loadTranslations))
+  await Promise.all([...loadedLangs].map(tryLoadTranslations))
   return imported
 }
 

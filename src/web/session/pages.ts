@@ -102,9 +102,10 @@ export function getPage(name: PageName): PageSpec {
   )
 }
 
-/** Returns the route that a URL names, or else the playground. If several pages accept the URL, the last one wins. */
+/** Returns the route that a URL names, or else the playground. A story takes precedence, and then the last page that accepts the URL. */
 export function parseRoute(keys: Partial<UrlHashParams>): Route {
-  const url = { ...EMPTY_URL_HASH_PARAMS, ...keys }
+  const given = { ...EMPTY_URL_HASH_PARAMS, ...keys }
+  const url = storyRefFromUrlHash(given) === null ? given : { ...given, page: null, pageKeys: {} }
   return pages.map((spec) => spec.parse(url)).findLast((route) => route !== null) ?? PLAYGROUND_ROUTE
 }
 

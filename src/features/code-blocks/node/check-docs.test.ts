@@ -8,16 +8,16 @@ import { main } from '../../../node/cli/main.ts'
 async function check(html: string, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-check-docs-'))
   writeFileSync(join(folder, 'index.html'), `<!doctype html><html><body>${html}`)
-  let caption = ''
-  const write = (text: string): void => void (caption += text)
+  let printed = ''
+  const write = (text: string): void => void (printed += text)
   const exit = await main(['check-docs', folder, ...flags], { out: write, err: write })
   rmSync(folder, { recursive: true })
-  return { exit, caption }
+  return { exit, printed }
 }
 
 test('each documented output gets a verdict, regardless of the site’s markup', async () => {
   const table = '$ etcdutl snapshot status b.db -w table\n| HASH | REVISION | TOTAL KEYS | TOTAL SIZE |'
-  const { exit, caption } = await check(
+  const { exit, printed } = await check(
     `<script src=/e/etcd-run.js data-release=3.6></script>
     <div class=highlight><pre><code><span class=ln>1</span>$ etcdctl put a &#34;1&#34;<br>OK</code></pre></div>
     <div data-before="put b 2"><pre>$ etcdctl get b\nb\n2 # the value</pre></div>
@@ -30,7 +30,7 @@ test('each documented output gets a verdict, regardless of the site’s markup',
     <pre class=no-run>etcdctl nonsense</pre>`,
     '--json',
   )
-  const { commands } = JSON.parse(caption) as { commands: { verdict: string }[] }
+  const { commands } = JSON.parse(printed) as { commands: { verdict: string }[] }
   expect(commands.map(({ verdict }) => verdict).join(' ')).toBe(
     'same same differs same outdated outdated unchecked outdated unchecked',
   )
@@ -40,7 +40,7 @@ test('each documented output gets a verdict, regardless of the site’s markup',
 test('a release declared by the page overrides --release', async () => {
   const block = '<pre>$ etcdctl version\netcdctl version: 3.5.2\nAPI version: 3.5</pre>'
   expect((await check(`<div data-etcd-release=v3.5></div>${block}`, '--release', '3.6')).exit).toBe(0)
-  expect((await check(block, '--release', '3.6')).caption).toMatch(
+  expect((await check(block, '--release', '3.6')).printed).toMatch(
     /^OUTDATED .*index.html, block 1: etcdctl version\n/,
   )
 })
@@ -50,7 +50,7 @@ test('output that depends on other keys fails only with --strict, and a site wit
   expect([(await check(block)).exit, (await check(block, '--strict')).exit]).toEqual([0, 1])
   expect(await check('<p>etcdctl</p>')).toMatchObject({
     exit: 2,
-    caption: expect.stringContaining('found no block') as string,
+    printed: expect.stringContaining('found no block') as string,
   })
 })
 
@@ -63,10 +63,10 @@ test('output from a different cluster or with unset variables is not outdated, b
   const page = blocks.map((text) => `<pre>${text}</pre>`).join('')
   expect(await check(page)).toMatchObject({
     exit: 0,
-    caption: expect.stringContaining('0 outdated, 2 differ, 1 not') as string,
+    printed: expect.stringContaining('0 outdated, 2 differ, 1 not') as string,
   })
   expect(await check(`<div data-etcd-release=3,6></div>${page}`)).toMatchObject({
     exit: 2,
-    caption: expect.not.stringContaining('no block') as string,
+    printed: expect.not.stringContaining('no block') as string,
   })
 })
