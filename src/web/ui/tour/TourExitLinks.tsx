@@ -27,7 +27,7 @@ export function TourExitLinks({ className }: { readonly className: string | unde
           disabled={!ready}
           beforeRun={() => endTour(session)}
         />
-      )}{' '}
+      )}
     </>
   )
 }
