@@ -1,7 +1,16 @@
 import { chromium, expect as expectPage } from '@playwright/test'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -58,6 +67,9 @@ test.for(FEATURES)('without %s, the types check and the page builds', async (nam
 test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
   const copy = copyWithout(FEATURES, context)
+  // The whole build lists licenses with `npm ls`, which rejects a linked node_modules.
+  unlinkSync(join(copy, 'node_modules'))
+  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), { recursive: true, verbatimSymlinks: true })
   await run('npm run --silent types', copy)
   await run('npm run --silent build', copy)
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
