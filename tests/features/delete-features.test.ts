@@ -91,6 +91,8 @@ test('without any feature, the whole site builds, and the CLI, the playground an
     .getByRole('region', { name: 'Cluster actions' })
     .getByRole('button', { name: /^Crash/ })
     .click()
+  await page.getByRole('menuitem', { name: /^Crash the leader/ }).click()
+  await page.evaluate('etcdscope.play(1)')
   await eventually(page.getByRole('button', { name: /^n\d, leader, term [3-9]/ })).toBeAttached()
 
   await page.goto(`${site.url}#lesson=heartbeats`)
