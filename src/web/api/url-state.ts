@@ -232,7 +232,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   step: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.step = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
-  view: keyParser(oneOf(['cluster', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
+  view: keyParser(oneOf(['cluster', 'logs', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),

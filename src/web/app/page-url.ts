@@ -49,7 +49,7 @@ export function urlHashToDestination(hash: string) {
     isDetailsOpen: url.panel !== null && route.page === 'playground',
     selection: null,
     present: false,
-    isSequence: route.page === 'playground' && url.view === 'sequence',
+    stage: route.page === 'playground' && url.view !== null && url.view !== 'inside' ? url.view : 'cluster',
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),

@@ -142,7 +142,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.motion,
     view.isDetailsOpen,
     view.inside,
-    view.isSequence,
+    view.stage,
     ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),

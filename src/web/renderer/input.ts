@@ -35,6 +35,17 @@ export interface StageOptions {
   readonly demo?: PlanTopic | null
   /** Set to show one member from the inside. */
   readonly inside?: InsideOptions | undefined
+  /** Set to show the Logs view. Never set together with `inside`. */
+  readonly logs?: LogsOptions | undefined
+}
+
+export interface LogsOptions {
+  /** Whether to use the Raft paper's notation: terms in the cells, and the leader's nextIndex and matchIndex. */
+  readonly notation: boolean
+  /** The last index to give a column, or null to follow the newest entries and those that differ between members. */
+  readonly end: number | null
+  /** The selected entry, or null. */
+  readonly entry: { readonly member: Name; readonly index: number } | null
 }
 
 export interface InsideOptions {

@@ -45,6 +45,7 @@ export interface MarkItem {
   readonly kind:
     | 'member'
     | 'entry'
+    | 'fold'
     | 'key'
     | 'snapshot'
     | 'token'
@@ -66,8 +67,10 @@ export interface MarkItem {
     | 'label'
   readonly member?: Name
   readonly text?: string
-  /** Inside a member, the log entry that the thing is, holds or results from. */
+  /** The log entry that the thing is, holds or results from. */
   readonly entry?: { readonly index: number; readonly term: number } | undefined
+  /** In the Logs view, the indexes that a fold or a snapshot stands for, both inclusive. */
+  readonly range?: { readonly first: number; readonly last: number }
   /** The revision of a dot or a row. */
   readonly revision?: number
   readonly box: Box

@@ -143,9 +143,9 @@ export function createPageNavigator(
       const { visit } = store.getState()
       void restore(from).then(() => {
         if (to !== undefined || store.getState().visit !== visit) return
-        const { inside, isSequence, half, panel, isDetailsOpen, selection, tour, detail } = from.state.view
+        const { inside, stage, half, panel, isDetailsOpen, selection, tour, detail } = from.state.view
         store.setState(({ view }) => ({
-          view: { ...view, inside, isSequence, half, panel, isDetailsOpen, selection, tour, detail },
+          view: { ...view, inside, stage, half, panel, isDetailsOpen, selection, tour, detail },
         }))
       })
     },
@@ -182,7 +182,14 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
   if (page === 'playground') return { line: null }
-  const cluster = { inside: null, isSequence: false, stretch: null, half: null, line: null }
+  const cluster = {
+    inside: null,
+    stage: 'cluster' as const,
+    logsEnd: null,
+    stretch: null,
+    half: null,
+    line: null,
+  }
   if (getPage(page).opensTaskPanel)
     return { ...cluster, panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
   return page === 'story' ? { ...cluster, tour: null } : cluster

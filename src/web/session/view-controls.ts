@@ -21,7 +21,9 @@ export interface ViewStateMethods {
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
-    isSequence?: boolean
+    stage?: UiViewState['stage']
+    showsNotation?: boolean
+    logsEnd?: UiViewState['logsEnd']
     stretch?: UiViewState['stretch']
     half?: UiViewState['half']
     line?: UiViewState['line']
@@ -63,7 +65,7 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
       if (inside === view.inside) return
       change({
         inside,
-        isSequence: false,
+        stage: 'cluster',
         stretch: null,
         half: null,
         line: null,

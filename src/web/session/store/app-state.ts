@@ -17,7 +17,7 @@ import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
-import type { InsideOptions } from '../../renderer/input.ts'
+import type { InsideOptions, LogsOptions } from '../../renderer/input.ts'
 import type { PlanTopic } from '../../../model/protocol/view/plan.ts'
 
 /**
@@ -158,11 +158,17 @@ export type AppSelection =
   /** An etcd key as a binary string, with one UTF-16 code unit per byte. */
   | { readonly kind: 'key'; readonly key: string }
 
+export type StageView = 'cluster' | 'logs' | 'sequence'
+
 export interface UiViewState {
-  /** The member that the stage shows from the inside, or null for the cluster view. */
+  /** The member that the stage shows from the inside, or null. */
   readonly inside: Name | null
-  /** Whether the stage shows the sequence view instead of the cluster view. An opened member takes precedence. */
-  readonly isSequence: boolean
+  /** The view of the whole cluster that the stage shows. An opened member takes precedence. */
+  readonly stage: StageView
+  /** Whether the Logs view uses the Raft paper's notation. */
+  readonly showsNotation: boolean
+  /** The index that the user has scrolled the Logs view back to, or null while it follows the newest entries. */
+  readonly logsEnd: LogsOptions['end']
   /** The stretch of the run that the user chose in the sequence view, for export. Null if there is none. */
   readonly stretch: TimeStretch | null
   /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */

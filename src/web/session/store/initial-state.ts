@@ -45,7 +45,9 @@ const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', t
 
 const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
-  isSequence: false,
+  stage: 'cluster',
+  showsNotation: false,
+  logsEnd: null,
   stretch: null,
   half: null,
   line: null,

@@ -52,7 +52,7 @@ export interface UrlHashParams {
   readonly settings: readonly (readonly [key: string, value: string])[]
   readonly at: Pos | null
   /** With `inside`, the selection names the opened member. */
-  readonly view: 'cluster' | 'inside' | 'sequence' | null
+  readonly view: 'cluster' | 'logs' | 'inside' | 'sequence' | null
   readonly panel: PanelId | null
   /** The selection. An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
   readonly selection: AppSelection | null
@@ -192,10 +192,10 @@ export function formatSelectionParam(selection: AppSelection): string {
 /** Returns the URL keys for the view and the selection. Inside, a selection that does not name the opened member gives way to it. */
 export function viewToUrlFields({
   inside,
-  isSequence,
+  stage,
   selection,
 }: AppState['view']): Pick<UrlHashParams, 'view' | 'selection'> {
-  if (inside === null) return { view: isSequence ? 'sequence' : null, selection }
+  if (inside === null) return { view: stage === 'cluster' ? null : stage, selection }
   const namesMember = selection !== null && 'member' in selection && selection.member === inside
   return { view: 'inside', selection: namesMember ? selection : { kind: 'member', member: inside } }
 }

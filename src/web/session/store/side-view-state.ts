@@ -3,7 +3,7 @@ import type { UiViewState } from './app-state.ts'
 
 type SideViewState = Pick<
   UiViewState,
-  'panel' | 'inside' | 'isSequence' | 'half' | 'serverLog' | 'selection' | 'showsSideView'
+  'panel' | 'inside' | 'stage' | 'half' | 'serverLog' | 'selection' | 'showsSideView'
 >
 
 const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
@@ -26,7 +26,7 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   return {
     panel: PANEL_BY_VIEW[view] ?? 'log',
     inside: getStoryInsideView(shown)?.member ?? null,
-    isSequence: false,
+    stage: 'cluster',
     half: null,
     serverLog: view === 'logs' ? { member: args[0] ?? null } : null,
     selection: null,

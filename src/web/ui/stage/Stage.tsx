@@ -41,6 +41,7 @@ import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { useLogsOptions } from './use-logs-options.ts'
 import { InsideControls } from './InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside-selection.ts'
 import { minInsideHeight } from '../../renderer/inside/cutaway.ts'
@@ -215,6 +216,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   const reserved = useReservedBoxes(size)
   const highlights = useCaptionHighlights()
   const inside = useInsideOptions()
+  const logs = useLogsOptions()
   return useMemo(
     () => ({
       size,
@@ -230,6 +232,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
       demo,
       inside,
+      logs,
     }),
     [
       size,
@@ -246,6 +249,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       isInStory,
       demo,
       inside,
+      logs,
     ],
   )
 }

@@ -12,16 +12,14 @@ export function ViewTabs({ className }: { readonly className: string | undefined
   const t = useT('stage')
   const session = useSession()
   const name = useApp(selectInsideMember)
-  const shown = useApp(({ view }) =>
-    view.inside !== null ? 'inside' : view.isSequence ? 'sequence' : 'cluster',
-  )
+  const shown = useApp(({ view }) => (view.inside !== null ? 'inside' : view.stage))
   return (
     <Tabs.Root
       className={className}
       value={shown}
       onValueChange={(view) => {
         session.lookInside(view === 'inside' ? name : null)
-        session.setView({ isSequence: view === 'sequence', stretch: null })
+        session.setView({ stage: view === 'sequence' ? view : 'cluster', stretch: null })
       }}
     >
       <Tabs.List className={styles.list} aria-label={t('views')}>

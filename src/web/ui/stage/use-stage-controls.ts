@@ -38,7 +38,7 @@ export function useCanLookInside(): boolean {
 /** Returns whether the stage shows the sequence view. An armed tool needs the cluster view until it has its target. */
 export function useIsSequenceShown(): boolean {
   const isArmed = useUiModeSelector(selectArmedTool) !== null
-  return useApp(({ view }) => view.isSequence && view.inside === null) && !isArmed
+  return useApp(({ view }) => view.stage === 'sequence' && view.inside === null) && !isArmed
 }
 
 /** Returns whether the user is in control of a story or an exercise that opens a member. */

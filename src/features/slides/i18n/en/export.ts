@@ -1,3 +1,5 @@
+import type { StageView } from '../../../../web/session/store/app-state.ts'
+
 /** Texts of the Export dialog. They load with it. */
 export const texts = {
   title: 'Export for slides',
@@ -18,8 +20,8 @@ export const texts = {
   },
   from: 'From (seconds)',
   to: 'To (seconds)',
-  summary: (p: { seconds: number; inside: string | null; isSequence: boolean }) =>
-    `About ${p.seconds} s of ${p.inside === null ? `the ${p.isSequence ? 'sequence' : 'cluster'} view` : `the inside of ${p.inside}`}, with captions, at the page’s playback speed.`,
+  summary: (p: { seconds: number; inside: string | null; stage: StageView }) =>
+    `About ${p.seconds} s of ${p.inside === null ? `the ${p.stage} view` : `the inside of ${p.inside}`}, with captions, at the page’s playback speed.`,
   badStretch: (p: { end: string }) => `Choose a start and a later end between 0 and ${p.end} s.`,
   tooLong: (p: { minutes: number }) =>
     `That would be over ${p.minutes} minutes of video. Choose a shorter stretch or a higher playback speed.`,

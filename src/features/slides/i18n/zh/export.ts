@@ -15,7 +15,7 @@ export const texts: typeof english = {
   from: '起点（秒）',
   to: '终点（秒）',
   summary: (p) =>
-    `约 ${p.seconds} 秒，画面是${p.inside === null ? (p.isSequence ? '时序图' : '集群图') : ` ${p.inside} 的内部`}，带字幕，速度与页面播放时相同。`,
+    `约 ${p.seconds} 秒，画面是${p.inside === null ? { cluster: '集群图', logs: '日志图', sequence: '时序图' }[p.stage] : ` ${p.inside} 的内部`}，带字幕，速度与页面播放时相同。`,
   badStretch: (p) => `起点和终点要在 0 到 ${p.end} 秒之间，且终点晚于起点。`,
   tooLong: (p) => `视频会超过 ${p.minutes} 分钟。请缩短范围，或调高播放速度。`,
   saveVideo: '保存视频',

@@ -29,7 +29,7 @@ export function ImageExport({
 }) {
   const texts = useTexts(exportTexts)
   const session = useSession()
-  const isSequence = useApp(({ view }) => view.isSequence && view.inside === null)
+  const isSequence = useApp(({ view }) => view.stage === 'sequence' && view.inside === null)
   const [status, setStatus] = useState('')
   const [picked, setPicked] = useState<(TimeStretch & { at: number }) | null>(null)
   const shown = isOnScreen ? null : stretch

@@ -18,7 +18,7 @@ const MAX_VIDEO_MINUTES = 5
 export function VideoExport({ stretch }: { readonly stretch: TimeStretch | null }) {
   const texts = useTexts(exportTexts)
   const session = useSession()
-  const [inside, isSequence] = useApp(({ view }) => [view.inside, view.isSequence] as const)
+  const [inside, stage] = useApp(({ view }) => [view.inside, view.stage] as const)
   const { progress, status, start, cancel } = useVideoJob()
   const seconds = stretch === null ? 0 : Math.round(estimateVideoMs(session, stretch) / 1000)
   const isTooLong = seconds > MAX_VIDEO_MINUTES * 60
@@ -29,7 +29,7 @@ export function VideoExport({ stretch }: { readonly stretch: TimeStretch | null 
       <p>
         {isTooLong
           ? texts.tooLong({ minutes: MAX_VIDEO_MINUTES })
-          : canSave && texts.summary({ seconds, inside, isSequence })}
+          : canSave && texts.summary({ seconds, inside, stage })}
       </p>
       <div className={styles.buttons}>
         <button
