@@ -55,6 +55,10 @@ export interface PrintedLine {
 }
 
 export interface ShowView {
+  /** The stage's view. `inside` opens the member that `select` names. */
+  readonly view?: 'cluster' | 'logs' | 'inside' | 'sequence'
+  /** Whether the Logs view uses the Raft paper's notation. */
+  readonly notation?: boolean
   readonly panel?: string
   readonly select?: string
   readonly theme?: string
@@ -180,7 +184,7 @@ export interface EtcdScopeAttributes {
   /** Shows a running cluster that the reader can write to and break, instead of a story. */
   playground?: boolean | ''
   /** The playground's view. The default is `cluster`. */
-  view?: 'cluster' | 'wal' | 'revisions' | 'inside'
+  view?: 'cluster' | 'logs' | 'wal' | 'revisions' | 'inside'
   /** URL of a Markdown file with your own story. */
   src?: string
   href?: string
@@ -214,6 +218,8 @@ declare global {
 export interface DrawnFrame {
   /** The caption below the stage, or '' if there is none. */
   readonly caption: string
+  /** The stage's own box, measured like those of the marks. Null on a page without a stage. */
+  readonly stage: DrawnMark['box'] | null
   /** The things on the stage in paint order, followed by those in a story's figure. */
   readonly marks: readonly DrawnMark[]
 }
@@ -226,6 +232,12 @@ export interface DrawnMark {
   /** The member that it belongs to. */
   readonly member?: string
   readonly text?: string
+  /** The log entry that it is, holds or results from. */
+  readonly index?: number
+  readonly term?: number
+  /** In the Logs view, the indexes that a `fold` or a `snapshot` stands for, both inclusive. */
+  readonly first?: number
+  readonly last?: number
   /** `[x, y, width, height]` in CSS pixels, from the top left corner of the page's viewport. */
   readonly box: readonly [number, number, number, number]
 }

@@ -15,7 +15,7 @@ function urlFor(attributes: Readonly<Record<string, string>>): string {
 }
 
 test('the element’s attributes produce a URL that the app parses without errors', () => {
-  const url = urlFor({ scene: 'figure-8', parts: 'stage+log+timeline', lock: 'act' })
+  const url = urlFor({ scene: 'figure-8', parts: 'stage+keys+timeline', lock: 'act' })
   expect(url.startsWith(`${SITE}#`)).toBe(true)
   const { state, warnings, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect([warnings, errors]).toEqual([[], []])
@@ -24,7 +24,7 @@ test('the element’s attributes produce a URL that the app parses without error
     theme: 'dark',
     lang: 'zh',
     allow: ['https://docs.example'],
-    embed: { parts: ['log', 'timeline'], controls: 'play', lock: 'act' },
+    embed: { parts: ['keys', 'timeline'], controls: 'play', lock: 'act' },
   })
 })
 

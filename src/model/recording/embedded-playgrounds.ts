@@ -30,12 +30,13 @@ function createPlayground(writes: number, view: string): EmbeddedPlayground {
   return {
     recording: { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs },
     at: PLAYGROUND_START_POS,
-    sideView: { view, args: view === 'nothing' ? [] : [LEADER] },
+    sideView: { view, args: view === 'nothing' || view === 'log' ? [] : [LEADER] },
   }
 }
 
 export const EMBEDDED_PLAYGROUNDS = {
   cluster: createPlayground(3, 'nothing'),
+  logs: createPlayground(3, 'log'),
   wal: createPlayground(6, 'wal'),
   revisions: createPlayground(5, 'revisions'),
   inside: createPlayground(4, 'inside'),

@@ -98,7 +98,7 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
       '--embed <parts>': 'parts of an embed, such as stage+narration',
       '--controls <level>': 'playback controls of an embed: none, play or full',
       '--lock <what>': 'what users of an embed may not do: act, seek, or 1 for both',
-      '--panel <name>': 'panel to open, such as log, disk or keys',
+      '--panel <name>': 'panel to open, such as members, disk or keys',
       '--select <thing>': 'selection, such as member:n2',
       ...LANG_FLAG,
       '--theme <name>': 'light, dark or auto',

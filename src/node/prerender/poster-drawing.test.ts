@@ -78,11 +78,23 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
 })
 
 test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {
-  const kind = { cluster: 'member', wal: 'wal-segment', revisions: 'revision', inside: 'wal-record' }[view]
+  const kind = {
+    cluster: 'member',
+    logs: 'entry',
+    wal: 'wal-segment',
+    revisions: 'revision',
+    inside: 'wal-record',
+  }[view]
   const drawing = drawPlaygroundPoster(view, 'en')
   for (const marks of [drawing.wide, drawing.narrow])
     expect(listDrawnItems(marks).map((item) => item.kind)).toContain(kind)
   expect(drawing.alt).toMatch(
-    { cluster: /n3 leads/, wal: /\.wal/, revisions: /Revision 5 sets/, inside: /\.wal.*Revision/ }[view],
+    {
+      cluster: /n3 leads/,
+      logs: /n3 leads/,
+      wal: /\.wal/,
+      revisions: /Revision 5 sets/,
+      inside: /\.wal.*Revision/,
+    }[view],
   )
 })

@@ -43,7 +43,7 @@ export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
 /** @param drawn Reads the picture. By default there is none, as for a session without a page. */
 export function createPublicApi(
   session: Session,
-  drawn: Etcdscope['drawn'] = () => ({ caption: '', marks: [] }),
+  drawn: Etcdscope['drawn'] = () => ({ caption: '', stage: null, marks: [] }),
 ): Etcdscope {
   const lines: ClientLine[] = []
   /** Settles when the lines that are running or waiting have ended. Null if there are none. */
@@ -212,7 +212,7 @@ async function openStory(
 function prepareShow(session: Session, view: ShowView): () => void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
-    throw new Error('Specify what to show: panel, select, theme, lang or present.')
+    throw new Error('Specify what to show: view, notation, panel, select, theme, lang or present.')
   const params = new URLSearchParams()
   for (const [key, value] of Object.entries(view))
     params.set(key, String(typeof value === 'boolean' ? Number(value) : value))
@@ -223,7 +223,12 @@ function prepareShow(session: Session, view: ShowView): () => void {
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromUrlHash(state)
   return () => {
+    if (state.view !== null) {
+      const named = state.selection !== null && 'member' in state.selection ? state.selection.member : null
+      session.switchView(state.view, named)
+    }
     session.setView({
+      ...(view.notation !== undefined && { showsNotation: state.notation }),
       ...(panel !== undefined && { panel }),
       ...(theme !== undefined && { theme }),
       ...(lang !== undefined && { lang }),

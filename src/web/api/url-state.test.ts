@@ -27,7 +27,7 @@ test('every field round-trips through the URL hash', () => {
     lang: 'zh',
     theme: 'dark',
     motion: 'reduced',
-    embed: { parts: ['log', 'timeline'], controls: 'play', lock: 'all' },
+    embed: { parts: ['keys', 'timeline'], controls: 'play', lock: 'all' },
     present: true,
     allow: ['https://example.org', 'http://localhost:3000'],
   }
@@ -51,15 +51,15 @@ test.each([
   ['select=msg:17', { selection: { kind: 'message', id: 17 } }],
   ['speed=auto', { speed: 'auto' }],
   ['drill=3', { drill: '3' }],
-  ['embed=stage%2Blog', { embed: { parts: ['log'], controls: 'full', lock: null } }],
+  ['embed=stage%2Bkeys', { embed: { parts: ['keys'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
 ] as const)('parses %s', (hash, expected) => {
   expect(parseUrlHash(hash).state).toMatchObject(expected)
 })
 
 test('an unknown key produces a warning and the other keys still apply', () => {
-  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=log')
-  expect(state.panel).toBe('log')
+  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=keys')
+  expect(state.panel).toBe('keys')
   expect(warnings).toHaveLength(1)
   expect(errors).toEqual([])
 })
@@ -107,8 +107,8 @@ test('the default run and the Members panel start at a time when members can be 
   expect(begins('panel=members')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&seed=9')).toBeGreaterThan(5_000_000)
   expect(begins('panel=members&t=2s')).toBe(2_000_000)
-  expect(begins('panel=log')).toBeGreaterThan(5_000_000)
-  expect(begins('panel=log&seed=9')).toBeUndefined()
+  expect(begins('panel=keys')).toBeGreaterThan(5_000_000)
+  expect(begins('panel=keys&seed=9')).toBeUndefined()
   expect(begins('embed=stage')).toBeUndefined()
 })
 

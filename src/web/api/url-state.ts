@@ -233,6 +233,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
   view: keyParser(oneOf(['cluster', 'logs', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
+  notation: keyParser(oneOf(['0', '1']), (draft, value) => (draft.notation = value === '1')),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),
   release: keyParser(withUrlError(parseRelease), (draft, value) => (draft.release = value)),

@@ -8,7 +8,7 @@ import { urlHashToDestination } from './page-url.ts'
 import { undoStackFromHistoryState, startRouter } from './router.ts'
 import { startSimulationWorker } from './start-worker.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
-import { captureDrawnItems } from '../ui/stage/drawing-capture.ts'
+import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/element/api.d.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
@@ -46,7 +46,7 @@ export function createSessionFromUrl(): Session {
 /** Reads the caption and the picture from the page. */
 function drawn(): DrawnFrame {
   const caption = document.querySelector('[data-narration]')?.textContent?.trim() ?? ''
-  return { caption, marks: captureDrawnItems() }
+  return { caption, stage: captureStageBox(), marks: captureDrawnItems() }
 }
 
 /** Saves how far the user has come in each story of the guide. */

@@ -17,6 +17,7 @@ import {
   viewToUrlFields,
   type UrlHashParams,
 } from '../session/store/share-state.ts'
+import { DEFAULT_PANEL } from '../session/store/panels.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
 import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
@@ -42,21 +43,20 @@ export function urlHashToDestination(hash: string) {
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
       : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
-  const isStoragePlayground = (url.embed?.playground ?? 'cluster') !== 'cluster' && url.view !== 'sequence'
+  const shown = route.page === 'playground' ? (url.view ?? defaultView(url)) : 'cluster'
   const view = {
     ...loadViewPreferences(),
-    panel: 'log',
+    panel: DEFAULT_PANEL,
     isDetailsOpen: url.panel !== null && route.page === 'playground',
     selection: null,
     present: false,
-    stage: route.page === 'playground' && url.view !== null && url.view !== 'inside' ? url.view : 'cluster',
+    stage: shown === 'inside' ? 'cluster' : shown,
+    showsNotation: url.notation,
+    logsEnd: null,
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    ...insideFromUrl(
-      route.page === 'playground' && (url.view === 'inside' || isStoragePlayground),
-      url.selection,
-    ),
+    ...insideFromUrl(shown === 'inside', url.selection),
   } satisfies Partial<UiViewState>
   return {
     url,
@@ -69,6 +69,12 @@ export function urlHashToDestination(hash: string) {
     warnings: [...warnings, ...run.warnings],
     errors: [...errors, ...pageErrors, ...run.errors].slice(0, MAX_ERRORS),
   }
+}
+
+/** Returns the view for a URL without a `view` key. An embedded playground about storage opens a member. */
+function defaultView({ embed }: UrlHashParams): NonNullable<UrlHashParams['view']> {
+  const playground = embed?.playground ?? 'cluster'
+  return playground === 'cluster' || playground === 'logs' ? playground : 'inside'
 }
 
 /** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */

@@ -143,6 +143,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.isDetailsOpen,
     view.inside,
     view.stage,
+    view.showsNotation,
     ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),

@@ -6,13 +6,13 @@ export function formatViewTitle(id: SearchViewId, t: Translator): string {
   switch (id) {
     case 'inside':
       return t('stage.lookInside')
+    case 'logs':
     case 'log-table':
     case 'inspect':
     case 'compare':
       return t(`search.title-${id}`)
     case 'teach':
       return t('shell.teach')
-    case 'log':
     case 'disk':
     case 'keys':
     case 'members':

@@ -16,7 +16,7 @@ const SHOW_ME_KEYWORDS: Readonly<Record<ShowMeTopic, string>> = {
   snapshot: 'snapshot, snapshot animation',
 }
 
-/** The views that a result can open: Show me topics, pages, the inside view and the Details panels. */
+/** The views that a result can open: Show me topics, pages, the stage's views and the Details panels. */
 export const VIEW_KEYWORDS = {
   ...SHOW_ME_KEYWORDS,
   inside: 'inside view, look inside a member, internals, architecture, storage layout',
@@ -26,7 +26,7 @@ export const VIEW_KEYWORDS = {
   teach: 'teach, assignment, homework, grade students, presentation',
   'log-table':
     'figure 7, start from these logs, table of logs, who can be elected, which servers can become leader, can these logs happen, are these logs possible, which entries are safe, exam question',
-  log: 'log panel, compare raft logs, follower progress, nextIndex and matchIndex',
+  logs: 'logs view, compare raft logs, follower progress, nextIndex and matchIndex',
   disk: 'disk panel, WAL record format, WAL record types, WAL bytes',
   keys: 'keys panel, browse keys, bbolt pages',
   members: 'members panel, member list',

@@ -6,8 +6,10 @@ import type {
   ClientFormFields,
   UiViewState,
   AppSelection,
+  StageView,
   ThemeSetting,
 } from './store/app-state.ts'
+import { selectInsideMember } from './inside-member.ts'
 import type { PanelId } from './store/panels.ts'
 import type { ArmedStageTool } from './machines/mode-events.ts'
 import type { UiModesActor } from './machines/modes.ts'
@@ -16,8 +18,10 @@ import type { UiModesActor } from './machines/modes.ts'
 export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
-  /** Switches to the inside of a member, or with null to the cluster view. A switch clears the selection. */
+  /** Switches to the inside of a member, or with null back to the cluster view or the Logs view. A switch clears the selection. */
   lookInside(member: UiViewState['inside']): void
+  /** Switches the stage to one of its four views. `inside` opens `member`, by default the one that its tab names. */
+  switchView(view: StageView | 'inside', member?: UiViewState['inside']): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
@@ -57,21 +61,20 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
   const change = (part: Partial<UiViewState>): void => {
     store.setState((state) => ({ view: { ...state.view, ...part } }))
   }
+  const lookInside: ViewStateMethods['lookInside'] = (inside) => {
+    const { view } = store.getState()
+    if (inside === view.inside) return
+    const stage = view.stage === 'logs' ? 'logs' : 'cluster'
+    change({ inside, stage, stretch: null, half: null, line: null, selection: null, hover: null })
+  }
   return {
     select: (selection) => change({ selection }),
     hover: (hover) => change({ hover }),
-    lookInside: (inside) => {
-      const { view } = store.getState()
-      if (inside === view.inside) return
-      change({
-        inside,
-        stage: 'cluster',
-        stretch: null,
-        half: null,
-        line: null,
-        selection: null,
-        hover: null,
-      })
+    lookInside,
+    switchView: (view, member) => {
+      if (view === 'inside') return lookInside(member ?? selectInsideMember(store.getState()))
+      lookInside(null)
+      change({ stage: view, stretch: null, logsEnd: null })
     },
     setView: (view) => {
       if (view.panel === undefined) return change(view)

@@ -108,7 +108,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
   const playgroundHash = formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
     settings: [['logs', formatLogTable(table, ';')]],
-    panel: 'log',
+    view: 'logs',
     play: false,
     lang: guide.lang,
   })

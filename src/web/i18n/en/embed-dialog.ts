@@ -60,6 +60,7 @@ export const texts = {
 
   view: 'View',
   clusterView: 'Cluster',
+  logsView: 'Logs',
   walView: 'WAL',
   revisionsView: 'Revisions',
   insideView: 'Inside',

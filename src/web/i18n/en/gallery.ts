@@ -14,6 +14,7 @@ export const texts = {
     'Serve the etcdscope site at /etcdscope/, and load /etcdscope/etcd-scope.js in your site’s config.',
   playgrounds: 'Playgrounds',
   cluster: 'A cluster to write to, crash and grow',
+  logs: 'Raft logs that fall behind and catch up',
   wal: 'A write-ahead log that fills and rotates',
   revisions: 'Revisions to write, delete and compact',
   inside: 'Inside a member: Raft log, WAL, key index and db',

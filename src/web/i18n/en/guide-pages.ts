@@ -6,9 +6,10 @@ export const texts = {
   noscriptLink: 'Questions and answers',
   start: 'Play it here',
   /** The caption under the poster of an embedded playground. */
-  playground: (p: { view: 'cluster' | 'wal' | 'revisions' | 'inside' }) =>
+  playground: (p: { view: 'cluster' | 'logs' | 'wal' | 'revisions' | 'inside' }) =>
     ({
       cluster: 'A running etcd cluster. Write a key, crash a member or add one.',
+      logs: 'The Raft logs of an etcd cluster. Crash a member, write keys and watch its log fall behind.',
       wal: 'The write-ahead log of an etcd member. Write keys until it starts a new segment.',
       revisions: 'The revision history of an etcd member. Every write adds a revision.',
       inside: 'Inside an etcd member. Follow a write from the Raft log to the db.',

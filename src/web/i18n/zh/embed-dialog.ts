@@ -26,6 +26,7 @@ export const texts: TranslatedCatalog<typeof en> = {
 
   view: '视图',
   clusterView: '集群',
+  logsView: '日志',
   walView: 'WAL',
   revisionsView: '修订号历史',
   insideView: '成员内部',

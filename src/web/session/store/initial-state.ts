@@ -1,6 +1,7 @@
 import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
 import { LogEntryStore } from './entry-store.ts'
 import type { AppState, ClientFormFields, UiViewState, RunState, PlaybackSpeed } from './app-state.ts'
+import { DEFAULT_PANEL } from './panels.ts'
 import { PLAYGROUND_ROUTE } from '../route.ts'
 
 export function createInitialAppState(
@@ -51,7 +52,7 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   stretch: null,
   half: null,
   line: null,
-  panel: 'log',
+  panel: DEFAULT_PANEL,
   serverLog: null,
   selection: null,
   hover: null,

@@ -11,10 +11,9 @@ interface PanelInfo {
 const PANELS = {
   /** The page's own tool: an editor, an assignment, an incident report or Inspect. The playground has none. */
   task: { isEmbeddable: false },
-  log: { isEmbeddable: true },
+  members: { isEmbeddable: true },
   disk: { isEmbeddable: true },
   keys: { isEmbeddable: true },
-  members: { isEmbeddable: true },
   console: { isEmbeddable: true },
   metrics: { isEmbeddable: false },
 } as const satisfies Readonly<Record<string, PanelInfo>>
@@ -24,6 +23,9 @@ export type PanelId = keyof typeof PANELS
 export type EmbeddablePanelId = {
   [Id in PanelId]: (typeof PANELS)[Id]['isEmbeddable'] extends true ? Id : never
 }[PanelId]
+
+/** The panel that Details opens on. */
+export const DEFAULT_PANEL: PanelId = 'members'
 
 export const PANEL_IDS = Object.keys(PANELS) as readonly PanelId[]
 

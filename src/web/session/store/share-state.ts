@@ -15,7 +15,7 @@ import { formatPos } from '../../../model/position-text.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EmbedSettings, AppState, AppSelection, PlaybackSpeed, ThemeSetting } from './app-state.ts'
-import type { PanelId } from './panels.ts'
+import { DEFAULT_PANEL, type PanelId } from './panels.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface UrlHashParams {
@@ -53,6 +53,8 @@ export interface UrlHashParams {
   readonly at: Pos | null
   /** With `inside`, the selection names the opened member. */
   readonly view: 'cluster' | 'logs' | 'inside' | 'sequence' | null
+  /** Whether the Logs view uses the Raft paper's notation. */
+  readonly notation: boolean
   readonly panel: PanelId | null
   /** The selection. An entry's term is 0 if the URL omits it, meaning whichever term the member has at that index. */
   readonly selection: AppSelection | null
@@ -90,6 +92,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   settings: [],
   at: null,
   view: null,
+  notation: false,
   panel: null,
   selection: null,
   speed: null,
@@ -128,6 +131,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
   add('view', state.view)
+  if (state.notation) add('notation', 1)
   add('panel', state.panel)
   add('select', state.selection === null ? null : formatSelectionParam(state.selection))
   add('speed', state.speed)
@@ -193,11 +197,13 @@ export function formatSelectionParam(selection: AppSelection): string {
 export function viewToUrlFields({
   inside,
   stage,
+  showsNotation,
   selection,
-}: AppState['view']): Pick<UrlHashParams, 'view' | 'selection'> {
-  if (inside === null) return { view: stage === 'cluster' ? null : stage, selection }
+}: AppState['view']): Pick<UrlHashParams, 'view' | 'notation' | 'selection'> {
+  const notation = showsNotation && stage === 'logs' && inside === null
+  if (inside === null) return { view: stage === 'cluster' ? null : stage, notation, selection }
   const namesMember = selection !== null && 'member' in selection && selection.member === inside
-  return { view: 'inside', selection: namesMember ? selection : { kind: 'member', member: inside } }
+  return { view: 'inside', notation, selection: namesMember ? selection : { kind: 'member', member: inside } }
 }
 
 /**
@@ -217,7 +223,9 @@ export function formatMomentUrlHash(
     ...(task !== null && { [task.kind]: task.id }),
     recording,
     at,
-    panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== 'log') ? panel : null,
+    panel: (route.page === 'playground' && embed === null ? isDetailsOpen : panel !== DEFAULT_PANEL)
+      ? panel
+      : null,
     ...viewToUrlFields(view),
     embed,
     present,

@@ -1,5 +1,6 @@
 import { getStoryInsideView, type StorySideViewSpec } from '../../../model/story/side-view.ts'
 import type { UiViewState } from './app-state.ts'
+import { DEFAULT_PANEL } from './panels.ts'
 
 type SideViewState = Pick<
   UiViewState,
@@ -17,14 +18,19 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   console: 'console',
 }
 
+/** Returns whether one of the panels shows a side view's subject. */
+export function hasOwnPanel({ view }: StorySideViewSpec): boolean {
+  return view in PANEL_BY_VIEW
+}
+
 /**
- * Returns the view state that displays a story's `show` directive. Views without a panel of their own use the Log
+ * Returns the view state that displays a story's `show` directive. Views without a panel of their own use the default
  * panel.
  */
 export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   const { view, args } = shown
   return {
-    panel: PANEL_BY_VIEW[view] ?? 'log',
+    panel: PANEL_BY_VIEW[view] ?? DEFAULT_PANEL,
     inside: getStoryInsideView(shown)?.member ?? null,
     stage: 'cluster',
     half: null,

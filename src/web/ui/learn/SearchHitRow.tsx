@@ -13,7 +13,6 @@ import { formatRuleCitation } from '../../i18n/explain/format-why-card.ts'
 import { formatViewTitle } from '../../i18n/search-view-title.ts'
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { selectInsideMember } from '../../session/inside-member.ts'
 import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
@@ -168,7 +167,8 @@ function DescribedRow({
 function isViewInstalled(id: SearchViewId): boolean {
   const panels = PANEL_IDS.filter((panel) => getPanelComponent(panel) !== undefined)
   return (
-    ['teach', 'inside', ...panels, ...SHOW_ME_TOPICS].includes(id) || findFeatureCommand(id) !== undefined
+    ['teach', 'logs', 'inside', ...panels, ...SHOW_ME_TOPICS].includes(id) ||
+    findFeatureCommand(id) !== undefined
   )
 }
 
@@ -185,5 +185,5 @@ async function openView(session: Session, id: SearchViewId): Promise<void> {
   if (panel !== undefined) session.setView({ panel })
   else if (topic !== undefined) await session.showMe(topic)
   else if (command !== undefined) command.run(session)
-  else session.lookInside(selectInsideMember(session.store.getState()))
+  else session.switchView(id === 'logs' ? id : 'inside')
 }

@@ -8,7 +8,6 @@ import { listFeatures } from '../../session/features.ts'
 /** The component of each panel, by panel id. Each is loaded when its panel is first opened. */
 const CORE_PANELS: Readonly<Partial<Record<PanelId, ComponentType>>> = {
   task: TaskPanel,
-  log: lazyComponent(async () => (await import('./log/LogPanel.tsx')).LogPanel),
   disk: lazyComponent(async () => (await import('./disk/DiskPanel.tsx')).DiskPanel),
   keys: lazyComponent(async () => (await import('./keys/KeysPanel.tsx')).KeysPanel),
   members: lazyComponent(async () => (await import('./members/MembersPanel.tsx')).MembersPanel),

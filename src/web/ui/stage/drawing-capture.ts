@@ -39,6 +39,12 @@ export function captureDrawnItems(): readonly DrawnMark[] {
   return [...captureStageItems(), ...captureFigureItems()]
 }
 
+/** Returns the box of the stage that was mounted first, measured like its items. Null if there is none. */
+export function captureStageBox(): DrawnMark['box'] | null {
+  const box = captureStageDrawing()?.element.getBoundingClientRect()
+  return box === undefined ? null : [box.x, box.y, box.width, box.height]
+}
+
 /** Figures are HTML. Their parts are marked with `data-drawn`, which holds the kind. */
 function captureFigureItems(): readonly DrawnMark[] {
   return Array.from(document.querySelectorAll<HTMLElement>('[data-drawn]'), (element, i) => {
@@ -62,10 +68,14 @@ function captureStageItems(): readonly DrawnMark[] {
     if (drawing === null || drawing.element.closest('section[inert]') !== null) return []
     const { left, top } = drawing.element.getBoundingClientRect()
     const zoom = getCssZoom(drawing.element)
-    return listDrawnItems(drawing.marks).map(({ id, box: { x, y, width, height }, ...item }): DrawnMark => ({
-      ...item,
-      id: i === 0 ? id : `second:${id}`,
-      box: [left + x * zoom, top + y * zoom, width * zoom, height * zoom],
-    }))
+    return listDrawnItems(drawing.marks).map(
+      ({ id, box: { x, y, width, height }, range, ...item }): DrawnMark => ({
+        ...item,
+        ...item.entry,
+        ...range,
+        id: i === 0 ? id : `second:${id}`,
+        box: [left + x * zoom, top + y * zoom, width * zoom, height * zoom],
+      }),
+    )
   })
 }

@@ -1,4 +1,4 @@
-import { sideViewToViewState } from '../../../../web/session/store/side-view-state.ts'
+import { hasOwnPanel } from '../../../../web/session/store/side-view-state.ts'
 import { getStoryInsideView, hasStoryFigure } from '../../../../model/story/side-view.ts'
 import type { PlayedStoryCaption, PlayedStory } from '../../../../model/story/story.ts'
 
@@ -31,7 +31,7 @@ export function planPresentationSidebar(
   const contentAt = ({ sideView }: PlayedStoryCaption): SidebarContent =>
     !hasStoryFigure(sideView) || UNPRESENTABLE_VIEWS.includes(sideView.view)
       ? 'nothing'
-      : sideViewToViewState(sideView).panel !== 'log'
+      : hasOwnPanel(sideView)
         ? 'figure'
         : hasWrites
           ? 'log'

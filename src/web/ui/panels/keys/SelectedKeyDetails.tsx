@@ -59,8 +59,8 @@ export function SelectedKeyDetails({
           className={controls.link}
           aria-label={t('showEntry', entry)}
           onClick={() => {
+            session.switchView('logs')
             session.select({ kind: 'entry', member, index: entry.index, term: entry.term })
-            session.setView({ panel: 'log' })
           }}
         >
           {t('entry', entry)}
