@@ -171,6 +171,9 @@ function applyMemberChange(
     )
       subject.peerUrlReplacedAt = cluster.at
   }
+  const isJoint = state.votersOutgoing.length > 0
+  const lost = kind === 'removed' && subject.membershipStatus === 'voter'
+  const before = state.voters.length + Number(lost) - Number(kind === 'added' || kind === 'promoted')
   subject.membershipStatus =
     kind === 'removed' ? 'removed' : state.learners.includes(id) ? 'learner' : 'voter'
   cluster.emit({
@@ -182,6 +185,10 @@ function applyMemberChange(
     voters: state.voters.length,
     quorum: configuredQuorum(cluster.config, state.voters.length),
     learners: state.learners.length,
+    ...(!isJoint &&
+      before !== state.voters.length && {
+        before: { voters: before, quorum: configuredQuorum(cluster.config, before) },
+      }),
     ...(cluster.members.length > machines && { isNewMachine: true as const }),
   })
 }

@@ -135,7 +135,13 @@ export function membershipCallout(
     more: { hasGhost?: boolean; decides?: boolean } = {},
   ) => {
     const quorum = quorumSize(size)
-    const bar = { voters: size, quorum, filled: up, hasGhost: more.hasGhost === true }
+    const bar = {
+      kind: 'member',
+      voters: size,
+      quorum,
+      filled: up,
+      hasGhost: more.hasGhost === true,
+    } as const
     const value = t(up >= quorum ? 'hasQuorum' : 'lacksQuorum', { n: up, quorum })
     return { kind: 'quorum', label, bar, value, decides: up < quorum } as const
   }

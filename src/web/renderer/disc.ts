@@ -21,7 +21,8 @@ export interface DiscMetrics {
   readonly gaugeY: number | null
 }
 
-const SLOT_GAP = 2
+/** Pixels between two rows or tiles. */
+export const SLOT_GAP = 2
 
 /**
  * Lays out the inside of a disc.

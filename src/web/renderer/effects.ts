@@ -10,6 +10,7 @@ import {
 } from './decisions.ts'
 import type { FrameContext, MemberMotion, Motion } from './frame.ts'
 import { clamp } from './geometry.ts'
+import { findQuorumChange } from './quorum-change.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 
@@ -141,7 +142,7 @@ export function computeMotion(frame: FrameContext): Motion {
     members.set(name, member)
     return member
   }
-  const motion: Motion = { reseatings: [], of, callout: null }
+  const motion: Motion = { reseatings: [], of, callout: null, quorumChange: findQuorumChange(frame) }
   const { events, viewMs, at } = frame
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
   const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1

@@ -55,6 +55,15 @@ export interface Motion {
   /** Returns the transitions of one member. */
   readonly of: (member: Name) => MemberMotion
   callout: (Callout & { readonly key: string; readonly presence: number }) | null
+  readonly quorumChange: QuorumChange | null
+}
+
+/** A voter, `subject`, that has just been added, promoted or removed. `progress` runs from 0 to 1 in a few seconds. */
+export interface QuorumChange {
+  readonly from: { readonly voters: number; readonly quorum: number }
+  readonly to: { readonly voters: number; readonly quorum: number }
+  readonly subject: Name
+  readonly progress: number
 }
 
 /** A range of log indexes, both inclusive, in a transition whose `progress` runs from 0 to 1. */

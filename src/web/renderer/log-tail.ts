@@ -16,6 +16,7 @@ import {
   type Mark,
   type MarkItem,
 } from './mark.ts'
+import { placeRows, type PlacedRow } from './row-layout.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
@@ -37,6 +38,8 @@ interface Row {
   readonly filled: number
   readonly isHatched: boolean
   readonly isFaint?: boolean
+  /** The entry's contents, if they are known. */
+  readonly entry?: EntryView | undefined
 }
 
 /** Entry kinds that come from client writes. All others are internal to the cluster. */
@@ -46,6 +49,11 @@ const MAX_SCAN = 60
 
 export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
   return entry !== undefined && WRITE_KINDS.has(entry.kind)
+}
+
+/** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */
+export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry?.kind === 'attributes' || entry?.kind === 'version'
 }
 
 /** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
@@ -72,24 +80,34 @@ export function logTailMarks(
   frame: FrameContext,
 ): readonly Mark[] {
   const rows = rowsOf(member, motion, disc, frame)
-  const scrolled = (count: number): number => Math.max(0, count - disc.slots)
+  const settled = placeSettledRows(rows, disc)
   // Entries that replace truncated ones take their slots, so nothing scrolls.
-  const arrivedRows = rows.reduce(
-    (sum, { arrived }) => sum + (motion.truncation ? 1 : easeCubicOut(arrived)),
-    0,
-  )
-  const offset = scrolled(arrivedRows)
+  const isScrolling = motion.truncation === undefined && rows.some(({ arrived }) => arrived < 1)
+  const current = isScrolling
+    ? placeRows(
+        rows.map(({ entry, arrived }) => ({
+          isThin: isHousekeepingEntry(entry),
+          growth: easeCubicOut(arrived),
+        })),
+        disc,
+      )
+    : settled
   const marks = rows.flatMap((row, i) => {
-    const slot = i - (row.arrived < 1 ? scrolled(rows.length) : offset)
     // A new row waits under its token, and the oldest shrinks away as it leaves.
-    const opacity = slot < 0 ? (row.arrived < 1 ? 0 : 1 + 1.6 * slot) : progressIn(ROW_FADE_IN, row.arrived)
-    const box = slotBox(disc, slot < 0 ? 0.5 * slot : slot)
-    const { x, y } = boxCenter(box)
+    const { box, kept } = (row.arrived < 1 ? settled : current)[i] ?? { box: disc.log, kept: 0 }
+    const opacity = progressIn(ROW_FADE_IN, row.arrived) * (1.6 * kept - 0.6)
     if (opacity <= 0) return []
-    const pose = { x, y, opacity, scale: 1 + 0.3 * Math.min(0, slot) }
+    const pose = { ...boxCenter(box), opacity, scale: 0.7 + 0.3 * kept }
     return transformMarks(rowMarks(member, row, box, disc, frame), pose)
   })
   return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
+}
+
+function placeSettledRows(rows: readonly Pick<Row, 'entry'>[], disc: DiscMetrics): readonly PlacedRow[] {
+  return placeRows(
+    rows.map(({ entry }) => ({ isThin: isHousekeepingEntry(entry), growth: 1 })),
+    disc,
+  )
 }
 
 /**
@@ -102,11 +120,12 @@ export function findEntrySlot(
   disc: DiscMetrics,
   frame: FrameContext,
 ): Box | null {
-  const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame).slice(-disc.slots)
+  const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame)
   if (!frame.has('log'))
     return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
-  const slot = index < (rows[0]?.index ?? 0) ? 0 : rows.findIndex((row) => row.index === index)
-  return slot < 0 ? null : slotBox(disc, slot)
+  const placed = placeSettledRows(rows, disc)[rows.findIndex((row) => row.index === index)]
+  if (placed !== undefined) return placed.kept > 0 ? placed.box : slotBox(disc, 0)
+  return index < (rows[0]?.index ?? 0) ? slotBox(disc, 0) : null
 }
 
 /** Returns enough rows, oldest first, to fill the disc while new ones arrive. */
@@ -135,10 +154,12 @@ function rowsOf(
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const rows: Row[] = []
   const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
-  for (let index = last.index; index >= oldest && rows.length < 2 * slots; index--) {
+  let room = 2 * slots
+  for (let index = last.index; index >= oldest && room > 0; index--) {
     const term = termAtIndex(member, index)
     const entry = entryAt(index, term, name)
     if (!has('index') && !isWriteEntry(entry)) continue
+    if (!isHousekeepingEntry(entry)) room--
     const isFilled = has('disk')
       ? index <= commit && has('commit')
       : index <= commit || member.status === 'down'
@@ -151,10 +172,10 @@ function rowsOf(
       arrived: progressIn(motion.appends, index),
       filled: isFilled ? easeCubicInOut(progressIn(motion.commits, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,
-      isFaint: entry?.kind === 'attributes' || entry?.kind === 'version',
+      entry,
     })
   }
-  if (firstIndex <= 1 || rows.length === 2 * slots || !has('index')) return rows
+  if (firstIndex <= 1 || room === 0 || !has('index')) return rows
   return [
     { ...plain, id: `snapshot:${name}`, kind: 'snapshot', index: firstIndex - 1, labels: [t('snapshot')] },
     ...rows,
@@ -179,9 +200,12 @@ function rowMarks(
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
   const box = boxAround(ORIGIN, slot.width, slot.height)
-  const isColored = has('term') && term > 0
+  const isThin = isHousekeepingEntry(row.entry)
+  const isColored = has('term') && term > 0 && !isThin
   const neutral = kind === 'entry' ? 'l2' : 'bg3'
-  const [fill, line] = isColored ? [termFillColor(term), termLineColor(term)] : ([neutral, 'i2'] as const)
+  const [fill, line] = isColored
+    ? [termFillColor(term), termLineColor(term)]
+    : ([neutral, isThin ? 'l3' : 'i2'] as const)
   const [y, size] = [BASELINE_EMS * disc.fontSize, disc.fontSize]
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
@@ -192,9 +216,11 @@ function rowMarks(
       : estimateTextWidth(number, disc.fontSize, 420, true) +
         (kind === 'snapshot' ? 0.75 : 0.45) * disc.fontSize
   const room = box.width - 1.5 * pad - indent
-  const label =
-    labels.find((text) => estimateTextWidth(text, disc.fontSize, 420, true) <= room) ?? labels.at(-1)
-  const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), box }
+  // A no-op's label is a description, not data.
+  const mono = row.entry?.kind !== 'no-op'
+  const label = labels.find((text) => estimateTextWidth(text, size, 420, mono) <= room) ?? labels.at(-1)
+  const entry = kind === 'entry' ? { index, term } : undefined
+  const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry, box }
   const marks: Mark[] = [
     shapeMark(id, boxPath(box, 3), {
       item,
@@ -204,6 +230,7 @@ function rowMarks(
   ]
   if (filled > 0 && filled < 1)
     marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: box.width * filled }, 3), { fill }))
+  if (isThin) return marks
   if (row.isHatched)
     marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.6, opacity: 0.45 }))
   if (disc.hasTiles) {
@@ -216,14 +243,14 @@ function rowMarks(
     )
   if (label !== undefined)
     marks.push(
-      textMark(`${id}:label`, truncateText(label, room, disc.fontSize, true), {
+      textMark(`${id}:label`, truncateText(label, room, size, mono), {
         y,
         size,
-        mono: true,
+        mono,
         x: number === '' ? 0 : box.x + pad + indent,
         anchor: number === '' ? 'middle' : 'start',
-        weight: row.isFaint === true ? 420 : 620,
-        fill: row.isFaint !== true ? 'i1' : kind === 'key' ? 'i4' : 'i2',
+        weight: row.isFaint === true || !mono ? 420 : 620,
+        fill: row.isFaint === true ? 'i4' : 'i1',
       }),
     )
   return marks
@@ -238,11 +265,17 @@ function truncatedRowMarks(
 ): readonly Mark[] {
   if (truncation === undefined || !frame.has('log')) return []
   const { event, progress } = truncation
-  const entries = event.entries
-    .filter((entry) => frame.has('index') || isWriteEntry(entry))
-    .slice(-disc.slots)
+  const entries = event.entries.filter((entry) => frame.has('index') || isWriteEntry(entry))
+  const placed = placeSettledRows(
+    entries.map((entry) => ({ entry })),
+    disc,
+  )
+  // They were at the end of the log.
+  const full = entries.filter((entry) => !isHousekeepingEntry(entry)).length
+  const first = slotBox(disc, Math.max(0, disc.slots - Math.max(1, full)))
   return entries.flatMap((entry, i) => {
-    const box = slotBox(disc, disc.slots - entries.length + i)
+    const { box, kept } = placed[i] ?? { box: first, kept: 0 }
+    if (kept === 0) return []
     const { index, term } = entry
     const id = `truncated:${member.name}:${index}`
     const row = {
@@ -254,6 +287,7 @@ function truncatedRowMarks(
       arrived: 1,
       filled: 0,
       isHatched: false,
+      entry,
     } as const
     const strike = `M${-box.width / 2} 0h${box.width * progressIn(TRUNCATION_STRIKE, progress)}`
     const fallen = easeQuadIn(progressIn(TRUNCATION_FALL, progress))
@@ -264,8 +298,8 @@ function truncatedRowMarks(
         shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 2 }),
       ],
       {
-        x,
-        y: y + 1.3 * disc.radius * fallen,
+        x: x + first.x - disc.log.x,
+        y: y + first.y - disc.log.y + 1.3 * disc.radius * fallen,
         rotate: (i % 2 === 0 ? 16 : -12) * fallen,
         opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
       },

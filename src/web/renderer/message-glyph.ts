@@ -1,7 +1,7 @@
-import type { Flight } from '../../model/protocol/view/world.ts'
+import type { Flight, MemberView } from '../../model/protocol/view/world.ts'
 import type { Frame } from './frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geometry.ts'
-import { entryLabels, isWriteEntry, putLabels } from './log-tail.ts'
+import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from './log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from './text-width.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
@@ -13,6 +13,8 @@ export type MessageStyle =
       readonly shape: 'token'
       readonly text: string
       readonly isInternal: boolean
+      /** Set if it carries only housekeeping entries. It is then as thin as their rows, and its text is not drawn. */
+      readonly isHousekeeping?: boolean
       readonly index: number | null
     }
   /** A heartbeat, or another message that changes nothing. */
@@ -48,7 +50,10 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
     case 'MsgApp': {
       if (flight.entries === 0) {
         // The commit index rides on an empty append. Between small discs, there is no room to say so.
-        const isNotable = flight.commit > (to?.commit ?? 0) && !frame.disc.hasTiles
+        const isNotable =
+          flight.commit > (to?.commit ?? 0) &&
+          !frame.disc.hasTiles &&
+          !isHousekeepingAt(flight.commit, from, frame)
         return ifAll(
           isNotable
             ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
@@ -64,7 +69,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
           flight.from,
         )
       }).filter((entry) => has('index') || isWriteEntry(entry))
-      const [last] = entries
+      const last = entries.find((entry) => !isHousekeepingEntry(entry)) ?? entries[0]
       if (entries.length === 0 || (!has('list') && !has('log'))) return null
       const more = (has('index') ? flight.entries : entries.length) - 1
       const label = entryLabels(last, frame)[0] ?? t('entryNumber', { index: index + flight.entries })
@@ -73,6 +78,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
         shape: 'token',
         text,
         isInternal: !entries.some(isWriteEntry),
+        isHousekeeping: entries.every(isHousekeepingEntry),
         index: last?.index ?? index + flight.entries,
       }
     }
@@ -83,7 +89,8 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
             ? { shape: 'tag', text: t('logIsEmpty') }
             : { shape: 'answer', text: t('mismatch'), counts: false },
         )
-      if (isRepeatedAck(flight, frame)) return ifAll({ shape: 'dot', isResponse: true })
+      if (isRepeatedAck(flight, frame) || isHousekeepingAt(index, from, frame))
+        return ifAll({ shape: 'dot', isResponse: true })
       // In a lesson, acknowledgments teach how a write commits, and are hidden afterward.
       const isTaught = has('disk') && !has('commit') && isWriteEntry(entryAt(index, flight.term))
       return showsAll || isTaught ? { shape: 'answer', text: '', counts: true } : null
@@ -126,6 +133,11 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
     default:
       return ifAll({ shape: 'tag', text: type.replace(/^Msg/, '') })
   }
+}
+
+/** Returns whether a member's log has a housekeeping entry at an index. */
+export function isHousekeepingAt(index: number, member: MemberView | undefined, { entryAt }: Frame): boolean {
+  return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
 }
 
 /** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
@@ -184,6 +196,11 @@ export function messageGlyph(
         shapeMark(id, circlePath(radius), { ...paint, opacity: 0.8, item: { kind: 'message', text, box } }),
       ],
     }
+  }
+  if (style.shape === 'token' && style.isHousekeeping === true) {
+    const box = boxAround(ORIGIN, 1.5 * size, 0.4 * size)
+    const item = { kind: 'token', text: style.text, box } as const
+    return { box, marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item })] }
   }
   const mono = style.shape === 'token'
   const label = shortLabel(flight, style, frame) ?? style.text

@@ -25,7 +25,7 @@ export const phrases = createPhraseFormatters(locale, {
     joint: 'joint',
     leaveJoint: 'leave joint',
     attributes: (name) => `${name} URLs`,
-    noOp: 'no-op',
+    noOp: 'new leader',
     granted: (id, ttl) => `lease ${id} ${ttl}s`,
     revoked: (id) => `revoke ${id}`,
     alarms: 'alarm list',

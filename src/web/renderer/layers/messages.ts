@@ -87,13 +87,11 @@ export const messagesLayer: Layer = (frame, below) => {
   return visibleMessages(frame).flatMap(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
     const isBackground = background?.requests.some(({ request }) => request === flight.request) === true
-    const isHousekeeping = style.shape === 'token' && style.isInternal && flight.entries === 1 && isJoining
-    const opacity =
-      isBackground || isHousekeeping
-        ? BACKGROUND_OPACITY
-        : isBystander
-          ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
-          : 1
+    const opacity = isBackground
+      ? BACKGROUND_OPACITY
+      : isBystander
+        ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
+        : 1
     return transformMarks(messageMarks(flight, style, frame), { x: 0, y: 0, opacity })
   })
 }

@@ -166,12 +166,12 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
   const { name, ballots } = member
   const { has, t, world, motion, events, at, glide, highlights } = frame
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
-  const votesTally = (bars: Tally['bars'], pre: boolean): Tally => {
+  const votesTally = (bars: Tally['bars']): Tally => {
     const counts = { n: bars[0].filled, quorum: bars[0].quorum }
     return {
       member: name,
       bars,
-      texts: [t(pre ? 'preVotes' : 'votes', counts), t('votesBrief', counts)],
+      texts: [t(bars[0].kind === 'pre-vote' ? 'preVotes' : 'votes', counts), t('votesBrief', counts)],
       isDone: false,
     }
   }
@@ -180,7 +180,8 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     const { length: voters } = memberVoterSets(member, world)[0].names
     const { quorum, grants } = defeat
     // It gives up at the rejection that puts a quorum out of reach.
-    const bar = { voters, quorum, filled: grants, rejected: voters - quorum + 1 }
+    const kind = defeat.pre ? 'pre-vote' : 'vote'
+    const bar = { kind, voters, quorum, filled: grants, rejected: voters - quorum + 1 } as const
     return { member: name, bars: [bar], texts: [t('electionLost'), t('lost')], isDone: false }
   }
   if (member.role !== 'leader') {
@@ -190,13 +191,14 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     const bar = (voters: readonly Name[], quorum: number): QuorumBar => {
       const count = (granted: boolean): number =>
         votes.filter((vote) => vote.granted === granted && voters.includes(vote.voter)).length
-      return { voters: voters.length, quorum, filled: count(true), rejected: count(false) }
+      const kind = ballots.pre ? 'pre-vote' : 'vote'
+      return { kind, voters: voters.length, quorum, filled: count(true), rejected: count(false) }
     }
     const { voters, outgoing, quorum } = ballots
-    return votesTally(
-      [bar(voters, quorum), ...(outgoing.length > 0 ? [bar(outgoing, quorumSize(outgoing.length))] : [])],
-      ballots.pre,
-    )
+    return votesTally([
+      bar(voters, quorum),
+      ...(outgoing.length > 0 ? [bar(outgoing, quorumSize(outgoing.length))] : []),
+    ])
   }
   const [incoming] = memberVoterSets(member, world)
   const victory =
@@ -205,10 +207,9 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
       .slice(-40)
       .find((event) => event.at === Math.floor(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
-    return votesTally(
-      [{ voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants }],
-      false,
-    )
+    return votesTally([
+      { kind: 'vote', voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants },
+    ])
   const acks = has('quorum') ? countAcks(member, frame) : null
   // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
   const isBesideThePoint =
