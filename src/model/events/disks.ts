@@ -65,13 +65,14 @@ export type DiskEvent =
        */
       readonly ahead?: true
     }
-  /** The leader's db snapshot is on the follower's disk, next to the follower's own db. */
+  /** The leader's db snapshot is on the follower's disk, next to the follower's own db. Its log ends at `lastBefore`. */
   | {
       readonly kind: 'snapshot-received'
       readonly member: Name
       readonly from: Name
       readonly index: number
       readonly term: number
+      readonly lastBefore: number
     }
   /**
    * A snapshot replaced the member's entire state. `consistentIndex` is the last entry applied to its db, which can

@@ -1,6 +1,7 @@
+import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import { boxPath, clamp, type Box } from './geometry.ts'
-import { shapeMark, termFillColor, textMark, type Mark } from './mark.ts'
+import { boxPath, type Box } from './geometry.ts'
+import { shapeMark, textMark, type Mark } from './mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
 import { estimateTextWidth, truncateText, wrapText } from './text-width.ts'
 
@@ -17,11 +18,41 @@ export interface Callout {
   readonly title: string
   readonly blocks: readonly CalloutBlock[]
   readonly verdict: string
+  readonly compared?: Comparison
+}
+
+/** A place in a member's log. It may lie beyond the log's end. */
+interface LogPosition {
+  readonly member: Name
+  readonly index: number
+  readonly note?: string
+}
+
+/** The parts of two logs that a decision compares. The Logs view marks them on the rows. */
+export interface Comparison {
+  /** The position in the sender's log, and then that in the deciding member's. */
+  readonly entries: readonly [LogPosition, LogPosition]
+  /** The indexes that one of the two lacks, both inclusive. */
+  readonly missing?: { readonly member: Name; readonly first: number; readonly last: number }
+  /** Set if the two positions had to hold the same entry, and do not. */
+  readonly isMismatch?: true
+  /** The index that the follower suggests for the leader's next probe. */
+  readonly retryAt?: number
+  /** The truncation that the mismatch causes. The logs match up to the entry before it. */
+  readonly truncation?: TraceEventOf<'truncated'>
 }
 
 export type CalloutBlock =
-  /** Log tails, aligned by index. A null index is a gap. */
-  | { readonly kind: 'logs'; readonly indexes: readonly (number | null)[]; readonly rows: readonly LogTail[] }
+  /** Two members' numbers, side by side. The last row decides. */
+  | {
+      readonly kind: 'numbers'
+      readonly names: readonly [Name, Name]
+      readonly rows: readonly {
+        readonly label: string
+        readonly values: readonly [number, number]
+        readonly sign: string
+      }[]
+    }
   | { readonly kind: 'fact'; readonly label: string; readonly value: string; readonly decides: boolean }
   | {
       readonly kind: 'quorum'
@@ -31,28 +62,21 @@ export type CalloutBlock =
       readonly decides: boolean
     }
 
-interface LogTail {
-  readonly member: Name
-  /** The entry's term at each of the block's indexes: 0 if there is no entry, null if it is unknown. */
-  readonly terms: readonly (number | null)[]
-  /** The index that was compared. */
-  readonly compared: number
-  /** The first index that is being truncated, if any. */
-  readonly truncatedFrom?: number
-}
-
 /** Sizes in pixels at scale 1. */
-const [WIDTH, PAD, FONT, CELL_HEIGHT] = [296, 16, 14, 30]
-const INNER = WIDTH - 2 * PAD
+const [WIDTH, PAD, FONT, ROW_HEIGHT] = [296, 16, 14, 23]
 
-/** Draws a callout's contents with its top left corner at the origin, and returns them with their size. */
-export function calloutMarks({ title, blocks, verdict }: Callout): {
+/** Draws a callout's contents with its top left corner at the origin, `width` pixels wide, and returns them with their size. */
+export function calloutMarks(
+  { title, blocks, verdict }: Callout,
+  width = WIDTH,
+): {
   readonly marks: readonly Mark[]
   readonly box: Box
 } {
+  const inner = width - 2 * PAD
   const marks: Mark[] = []
   let y = PAD - 4
-  for (const [i, line] of wrapText(title, INNER / 1.04, 14.5, 2).entries()) {
+  for (const [i, line] of wrapText(title, inner / 1.04, 14.5, 3).entries()) {
     marks.push(
       textMark(`callout:title:${i}`, line, { x: PAD, y: y + 15, anchor: 'start', size: 14.5, weight: 680 }),
     )
@@ -61,16 +85,18 @@ export function calloutMarks({ title, blocks, verdict }: Callout): {
   y += 6
   for (const [i, block] of blocks.entries()) {
     const id = `callout:${i}`
-    marks.push(...(block.kind === 'logs' ? logsMarks(id, block, y) : factMarks(id, block, y)))
-    y += block.kind === 'logs' ? 24 + block.rows.length * (CELL_HEIGHT + 6) : block.kind === 'fact' ? 22 : 46
+    marks.push(
+      ...(block.kind === 'numbers' ? numbersMarks(id, block, y, width) : factMarks(id, block, y, width)),
+    )
+    y += block.kind === 'numbers' ? 18 + block.rows.length * ROW_HEIGHT : block.kind === 'fact' ? 22 : 46
   }
-  const lines = wrapText(verdict, (INNER - 12) / 1.05, FONT, 3)
-  const banner = { x: PAD, y: y + 6, width: INNER, height: 11 + 18 * lines.length }
+  const lines = wrapText(verdict, (inner - 12) / 1.05, FONT, 3)
+  const banner = { x: PAD, y: y + 6, width: inner, height: 11 + 18 * lines.length }
   marks.push(
     shapeMark('callout:verdict', boxPath(banner, 4), { fill: 'i1' }),
     ...lines.map((line, i) =>
       textMark(`callout:verdict:${i}`, line, {
-        x: WIDTH / 2,
+        x: width / 2,
         y: y + 25.5 + 18 * i,
         size: FONT,
         weight: 640,
@@ -78,22 +104,28 @@ export function calloutMarks({ title, blocks, verdict }: Callout): {
       }),
     ),
   )
-  return { marks, box: { x: 0, y: 0, width: WIDTH, height: banner.y + banner.height + PAD - 2 } }
+  return { marks, box: { x: 0, y: 0, width, height: banner.y + banner.height + PAD - 2 } }
 }
 
-function factMarks(id: string, block: Exclude<CalloutBlock, { kind: 'logs' }>, top: number): readonly Mark[] {
+function factMarks(
+  id: string,
+  block: Exclude<CalloutBlock, { kind: 'numbers' }>,
+  top: number,
+  width: number,
+): readonly Mark[] {
+  const inner = width - 2 * PAD
   const style = { size: FONT, weight: block.decides ? 680 : 440, fill: block.decides ? 'i1' : 'i2' } as const
   const labelRoom =
-    INNER - (block.kind === 'fact' ? estimateTextWidth(block.value, FONT, style.weight) + 6 : 0)
+    inner - (block.kind === 'fact' ? estimateTextWidth(block.value, FONT, style.weight) + 6 : 0)
   const label = textMark(`${id}:label`, truncateText(block.label, labelRoom / 1.05, FONT), {
     ...style,
     x: PAD,
     y: top + 14,
     anchor: 'start',
   })
-  const value = { ...style, x: WIDTH - PAD, anchor: 'end' } as const
+  const value = { ...style, x: width - PAD, anchor: 'end' } as const
   if (block.kind === 'fact') return [label, textMark(`${id}:value`, block.value, { ...value, y: top + 14 })]
-  const room = INNER - estimateTextWidth(block.value, FONT, style.weight) - 8
+  const room = inner - estimateTextWidth(block.value, FONT, style.weight) - 8
   const cell = Math.min(15, room / quorumBarWidth(block.bar, 1))
   return [
     label,
@@ -102,53 +134,45 @@ function factMarks(id: string, block: Exclude<CalloutBlock, { kind: 'logs' }>, t
   ]
 }
 
-function logsMarks(
+function numbersMarks(
   id: string,
-  { indexes, rows }: Extract<CalloutBlock, { kind: 'logs' }>,
+  { names, rows }: Extract<CalloutBlock, { kind: 'numbers' }>,
   top: number,
+  width: number,
 ): readonly Mark[] {
-  const nameWidth = clamp(Math.max(...rows.map(({ member }) => estimateTextWidth(member, FONT, 680))), 36, 84)
-  const left = PAD + nameWidth + 6
-  const pitch = (WIDTH - PAD - left + 3) / Math.max(5, indexes.length)
-  const center = (column: number): number => left + column * pitch + (pitch - 3) / 2
-  const header = indexes.map((index, column) =>
-    textMark(`${id}:index:${column}`, index === null ? '…' : String(index), {
-      x: center(column),
-      y: top + 12,
-      size: 12.5,
-      mono: true,
-      fill: 'i3',
-    }),
-  )
-  const cell = boxPath({ x: (3 - pitch) / 2, y: -CELL_HEIGHT / 2, width: pitch - 3, height: CELL_HEIGHT }, 4)
-  const tails = rows.flatMap(({ member, terms, compared, truncatedFrom = Infinity }, row) => {
-    const y = top + 19 + row * (CELL_HEIGHT + 6) + CELL_HEIGHT / 2
-    // Members' names tend to differ at the end.
-    const name = estimateTextWidth(member, FONT, 680) <= nameWidth ? member : `…${member.slice(-7)}`
-    const cells = indexes.flatMap((index, column): readonly Mark[] => {
-      const [cellId, term, at] = [`${id}:${row}:${column}`, terms[column] ?? null, { x: center(column), y }]
-      if (index === null || term === null) return []
-      const outline = index === compared ? ({ stroke: 'i1', width: 2.2 } as const) : null
-      if (term === 0) return [shapeMark(cellId, cell, { ...at, stroke: 'l3', dash: [3, 3], ...outline })]
-      const opacity = outline === null ? 0.6 : 1
+  const pitch = Math.min(44, (width - 2 * PAD) / 5.6)
+  const xOf = (column: number): number => width - PAD - 14 - (2 - column) * pitch
+  // Members' names tend to differ at the end.
+  const shorten = (name: Name): string => (estimateTextWidth(name, 12.5) <= 44 ? name : `…${name.slice(-4)}`)
+  return [
+    ...names.map((name, i) =>
+      textMark(`${id}:name:${i}`, shorten(name), { x: xOf(2 * i), y: top + 12, size: 13, fill: 'i2' }),
+    ),
+    ...rows.flatMap(({ label, values: [a, b], sign }, row) => {
+      const decides = row === rows.length - 1
+      const style = {
+        y: top + 34 + ROW_HEIGHT * row,
+        weight: decides ? 700 : 440,
+        fill: decides ? 'i1' : 'i2',
+      } as const
       return [
-        shapeMark(cellId, cell, { ...at, fill: termFillColor(term), opacity, ...outline }),
-        textMark(`${cellId}:term`, `t${term}`, {
-          ...at,
-          y: y + 5,
-          size: 13.5,
-          weight: 640,
-          fill: outline ? 'i1' : 'i2',
-        }),
-        ...(index >= truncatedFrom
-          ? [shapeMark(`${cellId}:strike`, 'M-14 11L14-11', { ...at, stroke: 'i1', width: 2 })]
-          : []),
+        textMark(`${id}:${row}`, label, { ...style, x: PAD, size: FONT, anchor: 'start' }),
+        ...[String(a), sign, String(b)].map((text, column) =>
+          textMark(`${id}:${row}:${column}`, text, {
+            ...style,
+            x: xOf(column),
+            size: text.length > 3 ? 13 : 16,
+          }),
+        ),
       ]
-    })
-    return [
-      textMark(`${id}:${row}`, name, { x: PAD, y: y + 5, anchor: 'start', size: FONT, weight: 680 }),
-      ...cells,
-    ]
-  })
-  return [...header, ...tails]
+    }),
+  ]
+}
+
+/** Returns a callout in one line: the figure that decides, and the verdict. */
+export function summarizeCallout({ member, blocks, verdict }: Callout): string {
+  const block = blocks.at(-1)
+  const row = block?.kind === 'numbers' ? block.rows.at(-1) : undefined
+  if (row !== undefined) return `${row.label} ${row.values.join(` ${row.sign} `)} · ${verdict}`
+  return `${member} · ${verdict}`
 }

@@ -2,108 +2,113 @@
 import { quorumSize } from '../../base/quorum.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/member-change-error.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
-import type { World } from '../../model/protocol/view/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { FrameContext } from './frame.ts'
 
-/** Explains a rejected vote or pre-vote. For a stale log, compares the two tails (Raft paper, §5.4.1). */
-export function voteCallout(event: TraceEventOf<'vote'>, { t, world }: FrameContext): Callout | undefined {
+/**
+ * Explains a vote or pre-vote. For a stale log, compares the two last entries (Raft paper, §5.4.1). Only the Logs view
+ * explains a granted one.
+ */
+export function voteCallout(
+  event: TraceEventOf<'vote'>,
+  { t, world, logs }: FrameContext,
+): Callout | undefined {
   const { member, candidate, own, theirs, reason, pre } = event
-  if (reason === null) return undefined
-  const verdict = t(reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected')
+  if (reason === null && (logs === undefined || member === candidate)) return undefined
+  const rejected = reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected'
+  const verdict = t(reason !== null ? rejected : pre ? 'preVoteGranted' : 'voteGranted')
   const about = { member, others: [candidate], verdict }
-  if (reason !== 'stale-log') {
+  if (reason !== null && reason !== 'stale-log') {
     const leader = world.members.find(({ name }) => name === member)?.lead ?? ''
     const why =
       reason === 'lower-term'
-        ? fact(t('term'), comparison(event.term, event.ownTerm))
+        ? numbers([candidate, member], [t('term'), event.term, event.ownTerm])
         : reason === 'already-voted'
           ? fact(t('votedIn', { term: event.ownTerm }), event.votedFor ?? '')
           : fact(t('currentLeader'), leader)
     return { ...about, title: t('canVote', { candidate }), blocks: [why] }
   }
-  const indexes = tailIndexes(own.index, theirs.index)
-  const tail = (name: Name, last: TermAndIndex) => ({
+  const termRow = [t('lastTerm'), theirs.term, own.term] as const
+  const indexRow = [t('lastIndex'), theirs.index, own.index] as const
+  const termDecides = theirs.term !== own.term
+  const position = (name: Name, { index, term }: TermAndIndex, other: TermAndIndex) => ({
     member: name,
-    terms: termsUpTo(world, name, last, indexes).map((term, i) =>
-      (indexes[i] ?? 0) > last.index ? 0 : term,
-    ),
-    compared: last.index,
+    index,
+    ...(termDecides && index > 0 && { note: t(term < other.term ? 'olderTerm' : 'newerTerm') }),
   })
-  const isTermOlder = theirs.term < own.term
   return {
     ...about,
     title: t('isUpToDate', { candidate }),
-    blocks: [
-      { kind: 'logs', indexes, rows: [tail(candidate, theirs), tail(member, own)] },
-      fact(t('lastTerm'), comparison(theirs.term, own.term), isTermOlder),
-      ...(isTermOlder ? [] : [fact(t('lastIndex'), comparison(theirs.index, own.index))]),
-    ],
+    blocks: [numbers([candidate, member], termRow, ...(termDecides ? [] : [indexRow]))],
+    compared: {
+      entries: [position(candidate, theirs, own), position(member, own, theirs)],
+      ...(reason !== null &&
+        theirs.index < own.index && {
+          missing: { member: candidate, first: theirs.index + 1, last: own.index },
+        }),
+    },
   }
 }
 
 /** Explains an append that fails the consistency check (Raft paper, §5.3). */
 export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: FrameContext): Callout {
-  const { member, leader, prev, ownTerm } = event
-  const last = world.members.find(({ name }) => name === member)?.last ?? event.hint
-  const indexes = tailIndexes(prev.index, Math.min(prev.index, last.index))
-  const own = termsUpTo(world, member, last, indexes).map((term, i) =>
-    (indexes[i] ?? 0) > last.index ? 0 : term,
-  )
-  const rows = [
-    { member: leader, terms: termsUpTo(world, leader, prev, indexes), compared: prev.index },
-    { member, terms: own, compared: prev.index },
-  ]
+  const { member, leader, prev, ownTerm, hint } = event
+  const last = world.members.find(({ name }) => name === member)?.last ?? hint
   return {
     member,
     others: [leader],
     title: t('hasPrevious', { leader, ...prev }),
     blocks: [
-      { kind: 'logs', indexes, rows },
       ownTerm === 0
-        ? fact(t('lastIndex'), comparison(last.index, prev.index))
-        : fact(t('termAt', prev), `${prev.term} ≠ ${ownTerm}`),
+        ? fact(t('myLogEndsAt'), comparison(last.index, prev.index))
+        : termMismatch([leader, member], t('term'), prev.term, ownTerm),
     ],
     verdict: t('appendRejected'),
+    compared: {
+      entries: [
+        { member: leader, index: prev.index },
+        { member, index: prev.index },
+      ],
+      isMismatch: true,
+      ...(last.index < prev.index && { missing: { member, first: last.index + 1, last: prev.index } }),
+      ...(hint.index > 0 && { retryAt: hint.index }),
+    },
   }
 }
 
 /** Explains why a follower deletes a conflicting entry and all that follow it (Raft paper, §5.3). */
 export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }: FrameContext): Callout {
-  const { member, from, last, oldTerm, newTerm, entries } = event
-  const follower = world.members.find(({ name }) => name === member)
-  const leader = follower?.lead ?? t('leader')
-  const start = Math.max(1, Math.min(from - 1, last - 4))
-  const indexes = Array.from({ length: Math.min(5, last - start + 1) }, (_, i) => start + i)
-  // The follower's log now equals the leader's.
-  const terms = termsUpTo(world, member, follower?.last ?? { index: from, term: newTerm }, indexes)
-  const old = indexes.map((index, i) => {
-    if (index < from) return terms[i] ?? null
-    return entries.find((entry) => entry.index === index)?.term ?? (index === from ? oldTerm : null)
-  })
-  const rows = [
-    { member: leader, terms, compared: from },
-    { member, terms: old, compared: from, truncatedFrom: from },
-  ]
+  const { member, from, last, oldTerm, newTerm } = event
+  const leader = world.members.find(({ name }) => name === member)?.lead ?? t('leader')
   return {
     member,
     others: [leader],
     title: t('matchesLeader', { index: from }),
-    blocks: [{ kind: 'logs', indexes, rows }, fact(t('termAt', { index: from }), `${newTerm} ≠ ${oldTerm}`)],
+    blocks: [termMismatch([leader, member], t('term'), newTerm, oldTerm)],
     verdict: t('truncate', { from, to: last }),
+    compared: {
+      entries: [
+        { member: leader, index: from },
+        { member, index: from },
+      ],
+      isMismatch: true,
+      truncation: event,
+    },
   }
 }
 
-/** Explains a leader's commit by the acknowledgments that it has. There is none in a joint configuration. */
+/**
+ * Explains a leader's commit by the acknowledgments that it has. There is none in a joint configuration, or in the
+ * Logs view, whose bracket says the same.
+ */
 export function commitCallout(
   event: TraceEventOf<'committed'>,
-  { t, events, world }: FrameContext,
+  { t, events, world, logs }: FrameContext,
 ): Callout | undefined {
   const { member, stored, voters, to: index } = event
-  if (!event.leads || stored.length === 0) return undefined
+  if (!event.leads || stored.length === 0 || logs !== undefined) return undefined
   // A change of membership matters more than the commit that causes it.
   if (events.some(({ kind, at }) => kind === 'configured' && at === event.at)) return undefined
   // The configured quorum is less than a majority if that safety rule is off.
@@ -174,33 +179,25 @@ function fact(label: string, value: string, decides = true): CalloutBlock {
   return { kind: 'fact', label, value, decides }
 }
 
+function numbers(
+  names: readonly [Name, Name],
+  ...rows: readonly (readonly [label: string, number, number])[]
+): CalloutBlock {
+  return {
+    kind: 'numbers',
+    names,
+    rows: rows.map(([label, a, b]) => ({ label, values: [a, b], sign: signOf(a, b) })),
+  }
+}
+
+function termMismatch(names: readonly [Name, Name], label: string, a: number, b: number): CalloutBlock {
+  return { kind: 'numbers', names, rows: [{ label, values: [a, b], sign: '≠' }] }
+}
+
 function comparison(a: number, b: number): string {
-  return `${a} ${a < b ? '<' : a > b ? '>' : '='} ${b}`
+  return `${a} ${signOf(a, b)} ${b}`
 }
 
-/** Returns up to five ascending indexes that include both log ends, with a null for a gap between them. */
-function tailIndexes(one: number, other: number): readonly (number | null)[] {
-  const [low, high] = [Math.min(one, other), Math.max(one, other)]
-  const indexes =
-    high - low < 5 ? [4, 3, 2, 1, 0].map((back) => high - back) : [low - 1, low, null, high - 1, high]
-  return indexes.filter((index) => index === null || index > 0)
-}
-
-/**
- * Returns the terms that a member's log had at the given indexes when it contained `known`. By the Log Matching
- * Property, they are its current ones if it still does. Null where that is unknown, and after `known`.
- */
-function termsUpTo(
-  { members }: World,
-  name: Name,
-  known: TermAndIndex,
-  indexes: readonly (number | null)[],
-): readonly (number | null)[] {
-  const member = members.find((one) => one.name === name && termAtIndex(one, known.index) === known.term)
-  return indexes.map((index) => {
-    if (index === known.index) return known.term
-    return index === null || index > known.index || member === undefined
-      ? null
-      : termAtIndex(member, index) || null
-  })
+function signOf(a: number, b: number): string {
+  return a < b ? '<' : a > b ? '>' : '='
 }

@@ -30,11 +30,12 @@ export const SLOT_GAP = 2
  * @param digits The length of the highest log index, which sets the width of a tile.
  */
 export function measureDisc(
-  { k, minFontSize, cutaways = [] }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways'>,
+  { k, minFontSize, cutaways = [], logs }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'logs'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
+  if (logs !== undefined) return measureRowDisc(r, minFontSize)
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -63,6 +64,24 @@ export function measureDisc(
     hasTiles,
     slots: isBare ? 0 : clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
     gaugeY: hasGauge ? 0.63 * r : null,
+  }
+}
+
+/** Lays out a disc in the Logs view, whose entries are beside it. */
+function measureRowDisc(r: number, minFontSize: number): DiscMetrics {
+  const hasStatus = r >= 2.4 * minFontSize
+  const nameSize = clamp(0.48 * r, minFontSize, 24)
+  const size = clamp(0.3 * r, minFontSize, 16)
+  return {
+    radius: r,
+    timer: { radius: r - clamp(0.1 * r, 2.5, 6), width: clamp(0.075 * r, 2, 4) },
+    name: { y: hasStatus ? 0 : BASELINE_EMS * nameSize, size: nameSize },
+    status: hasStatus ? { y: 1.25 * size, size, width: 1.5 * r } : null,
+    log: { x: 0, y: 0, width: 0, height: 0 },
+    fontSize: minFontSize,
+    hasTiles: false,
+    slots: 0,
+    gaugeY: null,
   }
 }
 

@@ -1,5 +1,6 @@
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
+import { isRemovedMember } from '../../model/protocol/view/world.ts'
 import type { Callout } from './callout.ts'
 import {
   appendCallout,
@@ -18,6 +19,8 @@ import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 interface Effect<E> {
   /** Duration of the transition in playback milliseconds. At most `MAX_EFFECT_MS`. */
   readonly ms?: number
+  /** Set if the Logs view stretches the transition over a longer hold. */
+  readonly fillsHold?: true
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
   readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
@@ -28,11 +31,13 @@ interface Effect<E> {
 export const MAX_EFFECT_MS = 1500
 /** Playback milliseconds in which a token moves from a member's rim into its log. */
 export const LANDING_MS = 320
+/** Playback milliseconds in which a dropped message falls and fades. */
+export const DROP_MS = 900
 const GLIDE_MS = 700
 /** Playback milliseconds in which a callout opens and closes. */
 const CALLOUT_FADE_MS = 220
 
-/** The smallest stage, in pixels, that has room for every callout. On a smaller one, the caption explains alone. */
+/** The smallest stage, in pixels, whose ring has room for every callout. On a smaller one, the caption explains alone. */
 const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
 
 const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
@@ -42,12 +47,27 @@ const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
   },
 }
 
+/** In the Logs view, a removed member has a row only while it runs. Glides the rows as that begins or ends. */
+function moveRemovedRow(
+  member: Name,
+  progress: number,
+  { reseatings }: Motion,
+  { world, logs }: FrameContext,
+): void {
+  if (logs === undefined || !world.members.some((one) => one.name === member && isRemovedMember(one))) return
+  const toggle = (gone: readonly Name[]): readonly Name[] =>
+    gone.includes(member) ? gone.filter((name) => name !== member) : [...gone, member]
+  reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
+}
+
 /** The effect of each kind of event. To animate another kind, add it here and read its motion in a layer. */
 const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   appended: {
     ms: LANDING_MS,
-    animate: ({ member, first, last }, progress, { of }) =>
-      of(member).appends.push({ first, last, progress }),
+    animate: ({ member, first, last }, progress, { of, logChanges }) => {
+      of(member).appends.push({ first, last, progress })
+      logChanges.push({ member, lastBefore: first - 1, progress })
+    },
   },
   committed: {
     ms: 500,
@@ -63,6 +83,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   truncated: {
     ms: MAX_EFFECT_MS,
+    fillsHold: true,
     animate: (event, progress, { of }) => (of(event.member).truncation = { event, progress }),
     callout: truncationCallout,
   },
@@ -97,16 +118,42 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   crashed: {
     ms: 700,
-    animate: ({ member, role }, progress, { of }) => {
-      of(member).stopping = progress
-      if (role === 'leader') of(member).dethroning = progress
+    animate: ({ member, role, lostEntries }, progress, motion, frame) => {
+      const own = Object.assign(motion.of(member), { stopping: progress })
+      if (role === 'leader') own.dethroning = progress
+      moveRemovedRow(member, progress, motion, frame)
+      if (lostEntries === 0) return
+      own.loss = { entries: lostEntries, progress }
+      const last = frame.world.members.find(({ name }) => name === member)?.last.index ?? 0
+      // The columns stay until the entries have fallen.
+      motion.logChanges.push({ member, lastBefore: last + lostEntries, progress: progress ** 4 })
     },
   },
-  stopped: { ms: 700, animate: ({ member }, progress, { of }) => (of(member).stopping = progress) },
+  stopped: {
+    ms: 700,
+    animate: ({ member }, progress, motion, frame) => {
+      motion.of(member).stopping = progress
+      moveRemovedRow(member, progress, motion, frame)
+    },
+  },
   started: {
     ms: 500,
-    animate: ({ member, at }, progress, { of }) => {
-      if (at > 0) Object.assign(of(member), { starting: progress, ripple: progress })
+    animate: ({ member, at }, progress, motion, frame) => {
+      if (at > 0) Object.assign(motion.of(member), { starting: progress, ripple: progress })
+      moveRemovedRow(member, progress, motion, frame)
+    },
+  },
+  'snapshot-received': {
+    ms: DROP_MS,
+    animate: ({ member, index, lastBefore }, progress, { of, logChanges }, { world }) => {
+      // Raft ignores a snapshot that the log already covers.
+      if (
+        lastBefore >= index ||
+        !world.members.some(({ name, firstIndex }) => name === member && firstIndex > index)
+      )
+        return
+      of(member).restoring = progress
+      logChanges.push({ member, lastBefore, progress })
     },
   },
   'snapshot-restored': { ms: 700, animate: ({ member }, progress, { of }) => (of(member).ripple = progress) },
@@ -114,7 +161,17 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   healed: regroup,
   configured: {
     ms: GLIDE_MS,
-    animate: ({ subject, isNewMachine }, progress, { reseatings }, { world }) => {
+    animate: ({ subject, isNewMachine, change }, progress, motion, frame) => {
+      const [{ reseatings }, { world, events }] = [motion, frame]
+      const hasStoppedSince = events.some(
+        (one) => one.kind === 'stopped' && one.member === subject && frame.age(one.at) <= progress * GLIDE_MS,
+      )
+      if (
+        change === 'removed' &&
+        !hasStoppedSince &&
+        world.members.some(({ name, status }) => name === subject && status === 'down')
+      )
+        moveRemovedRow(subject, progress, motion, frame)
       if (isNewMachine !== true) return
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
       reseatings.push({
@@ -128,10 +185,10 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
 }
 
-/** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks and inputs. */
+/** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks, votes and inputs. */
 export function affectsPicture(event: TraceEvent): boolean {
   if (event.kind === 'sent') return event.type === 'MsgAppResp'
-  return event.kind in EFFECTS || event.kind === 'input'
+  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-sent'].includes(event.kind)
 }
 
 /** Applies the effects of all recent events at the playhead. */
@@ -142,13 +199,21 @@ export function computeMotion(frame: FrameContext): Motion {
     members.set(name, member)
     return member
   }
-  const motion: Motion = { reseatings: [], of, callout: null, quorumChange: findQuorumChange(frame) }
+  const motion: Motion = {
+    reseatings: [],
+    logChanges: [],
+    of,
+    callout: null,
+    quorumChange: findQuorumChange(frame),
+  }
   const { events, viewMs, at } = frame
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
   const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
   let bestRank = Infinity
   for (const event of events.slice(first)) {
-    const { ms = 0, animate, callout } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
+    const { ms: usualMs = 0, fillsHold, animate, callout } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
+    const holdMs = fillsHold && frame.logs !== undefined ? viewMs(event.at + 1) - viewMs(event.at) : 0
+    const ms = Math.max(usualMs, holdMs)
     const age = frame.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, frame)
     const presence = callout === undefined ? 0 : calloutPresence(event, frame)
@@ -167,9 +232,13 @@ function rankOf(event: TraceEvent): number {
 }
 
 /** Returns how far an event's callout is open, from 0 to 1. */
-function calloutPresence(event: TraceEvent, { at, restedAt, viewMs, age, has, size }: FrameContext): number {
+function calloutPresence(
+  event: TraceEvent,
+  { at, restedAt, viewMs, age, has, size, logs }: FrameContext,
+): number {
   if (event.at !== Math.floor(at) || !has('decision')) return 0
-  if (size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height) return 0
+  const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
+  if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
   const leftMs = viewMs(event.at + 1) - viewMs(at)
   // The members have to make room for a refused one.

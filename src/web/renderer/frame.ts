@@ -52,6 +52,8 @@ export type Layer = (frame: Frame, below: readonly Mark[]) => readonly Mark[]
 export interface Motion {
   /** Changes of seating, oldest first. `undo` returns the seating before the change. */
   readonly reseatings: { readonly undo: (after: Seating) => Seating; readonly progress: number }[]
+  /** Changes of the logs' lengths, oldest first. `lastBefore` is the member's last index before the change. */
+  readonly logChanges: { readonly member: Name; readonly lastBefore: number; readonly progress: number }[]
   /** Returns the transitions of one member. */
   readonly of: (member: Name) => MemberMotion
   callout: (Callout & { readonly key: string; readonly presence: number }) | null
@@ -78,12 +80,16 @@ export interface MemberMotion {
   readonly appends: EntryTransition[]
   readonly commits: EntryTransition[]
   truncation?: { readonly event: TraceEventOf<'truncated'>; readonly progress: number }
+  /** The number of entries that it has just lost in a crash. */
+  loss?: { readonly entries: number; readonly progress: number }
   /** The votes with which it has just won an election, or lost an election or a pre-vote. */
   victory?: TraceEventOf<'election'>
   defeat?: TraceEventOf<'election'>
   /** Runs after its election timer has expired. */
   timingOut?: number
   applying?: number
+  /** Runs after a snapshot has replaced its log. */
+  restoring?: number
   stopping?: number
   starting?: number
   crowning?: number

@@ -12,6 +12,7 @@ import {
 } from './layout-constraints.ts'
 import { layoutMultiWayPartition } from './spokes-layout.ts'
 import { layoutCutaway, type Cutaway, type CutawayHalf } from './inside/cutaway.ts'
+import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from './logs/layout.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {
@@ -27,6 +28,8 @@ export interface StageLayout {
   readonly minFontSize: number
   /** The opened member. While the view changes, there may be one that closes and one that opens. */
   readonly cutaways?: readonly Cutaway[]
+  /** Set in the Logs view, and while it opens or closes. */
+  readonly logs?: LogsLayout | undefined
 }
 
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
@@ -96,6 +99,12 @@ export function layoutInside(input: StageLayoutParams, member: Name, half: Cutaw
     reserved,
     cutaways: [cutaway],
   }
+}
+
+/** Lays out the Logs view. */
+export function layoutLogs(input: LogsLayoutParams): StageLayout {
+  const { k, ...rows } = layoutLogRows(input, groupsOf(input))
+  return { ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k), ...rows }
 }
 
 function toStageLayout(

@@ -7,14 +7,17 @@ import {
 } from '../../model/protocol/view/world.ts'
 import { lerp, lerpPoint } from './geometry.ts'
 import type { StageOptions } from './input.ts'
-import { layoutInside, layoutStage, type StageLayout } from './layout.ts'
+import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from './memo-cache.ts'
 import { blendCutaways } from './inside/cutaway.ts'
+import { blendLogsLayouts } from './logs/layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
   readonly members: readonly Name[]
   readonly groups: NetworkLinksView['groups']
+  /** The members that were removed and have stopped. They keep their seats in the ring, but have no row in the Logs view. */
+  readonly gone: readonly Name[]
 }
 
 /** Seats the members in order. A removed member keeps its seat until a newcomer takes it, so that no one else moves. */
@@ -25,21 +28,39 @@ export function seatMembers({ members, links }: World): Seating {
     const vacant = seats.findIndex((seat) => seat.name === member.replaces && isGone(seat))
     seats[vacant < 0 ? seats.length : vacant] = member
   }
-  return { members: seats.map(({ name }) => name), groups: links.groups }
+  return {
+    members: seats.map(({ name }) => name),
+    groups: links.groups,
+    gone: members.filter(isGone).map(({ name }) => name),
+  }
 }
 
 const layouts = new MemoCache<StageLayout>(32)
 
 /** Returns the layout of a seating. Equal arguments give the same object, as long as it is cached. */
 export function layoutSeating(
-  seating: Seating,
+  { gone, ...seating }: Seating,
   {
     size,
     reserved,
     detail: { arrangement },
     inside,
-  }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside'>,
+    logs,
+    rulesOff,
+  }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside' | 'logs' | 'rulesOff'>,
 ): StageLayout {
+  if (logs !== undefined) {
+    const members = seating.members.filter((name) => !gone.includes(name))
+    const rows = {
+      ...seating,
+      members,
+      size,
+      reserved,
+      notation: logs.notation,
+      hasNote: rulesOff.length > 0,
+    }
+    return layouts.getOrCompute(JSON.stringify(rows), () => layoutLogs(rows))
+  }
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (inside !== undefined) {
     const { member } = inside
@@ -66,6 +87,7 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
     ...to,
     k: lerp(from.k, to.k, share),
     cutaways: blendCutaways(from, to, share),
+    logs: blendLogsLayouts(from.logs, to.logs, share),
     positions: new Map(
       all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
     ),

@@ -6,10 +6,14 @@ import {
   distanceToLine,
   lerpPoint,
   lineBetween,
+  pointOnCurve,
+  pointToward,
   type Box,
   type Point,
 } from './geometry.ts'
+import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
+import { arcBetween, type Arc } from './logs/layout.ts'
 import type { DrawnItem } from './mark.ts'
 
 /** Something that can be selected on the stage. A subset of the store's selection type. */
@@ -24,11 +28,28 @@ export type SelectableStageItem =
 export function findTargetBox(
   target: SelectableStageItem,
   items: readonly DrawnItem[],
-  { positions }: StageLayout,
+  layout: StageLayout,
 ): Box | null {
   if (target.kind !== 'link') return items.find(({ id }) => id === markIdOf(target))?.box ?? null
-  const [a, b] = [positions.get(target.a), positions.get(target.b)]
-  return a === undefined || b === undefined ? null : boxAround(lerpPoint(a, b, 0.5), 24, 24)
+  const [a, b] = [layout.positions.get(target.a), layout.positions.get(target.b)]
+  if (a === undefined || b === undefined) return null
+  const { start, control, end } = linkBetween(layout, a, b)
+  return boxAround(pointOnCurve(start, control, end, 0.5), 24, 24)
+}
+
+/** Returns the link between two discs, given by their centers, from rim to rim. */
+export function linkBetween({ k, logs }: StageLayout, a: Point, b: Point): Arc {
+  const radius = DISC_RADIUS * k
+  if (logs !== undefined) return arcBetween(logs, radius, a, b)
+  return { start: pointToward(a, b, radius), control: lerpPoint(a, b, 0.5), end: pointToward(b, a, radius) }
+}
+
+/** Returns the distance in pixels from a point to a link, which is approximated by eight segments. */
+function distanceToLink(point: Point, { start, control, end }: Arc): number {
+  const at = (eighths: number): Point => pointOnCurve(start, control, end, eighths / 8)
+  return Math.min(
+    ...Array.from({ length: 8 }, (_, i) => distanceToLine(point, lineBetween(at(i), at(i + 1)))),
+  )
 }
 
 function markIdOf(target: Exclude<SelectableStageItem, { kind: 'link' }>): string {
@@ -49,8 +70,9 @@ const HIT_PX = { message: 22, partition: 12, link: 9 }
 export function hitTestStage(
   point: Point,
   items: readonly DrawnItem[],
-  { positions, partitionLines }: StageLayout,
+  layout: StageLayout,
 ): SelectableStageItem | null {
+  const { positions, partitionLines } = layout
   const messages = items.flatMap((item) => {
     const id = messageNumberOf(item)
     const off = distance(point, boxCenter(item.box)) - Math.max(HIT_PX.message, item.box.width / 2)
@@ -63,7 +85,7 @@ export function hitTestStage(
   const links = [...positions].flatMap(([a, from], i, all) =>
     all.slice(i + 1).map(([b, to]) => ({
       target: { kind: 'link', a, b } as const,
-      off: distanceToLine(point, lineBetween(from, to)) - HIT_PX.link,
+      off: distanceToLink(point, linkBetween(layout, from, to)) - HIT_PX.link,
     })),
   )
   const hits = [messages, partitions, links].flatMap<{ target: SelectableStageItem; off: number }>((group) =>

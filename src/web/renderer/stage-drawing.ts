@@ -13,6 +13,12 @@ import { linksLayer, partitionLayer } from './layers/network.ts'
 import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './layers/overlays.ts'
 import { talliesLayer } from './layers/tallies.ts'
 import type { StageLayout } from './layout.ts'
+import { arcsLayer, partitionLinesLayer } from './logs/arcs.ts'
+import { bracketLayer, countedColumnLayer } from './logs/bracket.ts'
+import { comparisonLayer } from './logs/comparison.ts'
+import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
+import { progressLayer } from './logs/notation.ts'
+import { rowsLayer } from './logs/rows.ts'
 import type { Mark } from './mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
@@ -31,6 +37,24 @@ const LAYERS: readonly Layer[] = [
   messagesLayer,
   selectionLayer,
   annotationLayer,
+]
+
+/** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
+const LOGS_LAYERS: readonly Layer[] = [
+  countedColumnLayer,
+  arcsLayer,
+  rowsLayer,
+  partitionLinesLayer,
+  progressLayer,
+  bracketLayer,
+  legendLayer,
+  clientsLayer,
+  cutawayLayer,
+  membersLayer,
+  comparisonLayer,
+  notesLayer,
+  messagesLayer,
+  selectionLayer,
 ]
 
 /** The layers for which there is no room beside an opened member. */
@@ -79,8 +103,10 @@ export function buildStageDrawing(
           (resetsTimer(flight) && at - flight.arrivesAt < options.electionMicros) ||
           nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
     ),
+    // The Logs view has no simplified form.
     has: (layer) =>
-      options.detail.layers.includes(layer) && (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
+      (options.detail.layers.includes(layer) || (options.logs !== undefined && layer !== 'menu')) &&
+      (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
   const motion = computeMotion(context)
@@ -89,14 +115,16 @@ export function buildStageDrawing(
   const disc = measureDisc(layout, context.has, digits)
   const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
   const marks: Mark[] = []
-  for (const layer of LAYERS) marks.push(...layer(frame, marks))
-  const callout = calloutLayer(frame, marks)
+  const isLogs = layout.logs !== undefined
+  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
+  const callout = (isLogs ? decisionCardLayer : calloutLayer)(frame, marks)
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
     marks: [...hideCoveredText(marks, callout), ...callout],
     layout,
     isBusy:
       callout.length > 0 ||
+      (isLogs && moment.events.slice(-1).some((event) => isRecent(event.at + 1))) ||
       // Transitions inside a member may last as long as a hold.
       moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
       marks.some(({ id }) => id.startsWith('message:')) ||
@@ -124,7 +152,7 @@ function arrange(
     const groups =
       seating.groups?.map((group) => (group.includes(member) ? [...group, ghost] : group)) ?? null
     steps.push({
-      to: layoutSeating({ members: [...seating.members, ghost], groups }, context),
+      to: layoutSeating({ ...seating, members: [...seating.members, ghost], groups }, context),
       share: easeCubicInOut(presence),
     })
   }

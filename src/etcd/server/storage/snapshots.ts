@@ -141,7 +141,13 @@ export function saveReceivedDb(
   const path = snapDbPath(index)
   disk.replace(path, db)
   disk.fsync(path)
-  host.event({ kind: 'snapshot-received', from: m.from, index, term })
+  host.event({
+    kind: 'snapshot-received',
+    from: m.from,
+    index,
+    term,
+    lastBefore: server.node.status().lastIndex,
+  })
   const [size, bytes] = [messageSize(m), disk.fileLength(path)]
   host.log(SNAPSHOT_LOG_LINES.receiving(index, m.from, size))
   host.log(SNAPSHOT_LOG_LINES.dbSaved(bytes))

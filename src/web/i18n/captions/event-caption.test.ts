@@ -128,7 +128,7 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'snapshot-saved', member: 'n2', index: 22, term: 2, compacted: 0, released: 0 },
   { kind: 'snapshot-saved', member: 'n2', index: 22, term: 2, compacted: 17, released: 1 },
   { kind: 'snapshot-sent', member: 'n2', to: ID, index: 25, term: 2, first: 18 },
-  { kind: 'snapshot-received', member: 'n3', from: 'n2', index: 25, term: 2 },
+  { kind: 'snapshot-received', member: 'n3', from: 'n2', index: 25, term: 2, lastBefore: 3 },
   { kind: 'snapshot-restored', member: 'n3', index: 25, term: 2, consistentIndex: 25, revision: 20, db },
   { kind: 'wal-cut', member: 'n2', path: 'member/wal/0000000000000001-0000000000000021.wal' },
   { kind: 'purged', member: 'n2', path: 'member/snap/0000000000000002-000000000000000b.snap', limit: 5 },

@@ -14,7 +14,7 @@ import {
   type Box,
   type Point,
 } from '../geometry.ts'
-import { placeClientStrips } from '../inside/client-strip.ts'
+import { findStripArea, placeClientStrips } from '../client-strip.ts'
 import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
 import { shapeMark, textMark, type Mark } from '../mark.ts'
@@ -107,8 +107,8 @@ export function layoutClientCards(
 
 /** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
 export function placeClientCards(frame: FrameContext, layout: StageLayout): readonly PlacedCard[] {
-  if (layout.cutaways?.at(-1)?.isNarrow === true)
-    return placeClientStrips(clientsWithCards(frame), layout, frame)
+  const strips = findStripArea(layout, frame)
+  if (strips !== null) return placeClientStrips(clientsWithCards(frame), strips, frame)
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
   const fontSize = clamp(layout.cutaways === undefined ? 10.5 * layout.k : 12, layout.minFontSize, 17)
   const cards: PlacedCard[] = []
@@ -215,12 +215,14 @@ function clientsWithCards({
   at,
   showsIdleClients,
   inside,
+  logs,
 }: FrameContext): readonly ClientView[] {
   if (!has('client')) return []
   const active = world.clients.filter(({ name, requests }) =>
     name === WORKLOAD_CLIENT_NAME
       ? has('message') &&
         inside === undefined &&
+        logs === undefined &&
         size.width >= NARROW_STAGE_WIDTH &&
         requests.some(({ sentAt }) => at - sentAt < WORKLOAD_CARD_MICROS)
       : requests.length > 0 || showsIdleClients,

@@ -114,7 +114,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
 function flagMarks(
   member: MemberView,
   hue: ColorToken,
-  { world, motion, disc, has, t }: Frame,
+  { world, motion, disc, has, t, layout }: Frame,
 ): readonly Mark[] {
   const { name, status, last } = member
   if (!has('message') || status === 'down' || isRemovedMember(member) || world.cluster.mixed !== null)
@@ -125,7 +125,11 @@ function flagMarks(
       ...world.members.map((one) => (one.status === 'down' || isRemovedMember(one) ? 0 : one.commit)),
     ) - last.index
   const isSlow = member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
-  if (disc.status === null || (timingOut === undefined && !isSlow && lag < MIN_LAG)) return []
+  if (
+    disc.status === null ||
+    (timingOut === undefined && !isSlow && (lag < MIN_LAG || layout.logs !== undefined))
+  )
+    return []
   const { size } = disc.status
   const texts =
     timingOut !== undefined
@@ -181,6 +185,7 @@ export function statusTexts(member: MemberView, { t, has, world }: Frame): reado
   return [
     ...roles.flatMap((one) => terms.map((text) => `${one} · ${text}`)),
     ...(isPlain ? [] : [role]),
+    ...(member.role === 'pre-candidate' && member.status === 'running' ? [t('preCandidateBrief')] : []),
     ...terms,
     role,
   ]

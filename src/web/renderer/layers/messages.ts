@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
-import { LANDING_MS } from '../effects.ts'
+import { DROP_MS, LANDING_MS } from '../effects.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxCenter,
@@ -23,7 +23,10 @@ import {
 } from '../geometry.ts'
 import { isFlightRelevantToCaption } from '../highlights.ts'
 import { findEntrySlot } from '../log-tail.ts'
-import { shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
+import { carriedEntryMarks, findLogsPath } from '../logs/arcs.ts'
+import { getLogTable } from '../logs/table.ts'
+import { transferMarks } from '../logs/transfers.ts'
+import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
 import { describeMessage, messageGlyph, type MessageStyle } from '../message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
@@ -41,8 +44,8 @@ const LAUNCH_OPACITY = 0.1
 const BACKGROUND_OPACITY = 0.25
 const BYSTANDER_OPACITY = 0.2
 
-/** Playback milliseconds in which a message leaves its sender, and in which a dropped one falls and fades. */
-const [LAUNCH_MS, FALL_MS] = [260, 900]
+/** Playback milliseconds in which a message leaves its sender. */
+const LAUNCH_MS = 260
 /** Playback milliseconds in which a message crosses an opened member, between its edge and its log. */
 const CROSSING_MS = 520
 /** Beyond this many messages, the oldest are not drawn. */
@@ -107,12 +110,21 @@ const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
  */
 function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[] {
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
+  const transfers: Box[] = []
   const named = namedMessages(frame)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
   const messages = visibleMessages(frame).toSorted(
     (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
   )
   return messages.flatMap(({ flight, style }) => {
+    const transfer = transferMarks(flight, frame)
+    if (transfer !== null) {
+      const box = listDrawnItems(transfer).at(-1)?.box
+      if (box === undefined || transfers.some((other) => overlapArea(box, other) > 0)) return []
+      transfers.push(box)
+      taken.push(box)
+      return transfer
+    }
     if (style.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, style, frame)
     for (const variant of [style, withoutText(style)]) {
       const { marks, box } = messageGlyph(flight, variant, frame)
@@ -157,7 +169,7 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
     const end = flightEnd(flight)
     // A step about a dropped message shows where it fell.
     if (named.includes(flight.id) && flight.dropped !== null && highlights !== null) return true
-    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : FALL_MS)) return false
+    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : DROP_MS)) return false
     if (highlights === null || named.includes(flight.id) || !frame.has('message')) return true
     return (
       (flight.sent.at < at || namedTypes.includes(flight.type)) &&
@@ -180,7 +192,10 @@ function paintRank({ shape }: MessageStyle): number {
 
 function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
-  const { marks, box } = messageGlyph(flight, style, frame)
+  const transfer = transferMarks(flight, frame)
+  if (transfer !== null) return transfer
+  const { marks: tag, box } = messageGlyph(flight, style, frame)
+  const marks = [...tag, ...carriedEntryMarks(flight, box, frame)]
   const track = findTrack(flight, style, box, frame)
   if (track === null) return []
   const end = flightEnd(flight)
@@ -211,7 +226,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
     })
   }
   if (flight.dropped !== null) {
-    const fallen = Number.isFinite(age(end)) ? age(end) / FALL_MS : 0.5
+    const fallen = Number.isFinite(age(end)) ? age(end) / DROP_MS : 0.5
     const opacity = 1 - progressIn(DROP_FADE_OUT, fallen)
     const drop = easeQuadIn(fallen)
     const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
@@ -234,7 +249,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
   const progress = age(end) / landingMs(flight, frame)
   const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
   const cell =
-    style.shape === 'answer' && style.counts
+    style.shape === 'answer' && style.counts && layout.logs === undefined
       ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, flight.reject, frame))
       : null
   const target =
@@ -261,6 +276,8 @@ function landingMs({ to }: Flight, { inside }: Frame): number {
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
 function rowCenter(name: Name, index: number | null, frame: Frame): Point | null {
   if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
+  const cell = index === null ? null : getLogTable(frame)?.boxOf(name, index)
+  if (cell != null) return boxCenter(cell)
   const member = frame.world.members.find((one) => one.name === name)
   const center = frame.layout.positions.get(name)
   const slot =
@@ -284,12 +301,13 @@ interface Track {
 }
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
-function findTrack(
-  flight: Flight,
-  style: MessageStyle,
-  glyph: Box,
-  { layout, cards, world, disc, inside }: Frame,
-): Track | null {
+function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: Frame): Track | null {
+  const { layout, cards, world, disc, inside } = frame
+  const table = getLogTable(frame)
+  if (table !== null) {
+    const path = findLogsPath(flight, glyph, table, frame)
+    return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
+  }
   const [from, to] = [flight.from, flight.to].map((name) => {
     const center = layout.positions.get(name)
     if (center !== undefined) return { center, box: null }

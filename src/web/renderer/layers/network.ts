@@ -68,7 +68,7 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
 }
 
 /** Draws a one-way cut as an arrowhead that runs into a bar. */
-function cutMark(id: string, from: Point, control: Point, to: Point): Mark {
+export function cutMark(id: string, from: Point, control: Point, to: Point): Mark {
   const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return shapeMark(id, 'M0-9V9M-13-5L-6 0L-13 5', {
     ...pointOnCurve(from, control, to, 0.5),

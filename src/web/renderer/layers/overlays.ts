@@ -10,12 +10,11 @@ import {
   clamp,
   clampBoxToStage,
   cornerBracketsPath,
+  curvePath,
   distance,
   inflateBox,
   lerp,
   lerpPoint,
-  lineBetween,
-  linePath,
   nearestPointInBox,
   overlapArea,
   pointToward,
@@ -26,7 +25,7 @@ import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark
 import { outerRimPoint } from '../place-box.ts'
 import type { StageLayout } from '../layout.ts'
 import { placeBoxCached } from '../placement.ts'
-import { findTargetBox, type SelectableStageItem } from '../selection.ts'
+import { findTargetBox, linkBetween, type SelectableStageItem } from '../selection.ts'
 import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes } from './clients.ts'
 
@@ -57,16 +56,18 @@ export const notesLayer: Layer = (frame, below) => {
     const cutaway = glide.to.cutaways?.at(-1)
     // The note goes above a cutaway's right end, clear of any controls. On a narrow one, it replaces a client's card.
     const box =
-      cutaway === undefined
-        ? placeNote(glide.to, width, taken)
-        : cutaway.isNarrow
-          ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
-          : {
-              x: size.width - (frame.reserved.length > 0 ? 180 : 20) - width,
-              y: cutaway.box.y - 38,
-              width,
-              height: 28,
-            }
+      glide.to.logs !== undefined
+        ? { ...glide.to.logs.note, width, height: 26 }
+        : cutaway === undefined
+          ? placeNote(glide.to, width, taken)
+          : cutaway.isNarrow
+            ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
+            : {
+                x: size.width - (frame.reserved.length > 0 ? 180 : 20) - width,
+                y: cutaway.box.y - 38,
+                width,
+                height: 28,
+              }
     taken.push(box)
     marks.push(
       shapeMark('rules-off', boxPath(box, 4), {
@@ -91,7 +92,7 @@ export const notesLayer: Layer = (frame, below) => {
     )
   }
   const [line] = glide.to.partitionLines
-  if (line !== undefined && glide.share === 1) {
+  if (line !== undefined && glide.share === 1 && frame.layout.logs === undefined) {
     const text = t('partition')
     const on = lerpPoint(
       { x: line.x1, y: line.y1 },
@@ -153,9 +154,11 @@ export const selectionLayer: Layer = (
     if (target === null) return []
     const [a, b] =
       target.kind === 'link' ? [target.a, target.b].map((name) => layout.positions.get(name)) : []
-    const line = a && b && lineBetween(pointToward(a, b, disc.radius), pointToward(b, a, disc.radius))
+    const link = a && b && linkBetween(layout, a, b)
     return [
-      ...(line === undefined ? [] : [shapeMark(`${id}:line`, linePath(line), { stroke: 'i1', width })]),
+      ...(link === undefined
+        ? []
+        : [shapeMark(`${id}:line`, curvePath(link.start, link.control, link.end), { stroke: 'i1', width })]),
       ...brackets(id, findTargetBox(target, items, layout), width),
     ]
   }

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import type { StageLayout } from '../../renderer/layout.ts'
 import type { LayoutTween } from '../../renderer/stage-drawing.ts'
 
-/** Milliseconds of a glide, and of one in which a member opens or closes. */
+/** Milliseconds of a glide, and of one in which the view changes. */
 const [TWEEN_MS, OPEN_MS] = [320, 600]
 
 interface TweenState {
@@ -26,7 +26,7 @@ export function useLayoutTween(
     // When only the playhead has moved, the renderer's own glide applies, in either direction.
     const isPlayback =
       state.cause === cause &&
-      cutawayKey(state.to) === cutawayKey(layout) &&
+      viewKey(state.to) === viewKey(layout) &&
       state.to.size.width === layout.size.width &&
       state.to.size.height === layout.size.height
     // While the window is being dragged to a new size, follow it directly.
@@ -34,7 +34,10 @@ export function useLayoutTween(
     setState({ to: layout, cause, tween: isInstant ? null : { from: state.to, share: 0 } })
   } else if (state.cause !== cause) setState({ ...state, cause })
   const from = state.tween?.from
-  const ms = from?.cutaways === undefined && layout.cutaways === undefined ? TWEEN_MS : OPEN_MS
+  const ms =
+    from === undefined || (layout.cutaways === undefined && viewKey(from) === viewKey(layout))
+      ? TWEEN_MS
+      : OPEN_MS
   useEffect(() => {
     if (from === undefined) return
     const startMs = performance.now()
@@ -50,7 +53,8 @@ export function useLayoutTween(
   return state.tween
 }
 
-function cutawayKey({ cutaways = [] }: StageLayout): string {
+function viewKey({ cutaways = [], logs }: StageLayout): string {
+  if (logs !== undefined) return 'logs'
   return cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`).join()
 }
 

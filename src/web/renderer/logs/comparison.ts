@@ -1,0 +1,233 @@
+import { easeCubicInOut } from 'd3'
+
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { progressIn, type Interval } from '../animation.ts'
+import type { Comparison } from '../callout.ts'
+import type { Frame, Layer } from '../frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  circlePath,
+  formatCoord,
+  inflateBox,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
+import { CELL_RADIUS } from './cell.ts'
+import { getLogTable, type LogTable } from './table.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+
+/** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
+const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
+const MISMATCH_FADE_OUT: Interval = { from: 0.4, to: 0.5 }
+
+/** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
+export const comparisonLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const { compared, presence = 0 } = frame.motion.callout ?? {}
+  return transformMarks(
+    [
+      ...(compared === undefined
+        ? snapshotGapMarks(table, frame)
+        : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence })),
+    ],
+    { ...ORIGIN, opacity: table.layout.openness ** 3 },
+  )
+}
+
+function comparisonMarks(
+  { entries, missing, isMismatch, retryAt, truncation }: Comparison,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const { t, motion, at } = frame
+  const [theirs, own] = entries
+  const difference = [
+    ...entries.flatMap(({ member, index, note }) =>
+      index < 1 || (isMismatch && member === missing?.member)
+        ? []
+        : outlineMarks(`compared:${member}`, table.boxOf(member, index), note, frame),
+    ),
+    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, table) : []),
+  ]
+  // Once the conflicting entries have fallen, the rows no longer differ.
+  const resolved =
+    truncation === undefined
+      ? 0
+      : progressIn(MISMATCH_FADE_OUT, motion.of(own.member).truncation?.progress ?? 1)
+  return [
+    ...(missing === undefined
+      ? []
+      : gapMarks(
+          'missing',
+          table.boxOf(missing.member, missing.first, missing.last),
+          [t('missing')],
+          table,
+          frame,
+        )),
+    ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
+    ...(truncation === undefined || own.index === 1
+      ? []
+      : signMarks('match', '=', theirs.member, own.member, own.index - 1, table)),
+    ...(retryAt === undefined
+      ? []
+      : retryMarks(
+          own.member,
+          own.index,
+          retryAt,
+          frame.age(Math.floor(at)) === Infinity ? 1 : progressIn(PROBE_STEP, at % 1),
+          table,
+        )),
+  ]
+}
+
+/** Outlines a cell. `note` goes in a tag on its upper edge. */
+function outlineMarks(
+  id: string,
+  box: Box | null,
+  note: string | undefined,
+  { layout }: Frame,
+): readonly Mark[] {
+  if (box === null) return []
+  const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), CELL_RADIUS + 2), { stroke: 'i1', width: 2.6 })
+  if (note === undefined) return [outline]
+  const size = layout.minFontSize + 0.5
+  const width = estimateTextWidth(note, size, 640) + 12
+  const center = {
+    x: Math.min(boxCenter(box).x, layout.size.width - width / 2 - 2),
+    y: box.y + box.height + 0.5 * size,
+  }
+  const tag = boxAround(center, width, 1.45 * size)
+  return [
+    outline,
+    shapeMark(`${id}:tag`, boxPath(tag, size), { fill: 'i1', item: { kind: 'label', text: note, box: tag } }),
+    textMark(`${id}:note`, note, {
+      x: center.x,
+      y: center.y + BASELINE_EMS * size,
+      size,
+      weight: 640,
+      fill: 'bg0',
+    }),
+  ]
+}
+
+/** Draws the dashed outline of entries that a member lacks, with the first of `texts` that fits. */
+function gapMarks(
+  id: string,
+  box: Box | null,
+  texts: readonly string[],
+  { fontSize }: LogTable,
+  { layout }: Frame,
+): readonly Mark[] {
+  if (box === null) return []
+  const sizeOf = (text: string): number =>
+    Math.min(fontSize + 1, (box.width - 6) / estimateTextWidth(text, 1, 640))
+  const text = texts.find((one) => sizeOf(one) >= layout.minFontSize)
+  const { x, y } = boxCenter(box)
+  const item = { kind: 'label', text: texts[0] ?? '', box } as const
+  return [
+    shapeMark(id, boxPath(inflateBox(box, -1), CELL_RADIUS), {
+      stroke: 'i1',
+      width: 1.8,
+      dash: [6, 5],
+      item,
+    }),
+    ...(text === undefined
+      ? []
+      : [
+          textMark(`${id}:text`, text, {
+            x,
+            y: y + BASELINE_EMS * sizeOf(text),
+            size: sizeOf(text),
+            weight: 640,
+          }),
+        ]),
+  ]
+}
+
+/** Links the leader's and a follower's cell in one column, with a sign next to the follower's that says whether they match. */
+function signMarks(
+  id: string,
+  sign: '=' | '≠',
+  leader: string,
+  follower: string,
+  index: number,
+  table: LogTable,
+): readonly Mark[] {
+  const [from, to] = [table.boxOf(leader, index), table.boxOf(follower, index)]
+  if (from === null || to === null) return []
+  const { rowPitch, cellHeight } = table.layout
+  const direction = Math.sign(to.y - from.y)
+  const [start, end] = [boxCenter(from), boxCenter(to)]
+  const line = `M0 ${formatCoord(start.y + (direction * cellHeight) / 2)}V${formatCoord(end.y - (direction * cellHeight) / 2)}`
+  const radius = Math.min(13, Math.max(8, (rowPitch - cellHeight) / 2), to.width / 2)
+  const at = { x: end.x, y: end.y - (direction * rowPitch) / 2 }
+  const isEqual = sign === '='
+  return [
+    shapeMark(`${id}:line`, line, { x: end.x, stroke: 'i1', width: isEqual ? 1.2 : 2 }),
+    shapeMark(id, circlePath(radius), {
+      ...at,
+      fill: isEqual ? 'bg0' : 'i1',
+      stroke: 'i1',
+      width: 1.5,
+      item: { kind: 'label', text: sign, box: boxAround(ORIGIN, 2 * radius, 2 * radius) },
+    }),
+    shapeMark(`${id}:sign`, `M-6-2.6H6M-6 2.6H6${isEqual ? '' : 'M3-7L-3 7'}`, {
+      ...at,
+      scale: radius / 12,
+      stroke: isEqual ? 'i1' : 'bg0',
+      width: 2,
+      round: true,
+    }),
+  ]
+}
+
+/** Draws an arrow below a follower's row, from the index that did not match to the one that it suggests instead. */
+function retryMarks(
+  follower: string,
+  index: number,
+  retryAt: number,
+  progress: number,
+  table: LogTable,
+): readonly Mark[] {
+  const [from, to] = [table.boxOf(follower, index), table.boxOf(follower, retryAt)]
+  if (from === null || to === null || progress === 0) return []
+  const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
+  const { rowPitch, cellHeight } = table.layout
+  const [y, depth] = [from.y + from.height + 4, Math.max(7, (rowPitch - cellHeight) / 2 - 2)]
+  const d = `M${formatCoord(boxCenter(from).x)} ${formatCoord(y)}v${formatCoord(depth)}H${formatCoord(x)}v${formatCoord(-depth)}m-5 6l5-6l5 6`
+  const probe = inflateBox({ ...to, x: x - to.width / 2 }, 2.5)
+  return [
+    shapeMark('retry', d, { stroke: 'i1', width: 2, round: true }),
+    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), { stroke: 'i1', width: 2, dash: [3, 4] }),
+  ]
+}
+
+/** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
+function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+  return findSnapshotTransfers(frame).flatMap(({ flight, presence }) => {
+    const [leader, follower] = [flight.from, flight.to].map(
+      (name) => table.rows.find(({ member }) => member.name === name)?.member,
+    )
+    if (leader === undefined || follower === undefined) return []
+    const next = follower.last.index + 1
+    if (next >= leader.firstIndex || termAtIndex(leader, next) > 0) return []
+    const texts = [
+      frame.t('needsNext', { name: follower.name, index: next }),
+      frame.t('needsBrief', { index: next }),
+    ]
+    const marks = gapMarks(
+      `needed:${flight.id}`,
+      table.boxOf(follower.name, next, leader.firstIndex - 1),
+      texts,
+      table,
+      frame,
+    )
+    return transformMarks(marks, { ...ORIGIN, opacity: presence })
+  })
+}

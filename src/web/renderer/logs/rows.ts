@@ -1,0 +1,377 @@
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { isRemovedMember, type EntryView, type MemberView } from '../../../model/protocol/view/world.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
+import type { EntryTransition, Frame, Layer } from '../frame.ts'
+import { boxCenter, boxPath, inflateBox, lerp, ORIGIN, type Box } from '../geometry.ts'
+import { entryLabels, isHousekeepingEntry } from '../log-tail.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
+import { CELL_RADIUS, cellMarks, type Cell, type CellStyle } from './cell.ts'
+import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+
+/** The phases of a truncation, after the comparison has had time to be read. */
+const TRUNCATION = {
+  strike: { from: 0.25, to: 0.38 },
+  fall: { from: 0.42, to: 0.66 },
+  refill: { from: 0.62, to: 0.86 },
+} as const satisfies Record<string, Interval>
+const CELL_FADE_IN: Interval = { from: 0.3, to: 0.9 }
+const FALL_FADE_OUT: Interval = { from: 0.5, to: 1 }
+const SNAPSHOT_FADE_IN: Interval = { from: 0, to: 0.3 }
+
+/** The opacity of a row that a decision is not about, and of the cells of a member that is down. */
+const OPACITY = { bystander: 0.3, down: 0.72 }
+const FALL_DEGREES = 14
+
+/** Draws each member's log as a row of cells, under a line of indexes. */
+export const rowsLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const transfers = findSnapshotTransfers(frame)
+  const { callout } = frame.motion
+  const opacityOf = (name: string): number => {
+    if (callout?.others != null)
+      return name === callout.member || callout.others.includes(name)
+        ? 1
+        : lerp(1, OPACITY.bystander, callout.presence)
+    const isInvolved = transfers.some(({ flight }) => flight.from === name || flight.to === name)
+    return isInvolved
+      ? 1
+      : lerp(1, OPACITY.bystander, Math.max(0, ...transfers.map(({ presence }) => presence)))
+  }
+  return [
+    ...indexMarks(table, frame),
+    ...table.rows.flatMap((row) =>
+      transformMarks(rowMarks(row, table, frame), {
+        ...ORIGIN,
+        opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
+      }),
+    ),
+    ...table.rows.flatMap(({ member }) => fallingMarks(member, table, frame)),
+  ]
+}
+
+/** Labels the columns and folds, leaving out the labels that have no room. */
+function indexMarks(
+  { spans, edge, layout, fontSize }: LogTable,
+  { t, layout: { minFontSize } }: Frame,
+): readonly Mark[] {
+  const size = Math.max(minFontSize, 0.95 * fontSize)
+  const y =
+    layout.cells.y +
+    (layout.rowPitch - layout.cellHeight) / 2 -
+    Math.min(16, 0.5 * (layout.rowPitch - layout.cellHeight) + 4)
+  const paint = { y, size, fill: 'i3' } as const
+  let free = Infinity
+  const labels = spans
+    .toSorted((a, b) => b.first - a.first)
+    .flatMap(({ first, last, isFold, opacity }) => {
+      const [left, right] = [edge(first), edge(last + 1)]
+      const texts = isFold ? [`${first}–${last}`, '…'] : [String(first)]
+      const half = (text: string): number => estimateTextWidth(text, size, 420, true) / 2
+      const x = (left + right) / 2
+      const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
+      if (text === undefined || opacity <= 0.5) return []
+      free = x - half(text)
+      const id = `index:${first}${isFold ? `-${last}` : ''}`
+      return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * opacity - 1 })
+    })
+  const title = textMark('index', t('index'), {
+    ...paint,
+    x: Math.min(free, layout.cells.x) - 10,
+    anchor: 'end',
+    size: minFontSize + 0.5,
+  })
+  return transformMarks([title, ...labels], { ...ORIGIN, opacity: layout.openness })
+}
+
+function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, status } = member
+  const motion = frame.motion.of(name)
+  const isOut = status === 'down' || isRemovedMember(member)
+  const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
+  const cells = [
+    ...snapshotMarks(member, table, frame),
+    ...table.spans.flatMap((span) =>
+      span.isFold ? foldMarks(member, span, table, frame) : entryMarks(member, span, table, frame),
+    ),
+    ...commitBarMarks(member, table, frame),
+  ]
+  const { cells: area, cellHeight, rowPitch, openness } = table.layout
+  const band = {
+    x: area.x - frame.disc.radius,
+    y: y - cellHeight / 2,
+    width: table.right - area.x + frame.disc.radius,
+    height: cellHeight,
+  }
+  // A gray band sets a member that is down apart from one that is only dimmed.
+  const downMarks = transformMarks(
+    [
+      shapeMark(`row:${name}:down`, boxPath(inflateBox(band, Math.min(6, (rowPitch - cellHeight) / 3)), 9), {
+        fill: 'bg3',
+        stroke: 'l3',
+        dash: [5, 4],
+      }),
+    ],
+    { ...ORIGIN, opacity: out * openness },
+  )
+  return [
+    ...downMarks,
+    ...transformMarks(cells, {
+      ...ORIGIN,
+      opacity: lerp(1, OPACITY.down, out) * Math.min(1, 3 * openness + MIN_OPACITY),
+    }),
+  ]
+}
+
+function cellStyle({ fontSize, layout }: LogTable, frame: Frame): CellStyle {
+  return { fontSize, minFontSize: frame.layout.minFontSize, notation: layout.notation }
+}
+
+function describeCell(
+  term: number,
+  entry: EntryView | undefined,
+  frame: Frame,
+): Omit<Cell, 'filled' | 'isHatched'> {
+  return {
+    term,
+    termText: frame.t('termNumber', { term }),
+    label: isHousekeepingEntry(entry) ? '' : (entryLabels(entry, frame)[0] ?? ''),
+    isData: entry?.kind === 'put',
+  }
+}
+
+function progressOf(transitions: readonly EntryTransition[], index: number): number {
+  return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
+}
+
+function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, commit, durable, lead } = member
+  const index = span.first
+  const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
+  if (term === 0 || box === null) return []
+  const { appends, commits, truncation } = frame.motion.of(name)
+  const entry = frame.entryAt(index, term, name)
+  const cell = {
+    ...describeCell(term, entry, frame),
+    isHatched: index > durable,
+    filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
+  }
+  const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
+  const item = span.isCurrent
+    ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
+    : undefined
+  const { x, y } = boxCenter(box)
+  // The entries that replace truncated ones wait until those have fallen, and then come from the leader's row.
+  const refilled =
+    truncation !== undefined && index >= truncation.event.from
+      ? progressIn(TRUNCATION.refill, truncation.progress)
+      : null
+  const fromY = refilled === null ? y : (frame.layout.positions.get(lead ?? '')?.y ?? y)
+  const arrived =
+    refilled === null ? progressIn(CELL_FADE_IN, progressOf(appends, index)) : Math.min(1, 5 * refilled)
+  const id = `entry:${name}:${index}`
+  const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
+  const isSelected = frame.logs?.entry?.member === name && frame.logs.entry.index === index
+  const outline = boxPath(inflateBox({ ...box, x: -box.width / 2, y: -box.height / 2 }, 2), CELL_RADIUS + 2)
+  return transformMarks(
+    isSelected ? [...marks, shapeMark(`${id}:selected`, outline, { stroke: 'i1', width: 2.5 })] : marks,
+    {
+      // While the view changes, the cells unroll from the disc.
+      x:
+        x + ((frame.layout.positions.get(name)?.x ?? x) - table.layout.cells.x) * (1 - table.layout.openness),
+      y: lerp(fromY, y, easeCubicInOut(refilled ?? 1)),
+      opacity: Math.max(MIN_OPACITY, arrived * span.opacity),
+    },
+  )
+}
+
+/** Draws a member's entries in a fold as one block per term, creased like folded paper. */
+function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, runs, commit } = member
+  const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
+  const box = table.boxOf(name, first, last)
+  if (first > last || box === null) return []
+  const id = `fold:${name}:${span.first}${span.first === 1 ? '' : `-${span.last}`}`
+  const pieces = runs.flatMap(({ index, term }, i) => {
+    const [from, to] = [Math.max(first, index), Math.min(last, (runs[i + 1]?.index ?? Infinity) - 1)]
+    if (from > to) return []
+    const along = (at: number): number => box.x + (box.width * (at - first)) / (last - first + 1)
+    const piece = boxPath({ ...box, x: along(from), width: along(to + 1) - along(from) }, 2)
+    const paint =
+      to <= commit
+        ? { fill: termFillColor(term) }
+        : ({ fill: 'bg2', stroke: termLineColor(term), width: 1.5 } as const)
+    return shapeMark(`${id}:${from}`, piece, paint)
+  })
+  const count = last - first + 1
+  const size = frame.layout.minFontSize + 0.5
+  const texts = count < 2 ? [] : [frame.t('entries', { n: count }), `+${count}`]
+  const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 24)
+  const creases = [5, 10, box.width - 10, box.width - 5].filter(
+    (offset, i) => offset > 2 && offset < box.width - 2 && (i < 2 || box.width > 24),
+  )
+  const { x, y } = boxCenter(box)
+  const item = { kind: 'fold', member: name, text: `${first}–${last}`, range: { first, last }, box } as const
+  const marks = [
+    ...pieces,
+    shapeMark(
+      id,
+      creases
+        .map((offset) => `M${(box.x + offset).toFixed(1)} ${(box.y - 1).toFixed(1)}v${box.height + 2}`)
+        .join('') || 'M0 0',
+      {
+        stroke: 'bg0',
+        width: 1.5,
+        item: span.isCurrent ? item : undefined,
+      },
+    ),
+    ...(text === undefined
+      ? []
+      : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
+  ]
+  const arrived = progressIn(CELL_FADE_IN, progressOf(frame.motion.of(name).appends, first))
+  return transformMarks(marks, {
+    ...ORIGIN,
+    opacity: Math.max(MIN_OPACITY, arrived * span.opacity * table.layout.openness ** 3),
+  })
+}
+
+/** Draws the entries that a member has dropped from its log as one gray block. */
+function snapshotMarks({ name, firstIndex }: MemberView, table: LogTable, frame: Frame): readonly Mark[] {
+  const last = firstIndex - 1
+  const box = table.boxOf(name, 1, last)
+  if (last < 1 || box === null) return []
+  const { t } = frame
+  const size = Math.max(frame.layout.minFontSize, 0.95 * table.fontSize)
+  const text = [t('compactedLog'), t('inSnapshot'), t('snapshot')].find(
+    (one) => estimateTextWidth(one, size) <= box.width - 10,
+  )
+  const id = `snapshot:${name}`
+  const { x, y } = boxCenter(box)
+  const item = {
+    kind: 'snapshot',
+    member: name,
+    text: `≤${last} ${t('snapshot')}`,
+    range: { first: 1, last },
+    box,
+  } as const
+  const marks = [
+    shapeMark(id, boxPath(box, Math.min(CELL_RADIUS, box.width / 4)), { fill: 'l1', item }),
+    ...(text === undefined
+      ? []
+      : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
+  ]
+  const arrived = progressIn(SNAPSHOT_FADE_IN, frame.motion.of(name).restoring ?? 1)
+  return transformMarks(marks, {
+    ...ORIGIN,
+    opacity: Math.max(MIN_OPACITY, arrived * table.layout.openness ** 3),
+  })
+}
+
+/** Draws a bar after the last entry that a member knows to be committed. */
+function commitBarMarks(
+  { name, commit }: MemberView,
+  { edge, layout, boxOf }: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const box = boxOf(name, commit)
+  if (commit === 0 || box === null) return []
+  const x = frame.motion
+    .of(name)
+    .commits.reduce(
+      (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
+      edge(commit + 1),
+    )
+  const overhang = Math.min(6, (layout.rowPitch - layout.cellHeight) / 3)
+  const bar = `M0 ${-overhang}v${box.height + 2 * overhang}`
+  return [
+    shapeMark(`commit:${name}`, bar, {
+      x,
+      y: box.y,
+      stroke: 'i1',
+      width: 3,
+      round: true,
+      opacity: layout.openness ** 3,
+    }),
+  ]
+}
+
+/** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
+function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, last } = member
+  const { truncation, loss } = frame.motion.of(name)
+  const appends = frame.events.filter(
+    (event): event is TraceEventOf<'appended'> => event.kind === 'appended' && event.member === name,
+  )
+  return table.spans.flatMap(({ first: index, last: spanEnd, isFold }) => {
+    const box = table.boxOf(name, index, spanEnd)
+    if (box === null) return []
+    const fall = (
+      term: number,
+      entry: EntryView | undefined,
+      isHatched: boolean,
+      struck: number,
+      fallen: number,
+    ): readonly Mark[] => {
+      const id = `lost:${name}:${index}-${spanEnd}`
+      const cell = { ...describeCell(term, isFold ? undefined : entry, frame), isHatched, filled: 0 }
+      const marks = [...cellMarks(id, box, cell, cellStyle(table, frame)), ...strikeMarks(id, box, struck)]
+      const { x, y } = boxCenter(box)
+      const drop = easeQuadIn(fallen)
+      return transformMarks(marks, {
+        x,
+        y: y + 1.2 * table.layout.rowPitch * drop,
+        rotate: (index % 2 === 0 ? FALL_DEGREES : -FALL_DEGREES) * drop,
+        opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
+      })
+    }
+    if (truncation !== undefined && index >= truncation.event.from && index <= truncation.event.last) {
+      const { event, progress } = truncation
+      const entry = event.entries.find((one) => one.index === index)
+      return fall(
+        entry?.term ?? event.oldTerm,
+        entry,
+        false,
+        progressIn(TRUNCATION.strike, progress),
+        progressIn(TRUNCATION.fall, progress),
+      )
+    }
+    const settled = frame.motion.callout?.compared?.truncation
+    if (settled?.member === name && index >= settled.from && index <= settled.last)
+      return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, frame)
+    if (loss === undefined || index <= last.index || index > last.index + loss.entries) return []
+    const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
+    return fall(term, frame.entryAt(index, term, name), true, 0, loss.progress)
+  })
+}
+
+/** In a still picture of a truncation, draws a truncated entry struck out below the cell where it was. */
+function hangingMarks(
+  id: string,
+  cell: Box,
+  event: TraceEventOf<'truncated'>,
+  index: number,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
+  if (box.height < frame.layout.minFontSize + 2) return []
+  const entry = event.entries.find((one) => one.index === index)
+  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, frame), isHatched: false, filled: 0 }
+  const marks = [...cellMarks(id, box, lost, cellStyle(table, frame)), ...strikeMarks(id, box, 1)]
+  return transformMarks(marks, {
+    x: boxCenter(cell).x,
+    y: cell.y + cell.height + box.height / 2 + 3,
+    rotate: index % 2 === 0 ? 4 : -4,
+  })
+}
+
+function strikeMarks(id: string, { width, height }: Box, progress: number): readonly Mark[] {
+  const d = `M${-width / 2} ${height / 2}l${width * progress} ${-height * progress}`
+  return progress === 0 ? [] : [shapeMark(`${id}:strike`, d, { stroke: 'i1', width: 2.5, round: true })]
+}

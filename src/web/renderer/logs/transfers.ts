@@ -1,0 +1,320 @@
+/** Draws the messages that travel along the Logs view's columns: entries, commit indexes and snapshots. */
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { flightEnd, type Flight, type MemberView } from '../../../model/protocol/view/world.ts'
+import { progressIn, type Interval } from '../animation.ts'
+import { DROP_MS, LANDING_MS } from '../effects.ts'
+import type { Frame } from '../frame.ts'
+import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN, type Box } from '../geometry.ts'
+import { entryLabels, isHousekeepingEntry } from '../log-tail.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
+import { BASELINE_EMS, estimateTextWidth, wrapText } from '../text-width.ts'
+import { CELL_RADIUS, shortenWrite } from './cell.ts'
+import { getLogTable, type LogTable } from './table.ts'
+
+const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
+/** Playback milliseconds in which a message leaves its row. */
+const LAUNCH_MS = 200
+/** The most entries to examine for keys that have changed since a snapshot was sent. */
+const MAX_SCAN = 50
+
+/** A message that is drawn around y = 0, at the x of its columns. */
+interface Cargo {
+  readonly marks: readonly Mark[]
+  readonly height: number
+  /** The x of the dotted trail that it leaves, or null for none. */
+  readonly trailX: number | null
+}
+
+/** Returns the snapshots in transit. `presence` rises to 1 after one leaves, and falls to 0 after it arrives. */
+export function findSnapshotTransfers({
+  flights,
+  at,
+  age,
+}: Frame): readonly { readonly flight: Flight; readonly presence: number }[] {
+  return flights.flatMap((flight) => {
+    if (flight.type !== 'MsgSnap' || flight.dropped !== null) return []
+    const presence =
+      at < flight.arrivesAt
+        ? clamp(age(flight.sent.at) / LANDING_MS)
+        : 1 - clamp(age(flight.arrivesAt) / DROP_MS)
+    return presence > 0 ? { flight, presence } : []
+  })
+}
+
+/** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
+export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | null {
+  const table = getLogTable(frame)
+  if (table === null) return null
+  const [from, to] = [flight.from, flight.to].map((name) =>
+    table.rows.find(({ member }) => member.name === name),
+  )
+  if (from === undefined || to === undefined) return null
+  const cargo =
+    flight.type === 'MsgSnap'
+      ? snapshotCargo(flight, from.member, to.member, table, frame)
+      : flight.type === 'MsgApp'
+        ? appendCargo(flight, from.member, to.member, table, frame)
+        : null
+  if (cargo === null) return null
+  const { at, age } = frame
+  const { cellHeight, rowPitch } = table.layout
+  const end = flightEnd(flight)
+  const direction = Math.sign(to.y - from.y)
+  const startY = from.y + (direction * Math.min(rowPitch, cellHeight + cargo.height)) / 2
+  const endY = findStop(flight, startY, to.y, cargo.height, frame)
+  const trail = (y: number, opacity: number): readonly Mark[] =>
+    cargo.trailX === null
+      ? []
+      : [
+          shapeMark(
+            `message:${flight.id}:trail`,
+            `M0 ${formatCoord(from.y + (direction * cellHeight) / 2)}V${formatCoord(y)}`,
+            {
+              x: cargo.trailX,
+              stroke: 'i2',
+              width: 1.5,
+              dash: [2, 5],
+              opacity,
+            },
+          ),
+        ]
+  if (at < end) {
+    // A message sent at a held instant leaves when the hold ends.
+    const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(flight.sent.at + 1) / LAUNCH_MS)
+    const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
+    // A picture that is meant to be read has its messages between the rows.
+    const gaps = Math.min(
+      Math.round(Math.abs(exactY - startY) / rowPitch),
+      Math.round(Math.abs(to.y - from.y) / rowPitch) - 1,
+    )
+    const y =
+      frame.isStill && flight.type === 'MsgApp' ? from.y + direction * (gaps + 0.5) * rowPitch : exactY
+    return launched <= 0
+      ? []
+      : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
+  }
+  if (flight.dropped === null) {
+    const landed = progressIn(LANDING_FADE_OUT, age(end) / LANDING_MS)
+    return transformMarks(cargo.marks, { x: 0, y: endY, opacity: 1 - easeCubicInOut(landed) })
+  }
+  const fallen = Number.isFinite(age(end)) ? clamp(age(end) / DROP_MS) : 0.3
+  const cross = shapeMark(`message:${flight.id}:dropped`, 'M-6-6L6 6M6-6L-6 6', {
+    x: cargo.trailX ?? 0,
+    y: endY + (direction * (cargo.height + 16)) / 2,
+    stroke: 'i1',
+    width: 2.4,
+    opacity: 1 - fallen,
+  })
+  return [
+    ...(cargo.trailX === null ? [] : [cross]),
+    ...transformMarks(cargo.marks, {
+      x: 0,
+      y: endY - direction * 14 * easeQuadIn(fallen),
+      opacity: 1 - fallen,
+    }),
+  ]
+}
+
+/** Returns the y at which a message ends: its receiver's row, or short of it if it is dropped. */
+function findStop(
+  { dropped, sent, arrivesAt }: Flight,
+  startY: number,
+  toY: number,
+  height: number,
+  { layout }: Frame,
+): number {
+  if (dropped === null) return toY
+  const direction = Math.sign(toY - startY)
+  const walls = layout.partitionLines
+    .map(({ y1 }) => (y1 - startY) * direction)
+    .filter((ahead) => ahead > -height && ahead < Math.abs(toY - startY))
+  if (dropped.why === 'cut' && walls.length > 0)
+    return startY + direction * (Math.min(...walls) - height / 2 - 8)
+  const shortOfRow = toY - (direction * ((layout.logs?.cellHeight ?? 0) + height)) / 2
+  return lerp(startY, shortOfRow, clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at)))
+}
+
+/** Draws an append as a token per column. Without entries, it is a short commit bar if it advances the follower's. */
+function appendCargo(
+  flight: Flight,
+  leader: MemberView,
+  follower: MemberView,
+  table: LogTable,
+  frame: Frame,
+): Cargo | null {
+  const { t, entryAt } = frame
+  const id = `message:${flight.id}`
+  const size = Math.max(frame.layout.minFontSize, 0.88 * table.fontSize)
+  const height = Math.round(1.75 * size)
+  const pill = (first: number, last: number): Box => {
+    const { x = 0, width = 0 } = table.boxOf(leader.name, first, last) ?? {}
+    const inset = Math.min(5, width / 12)
+    return { x: x + inset, y: -height / 2, width: width - 2 * inset, height }
+  }
+  const caption = (
+    textId: string,
+    text: string,
+    box: Box,
+    mono: boolean,
+    fill: 'bg0' | 'i1',
+  ): readonly Mark[] =>
+    estimateTextWidth(text, size, 640, mono) > box.width || text === ''
+      ? []
+      : [
+          textMark(textId, text, {
+            x: boxCenter(box).x,
+            y: BASELINE_EMS * size,
+            size,
+            weight: 640,
+            mono,
+            fill,
+          }),
+        ]
+  const marks: Mark[] = []
+  const isProbe = isProbing(flight, leader, follower, frame)
+  if (isProbe) {
+    const box = pill(flight.index, flight.index)
+    const question = `${t('termNumber', { term: flight.logTerm })}?`
+    const text = estimateTextWidth(question, size, 640) <= box.width ? question : `${flight.logTerm}?`
+    const item = { kind: 'message', text: question, box } as const
+    marks.push(
+      shapeMark(flight.entries === 0 ? id : `${id}:probe`, boxPath(box, height), {
+        fill: termFillColor(flight.logTerm),
+        stroke: 'i1',
+        width: 2,
+        item: flight.entries === 0 ? item : undefined,
+      }),
+      ...caption(`${id}:probe:text`, text, box, false, 'i1'),
+    )
+  }
+  const [first, last] = [flight.index + 1, flight.index + flight.entries]
+  if (flight.entries === 0) {
+    if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
+    if (flight.commit <= follower.commit && frame.at < flightEnd(flight)) return null
+    if (frame.at >= flightEnd(flight) && frame.motion.of(follower.name).commits.length === 0) return null
+    const box = boxAround({ x: table.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
+    const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
+    return {
+      marks: [shapeMark(id, boxPath(box, 3.5), { fill: 'i1', stroke: 'bg0', width: 1.5, item })],
+      height,
+      trailX: null,
+    }
+  }
+  const entryOf = (index: number) =>
+    entryAt(index, (index < last && termAtIndex(leader, index)) || flight.entriesTerm, leader.name)
+  for (const span of table.spans) {
+    const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
+    if (start > end || !span.isCurrent) continue
+    const [box, entry] = [pill(start, end), entryOf(start)]
+    const isQuiet = !span.isFold && isHousekeepingEntry(entry)
+    const label = span.isFold ? `+${end - start + 1}` : isQuiet ? '' : (entryLabels(entry, frame)[0] ?? '')
+    const isNarrow = box.width < 4 * size && !span.isFold
+    const text = isNarrow
+      ? isQuiet
+        ? ''
+        : String(entry?.term ?? '')
+      : entry?.kind === 'put'
+        ? shortenWrite(label, box.width - 4, size)
+        : label
+    marks.push(
+      shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'i3' : 'i1' }),
+      ...caption(`${id}:${start}:text`, text, box, entry?.kind === 'put', 'bg0'),
+    )
+  }
+  const box = pill(first, last)
+  const text =
+    flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), frame)[0] ?? '')
+  marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
+  return { marks, height, trailX: boxCenter(isProbe ? pill(flight.index, flight.index) : box).x }
+}
+
+/** Returns whether an append is part of the leader's search for the last entry that a follower shares with it (§5.3). */
+function isProbing(flight: Flight, leader: MemberView, follower: MemberView, { events }: Frame): boolean {
+  const { state } = leader.progress?.find(({ peer }) => peer === follower.name) ?? {}
+  if (state !== 'StateProbe' || flight.index < Math.max(1, follower.firstIndex) || follower.status === 'down')
+    return false
+  return (
+    termAtIndex(follower, flight.index) !== flight.logTerm ||
+    events.some(
+      (event) =>
+        event.kind === 'append-rejected' &&
+        event.member === follower.name &&
+        event.leader === leader.name &&
+        event.prev.index > flight.index,
+    )
+  )
+}
+
+/** Draws the leader's db as a block with its keys, which widens to the part of the follower's row that it replaces. */
+function snapshotCargo(
+  flight: Flight,
+  leader: MemberView,
+  follower: MemberView,
+  table: LogTable,
+  frame: Frame,
+): Cargo {
+  const { t, events, at } = frame
+  const id = `message:${flight.id}`
+  const sent = events.findLast(
+    (event): event is TraceEventOf<'snapshot-sent'> =>
+      event.kind === 'snapshot-sent' && event.to === follower.name && event.at <= flight.sent.at,
+  )
+  const { cells, cellHeight } = table.layout
+  const size = Math.max(frame.layout.minFontSize, 0.92 * table.fontSize)
+  const width = Math.min(cells.width, 17 * size)
+  const title = sent === undefined ? t('snapshot') : t('dbUpTo', { name: leader.name, index: sent.index })
+  const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, frame)
+  const lines = keys.length === 0 ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
+  const natural = { ...boxAround(ORIGIN, width, (1.5 * lines.length + 2.5) * size), x: 0 }
+  const replaced = table.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
+  const x = clamp(boxCenter(replaced).x - width / 2, cells.x, cells.x + cells.width - width)
+  const spread = easeCubicInOut(
+    progressIn({ from: 0.8, to: 1 }, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),
+  )
+  const height = lerp(natural.height, cellHeight, spread)
+  const box = {
+    x: lerp(x, replaced.x, spread),
+    y: -height / 2,
+    width: lerp(width, replaced.width, spread),
+    height,
+  }
+  const center = boxCenter(box).x
+  const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, spread)
+  const marks = [
+    shapeMark(id, boxPath(box, CELL_RADIUS + 2), {
+      fill: 'i1',
+      item: { kind: 'message', text: `${t('snapshot')}: ${title}`, box },
+    }),
+    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: 680, fill: 'bg0' }),
+    ...lines.map((line, i) =>
+      textMark(`${id}:keys:${i}`, line, {
+        x: center,
+        y: titleY + 1.5 * size * (i + 1),
+        size,
+        mono: true,
+        fill: 'bg0',
+        opacity: clamp(1 - 3 * spread),
+      }),
+    ),
+  ]
+  return { marks, height: natural.height, trailX: center }
+}
+
+/** Returns the `key=value` pairs among a member's latest keys that no entry after `index` has changed, newest first. */
+function listKeysAt(member: MemberView, index: number, { entryAt }: Frame): readonly string[] {
+  if (member.applied - index > MAX_SCAN) return []
+  const later = Array.from({ length: Math.max(0, member.applied - index) }, (_, i) =>
+    entryAt(index + 1 + i, termAtIndex(member, index + 1 + i), member.name),
+  )
+  if (later.some((entry) => entry === undefined || entry.kind === 'txn')) return []
+  // The list's keys may be truncated.
+  const isChanged = (key: string): boolean =>
+    later.some((entry) => entry?.key.startsWith(key.replace(/…$/, '')) === true)
+  return member.list.items
+    .filter(({ key }) => !isChanged(key))
+    .map(({ key, value }) => `${key}=${value}`)
+    .toReversed()
+}
