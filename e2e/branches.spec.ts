@@ -15,7 +15,7 @@ test('an abandoned branch can be restored from its lane, its button or the keybo
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&panel=log`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&panel=members`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await test.step('elect a leader and crash it', () => crashLeader(page))
   const crashed = await readTraceHash(page)

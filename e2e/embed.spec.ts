@@ -5,7 +5,7 @@ import { expect, test } from './site.ts'
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
   { width: 720, height: 480, hash: 'embed=stage+narration+timeline&controls=play' },
-  { width: 1200, height: 800, hash: 'embed=stage+log+narration+timeline' },
+  { width: 1200, height: 800, hash: 'embed=stage+keys+narration+timeline' },
 ])
   test(`a ${width}×${height} embed shows the whole cluster and only the requested parts`, async ({
     page,
@@ -15,7 +15,7 @@ for (const { width, height, hash } of [
     await page.goto(`${site}#v=1&t=3s&${hash}`)
     await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('banner')).toHaveCount(0)
-    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('log') ? 1 : 0)
+    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('keys') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
     const outside = await locateMemberButtons(page).evaluateAll((buttons) =>
       buttons

@@ -102,17 +102,10 @@ for (const [width, height, least] of sampleEvery(2, [
       await page.goto(site + RUN)
       await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
       const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
-      await expect(page.getByRole('tab')).toHaveText(['Cluster', /^Inside/, 'Sequence'])
-      await openPanel(page, 'Log')
-      await expect(page).toHaveURL(/panel=log/)
-      await expect(panels.getByRole('tab')).toHaveText([
-        'Log',
-        'Disk',
-        'Keys',
-        'Members',
-        'Console',
-        'Metrics',
-      ])
+      await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'Sequence'])
+      await openPanel(page, 'Members')
+      await expect(page).toHaveURL(/panel=members/)
+      await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console', 'Metrics'])
       const before = await stageBox(page)
       for (const tab of await panels.getByRole('tab').all()) {
         await tab.click()

@@ -1,14 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
-import {
-  chooseFromMenu,
-  locatePageLink,
-  openPanel,
-  advanceTime,
-  locateMemberButtons,
-  putKey,
-} from './user-actions.ts'
+import { chooseFromMenu, locatePageLink, advanceTime, locateMemberButtons, putKey } from './user-actions.ts'
 import { expect, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
 
@@ -25,8 +18,11 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await page.goto(site)
   await putKey(page, 'hello', '1')
   await advanceTime(page, 1)
-  await openPanel(page, 'Log')
-  const written = page.getByRole('tabpanel', { name: 'Log' }).getByText('hello=1').first()
+  await page.getByRole('tab', { name: 'Logs' }).click()
+  const written = page
+    .getByRole('table', { name: 'Raft logs' })
+    .getByRole('button', { name: 'hello=1' })
+    .first()
   await expect(written).toBeVisible()
   await page.reload()
   await expect(written).toBeVisible()

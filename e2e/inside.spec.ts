@@ -63,7 +63,7 @@ forEachInputDevice(0, ({ name, press }) => {
       await expect(actions.nth(1)).toBeFocused()
       await page.keyboard.press('Enter')
     }
-    await expect(shownView(page)).toHaveText('Inside n2')
+    await expect(shownView(page)).toHaveAccessibleName('Inside n2')
     await expectDrawn(page, 'wal-segment').toContain('.wal')
     await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
     await expect(button(page, 'Add member')).toHaveCount(0)
@@ -72,7 +72,7 @@ forEachInputDevice(0, ({ name, press }) => {
     await expect(page).toHaveURL(/view=inside&select=member:n4/)
     expect(await axeViolations(page)).toEqual([])
     if (name !== 'by keyboard') await press(tab(page, 'Cluster'))
-    else await tab(page, 'Inside n4').press('ArrowLeft')
+    else await tab(page, 'Inside n4').press('Home')
     await expectDrawn(page, 'wal-segment').toBe('')
     await expect(page).not.toHaveURL(/view=/)
   })
@@ -109,7 +109,7 @@ forEachInputDevice(2, ({ name, press }) => {
     ] as const) {
       await press(button(page, topic))
       await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
-      await expect(shownView(page)).toHaveText('Inside n3')
+      await expect(shownView(page)).toHaveAccessibleName('Inside n3')
       if (name === 'by touch') await press(button(page, kind === 'wal-segment' ? 'Log' : 'Keys'))
       await expectDrawn(page, kind).toContain(text)
     }
@@ -126,18 +126,18 @@ test('the tab, the caption’s link and the keys switch the view', async ({ page
     () => page.keyboard.press('i'),
   ]) {
     await enter()
-    await expect(shownView(page)).toHaveText('Inside n3')
+    await expect(shownView(page)).toHaveAccessibleName('Inside n3')
     await page.keyboard.press('Escape')
     await expect(shownView(page)).toHaveText('Cluster')
   }
   await page.keyboard.press('i')
   await page.keyboard.press('2')
-  await expect(shownView(page)).toHaveText('Inside n2')
+  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
   await locateMemberButton(page, 'n2').click()
   await expect(button(page, 'Isolate')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(button(page, 'Isolate')).toHaveCount(0)
-  await expect(shownView(page)).toHaveText('Inside n2')
+  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
   await page.keyboard.press('i')
   await expect(shownView(page)).toHaveText('Cluster')
 })
@@ -154,7 +154,7 @@ test('a URL opens the member that it selects without its menu, or else the leade
     ['t=0.1s', 'n1'],
   ]) {
     await open(page, `${site}${STILL}&view=inside&${keys}`)
-    await expect(shownView(page)).toHaveText(`Inside ${member}`)
+    await expect(shownView(page)).toHaveAccessibleName(`Inside ${member}`)
     await expect(button(page, 'Isolate')).toHaveCount(0)
   }
 })
@@ -167,12 +167,12 @@ test('a shared link, the Back button and an embed show the same member, and a st
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page, site + INSIDE)
   await button(page, 'Share').click()
-  await expect(shownView(await openSharedLink(page))).toHaveText('Inside n2')
+  await expect(shownView(await openSharedLink(page))).toHaveAccessibleName('Inside n2')
   await page.goto(`${site}#scene=figure-8&motion=reduced`)
   await expect(page.locator('[data-story]')).toBeVisible()
   await expectDrawn(page, 'wal-segment').toBe('')
   await page.goBack()
-  await expect(shownView(page)).toHaveText('Inside n2')
+  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
   for (const controls of ['play', 'full']) {
     await page.goto('about:blank')
     await open(page, `${site}${INSIDE}&embed=stage&controls=${controls}`)

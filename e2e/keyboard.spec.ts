@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 
 import {
   advanceTime,
-  locateLogEntries,
+  countLogEntries,
   readMemberStatuses,
   readLeaders,
   locateMemberButton,
@@ -46,7 +46,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=keys&motion=reduced`)
   const first = await waitForLeader(page)
 
   await test.step('the leader’s number key selects it, and k crashes it', async () => {
@@ -62,7 +62,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
 
   await test.step('write a key from the action bar', async () => {
     await write(page, 'tea', 'green')
-    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(4)
+    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(4)
     await page.keyboard.press('Escape')
   })
 
@@ -71,7 +71,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('k')
     await advanceTime(page, 2)
-    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(5)
   })
 
   await test.step('k crashes and restarts the member that has focus', async () => {
@@ -100,7 +100,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
 
   await test.step('a write to the partitioned leader stays uncommitted, and the majority elects a new leader', async () => {
     await write(page, 'stuck', 'here', second)
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
@@ -109,23 +109,23 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await test.step('undo removes the write, and redo restores it', async () => {
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+z')
-    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
     await page.keyboard.press('Control+Shift+Z')
     await advanceTime(page, 3)
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
 
   await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write(page, 'shape', 'round', third)
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
     await page.keyboard.press('Escape')
     await tabTo(page, /^Heal$/)
     await page.keyboard.press('Enter')
     await advanceTime(page, 3)
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
-    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 

@@ -146,7 +146,8 @@ test('the keyboard can put a key, read an older revision, select a revision and 
   await expect(link).toHaveAccessibleName(new RegExp(`^Show entry ${index + 1} `))
   await tabTo(page, /^Show entry \d+ of term \d+ in the log$/)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('tabpanel', { name: 'Log' })).toBeVisible()
+  await expect(page.getByRole('tab', { name: 'Logs', selected: true })).toBeVisible()
+  await expect(page.getByRole('region', { name: `Entry ${index + 1}` })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
 

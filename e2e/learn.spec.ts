@@ -162,8 +162,8 @@ test('Escape does not close a story that the user has changed', async ({ page, s
 })
 
 test('a story without a figure shows the panels only on request', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders&panel=log`)
-  await expect(page.getByRole('tab', { name: 'Log', selected: true })).toBeVisible()
+  await page.goto(`${site}#scene=two-leaders&panel=members`)
+  await expect(page.getByRole('tab', { name: 'Members', selected: true })).toBeVisible()
   await next(page).click()
   await expect(page.getByRole('tabpanel')).toHaveCount(0)
   await waitForStep(page)

@@ -8,7 +8,7 @@ const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).to
 const summary = (page: Page) => page.getByRole('dialog', { name: 'Summary' })
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
-for (const parts of ['stage+narration', 'stage+log+narration'])
+for (const parts of ['stage+narration', 'stage+keys+narration'])
   test(`every answer is fully visible in an embed as wide as a text column: ${parts}`, async ({
     page,
     site,

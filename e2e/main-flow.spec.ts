@@ -2,7 +2,7 @@ import {
   chooseFromMenu,
   advanceTime,
   locatePlaybackControls,
-  locateLogEntries,
+  countLogEntries,
   waitForCommitOnAll,
   readMemberStatuses,
   readLeaders,
@@ -24,7 +24,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=12&set.workload=0&panel=log`)
+  await page.goto(`${site}#seed=12&set.workload=0&panel=keys`)
 
   await test.step('the first leader is elected on screen', async () => {
     await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -53,7 +53,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await test.step('a write reaches every running member', async () => {
     await putKey(page, 'colour', 'blue')
     await advanceTime(page, 1)
-    await expect.poll(() => locateLogEntries(page, 'colour=blue').count()).toBe(4)
+    await expect.poll(() => countLogEntries(page, 'colour=blue')).toBe(4)
     const highest = Math.max(
       ...(await readMemberStatuses(page)).map(({ log }) => log).filter(Number.isFinite),
     )
@@ -65,7 +65,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await page.getByRole('button', { name: 'Restart', exact: true }).first().click()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/follower/)
     await advanceTime(page, 2)
-    await expect.poll(() => locateLogEntries(page, 'colour=blue').count()).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'colour=blue')).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member', async () => {
@@ -76,7 +76,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await expect(page.getByText(/partition/i).first()).toBeVisible()
     await putKey(page, 'stuck', 'here', second)
     await advanceTime(page, 3)
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
     await waitForLeader(page, [first, second])
   })
   const third = await waitForLeader(page, [first, second])
@@ -84,7 +84,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await test.step('the majority accepts a write that the minority does not receive', async () => {
     await putKey(page, 'shape', 'round', third)
     await advanceTime(page, 1)
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
   })
 
   await test.step('after healing, the uncommitted entry is truncated from every log, and the event log reports it', async () => {
@@ -94,15 +94,15 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     const feed = page.getByRole('region', { name: 'Events' })
     await expect(feed.getByText(/ truncates /).first()).toBeAttached()
     await page.getByRole('button', { name: 'All events' }).click()
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
-    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
   await test.step('undoing the heal restores the partition', async () => {
     await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
     await expect(page.getByRole('button', { name: 'Heal', exact: true }).first()).toBeEnabled()
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
   })
 
   await test.step('clicking the timeline seeks to before the write', async () => {
@@ -110,7 +110,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     const box = (await timeline.boundingBox())!
     // The timeline's upper row spans the whole run. The lower part shows only the last few seconds.
     await page.mouse.click(box.x + box.width * 0.05, box.y + 24)
-    await expect(locateLogEntries(page, 'colour=blue')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'colour=blue')).toBe(0)
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {

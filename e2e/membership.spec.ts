@@ -18,7 +18,7 @@ import { expect, test } from './site.ts'
 /** Tests membership changes in the Members panel, including the right and the wrong way to replace a dead member. */
 
 /** After 6 s the members have been connected long enough for etcd to accept a membership change. */
-const RUN = 'v=1&seed=7&members=3&t=6s&play=0&panel=log'
+const RUN = 'v=1&seed=7&members=3&t=6s&play=0&panel=keys'
 
 function membersPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Members' })

@@ -57,7 +57,7 @@ function initialRecording({ recording, run = 'seed=7' }: VisualScenario): Record
 
 async function playScenario(
   api: Etcdscope,
-  { lines, seeks, steps, select, panel }: VisualScenario,
+  { lines, seeks, steps, select, panel, view, notation = false }: VisualScenario,
 ): Promise<void> {
   for (const line of lines) {
     const { exit, stderr } = await api.act(line)
@@ -65,6 +65,7 @@ async function playScenario(
   }
   for (const at of seeks) await api.seek(at)
   if (steps !== undefined) await api.step(steps, 'event')
+  if (view !== undefined) api.show({ view, notation })
   if (select !== undefined) api.show({ select })
   if (panel !== undefined) api.show({ panel: panel })
 }

@@ -14,7 +14,7 @@ test('timeline markers seek to their exact position, and stay visible after seek
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&panel=log`)
+  await page.goto(`${site}#v=1&seed=7&panel=members`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const timeline = page.getByRole('slider', { name: 'Timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
@@ -82,7 +82,7 @@ test('playback runs until there is a leader and then pauses, and a member campai
 })
 
 test('Step and Step back move by the chosen unit', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=log`)
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=members`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()

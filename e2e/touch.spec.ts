@@ -1,6 +1,6 @@
 import {
   advanceTime,
-  locateLogEntries,
+  countLogEntries,
   readLeaders,
   locateMemberButton,
   locateMemberButtons,
@@ -32,7 +32,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
     await advanceTime(page, 0.5)
   }
 
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=keys&motion=reduced`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await waitForLeader(page)
 
@@ -46,11 +46,11 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
 
   await test.step('a write reaches every running member, and the crashed member after it restarts', async () => {
     await write('tea', 'green')
-    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(4)
+    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(4)
     await locateMemberButton(page, first).tap()
     await tapButton('Restart')
     await advanceTime(page, 2)
-    await expect.poll(() => locateLogEntries(page, 'tea=green').count()).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(5)
   })
 
   await test.step('a partition leaves the leader with one other member, so its write stays uncommitted', async () => {
@@ -59,7 +59,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
     await locateMemberButton(page, first).tap()
     await tapButton('Apply')
     await write('stuck', 'here', second)
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
     await advanceTime(page, 3)
     await waitForLeader(page, [first, second])
   })
@@ -67,24 +67,24 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
 
   await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
     await write('shape', 'round', third)
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(3)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
     await tapMenuItem('More actions', 'Heal')
     await advanceTime(page, 3)
-    await expect.poll(() => locateLogEntries(page, 'shape=round').count()).toBe(5)
-    await expect(locateLogEntries(page, 'stuck=here')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
     await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
   })
 
   await test.step('undo restores the partition', async () => {
     await tapMenuItem('More actions', 'Undo')
-    await expect(locateLogEntries(page, 'stuck=here').first()).toBeVisible()
+    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
   })
 
   await test.step('tapping the timeline seeks to before the write', async () => {
     const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
     await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
-    await expect(locateLogEntries(page, 'tea=green')).toHaveCount(0)
+    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(0)
     await tapButton('Play')
     await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
   })
@@ -99,7 +99,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&play=0&panel=log`)
+  await page.goto(`${site}#v=1&play=0&panel=keys`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))

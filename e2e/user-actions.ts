@@ -136,9 +136,20 @@ export async function putKey(page: Page, key: string, value: string, to?: string
   await form.getByLabel('Value').press('Enter')
 }
 
-/** Locates the entries with this label in the Log panel, one for each member that has the entry. */
-export function locateLogEntries(page: Page, label: string): Locator {
-  return page.getByRole('tabpanel', { name: 'Log' }).getByTitle(label, { exact: true })
+/** Locates the table of the Logs view. */
+export function locateLogsTable(page: Page): Locator {
+  return page.getByRole('table', { name: 'Raft logs' })
+}
+
+/** Counts the members that have an entry with this content, by switching to the Logs view and back. */
+export async function countLogEntries(page: Page, content: string): Promise<number> {
+  await page.evaluate(`etcdscope.show({ view: 'logs' })`)
+  await locateLogsTable(page).waitFor({ state: 'attached' })
+  const count = await locateLogsTable(page)
+    .getByRole('button', { name: `, ${content}, ` })
+    .count()
+  await page.evaluate(`etcdscope.show({ view: 'cluster' })`)
+  return count
 }
 
 /** Waits until the last index and the commit index of every running member have reached `index`. */

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { findColorProblems } from './color-checks.ts'
-import { findLogPanelProblems } from './log-panel-checks.ts'
+import { findLogsViewProblems } from './logs-view-checks.ts'
 import { findPopoverProblems } from './popover-checks.ts'
 import { findTextLayoutProblems } from './text-checks.ts'
 
@@ -10,7 +10,7 @@ export async function findVisualProblems(page: Page, touch: boolean): Promise<re
   return [
     ...(await findGeometryProblems(page, touch)),
     ...(await findColorProblems(page)),
-    ...(await findLogPanelProblems(page)),
+    ...(await findLogsViewProblems(page)),
     ...(await findPopoverProblems(page)),
   ]
 }

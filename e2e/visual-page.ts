@@ -69,7 +69,7 @@ export async function showVisualScenario(
   await setScreen(page, display)
   const { theme, lang } = display
   const run = resolved.hash || 'v=1&seed=7&play=0'
-  const panel = scenario.hidesDetails === true ? '' : 'panel=log&'
+  const panel = scenario.hidesDetails === true ? '' : `panel=${scenario.panel ?? 'members'}&`
   const hash = `${panel}${run}&theme=${theme}&lang=${lang}&motion=reduced${extraParams}`
   if (page.url().startsWith(site))
     await page.evaluate((next) => {
@@ -93,6 +93,7 @@ export async function showVisualScenario(
   // The console fetches its output with a separate query, so wait for it.
   if (scenario.panel === 'console' && extraParams === '')
     await page.locator('[role=log] li').first().waitFor()
+  if (scenario.view === 'logs') await page.locator('[data-logs] table').waitFor({ state: 'attached' })
   if (scenario.rewinds !== undefined) await createBranches(page, scenario.rewinds)
   if (scenario.press !== undefined) await openWhyCard(page)
   if (scenario.crashesWorker === true) await killWorker(page)
@@ -114,13 +115,19 @@ async function openRecording(
   resolved: ResolvedVisualScenario,
 ): Promise<void> {
   await page.evaluate(
-    async ({ recording, at, panel }) => {
+    async ({ recording, at, panel, view }) => {
       const { etcdscope } = window as unknown as PageWindow
       await etcdscope.load({ recording })
       await etcdscope.seek(at)
       if (panel !== undefined) etcdscope.show({ panel })
+      if (view !== undefined) etcdscope.show({ view })
     },
-    { recording: recordingToJson(resolved.recording), at: resolved.at, panel: scenario.panel },
+    {
+      recording: recordingToJson(resolved.recording),
+      at: resolved.at,
+      panel: scenario.panel,
+      view: scenario.view,
+    },
   )
 }
 

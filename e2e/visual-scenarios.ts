@@ -19,8 +19,11 @@ export interface VisualScenario {
   /** Number of events to step after seeking. Negative values step backward. */
   readonly steps?: number
   readonly select?: string
+  /** The stage's view, if it is not the cluster. */
+  readonly view?: 'logs'
+  readonly notation?: boolean
   readonly panel?: string
-  /** Whether Details stay closed. By default they show `panel`, or the Log. */
+  /** Whether Details stay closed. By default they show `panel`, or Members. */
   readonly hidesDetails?: boolean
   /** If set, the test opens a why-card by pressing the why button, when one is visible. */
   readonly press?: string
@@ -203,13 +206,14 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     run: 'seed=7&set.workload=200',
     lines: [],
     seeks: ['6.2s'],
+    view: 'logs',
   },
   {
     name: 'imported-long-log',
     recording: getLongLogRecording,
     lines: [],
     seeks: ['4.1s'],
-    panel: 'log',
+    view: 'logs',
   },
   {
     name: 'violation',
@@ -272,6 +276,16 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     ],
     seeks: [],
     panel: 'metrics',
+  },
+  { name: 'logs-diverged', lines: DIVERGED_LOGS_LINES, seeks: [], view: 'logs', hidesDetails: true },
+  { name: 'logs-notation', lines: STALE_LOG_LINES, seeks: [], view: 'logs', notation: true },
+  {
+    name: 'logs-entry',
+    lines: ['wait until leader', 'wait 2s'],
+    seeks: [],
+    view: 'logs',
+    select: 'entry:n2:12',
+    hidesDetails: true,
   },
   { name: 'worker-dead', lines: ['wait until leader', 'wait 2s'], seeks: [], crashesWorker: true },
 ]

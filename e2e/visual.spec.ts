@@ -44,9 +44,9 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
 
 /** The scenarios that are also exported, presented and embedded. */
 const FULLY_CHECKED = sampleEvery(9, VISUAL_SCENARIOS)
-/** The quick scale has every third scenario, and each one that opens a panel of its own. */
+/** The quick scale has every third scenario, and each one that opens a panel or a view of its own. */
 const SCENARIOS = VISUAL_SCENARIOS.filter(
-  (one) => sampleEvery(3, VISUAL_SCENARIOS).includes(one) || one.panel !== undefined,
+  (one) => sampleEvery(3, VISUAL_SCENARIOS).includes(one) || (one.panel ?? one.view) !== undefined,
 )
 
 for (const [i, moment] of SCENARIOS.entries())
@@ -107,10 +107,10 @@ async function expectNoProblems(
     .toEqual([])
 }
 
-test('an embed shows the logs of all five members beside the stage', async ({ site, browser }) => {
+test('an embed shows the logs of all five members', async ({ site, browser }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&embed=stage+narration+log&controls=play`)
-  await page.locator('[data-log-cell="n5:13"]').waitFor()
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&view=logs&embed=stage+narration&controls=play`)
+  await page.locator('[data-row=n5][data-index="13"]').waitFor()
   for (const width of [640, 690, 1160]) {
     await applyDisplaySettings(page, {
       width,
@@ -124,23 +124,23 @@ test('an embed shows the logs of all five members beside the stage', async ({ si
   await page.context().close()
 })
 
-test('the visual checks detect a folded difference, a hidden value and an off-screen menu', async ({
+test('the visual checks detect a covered entry, an unlisted one and an off-screen menu', async ({
   site,
   browser,
 }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=log`)
-  await page.locator('[data-log-cell="n1:13"]').waitFor()
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=members&view=logs`)
+  await page.locator('[data-row=n1][data-index="13"]').waitFor()
   expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
-    document.querySelector('[data-log-fold]')!.textContent = 'boot · 3'
-    document.querySelector('[data-log-cell="n1:13"] [data-cell-label]')!.textContent = 'k1…'
+    document.querySelector('[data-row=n1][data-index="13"]')!.remove()
+    document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '160px 90px'
   })
   await page.addStyleTag({
     content: '[data-radix-popper-content-wrapper] { transform: translateX(-40px) !important }',
   })
   const found = (await findVisualProblems(page, false)).join('\n')
-  for (const fault of ['a difference is folded', 'a cell hides its value', 'a popover outside the screen'])
+  for (const fault of ['a control covers entry', 'the table lacks entry 13', 'a popover outside the screen'])
     expect(found).toContain(fault)
   await page.context().close()
 })

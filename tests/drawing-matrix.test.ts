@@ -47,7 +47,7 @@ test.each(sampleEvery(2, STORIES))('every step of %s fits every stage', (name) =
   expect(problems).toEqual([])
 })
 
-// The moment with its own recording is about a long Log panel, which `visual.spec.ts` checks on every screen.
+// The moment with its own recording is about a long log in the Logs view, which `visual.spec.ts` checks on every screen.
 test.each(
   sampleEvery(
     5,

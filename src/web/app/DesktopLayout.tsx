@@ -9,7 +9,7 @@ import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { LazyClientForm } from '../ui/stage/lazy-controls.ts'
-import { useHasActionBar, useStageControls } from '../ui/stage/use-stage-controls.ts'
+import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { ShowMe } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
@@ -23,7 +23,6 @@ import { useIsSimpleLayout } from './story-layers.ts'
 import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
 import { useTourPhase } from './use-tour-phase.ts'
 import { useViewport } from './use-viewport.ts'
-import { ViewTabs } from '../ui/stage/ViewTabs.tsx'
 import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
@@ -38,7 +37,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   )
   const isPlayground = page === 'playground'
   const hasActions = useHasActionBar()
-  const { hasTabs } = useStageControls()
   const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
   const { isInTour, hasLeftTour } = useTourPhase()
@@ -91,7 +89,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       </div>
       {hasActions && isPlayground && (
         <aside className={styles.showMe} aria-label={t('showMe.title')}>
-          {!hasTabs && <ViewTabs className={styles.tabs} />}
           <ShowMe />
         </aside>
       )}

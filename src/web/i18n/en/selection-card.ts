@@ -144,6 +144,18 @@ export const texts = {
   changes: (p: { to: Name }) => `Changes on ${p.to}`,
   role: 'role',
   lastIndex: 'last index',
+  // Log entries
+  entryCard: (p: { index: number }) => `Entry ${p.index}`,
+  entryTerm: (p: { term: number }) => `term ${p.term}`,
+  entryGone: 'No member has this entry in its log at this moment.',
+  attributesEntry: (p: { name: Name }) =>
+    `Housekeeping: ${p.name} publishes its name and client URLs, as every member does when it starts.`,
+  versionEntry: (p: { version: string }) =>
+    `Housekeeping: the leader sets the cluster version to ${p.version}, which every member supports.`,
+  noOpEntry:
+    'A new leader appends this empty entry, a no-op, because committing it also commits all earlier entries.',
+  confChangeEntry: 'A membership change, which takes effect on each member when that member applies it.',
+  whyProgress: (p: { peer: Name }) => `Why? Progress of ${p.peer}`,
   // A member's own knowledge
   down: (p: { name: Name }) =>
     `${p.name} is down. These values are from its disk. etcd stores commitIndex too, which the paper treats as volatile.`,

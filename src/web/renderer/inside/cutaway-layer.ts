@@ -7,7 +7,7 @@ import { boxCenter, boxPath, lerp, ORIGIN, type Box, type Point } from '../geome
 import { CROWN, statusTexts } from '../layers/members.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
-import { currentCutawayBox, type Cutaway } from './cutaway.ts'
+import { currentCutawayBox, titleBox, type Cutaway } from './cutaway.ts'
 import { dbCenter, dbMarks, snapshotFileMarks } from './db.ts'
 import { keyIndexMarks } from './key-index.ts'
 import { factLabel, fittingLabel, FONT, type Interior } from './parts.ts'
@@ -230,12 +230,15 @@ function applyArrowMarks(
 }
 
 /** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
-function titleMarks({ member: name, box, isNarrow }: Cutaway, frame: Frame): readonly Mark[] {
+function titleMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
+  const { member: name, box, isNarrow } = cutaway
   const member = frame.world.members.find((one) => one.name === name)
   if (member === undefined) return []
   const leads = member.role === 'leader' && member.status !== 'down'
   const size = isNarrow ? 16 : 20
-  const [left, y] = isNarrow ? [box.x + 12, box.y + NARROW_HEADER / 2 + 3] : [box.x + 24, box.y - 16]
+  const [left, y] = isNarrow
+    ? [box.x + 12, box.y + NARROW_HEADER / 2 + 3]
+    : [titleBox(cutaway).x + 10, box.y - 16]
   const x = left + (leads ? 1.5 * size : 0)
   const shortName = truncateText(name, isNarrow ? 80 : 200, size)
   const after = x + estimateTextWidth(shortName, size, 700) + 0.35 * size

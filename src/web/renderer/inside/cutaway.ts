@@ -26,6 +26,8 @@ export interface Cutaway {
 const MIN_WIDE_WIDTH = 1000
 /** Pixels at the top that the view's controls take, and at the left for the clients and peers. */
 const [TOP, RIM] = [56, 176]
+/** Where the view tabs end, in pixels from the left. */
+const TABS_END = 274
 
 /** Returns the least height in pixels at which the quadrants do not overlap, on a stage of this width. */
 export function minInsideHeight(width: number, hasControls = true): number {
@@ -111,8 +113,9 @@ export function blendCutaways(from: Seats, to: Seats, share: number): readonly C
 }
 
 /** Returns the box of an opened member's name, which stands for the member as its disc does. */
-export function titleBox({ box, isNarrow }: Cutaway): Box {
-  return { x: box.x + (isNarrow ? 0 : 14), y: box.y - (isNarrow ? 0 : 46), width: 200, height: 44 }
+export function titleBox({ box, isNarrow, rimY }: Cutaway): Box {
+  const wideX = rimY === TOP ? TABS_END : box.x + 14
+  return { x: isNarrow ? box.x : wideX, y: box.y - (isNarrow ? 0 : 46), width: 200, height: 44 }
 }
 
 /** Returns the box that a cutaway has in this frame. */

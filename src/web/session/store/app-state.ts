@@ -151,6 +151,8 @@ export type AppSelection =
       readonly index: number
       readonly term: number
       readonly revision?: number
+      /** Opens the entry's card in the cluster view. The Logs view always shows it. */
+      readonly showsCard?: true
     }
   /** A file in a member's data dir. `offset` selects a record in it, or is null for the whole file. */
   | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: number | null }

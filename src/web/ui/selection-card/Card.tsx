@@ -4,11 +4,13 @@ import type { ReactNode } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
+import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
 import styles from './Card.module.css'
 import { useSelectionCardTexts } from './selection-card-texts.ts'
 import type { Field } from './message-fields.ts'
 
-/** The frame of the message and member cards. It fills its parent's width, and has two columns if that is wide. */
+/** The frame of the message, member and entry cards. It fills its parent's width, and has two columns if that is wide. */
 export function Card({
   label,
   title,
@@ -43,6 +45,23 @@ export function Card({
       </div>
       <div className={styles.body}>{children}</div>
     </section>
+  )
+}
+
+/** Opens a why-card. On a phone it also closes the selection's card, which would cover it. */
+export function WhyButton({ subject, label }: { readonly subject: WhyCardSubject; readonly label?: string }) {
+  const t = useT()
+  const session = useSession()
+  const why = useWhyCard()
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
+  const open = (): void => {
+    why.open(subject)
+    if (isHandheld) session.select(null)
+  }
+  return (
+    <button type="button" className={controls.link} aria-label={label} onClick={open}>
+      {t('why.why')}
+    </button>
   )
 }
 

@@ -2,7 +2,7 @@ import type { Name } from '../../../model/name.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import styles from './Card.module.css'
-import { Card, FieldTable } from './Card.tsx'
+import { Card, FieldTable, WhyButton } from './Card.tsx'
 import { useSelectionCardTexts } from './selection-card-texts.ts'
 import { explainMemberKnowledge } from './member-knowledge.ts'
 
@@ -44,6 +44,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
                 <th scope="col">{texts.follower}</th>
                 <th scope="col">nextIndex</th>
                 <th scope="col">matchIndex</th>
+                <td rowSpan={2} />
               </tr>
               <tr>
                 <td />
@@ -57,6 +58,12 @@ export function MemberCard({ name }: { readonly name: Name }) {
                   <th scope="row">{peer}</th>
                   <td className={styles.value}>{next}</td>
                   <td className={styles.value}>{match}</td>
+                  <td className={styles.why}>
+                    <WhyButton
+                      subject={{ kind: 'progress', member: name, peer }}
+                      label={texts.whyProgress({ peer })}
+                    />
+                  </td>
                 </tr>
               ))}
             </tbody>

@@ -23,7 +23,7 @@ import { useCommands } from '../kit/use-commands.ts'
 const MIN_WIDE_WIDTH = 680
 const CARD_WIDTH = 332
 
-/** The stage's third view: the run as a space-time diagram, with its tools and the selected message's card. */
+/** The sequence view: the run as a space-time diagram, with its tools and the selected message's card. */
 export function SequenceView() {
   const t = useSequenceTexts()
   const session = useSession()
@@ -44,7 +44,7 @@ export function SequenceView() {
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
-  const hasLabels = size.width - (hasTabs ? 230 : 0) >= 760
+  const hasLabels = size.width - (hasTabs ? 360 : 0) >= 760
   const copy = async (): Promise<void> => {
     const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
     session.showNotice(isCopied ? 'info' : 'error', isCopied ? t.copied : t.copyFailed)

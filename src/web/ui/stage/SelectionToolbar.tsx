@@ -9,6 +9,7 @@ import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
+import { CardDock } from './CardDock.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
 import { sendSimInputs } from './use-tool.ts'
@@ -83,15 +84,10 @@ export function DockedSelectionToolbar(props: ToolbarProps) {
   const actionSet = useTargetActions(props)
   const card = useTargetCard(props.target)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const [acts, isEmbedded] = useApp(({ run, view }) => [run.userActions.length, view.embed !== null] as const)
+  const acts = useApp(({ run }) => run.userActions.length)
   const [before] = useState(acts)
   usePlaybackHold(isHandheld && (card ?? actionSet) !== null && acts === before)
-  if (card !== null)
-    return (
-      <div className={styles.dockedCard} data-sheet={(isHandheld && !isEmbedded) || undefined}>
-        {card}
-      </div>
-    )
+  if (card !== null) return <CardDock>{card}</CardDock>
   return actionSet === null ? null : <ActionToolbar actionSet={actionSet} docked />
 }
 

@@ -22,7 +22,7 @@ import { useCaptionHighlights } from '../kit/use-highlights.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
-import { LazySelectionToolbar } from './lazy-controls.ts'
+import { LazyLogsControls, LazySelectionToolbar } from './lazy-controls.ts'
 import { CrashToggleButtons } from './CrashToggleButtons.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -41,6 +41,7 @@ import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { findItemAt, openLogItem } from './log-navigation.ts'
 import { useLogsOptions } from './use-logs-options.ts'
 import { InsideControls } from './InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside-selection.ts'
@@ -152,9 +153,22 @@ function StageDrawing({
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
     const [point, items] = [toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())]
-    session.select(
-      layout.cutaways === undefined ? hitTestStage(point, items, layout) : hitTestInside(point, items),
-    )
+    if (layout.cutaways !== undefined) return session.select(hitTestInside(point, items))
+    const hit = hitTestStage(point, items, layout)
+    const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, items)
+    if (cell === undefined) session.select(hit)
+    else openLogItem(session, cell, items)
+  }
+  // In the ring, a member's button covers its entries. Once the member is selected, a click goes through to them.
+  const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
+    const isOnSelected =
+      event.target instanceof Element && event.target.matches('[data-member][aria-pressed=true]')
+    if (!isOnSelected || event.detail === 0 || armed !== null || layout.cutaways !== undefined) return
+    const { member, entry } =
+      findItemAt(toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())) ?? {}
+    if (member === undefined || entry === undefined) return
+    event.stopPropagation()
+    session.select({ kind: 'entry', member, ...entry, showsCard: true })
   }
   // During playback, the buttons follow the picture only when the world changes.
   const movingItems = useMemo(() => {
@@ -169,7 +183,9 @@ function StageDrawing({
       ref={section}
       className={`${styles.layer} ${styles.ground}`}
       aria-label={t('stage.picture')}
+      data-logs={options.logs !== undefined || undefined}
       onClick={handleClick}
+      onClickCapture={handleMemberEntryClick}
     >
       <StagePicture options={options} tween={tween}>
         {(stillItems) => {
@@ -183,6 +199,15 @@ function StageDrawing({
               )}
               {layout.cutaways?.[0] !== undefined && hasMenu && (
                 <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />
+              )}
+              {options.logs !== undefined && (
+                <LazyLogsControls
+                  world={world}
+                  items={targets.items}
+                  isPlaying={stillItems === null}
+                  isInteractive={hasMenu}
+                  stage={section}
+                />
               )}
               {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
               <StageControls />
@@ -223,7 +248,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       reserved,
       detail,
       selection: selectionToStageItem(selected),
-      hover: selectionToStageItem(hovered) ?? (inside === undefined ? memberOf(selected) : null),
+      hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
       picked: armed?.kind === 'partition' ? armed.side : [],
       highlights,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),

@@ -1,4 +1,4 @@
-import { PanelRight, Plus } from 'lucide-react'
+import { BookOpenText, PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
@@ -11,16 +11,29 @@ import { useStageControls } from './use-stage-controls.ts'
 import { playAction } from './use-tool.ts'
 import { ViewTabs } from './ViewTabs.tsx'
 
-/** The controls that float over the stage: the view tabs, the quorum display, Details and the empty seat that adds a member. */
+/** The controls that float over the stage: the view tabs, the notation toggle, the quorum display, Details and the empty seat that adds a member. */
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasQuorum, hasDetails, hasSeat, hasTabs } = useStageControls()
-  const isDetailsOpen = useApp(({ view }) => view.isDetailsOpen)
+  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation } = useStageControls()
+  const [isDetailsOpen, showsNotation] = useApp(({ view }) => [view.isDetailsOpen, view.showsNotation])
   if (!hasQuorum && !hasDetails && !hasTabs) return null
   return (
     <div className={styles.controls}>
       {hasTabs && <ViewTabs className={styles.tabs} />}
+      {hasNotation && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.notation}`}
+          aria-pressed={showsNotation}
+          aria-label={t('stage.notation')}
+          title={t('stage.notationHint')}
+          onClick={() => session.setView({ showsNotation: !showsNotation })}
+        >
+          <BookOpenText size={17} aria-hidden />
+          <span>{t('stage.notation')}</span>
+        </button>
+      )}
       {hasQuorum && <QuorumDisplay />}
       {hasSeat && (
         <button

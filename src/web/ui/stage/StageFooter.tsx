@@ -3,18 +3,21 @@ import { useApp, useUiModeSelector, useSession, useCoarseWorld } from '../../ses
 import type { SelectableStageItem } from '../../renderer/selection.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { CardDock } from './CardDock.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
-import { LazyClientForm, LazyDockedSelectionToolbar } from './lazy-controls.ts'
+import { LazyClientForm, LazyDockedSelectionToolbar, LazyEntryCard } from './lazy-controls.ts'
 
 /**
- * Holds the controls that must not cover a member: the client form, the selection toolbar or the tool prompt. It sits
+ * Holds the controls that must not cover a member: the client form, a card, the selection toolbar or the tool prompt. It sits
  * under the stage. On a phone, the layout puts it over the action bar so that nothing shifts.
  */
 export function StageFooter({ docked }: { readonly docked: boolean }) {
   const session = useSession()
   const world = useCoarseWorld()
-  const [selection, embed] = useApp(({ view }) => [view.selection, view.embed])
+  const [selection, embed, stage] = useApp(
+    ({ view }) => [view.selection, view.embed, view.inside === null ? view.stage : null] as const,
+  )
   const armed = useUiModeSelector(selectArmedTool)
   const isPlayground = useApp(
     ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
@@ -35,6 +38,14 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
       <LazyClientForm />
     )
   }
+  const hasEntryCard =
+    selection?.kind === 'entry' && (stage === 'logs' || (stage === 'cluster' && selection.showsCard === true))
+  if (hasEntryCard && armed === null)
+    return (
+      <CardDock staysBelow={stage === 'logs'}>
+        <LazyEntryCard selected={selection} />
+      </CardDock>
+    )
   if (locked || !docked) return null
   // In other layouts, the prompt replaces the caption.
   if (armed !== null)

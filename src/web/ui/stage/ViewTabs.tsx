@@ -7,7 +7,7 @@ import { Tab } from '../kit/Tab.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
 
-/** Switches the stage between the cluster, the inside of one member and the sequence diagram. */
+/** Switches the stage between the cluster, its logs, the inside of one member and the sequence diagram. */
 export function ViewTabs({ className }: { readonly className: string | undefined }) {
   const t = useT('stage')
   const session = useSession()
@@ -17,16 +17,19 @@ export function ViewTabs({ className }: { readonly className: string | undefined
     <Tabs.Root
       className={className}
       value={shown}
-      onValueChange={(view) => {
-        session.lookInside(view === 'inside' ? name : null)
-        session.setView({ stage: view === 'sequence' ? view : 'cluster', stretch: null })
-      }}
+      onValueChange={(view) => session.switchView(view as typeof shown)}
     >
       <Tabs.List className={styles.list} aria-label={t('views')}>
-        {(['cluster', 'inside', 'sequence'] as const).map((view) => (
-          // The stage is the page's main landmark, not a tab panel.
-          <Tab key={view} value={view} isSelected={view === shown} aria-controls={undefined}>
-            {view === 'inside' ? t('insideOf', { name: name ?? '' }) : t(`${view}View`)}
+        {(['cluster', 'logs', 'inside', 'sequence'] as const).map((view) => (
+          <Tab
+            key={view}
+            value={view}
+            isSelected={view === shown}
+            aria-label={view === 'inside' && name !== null ? t('insideOf', { name }) : undefined}
+            // The stage is the page's main landmark, not a tab panel.
+            aria-controls={undefined}
+          >
+            {t(`${view}View`)}
           </Tab>
         ))}
       </Tabs.List>

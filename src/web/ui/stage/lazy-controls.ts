@@ -1,7 +1,12 @@
 import { lazyComponent } from '../kit/lazy-component.tsx'
 
+export const LazyLogsControls = lazyComponent(async () => (await import('./LogsControls.tsx')).LogsControls)
+
 // These controls load the first time the user selects something on the stage.
 export const LazyClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
+export const LazyEntryCard = lazyComponent(
+  async () => (await import('../selection-card/EntryCard.tsx')).EntryCard,
+)
 export const LazySelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).SelectionToolbar,
 )

@@ -14,6 +14,7 @@ import {
 } from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
+import { selectIsLogsShown } from './use-logs-options.ts'
 import { getPage } from '../../session/pages.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
@@ -41,40 +42,44 @@ export function useIsSequenceShown(): boolean {
   return useApp(({ view }) => view.stage === 'sequence' && view.inside === null) && !isArmed
 }
 
-/** Returns whether the user is in control of a story or an exercise that opens a member. */
+/** Returns whether the user is in control of a story or an exercise that opens a member or shows the logs. */
 function useHasStoryTabs(): boolean {
   return useStorySelector(
     (now) =>
       !isStoryNarrating(now) &&
-      now.context.story?.steps.some(({ sideView }) => getStoryInsideView(sideView) !== null) === true,
+      now.context.story?.steps.some(
+        ({ sideView }) => getStoryInsideView(sideView) !== null || ['log', 'terms'].includes(sideView.view),
+      ) === true,
   )
 }
 
-/** Below this width, the open panels take the place of the Show me column (`MainLayout.module.css`). */
-const NO_COLUMN_MEDIA_QUERY = '(max-width: 1279px)'
-
-/**
- * Returns which controls float over the stage. Without a seat, Add member is in the action bar. The view tabs float only
- * if there is no Show me column for them.
- */
+/** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
 export function useStageControls() {
-  const [phone, isTight] = [useMediaQuery(PHONE_MEDIA_QUERY), useMediaQuery(NO_COLUMN_MEDIA_QUERY)]
-  const [page, isEmbedded, isInside, isDetailsOpen] = useApp(
-    ({ route, view }) => [route.page, view.embed !== null, view.inside !== null, view.isDetailsOpen] as const,
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
+    ({ route, view }) =>
+      [
+        route.page,
+        view.embed !== null,
+        view.inside !== null,
+        selectIsLogsShown({ view }),
+        view.isDetailsOpen,
+      ] as const,
   )
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   const hasStoryTabs = useHasStoryTabs() && hasActions
-  const isCluster = !useIsSequenceShown() && !isInside
+  const isCluster = !useIsSequenceShown() && !isInside && !isLogs
   const hasDetails = isPlayground && !isEmbedded
+  // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.
+  const isCramped = hasDetails && phone && isCluster && isDetailsOpen
+  const hasTabs = hasStoryTabs || (isPlayground && !isCramped)
   return {
     hasQuorum: hasActions && !isEmbedded && !getPage(page).isSideBySide && isCluster,
     hasDetails,
-    hasSeat: hasDetails && !phone && isCluster,
-    // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.
-    hasTabs:
-      hasStoryTabs ||
-      (isPlayground && (isEmbedded || (phone ? !isCluster || !isDetailsOpen : isTight && isDetailsOpen))),
+    hasSeat: hasDetails && !phone && (isCluster || isLogs),
+    hasTabs,
+    hasNotation: hasTabs && isLogs,
   }
 }
 
@@ -89,7 +94,7 @@ export function useReservedBoxes({
   readonly width: number
   readonly height: number
 }): readonly Box[] {
-  const { hasQuorum, hasDetails, hasSeat, hasTabs } = useStageControls()
+  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation } = useStageControls()
   const world = useCoarseWorld()
   // One line is always reserved, so that the members do not move during a membership change.
   const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
@@ -99,11 +104,19 @@ export function useReservedBoxes({
       width < 760
         ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
         : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
+    // On a wide stage, the box also holds the button that scrolls to the newest entries.
+    const notation =
+      width < 316
+        ? { x: width - 48, y: 52, width: 44, height: 44 }
+        : width < 640
+          ? { x: width - 96, y: 8, width: 92, height: 44 }
+          : { x: 272, y: 8, width: 260, height: 44 }
     return [
-      ...(hasTabs ? [{ x: 8, y: 8, width: 224, height: 44 }] : []),
+      ...(hasTabs ? [{ x: 8, y: 8, width: Math.min(256, width - 60), height: 44 }] : []),
+      ...(hasNotation ? [notation] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, notes])
+  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, notes])
 }

@@ -1,0 +1,29 @@
+import type { Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+
+declare const etcdscope: Etcdscope
+
+/** Finds what the Logs view hides: a cell that is under a control, or that its table does not have. */
+export function findLogsViewProblems(page: Page): Promise<readonly string[]> {
+  return page.evaluate(inspectLogs)
+}
+
+/** Runs in the browser, so it must be self-contained. */
+function inspectLogs(): readonly string[] {
+  const stage = document.querySelector('[data-logs]')
+  if (stage === null) return []
+  const controls = [...stage.querySelectorAll('[role=tablist], button:not([role=group] *, [role=toolbar] *)')]
+  return etcdscope.drawn().marks.flatMap(({ kind, member, index, box: [x, y, width, height] }) => {
+    if (kind !== 'entry') return []
+    const isCovered = controls.some((control) => {
+      const { left, top, right, bottom } = control.getBoundingClientRect()
+      return left < x + width - 1 && right > x + 1 && top < y + height - 1 && bottom > y + 1
+    })
+    const isListed = stage.querySelector(`table [data-row="${member}"][data-index="${index}"]`) !== null
+    return [
+      ...(isCovered ? [`a control covers entry ${index} of ${member}`] : []),
+      ...(isListed ? [] : [`the table lacks entry ${index} of ${member}`]),
+    ]
+  })
+}

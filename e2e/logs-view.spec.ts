@@ -1,0 +1,243 @@
+import type { Page } from '@playwright/test'
+
+import type { DrawnMark, Etcdscope } from '../src/embed/element/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import {
+  advanceTime,
+  forEachInputDevice,
+  locateLogsTable,
+  locateMemberButton,
+  locateMemberButtons,
+  putKey,
+  tabTo,
+} from './user-actions.ts'
+
+declare const etcdscope: Etcdscope
+
+/** Five members, whose logs end at index 18. */
+const RUN = '#v=1&seed=12&members=5&t=8s&play=0&motion=reduced'
+const LOGS = `${RUN}&view=logs`
+/** Logs of several hundred entries, none of them compacted. */
+const LONG_LOGS =
+  '#v=1&seed=7&members=3&set.workload=100&set.snapshotCount=10000&t=6s&play=0&motion=reduced&view=logs'
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const card = (page: Page, index: number) => page.getByRole('region', { name: `Entry ${index}`, exact: true })
+const centerOf = ({ box: [x, y, width, height] }: DrawnMark) => [x + width / 2, y + height / 2] as const
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url)
+  await expect(locateLogsTable(page)).toBeAttached()
+}
+
+function listMarks(page: Page, kind: string, member = 'n1'): Promise<readonly DrawnMark[]> {
+  return page.evaluate(
+    (wanted) =>
+      etcdscope.drawn().marks.filter((mark) => mark.kind === wanted.kind && mark.member === wanted.member),
+    { kind, member },
+  )
+}
+
+async function listIndexes(page: Page): Promise<readonly number[]> {
+  return (await listMarks(page, 'entry')).map(({ index = 0 }) => index)
+}
+
+const lastDrawnIndex = async (page: Page) => Math.max(...(await listIndexes(page)))
+
+test('the view switch is one line of whole words, clear of the other controls, at every width', async ({
+  page,
+  site,
+}) => {
+  await open(page, site + LOGS)
+  for (const lang of ['en', 'zh'] as const)
+    for (const width of [1366, 900, 640, 390, 360, 320]) {
+      await page.setViewportSize({ width, height: 760 })
+      await page.evaluate((one) => etcdscope.show({ lang: one }), lang)
+      await expect(async () => {
+        const boxes = await page.locator('main [role=tab], main button[title]').evaluateAll((controls) =>
+          controls.map((control) => {
+            const { left, right, top } = control.getBoundingClientRect()
+            return { left, right, top, isCut: control.scrollWidth > control.clientWidth }
+          }),
+        )
+        expect(boxes).toHaveLength(6)
+        const misplaced = boxes.filter(
+          (box, i) =>
+            box.isCut || box.top !== boxes[0]!.top || box.right > (boxes[i + 1]?.left ?? width) + 0.5,
+        )
+        expect(misplaced, `${width} px, ${lang}`).toEqual([])
+      }).toPass({ timeout: 5000 })
+    }
+})
+
+test('the view and its notation are part of the URL, and the inside view returns to them', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + RUN)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
+  await expect(button(page, 'Paper notation')).toHaveCount(0)
+  await page.getByRole('tab', { name: 'Logs' }).click()
+  await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
+  await button(page, 'Paper notation').click()
+  await expect(page).toHaveURL(/view=logs&notation=1/)
+  expect(await page.evaluate(() => etcdscope.link())).toContain('view=logs&notation=1')
+  await page.reload()
+  await expect(button(page, 'Paper notation')).toHaveAttribute('aria-pressed', 'true')
+  await page.keyboard.press('i')
+  await expect(page).toHaveURL(/view=inside/)
+  await page.keyboard.press('Escape')
+  await expect(page).toHaveURL(/view=logs&notation=1/)
+})
+
+test('drawn() reports the stage, and each entry’s member, index and term', async ({ page, site }) => {
+  await open(page, site + LOGS)
+  const { x, y, width, height } = (await page.getByTestId('stage').boundingBox())!
+  expect(await page.evaluate(() => etcdscope.drawn().stage)).toEqual([x, y, width, height])
+  expect(await listMarks(page, 'entry', 'n2')).toContainEqual(expect.objectContaining({ index: 18, term: 2 }))
+  expect(await listMarks(page, 'fold')).toEqual([
+    expect.objectContaining({ first: 1, last: Math.min(...(await listIndexes(page))) - 1 }),
+  ])
+})
+
+test('members are crashed, written to, partitioned and added in the Logs view', async ({ page, site }) => {
+  await open(page, `${site}#v=1&seed=12&members=5&set.workload=0&t=8s&play=0&motion=reduced&view=logs`)
+  await button(page, 'Add member').click()
+  await advanceTime(page, 7)
+  await expect(locateLogsTable(page).getByRole('rowheader')).toHaveCount(6)
+  await locateMemberButton(page, 'n1').click()
+  await button(page, 'Crash').click()
+  await button(page, 'Partition').click()
+  await locateMemberButton(page, 'n2').click()
+  await page.keyboard.press('Enter')
+  await putKey(page, 'tea', 'green')
+  await advanceTime(page, 1)
+  const rows = locateLogsTable(page).getByRole('row')
+  await expect(
+    rows.filter({ has: page.getByRole('button', { name: 'term 2, tea=green, applied' }) }),
+  ).toHaveCount(4)
+  await expect(rows.filter({ hasText: 'no entry' }).getByRole('rowheader')).toHaveText(['n1', 'n2'])
+})
+
+forEachInputDevice(0, ({ name, press }) => {
+  test('a selected entry opens its card, which leads to a why-card', async ({ page, site }) => {
+    await open(page, site + LOGS)
+    const cell = (await listMarks(page, 'entry', 'n2')).find(({ index }) => index === 17)!
+    if (name === 'by keyboard') {
+      await tabTo(page, /^term 2, k6=6/)
+      for (const key of ['ArrowLeft', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
+    } else if (name === 'by touch') await page.touchscreen.tap(...centerOf(cell))
+    else await page.mouse.click(...centerOf(cell))
+    await expect(page).toHaveURL(/t=8\.000s.*select=entry:n2:17/)
+    await expect(card(page, 17)).toContainText(/term 2.*k5=5.*Committed/)
+    expect(await axeViolations(page)).toEqual([])
+    await press(card(page, 17).getByRole('button', { name: 'Why?' }))
+    await expect(page.getByRole('article')).toContainText('17')
+  })
+})
+
+test('a link to a folded entry scrolls to it, and the card explains entries that no client wrote', async ({
+  page,
+  site,
+}) => {
+  await open(page, `${site}${LOGS}&select=entry:n1:2`)
+  await expect.poll(() => listIndexes(page)).toContain(2)
+  await expect(card(page, 2)).toContainText('A membership change')
+  for (const [index, sentence] of [
+    [6, 'a no-op'],
+    [7, 'publishes its name and client URLs'],
+    [12, 'sets the cluster version'],
+    [99, 'No member has this entry'],
+  ] as const) {
+    await page.evaluate((select) => etcdscope.show({ select }), `entry:n1:${index}`)
+    await expect(card(page, index)).toContainText(sentence)
+  }
+})
+
+test('in the ring, a click on an entry selects its member first, and then the entry', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + RUN)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
+  const point = centerOf((await listMarks(page, 'entry')).find(({ index }) => index === 17)!)
+  await page.mouse.click(...point)
+  await expect(locateMemberButton(page, 'n1')).toHaveAttribute('aria-pressed', 'true')
+  await page.mouse.click(...point)
+  await expect(card(page, 17)).toContainText('k5=5')
+})
+
+test('the leader’s state explains its progress for a follower', async ({ page, site }) => {
+  await open(page, `${site}${LOGS}&select=member:n3:state`)
+  await button(page, 'Why? Progress of n1').click()
+  await expect(page.getByRole('article')).toContainText('n1')
+})
+
+test('a long log scrolls by wheel, fold and keyboard, and its table stays small', async ({ page, site }) => {
+  await open(page, site + LONG_LOGS)
+  const newest = await lastDrawnIndex(page)
+  expect(newest).toBeGreaterThan(200)
+  await expect(button(page, 'Newest')).toHaveCount(0)
+  await page.mouse.move(...centerOf((await listMarks(page, 'entry'))[0]!))
+  await page.mouse.wheel(0, -800)
+  await expect.poll(() => lastDrawnIndex(page)).toBeLessThan(newest - 10)
+  const [fold] = await listMarks(page, 'fold')
+  await page.mouse.click(...centerOf(fold!))
+  await expect.poll(() => lastDrawnIndex(page)).toBe(fold!.last)
+  await button(page, 'Newest').click()
+  await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
+
+  const focused = locateLogsTable(page).locator(':focus')
+  await expect(locateLogsTable(page).locator('[tabindex="0"]')).toHaveCount(1)
+  await tabTo(page, /^term \d/)
+  await page.keyboard.press('Home')
+  await expect(focused).toHaveAttribute('data-index', '1')
+  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight')
+  await expect(focused).toHaveAttribute('data-index', '31')
+  expect(await locateLogsTable(page).getByRole('columnheader').count()).toBeLessThan(40)
+  await page.keyboard.press('End')
+  await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
+  await expect(button(page, 'Newest')).toHaveCount(0)
+  await expect(focused).toHaveCount(1)
+})
+
+test('playback waits while a cell has the focus', async ({ page, site }) => {
+  await open(page, site + LOGS)
+  await tabTo(page, /^term \d/)
+  await page.evaluate(() => etcdscope.play(1))
+  await page.keyboard.press('ArrowLeft')
+  await expect(locateLogsTable(page).locator(':focus')).toHaveAttribute('data-index', '17')
+  expect(await page.evaluate(() => etcdscope.state().at)).toMatch(/^8\.000/)
+  await page.keyboard.press('Tab')
+  await expect(locateLogsTable(page).getByRole('columnheader', { name: 'Index 19' })).toBeAttached()
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('a sideways swipe scrolls a long log', async ({ page, site }) => {
+    await open(page, site + LONG_LOGS)
+    const newest = await lastDrawnIndex(page)
+    const [x, y] = centerOf((await listMarks(page, 'entry'))[0]!)
+    const cdp = await page.context().newCDPSession(page)
+    await cdp.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] })
+    for (const by of [50, 100, 150, 200])
+      await cdp.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: x + by, y }] })
+    await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await expect.poll(() => lastDrawnIndex(page)).toBeLessThan(newest - 2)
+    await button(page, 'Newest').tap()
+    await expect.poll(() => lastDrawnIndex(page)).toBe(newest)
+  })
+})
+
+test('an embedded playground opens the Logs view, and a write reaches every row', async ({ page, site }) => {
+  await page.setViewportSize({ width: 720, height: 600 })
+  await open(page, `${site}#embed=stage+narration&controls=play&playground=logs&play=0`)
+  const before = await lastDrawnIndex(page)
+  await button(page, 'Write').click()
+  await page.evaluate(() => etcdscope.pause())
+  await advanceTime(page, 1)
+  for (const member of ['n1', 'n2', 'n3', 'n4', 'n5'])
+    expect((await listMarks(page, 'entry', member)).map(({ index }) => index)).toContain(before + 1)
+})
