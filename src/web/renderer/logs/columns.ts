@@ -31,7 +31,7 @@ export interface Span {
 
 /** Widths as multiples of a column's. */
 const WEIGHT = { thin: 0.3, fold: 1, outerFold: 0.3 }
-/** Columns grow by up to this factor while the logs are too short to fill the width. */
+/** Where logs are shown whole, columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
 const MIN_COLUMNS = 4
 
@@ -66,21 +66,12 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
   while (index >= 1 && choose(index, budget)) index--
   // Scrolled to the very start, the window fills up to the right.
   if (index < 1) for (index = newest + 1; index <= total && choose(index, budget);) index++
-  const weight = sumWidths(spans)
-  const isFolded = spans.some(({ isFold }) => isFold)
-  const slots = Math.max(
-    weight,
-    isFolded ? usual + WEIGHT.outerFold : unfoldedLength > 0 ? usual / MAX_STRETCH : usual,
-  )
-  // The first fold takes up the slack, so that the newest column stays in place.
-  const slack = spans.find(({ isFold }) => isFold)
+  // Logs that are too short to fill the width leave room to grow.
+  const isWhole = spans.every(({ isFold }) => !isFold)
+  const slots = Math.max(sumWidths(spans), isWhole ? usual / (unfoldedLength > 0 ? MAX_STRETCH : 1) : 0)
   let x = 0
   return spans.map((span) => {
-    const placed = {
-      ...span,
-      x,
-      width: ((span.width + (span === slack ? slots - weight : 0)) * width) / slots,
-    }
+    const placed = { ...span, x, width: (span.width * width) / slots }
     x += placed.width
     return placed
   })
@@ -143,5 +134,5 @@ function findContext(logs: readonly LogShape[], total: number): readonly number[
   const resumes = logs
     .map(({ firstIndex }) => firstIndex)
     .filter((first) => ends.some((end) => end + 1 < first))
-  return [...ends.map((end) => end + 1), total - 1, ...ends.map((end) => end - 1), ...resumes.slice(0, 1)]
+  return [...ends.map((end) => end + 1), Math.min(...resumes), total - 1, ...ends.map((end) => end - 1)]
 }

@@ -1,6 +1,5 @@
 import { easeCubicInOut } from 'd3'
 
-import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import type { Comparison } from '../callout.ts'
 import type { Frame, Layer } from '../frame.ts'
@@ -9,6 +8,7 @@ import {
   boxCenter,
   boxPath,
   circlePath,
+  clamp,
   formatCoord,
   inflateBox,
   lerp,
@@ -31,21 +31,16 @@ export const comparisonLayer: Layer = (frame) => {
   if (table === null) return []
   const { compared, presence = 0 } = frame.motion.callout ?? {}
   return transformMarks(
-    [
-      ...(compared === undefined
-        ? snapshotGapMarks(table, frame)
-        : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence })),
-    ],
+    compared === undefined
+      ? snapshotGapMarks(table, frame)
+      : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence }),
     { ...ORIGIN, opacity: table.layout.openness ** 3 },
   )
 }
 
-function comparisonMarks(
-  { entries, missing, isMismatch, retryAt, truncation }: Comparison,
-  table: LogTable,
-  frame: Frame,
-): readonly Mark[] {
-  const { t, motion, at } = frame
+function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
+  const { entries, missing, isMismatch, truncation } = comparison
+  const { t, motion } = frame
   const [theirs, own] = entries
   const difference = [
     ...entries.flatMap(({ member, index, note }) =>
@@ -74,15 +69,7 @@ function comparisonMarks(
     ...(truncation === undefined || own.index === 1
       ? []
       : signMarks('match', '=', theirs.member, own.member, own.index - 1, table)),
-    ...(retryAt === undefined
-      ? []
-      : retryMarks(
-          own.member,
-          own.index,
-          retryAt,
-          frame.age(Math.floor(at)) === Infinity ? 1 : progressIn(PROBE_STEP, at % 1),
-          table,
-        )),
+    ...retryMarks(comparison, table, frame),
   ]
 }
 
@@ -126,7 +113,7 @@ function gapMarks(
 ): readonly Mark[] {
   if (box === null) return []
   const sizeOf = (text: string): number =>
-    Math.min(fontSize + 1, (box.width - 6) / estimateTextWidth(text, 1, 640))
+    Math.min(fontSize + 1, (box.width - 14) / estimateTextWidth(text, 1, 640))
   const text = texts.find((one) => sizeOf(one) >= layout.minFontSize)
   const { x, y } = boxCenter(box)
   const item = { kind: 'label', text: texts[0] ?? '', box } as const
@@ -187,24 +174,34 @@ function signMarks(
   ]
 }
 
-/** Draws an arrow below a follower's row, from the index that did not match to the one that it suggests instead. */
+/** Moves the probe left along a follower's row, from the index that did not match to the one that it suggests instead. */
 function retryMarks(
-  follower: string,
-  index: number,
-  retryAt: number,
-  progress: number,
+  { entries: [leader, { member, index }], retryAt }: Comparison,
   table: LogTable,
+  frame: Frame,
 ): readonly Mark[] {
-  const [from, to] = [table.boxOf(follower, index), table.boxOf(follower, retryAt)]
-  if (from === null || to === null || progress === 0) return []
+  const [from, to, leaderBox] = [
+    table.boxOf(member, index),
+    table.boxOf(member, retryAt ?? 0),
+    table.boxOf(leader.member, index),
+  ]
+  const progress = frame.age(Math.floor(frame.at)) === Infinity ? 1 : progressIn(PROBE_STEP, frame.at % 1)
+  if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
   const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
   const { rowPitch, cellHeight } = table.layout
-  const [y, depth] = [from.y + from.height + 4, Math.max(7, (rowPitch - cellHeight) / 2 - 2)]
-  const d = `M${formatCoord(boxCenter(from).x)} ${formatCoord(y)}v${formatCoord(depth)}H${formatCoord(x)}v${formatCoord(-depth)}m-5 6l5-6l5 6`
+  // The arrow takes the side that faces away from the leader, since the sign is on the other.
+  const side = Math.sign(from.y - leaderBox.y)
+  const depth = side * clamp((rowPitch - cellHeight) / 2 - 4, 6, 11)
+  const d = `M${formatCoord(boxCenter(from).x)} 0v${depth}H${formatCoord(x)}v${-depth}m-4 ${5 * side}l4 ${-5 * side}l4 ${5 * side}`
   const probe = inflateBox({ ...to, x: x - to.width / 2 }, 2.5)
   return [
-    shapeMark('retry', d, { stroke: 'i1', width: 2, round: true }),
-    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), { stroke: 'i1', width: 2, dash: [3, 4] }),
+    shapeMark('retry', d, {
+      y: boxCenter(from).y + side * (cellHeight / 2 + 4),
+      stroke: 'i1',
+      width: 2,
+      round: true,
+    }),
+    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), { stroke: 'i1', width: 2.6 }),
   ]
 }
 
@@ -216,7 +213,7 @@ function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
     )
     if (leader === undefined || follower === undefined) return []
     const next = follower.last.index + 1
-    if (next >= leader.firstIndex || termAtIndex(leader, next) > 0) return []
+    if (next >= leader.firstIndex) return []
     const texts = [
       frame.t('needsNext', { name: follower.name, index: next }),
       frame.t('needsBrief', { index: next }),

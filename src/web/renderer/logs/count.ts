@@ -9,6 +9,7 @@ import { MAX_EFFECT_MS } from '../effects.ts'
 import type { Frame } from '../frame.ts'
 import { clamp } from '../geometry.ts'
 import type { BallotKind } from '../quorum-bar.ts'
+import { findSnapshotTransfers } from './transfers.ts'
 
 /** The responses that one member has counted toward a quorum. */
 export interface Count {
@@ -35,6 +36,8 @@ const FADE_OUT: Interval = { from: 0.7, to: 1 }
 
 /** Returns the count that matters most in this frame, or null if nothing is being counted. */
 export function findCount(frame: Frame): Count | null {
+  // A snapshot has the stage to itself.
+  if (findSnapshotTransfers(frame).length > 0) return null
   const { members, cluster } = frame.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
   const acks = running.flatMap((member) => (member.role === 'leader' ? (countAcks(member, frame) ?? []) : []))

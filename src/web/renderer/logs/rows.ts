@@ -17,14 +17,17 @@ import { findSnapshotTransfers } from './transfers.ts'
 const TRUNCATION = {
   strike: { from: 0.25, to: 0.38 },
   fall: { from: 0.42, to: 0.66 },
-  refill: { from: 0.62, to: 0.86 },
+  refill: { from: 0.62, to: 0.84 },
+  commit: { from: 0.84, to: 0.96 },
 } as const satisfies Record<string, Interval>
 const CELL_FADE_IN: Interval = { from: 0.3, to: 0.9 }
 const FALL_FADE_OUT: Interval = { from: 0.5, to: 1 }
-const SNAPSHOT_FADE_IN: Interval = { from: 0, to: 0.3 }
+const SNAPSHOT_TEXT_FADE_IN: Interval = { from: 0.4, to: 0.8 }
+/** A column or fold gets its text only once it has mostly replaced what was there. */
+const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
 
-/** The opacity of a row that a decision is not about, and of the cells of a member that is down. */
-const OPACITY = { bystander: 0.3, down: 0.72 }
+/** The opacity of a row that a decision is not about, of the cells of a member that is down, and of the oldest fold. */
+const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
 const FALL_DEGREES = 14
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
@@ -43,9 +46,13 @@ export const rowsLayer: Layer = (frame) => {
       ? 1
       : lerp(1, OPACITY.bystander, Math.max(0, ...transfers.map(({ presence }) => presence)))
   }
+  // A row that is being refilled comes last, since its new cells cross the others.
+  const isRefilling = ({ member }: LogRow): number =>
+    Number(frame.motion.of(member.name).truncation !== undefined)
+  const inPaintOrder = table.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
   return [
     ...indexMarks(table, frame),
-    ...table.rows.flatMap((row) =>
+    ...inPaintOrder.flatMap((row) =>
       transformMarks(rowMarks(row, table, frame), {
         ...ORIGIN,
         opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
@@ -97,7 +104,10 @@ function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonl
   const cells = [
     ...snapshotMarks(member, table, frame),
     ...table.spans.flatMap((span) =>
-      span.isFold ? foldMarks(member, span, table, frame) : entryMarks(member, span, table, frame),
+      fadeText(
+        (span.isFold ? foldMarks : entryMarks)(member, span, table, frame),
+        progressIn(SPAN_TEXT_FADE_IN, span.opacity),
+      ),
     ),
     ...commitBarMarks(member, table, frame),
   ]
@@ -128,6 +138,12 @@ function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonl
   ]
 }
 
+function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
+  return opacity === 1
+    ? marks
+    : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
+}
+
 function cellStyle({ fontSize, layout }: LogTable, frame: Frame): CellStyle {
   return { fontSize, minFontSize: frame.layout.minFontSize, notation: layout.notation }
 }
@@ -150,15 +166,17 @@ function progressOf(transitions: readonly EntryTransition[], index: number): num
 }
 
 function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
-  const { name, commit, durable, lead } = member
+  const { name, commit, durable, lead, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
   if (term === 0 || box === null) return []
   const { appends, commits, truncation } = frame.motion.of(name)
   const entry = frame.entryAt(index, term, name)
+  const isReplacement = truncation !== undefined && index >= truncation.event.from
   const cell = {
     ...describeCell(term, entry, frame),
-    isHatched: index > durable,
+    // Until its fsync, the disk still holds the entries that were truncated.
+    isHatched: index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at),
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
@@ -167,10 +185,7 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
     : undefined
   const { x, y } = boxCenter(box)
   // The entries that replace truncated ones wait until those have fallen, and then come from the leader's row.
-  const refilled =
-    truncation !== undefined && index >= truncation.event.from
-      ? progressIn(TRUNCATION.refill, truncation.progress)
-      : null
+  const refilled = isReplacement ? progressIn(TRUNCATION.refill, truncation.progress) : null
   const fromY = refilled === null ? y : (frame.layout.positions.get(lead ?? '')?.y ?? y)
   const arrived =
     refilled === null ? progressIn(CELL_FADE_IN, progressOf(appends, index)) : Math.min(1, 5 * refilled)
@@ -237,7 +252,13 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
   const arrived = progressIn(CELL_FADE_IN, progressOf(frame.motion.of(name).appends, first))
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: Math.max(MIN_OPACITY, arrived * span.opacity * table.layout.openness ** 3),
+    opacity: Math.max(
+      MIN_OPACITY,
+      arrived *
+        span.opacity *
+        table.layout.openness ** 3 *
+        (span.first === 1 && text === undefined ? OPACITY.history : 1),
+    ),
   })
 }
 
@@ -281,12 +302,21 @@ function commitBarMarks(
 ): readonly Mark[] {
   const box = boxOf(name, commit)
   if (commit === 0 || box === null) return []
-  const x = frame.motion
-    .of(name)
-    .commits.reduce(
-      (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
-      edge(commit + 1),
-    )
+  const { commits, truncation } = frame.motion.of(name)
+  const advanced = commits.reduce(
+    (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
+    edge(commit + 1),
+  )
+  // The bar may not pass entries that have yet to be replaced.
+  const limit =
+    truncation === undefined
+      ? Infinity
+      : lerp(
+          edge(truncation.event.from),
+          advanced,
+          easeCubicInOut(progressIn(TRUNCATION.commit, truncation.progress)),
+        )
+  const x = Math.min(advanced, limit)
   const overhang = Math.min(6, (layout.rowPitch - layout.cellHeight) / 3)
   const bar = `M0 ${-overhang}v${box.height + 2 * overhang}`
   return [

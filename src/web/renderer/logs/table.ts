@@ -42,7 +42,7 @@ export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
 }
 
 /** The preferred and minimum widths of a column, in multiples of the minimum font size. */
-const PITCH = { labeled: 8.2, notation: 5.4, narrow: 4.4, min: 1.9 }
+const PITCH = { labeled: 8, notation: 5.4, narrow: 4.4, min: 1.9 }
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -94,7 +94,7 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     edge,
     boxOf,
     right: edge(Infinity),
-    fontSize: Math.max(minFontSize + 0.5, Math.min(0.27 * cellHeight, cells.width / 46)),
+    fontSize: Math.max(minFontSize + 0.5, Math.min(0.27 * cellHeight, cells.width / 44)),
   }
 }
 
@@ -157,7 +157,7 @@ function describeColumns(
     ].map((pin) => (typeof pin === 'number' ? pin : pin.index)),
     end: options?.end ?? null,
     width: cells.width,
-    pitch: Math.max(pitch * minFontSize, isNarrow ? 0 : cells.width / (notation ? 12 : 8)),
+    pitch: Math.max(pitch * minFontSize, isNarrow ? 0 : cells.width / (notation ? 12 : 7)),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     isThin: (index) => {

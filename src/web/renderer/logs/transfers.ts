@@ -15,6 +15,7 @@ import { CELL_RADIUS, shortenWrite } from './cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
+const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
 /** Playback milliseconds in which a message leaves its row. */
 const LAUNCH_MS = 200
 /** The most entries to examine for keys that have changed since a snapshot was sent. */
@@ -147,38 +148,42 @@ function appendCargo(
 ): Cargo | null {
   const { t, entryAt } = frame
   const id = `message:${flight.id}`
-  const size = Math.max(frame.layout.minFontSize, 0.88 * table.fontSize)
+  const { minFontSize } = frame.layout
+  const size = Math.max(minFontSize, 0.88 * table.fontSize)
   const height = Math.round(1.75 * size)
   const pill = (first: number, last: number): Box => {
     const { x = 0, width = 0 } = table.boxOf(leader.name, first, last) ?? {}
-    const inset = Math.min(5, width / 12)
+    const inset = Math.min(3, width / 14)
     return { x: x + inset, y: -height / 2, width: width - 2 * inset, height }
   }
+  /** Draws the first of `texts` that fits a box, a little smaller if need be. */
   const caption = (
     textId: string,
-    text: string,
+    texts: readonly string[],
     box: Box,
     mono: boolean,
     fill: 'bg0' | 'i1',
-  ): readonly Mark[] =>
-    estimateTextWidth(text, size, 640, mono) > box.width || text === ''
-      ? []
-      : [
-          textMark(textId, text, {
-            x: boxCenter(box).x,
-            y: BASELINE_EMS * size,
-            size,
-            weight: 640,
-            mono,
-            fill,
-          }),
-        ]
+  ): readonly Mark[] => {
+    const sizeOf = (text: string): number =>
+      Math.min(size, (box.width - 3) / estimateTextWidth(text, 1, 640, mono))
+    const text = texts.find((one) => sizeOf(one) >= minFontSize)
+    if (text === undefined) return []
+    return [
+      textMark(textId, text, {
+        x: boxCenter(box).x,
+        y: BASELINE_EMS * sizeOf(text),
+        size: sizeOf(text),
+        weight: 640,
+        mono,
+        fill,
+      }),
+    ]
+  }
   const marks: Mark[] = []
   const isProbe = isProbing(flight, leader, follower, frame)
   if (isProbe) {
     const box = pill(flight.index, flight.index)
     const question = `${t('termNumber', { term: flight.logTerm })}?`
-    const text = estimateTextWidth(question, size, 640) <= box.width ? question : `${flight.logTerm}?`
     const item = { kind: 'message', text: question, box } as const
     marks.push(
       shapeMark(flight.entries === 0 ? id : `${id}:probe`, boxPath(box, height), {
@@ -187,7 +192,7 @@ function appendCargo(
         width: 2,
         item: flight.entries === 0 ? item : undefined,
       }),
-      ...caption(`${id}:probe:text`, text, box, false, 'i1'),
+      ...caption(`${id}:probe:text`, [question, `${flight.logTerm}?`], box, false, 'i1'),
     )
   }
   const [first, last] = [flight.index + 1, flight.index + flight.entries]
@@ -203,25 +208,22 @@ function appendCargo(
       trailX: null,
     }
   }
-  const entryOf = (index: number) =>
-    entryAt(index, (index < last && termAtIndex(leader, index)) || flight.entriesTerm, leader.name)
+  // An append can span terms, and the message records only the last.
+  const termOf = (index: number): number => (index < last && termAtIndex(leader, index)) || flight.entriesTerm
+  const entryOf = (index: number) => entryAt(index, termOf(index), leader.name)
   for (const span of table.spans) {
     const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
     if (start > end || !span.isCurrent) continue
     const [box, entry] = [pill(start, end), entryOf(start)]
     const isQuiet = !span.isFold && isHousekeepingEntry(entry)
-    const label = span.isFold ? `+${end - start + 1}` : isQuiet ? '' : (entryLabels(entry, frame)[0] ?? '')
-    const isNarrow = box.width < 4 * size && !span.isFold
-    const text = isNarrow
-      ? isQuiet
-        ? ''
-        : String(entry?.term ?? '')
-      : entry?.kind === 'put'
-        ? shortenWrite(label, box.width - 4, size)
-        : label
+    const [label = ''] = entryLabels(entry, frame)
+    const isWrite = entry?.kind === 'put'
+    const isLabeled = label !== '' && box.width >= 4 * size && !table.layout.notation
+    const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
+    const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
       shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'i3' : 'i1' }),
-      ...caption(`${id}:${start}:text`, text, box, entry?.kind === 'put', 'bg0'),
+      ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
     )
   }
   const box = pill(first, last)
@@ -272,7 +274,7 @@ function snapshotCargo(
   const replaced = table.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
   const x = clamp(boxCenter(replaced).x - width / 2, cells.x, cells.x + cells.width - width)
   const spread = easeCubicInOut(
-    progressIn({ from: 0.8, to: 1 }, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),
+    progressIn(SNAPSHOT_SPREAD, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),
   )
   const height = lerp(natural.height, cellHeight, spread)
   const box = {
