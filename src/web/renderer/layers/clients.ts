@@ -57,7 +57,7 @@ export const clientsLayer: Layer = ({ cards, world, layout }) => [
   ...cards.flatMap(({ client, box }) => {
     const request = world.clients.find(({ name }) => name === client)?.requests.at(-1)
     const target =
-      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && frame.layout.logs === undefined
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && layout.logs === undefined
         ? layout.positions.get(request.to)
         : undefined
     return target === undefined

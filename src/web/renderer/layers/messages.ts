@@ -23,7 +23,7 @@ import {
 } from '../geometry.ts'
 import { isFlightRelevantToCaption } from '../highlights.ts'
 import { findEntrySlot } from '../log-tail.ts'
-import { carriedEntryMarks, findLogsPath } from '../logs/arcs.ts'
+import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogTable } from '../logs/table.ts'
 import { transferMarks } from '../logs/transfers.ts'
 import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
@@ -127,7 +127,7 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
     }
     if (style.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, style, frame)
     for (const variant of [style, withoutText(style)]) {
-      const { marks, box } = messageGlyph(flight, variant, frame)
+      const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, variant, frame)
       const track = findTrack(flight, variant, box, frame)
       if (track === null) break
       const { start, end, destination } = track
@@ -194,8 +194,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
   const { at, age, viewMs, layout } = frame
   const transfer = transferMarks(flight, frame)
   if (transfer !== null) return transfer
-  const { marks: tag, box } = messageGlyph(flight, style, frame)
-  const marks = [...tag, ...carriedEntryMarks(flight, box, frame)]
+  const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
   const track = findTrack(flight, style, box, frame)
   if (track === null) return []
   const end = flightEnd(flight)

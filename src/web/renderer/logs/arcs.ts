@@ -13,7 +13,8 @@ import {
   type Point,
 } from '../geometry.ts'
 import { cutMark } from '../layers/network.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
+import { ballotPath } from '../quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
 import { arcBetween, type Arc } from './layout.ts'
 import { getLogTable, type LogTable } from './table.ts'
@@ -132,29 +133,36 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame:
   }
 }
 
-/** Draws the candidate's last entry, which a vote request carries, as a small cell below the request's tag `glyph`. */
-export function carriedEntryMarks(
+/**
+ * Draws a vote request around the origin, as a ballot with the index and the term's color of the candidate's last entry.
+ * Returns null for any other message, and outside the Logs view.
+ */
+export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
-  glyph: Box,
-  { layout }: Frame,
-): readonly Mark[] {
-  if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return []
-  const size = layout.minFontSize + 0.5
-  const text = layout.logs.isNarrow ? String(index) : `${index} · t${logTerm}`
-  const box = boxAround(
-    { x: 0, y: glyph.height / 2 + 0.8 * size },
-    estimateTextWidth(text, size, 640) + 10,
-    1.6 * size,
-  )
-  return [
-    shapeMark(`message:${id}:entry`, boxPath(box, 4), {
-      fill: termFillColor(logTerm),
-      stroke: termLineColor(logTerm),
-    }),
-    textMark(`message:${id}:entry:text`, text, {
-      y: boxCenter(box).y + BASELINE_EMS * size,
-      size,
-      weight: 640,
-    }),
-  ]
+  { layout, t }: Frame,
+): { readonly marks: readonly Mark[]; readonly box: Box } | null {
+  if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
+  const size = layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5)
+  const text = `${index}?`
+  const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + 0.8 * size, 1.9 * size)
+  const isPreVote = type === 'MsgPreVote'
+  const item = {
+    kind: 'message',
+    text: `${t(isPreVote ? 'askPreVote' : 'askVote')} ${t('logEndsAt', { index })}`,
+    box,
+  } as const
+  const paint = {
+    fill: termFillColor(logTerm),
+    stroke: 'i1',
+    width: 1.5,
+    dash: isPreVote ? [4, 3] : [],
+    item,
+  } as const
+  return {
+    box,
+    marks: [
+      shapeMark(`message:${id}`, ballotPath(box, 7), paint),
+      textMark(`message:${id}:text`, text, { y: BASELINE_EMS * size, size, weight: 640 }),
+    ],
+  }
 }

@@ -82,10 +82,10 @@ export const bracketLayer: Layer = (frame) => {
     table,
     frame,
   )
-  const covered = frame.motion.callout?.presence ?? 0
+  const uncovered = clamp(1 - 3 * (frame.motion.callout?.presence ?? 0))
   return [
-    ...transformMarks(marks, { ...ORIGIN, opacity: openness ** 3 * (isNarrow ? 1 : 1 - covered) }),
-    ...transformMarks(labels, { ...ORIGIN, opacity: openness ** 3 * clamp(1 - 2 * covered) }),
+    ...transformMarks(marks, { ...ORIGIN, opacity: openness ** 3 * (isNarrow ? 1 : uncovered) }),
+    ...transformMarks(labels, { ...ORIGIN, opacity: openness ** 3 * uncovered }),
   ]
 }
 

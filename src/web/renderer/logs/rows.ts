@@ -287,11 +287,8 @@ function snapshotMarks({ name, firstIndex }: MemberView, table: LogTable, frame:
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
-  const arrived = progressIn(SNAPSHOT_FADE_IN, frame.motion.of(name).restoring ?? 1)
-  return transformMarks(marks, {
-    ...ORIGIN,
-    opacity: Math.max(MIN_OPACITY, arrived * table.layout.openness ** 3),
-  })
+  const faded = fadeText(marks, progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1))
+  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.layout.openness ** 3) })
 }
 
 /** Draws a bar after the last entry that a member knows to be committed. */
