@@ -19,6 +19,7 @@ import { comparisonLayer } from './logs/comparison.ts'
 import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
 import { progressLayer } from './logs/notation.ts'
 import { rowsLayer } from './logs/rows.ts'
+import { hideTextUnderMessages } from './logs/transfers.ts'
 import type { Mark } from './mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
@@ -120,7 +121,10 @@ export function buildStageDrawing(
   const callout = (isLogs ? decisionCardLayer : calloutLayer)(frame, marks)
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
-    marks: [...hideCoveredText(marks, callout), ...callout],
+    marks: [
+      ...hideCoveredText(isLogs && options.isStill ? hideTextUnderMessages(marks) : marks, callout),
+      ...callout,
+    ],
     layout,
     isBusy:
       callout.length > 0 ||

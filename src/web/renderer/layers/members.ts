@@ -106,6 +106,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
     ...flagMarks(member, hue, frame),
+    ...(frame.layout.logs === undefined || member.unstarted ? [] : downBadgeMarks(id, gone, disc)),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
   ]
 }
@@ -295,6 +296,19 @@ function crownMarks(
   return [
     shapeMark(`${id}:crown`, CROWN, { ...base, ...fall, opacity: 1 - progressIn(CROWN_FADE_OUT, progress) }),
   ]
+}
+
+/** Draws a cross on the rim of a member that is down. The Logs view needs it, since it also dims members that are up. */
+function downBadgeMarks(id: string, presence: number, { radius }: DiscMetrics): readonly Mark[] {
+  const marks = [
+    shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: 2 }),
+    shapeMark(`${id}:down:cross`, 'M-4-4L4 4M4-4L-4 4', { stroke: 'bg0', width: 2.2, round: true }),
+  ]
+  return transformMarks(marks, {
+    x: -0.72 * radius,
+    y: -0.72 * radius,
+    scale: presence * clamp(radius / 32, 0.6, 1.1),
+  })
 }
 
 function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }: DiscMetrics): Mark {

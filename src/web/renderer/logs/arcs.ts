@@ -60,7 +60,7 @@ export const arcsLayer: Layer = (frame) => {
       ]
     }),
   )
-  return transformMarks(marks, { ...ORIGIN, opacity: table.layout.openness ** 3 })
+  return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
 }
 
 /** Draws a partition as a line between its sides' rows, which fades in and out as they glide. */

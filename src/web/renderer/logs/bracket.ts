@@ -37,7 +37,7 @@ export const countedColumnLayer: Layer = (frame) => {
 export const bracketLayer: Layer = (frame) => {
   const table = getLogTable(frame)
   if (table === null) return []
-  const { isNarrow, rowPitch, openness } = table.layout
+  const { isNarrow, rowPitch } = table.layout
   const count = frame.motion.quorumChange === null ? findCount(frame) : null
   const voters = (count?.sets ?? clusterVoterSets(frame.world)).flatMap(({ names }) => names)
   const tickSize = Math.min(isNarrow ? 18 : 24, 0.7 * rowPitch)
@@ -84,8 +84,8 @@ export const bracketLayer: Layer = (frame) => {
   )
   const uncovered = clamp(1 - 3 * (frame.motion.callout?.presence ?? 0))
   return [
-    ...transformMarks(marks, { ...ORIGIN, opacity: openness ** 3 * (isNarrow ? 1 : uncovered) }),
-    ...transformMarks(labels, { ...ORIGIN, opacity: openness ** 3 * uncovered }),
+    ...transformMarks(marks, { ...ORIGIN, opacity: table.opacity * (isNarrow ? 1 : uncovered) }),
+    ...transformMarks(labels, { ...ORIGIN, opacity: table.opacity * uncovered }),
   ]
 }
 

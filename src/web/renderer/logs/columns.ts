@@ -33,7 +33,7 @@ export interface Span {
 const WEIGHT = { thin: 0.3, fold: 1, outerFold: 0.3 }
 /** Where logs are shown whole, columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
-const MIN_COLUMNS = 4
+const [MIN_COLUMNS, MIN_FOLD] = [4, 4]
 
 /**
  * Returns spans that cover every index from 1 to the end of the longest log or the last pin, in order and without gaps.
@@ -66,6 +66,10 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
   while (index >= 1 && choose(index, budget)) index--
   // Scrolled to the very start, the window fills up to the right.
   if (index < 1) for (index = newest + 1; index <= total && choose(index, budget);) index++
+  // A fold between two columns has to hide a few entries to be worth reading.
+  for (const { first, last, isFold } of spans.slice(1, -1))
+    if (isFold && last - first + 1 < MIN_FOLD)
+      for (index = first; index <= last; index++) choose(index, Math.min(most, usual + 2))
   // Logs that are too short to fill the width leave room to grow.
   const isWhole = spans.every(({ isFold }) => !isFold)
   const slots = Math.max(sumWidths(spans), isWhole ? usual / (unfoldedLength > 0 ? MAX_STRETCH : 1) : 0)

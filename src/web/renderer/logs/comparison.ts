@@ -34,7 +34,7 @@ export const comparisonLayer: Layer = (frame) => {
     compared === undefined
       ? snapshotGapMarks(table, frame)
       : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence }),
-    { ...ORIGIN, opacity: table.layout.openness ** 3 },
+    { ...ORIGIN, opacity: table.opacity },
   )
 }
 

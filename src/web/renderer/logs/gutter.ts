@@ -92,7 +92,7 @@ function summaryMarks(
 export const legendLayer: Layer = (frame) => {
   const table = getLogTable(frame)
   if (table === null || table.layout.gutter === null) return []
-  const { footer, isNarrow, notation, openness } = table.layout
+  const { footer, isNarrow, notation } = table.layout
   const { t, cards, world } = frame
   const size = frame.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
@@ -136,6 +136,6 @@ export const legendLayer: Layer = (frame) => {
   })
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: openness ** 3 * (isNarrow ? 1 - (frame.motion.callout?.presence ?? 0) : 1),
+    opacity: table.opacity * (isNarrow ? 1 - (frame.motion.callout?.presence ?? 0) : 1),
   })
 }

@@ -10,7 +10,7 @@ export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L
 export const progressLayer: Layer = (frame) => {
   const table = getLogTable(frame)
   if (table?.layout.notation !== true) return []
-  const { rowPitch, cellHeight, openness } = table.layout
+  const { rowPitch, cellHeight } = table.layout
   const leader = frame.world.members.find(({ name }) => name === frame.world.cluster.leader)
   const scale = Math.min(1.15, (rowPitch - cellHeight) / 16)
   const marks = (leader?.progress ?? []).flatMap(({ peer, match, next }) =>
@@ -34,6 +34,6 @@ export const progressLayer: Layer = (frame) => {
   )
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: openness ** 3 * (1 - 0.7 * (frame.motion.callout?.presence ?? 0)),
+    opacity: table.opacity * (1 - 0.7 * (frame.motion.callout?.presence ?? 0)),
   })
 }

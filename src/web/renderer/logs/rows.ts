@@ -5,7 +5,7 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import { isRemovedMember, type EntryView, type MemberView } from '../../../model/protocol/view/world.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import type { EntryTransition, Frame, Layer } from '../frame.ts'
-import { boxCenter, boxPath, inflateBox, lerp, ORIGIN, type Box } from '../geometry.ts'
+import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
@@ -165,12 +165,32 @@ function progressOf(transitions: readonly EntryTransition[], index: number): num
   return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
 }
 
+/**
+ * Returns the opacity of an entry that is being appended, and its vertical offset in pixels. The entries that replace
+ * truncated ones wait until those have fallen, and then come from the leader's row.
+ */
+function arrivalOf(
+  { name, lead }: MemberView,
+  index: number,
+  { motion, layout }: Frame,
+): { readonly y: number; readonly opacity: number } {
+  const { appends, truncation } = motion.of(name)
+  if (truncation === undefined || index < truncation.event.from)
+    return { y: 0, opacity: progressIn(CELL_FADE_IN, progressOf(appends, index)) }
+  const refilled = progressIn(TRUNCATION.refill, truncation.progress)
+  const [from, to] = [lead ?? name, name].map((one) => layout.positions.get(one)?.y)
+  return {
+    y: from === undefined || to === undefined ? 0 : (from - to) * (1 - easeCubicInOut(refilled)),
+    opacity: Math.min(1, 5 * refilled),
+  }
+}
+
 function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
-  const { name, commit, durable, lead, disk } = member
+  const { name, commit, durable, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
   if (term === 0 || box === null) return []
-  const { appends, commits, truncation } = frame.motion.of(name)
+  const { commits, truncation } = frame.motion.of(name)
   const entry = frame.entryAt(index, term, name)
   const isReplacement = truncation !== undefined && index >= truncation.event.from
   const cell = {
@@ -184,11 +204,7 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
     ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
     : undefined
   const { x, y } = boxCenter(box)
-  // The entries that replace truncated ones wait until those have fallen, and then come from the leader's row.
-  const refilled = isReplacement ? progressIn(TRUNCATION.refill, truncation.progress) : null
-  const fromY = refilled === null ? y : (frame.layout.positions.get(lead ?? '')?.y ?? y)
-  const arrived =
-    refilled === null ? progressIn(CELL_FADE_IN, progressOf(appends, index)) : Math.min(1, 5 * refilled)
+  const arrival = arrivalOf(member, index, frame)
   const id = `entry:${name}:${index}`
   const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
   const isSelected = frame.logs?.entry?.member === name && frame.logs.entry.index === index
@@ -199,8 +215,8 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
       // While the view changes, the cells unroll from the disc.
       x:
         x + ((frame.layout.positions.get(name)?.x ?? x) - table.layout.cells.x) * (1 - table.layout.openness),
-      y: lerp(fromY, y, easeCubicInOut(refilled ?? 1)),
-      opacity: Math.max(MIN_OPACITY, arrived * span.opacity),
+      y: y + arrival.y,
+      opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
     },
   )
 }
@@ -227,39 +243,25 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
   const size = frame.layout.minFontSize + 0.5
   const texts = count < 2 ? [] : [frame.t('entries', { n: count }), `+${count}`]
   const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 24)
-  const creases = [5, 10, box.width - 10, box.width - 5].filter(
-    (offset, i) => offset > 2 && offset < box.width - 2 && (i < 2 || box.width > 24),
-  )
+  const creases = [5, 10, ...(box.width > 24 ? [box.width - 10, box.width - 5] : [])]
+    .map(
+      (offset) =>
+        `M${formatCoord(box.x + Math.min(offset, box.width))} ${formatCoord(box.y - 1)}v${formatCoord(box.height + 2)}`,
+    )
+    .join('')
   const { x, y } = boxCenter(box)
   const item = { kind: 'fold', member: name, text: `${first}–${last}`, range: { first, last }, box } as const
   const marks = [
     ...pieces,
-    shapeMark(
-      id,
-      creases
-        .map((offset) => `M${(box.x + offset).toFixed(1)} ${(box.y - 1).toFixed(1)}v${box.height + 2}`)
-        .join('') || 'M0 0',
-      {
-        stroke: 'bg0',
-        width: 1.5,
-        item: span.isCurrent ? item : undefined,
-      },
-    ),
+    shapeMark(id, creases, { stroke: 'bg0', width: 1.5, item: span.isCurrent ? item : undefined }),
     ...(text === undefined
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
-  const arrived = progressIn(CELL_FADE_IN, progressOf(frame.motion.of(name).appends, first))
-  return transformMarks(marks, {
-    ...ORIGIN,
-    opacity: Math.max(
-      MIN_OPACITY,
-      arrived *
-        span.opacity *
-        table.layout.openness ** 3 *
-        (span.first === 1 && text === undefined ? OPACITY.history : 1),
-    ),
-  })
+  const arrival = arrivalOf(member, first, frame)
+  const emphasis = span.first === 1 && text === undefined ? OPACITY.history : 1
+  const opacity = arrival.opacity * span.opacity * emphasis * table.opacity
+  return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
 }
 
 /** Draws the entries that a member has dropped from its log as one gray block. */
@@ -288,13 +290,13 @@ function snapshotMarks({ name, firstIndex }: MemberView, table: LogTable, frame:
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
   const faded = fadeText(marks, progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1))
-  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.layout.openness ** 3) })
+  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.opacity) })
 }
 
 /** Draws a bar after the last entry that a member knows to be committed. */
 function commitBarMarks(
   { name, commit }: MemberView,
-  { edge, layout, boxOf }: LogTable,
+  { edge, layout, boxOf, opacity }: LogTable,
   frame: Frame,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
@@ -323,7 +325,7 @@ function commitBarMarks(
       stroke: 'i1',
       width: 3,
       round: true,
-      opacity: layout.openness ** 3,
+      opacity,
     }),
   ]
 }

@@ -23,6 +23,8 @@ export interface LogTable {
   readonly boxOf: (member: Name, first: number, last?: number) => Box | null
   /** The x at which the last column ends. */
   readonly right: number
+  /** The opacity of everything but the cells, which appears last as the rows unroll. */
+  readonly opacity: number
   /** The font size of a cell's label, in pixels. */
   readonly fontSize: number
 }
@@ -42,7 +44,7 @@ export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
 }
 
 /** The preferred and minimum widths of a column, in multiples of the minimum font size. */
-const PITCH = { labeled: 8, notation: 5.4, narrow: 4.4, min: 1.9 }
+const PITCH = { labeled: 8, notation: 5.4, narrow: 4, narrowNotation: 3, min: 1.9 }
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -94,6 +96,7 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     edge,
     boxOf,
     right: edge(Infinity),
+    opacity: openness ** 3,
     fontSize: Math.max(minFontSize + 0.5, Math.min(0.27 * cellHeight, cells.width / 44)),
   }
 }
@@ -105,9 +108,15 @@ function blendWindows(
   rows: readonly LogRow[],
 ): readonly { readonly spans: readonly Span[]; readonly weight: number }[] {
   const request = describeColumns(frame, layout, rows)
+  // A row that appears or leaves affects the window only as far as it is there.
+  const longest = Math.max(0, ...rows.map(({ member }) => member.last.index))
+  const moving = rows.flatMap(({ member, presence }) =>
+    presence < 1 ? { member: member.name, lastBefore: longest, progress: presence } : [],
+  )
+  const changes = [...frame.motion.logChanges.slice(-MAX_GLIDES), ...(layout.openness < 1 ? [] : moving)]
   const steps: { readonly request: ColumnsRequest; readonly share: number }[] = []
   let earlier = request
-  for (const { member, lastBefore, progress } of frame.motion.logChanges.slice(-MAX_GLIDES).toReversed()) {
+  for (const { member, lastBefore, progress } of changes.toReversed()) {
     steps.unshift({ request: earlier, share: easeCubicInOut(progress) })
     const undo = (log: LogShape, i: number): LogShape =>
       rows[i]?.member.name === member ? { ...log, last: { ...log.last, index: lastBefore } } : log
@@ -143,7 +152,9 @@ function describeColumns(
       holders.every((log) => isHousekeepingEntry(entryAt(index, termAtIndex(log, index), log.name)))
     )
   }
-  const pitch = isNarrow ? PITCH.narrow : notation ? PITCH.notation : PITCH.labeled
+  const pitch = isNarrow
+    ? PITCH[notation ? 'narrowNotation' : 'narrow']
+    : PITCH[notation ? 'notation' : 'labeled']
   // nextIndex may point just past the longest log.
   const next = notation ? [Math.max(0, ...logs.map(({ last }) => last.index)) + 1] : []
   return {

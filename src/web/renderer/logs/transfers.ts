@@ -7,9 +7,28 @@ import { flightEnd, type Flight, type MemberView } from '../../../model/protocol
 import { progressIn, type Interval } from '../animation.ts'
 import { DROP_MS, LANDING_MS } from '../effects.ts'
 import type { Frame } from '../frame.ts'
-import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN, type Box } from '../geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  formatCoord,
+  lerp,
+  ORIGIN,
+  overlapArea,
+  type Box,
+} from '../geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../log-tail.ts'
-import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
+import {
+  listDrawnItems,
+  shapeMark,
+  termFillColor,
+  textBox,
+  textMark,
+  transformMarks,
+  type Mark,
+  type TextMark,
+} from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../text-width.ts'
 import { CELL_RADIUS, shortenWrite } from './cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
@@ -119,6 +138,21 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
   ]
 }
 
+/** Removes the text that messages cover in a still picture, so that no letters peek out from under them. */
+export function hideTextUnderMessages(marks: readonly Mark[]): readonly Mark[] {
+  const covers = marks.flatMap((mark) =>
+    mark.kind === 'shape' && (mark.item?.kind === 'token' || mark.item?.kind === 'message')
+      ? listDrawnItems([mark])
+      : [],
+  )
+  const isCovered = (text: TextMark): boolean =>
+    covers.some(
+      ({ id, box }) =>
+        !text.id.startsWith(`${id}:`) && box.height > 16 && overlapArea(textBox(text), box) > 0,
+    )
+  return marks.filter((mark) => mark.kind !== 'text' || !isCovered(mark))
+}
+
 /** Returns the y at which a message ends: its receiver's row, or short of it if it is dropped. */
 function findStop(
   { dropped, sent, arrivesAt }: Flight,
@@ -226,7 +260,7 @@ function appendCargo(
       ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
     )
   }
-  const box = pill(first, last)
+  const box = pill(isProbe ? flight.index : first, last)
   const text =
     flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), frame)[0] ?? '')
   marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
