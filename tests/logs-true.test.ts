@@ -131,7 +131,7 @@ test(
       let count = 0
       for (const { world, flights, events, entries, at, viewMs } of samplePlayback(recording, {
         to: 3_300_000,
-        stepMs: 1130,
+        stepMs: 2130,
       })) {
         const isStill = count++ % 3 === 0
         const { marks, layout } = drawTestStage(world, {

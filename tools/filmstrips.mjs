@@ -1,6 +1,6 @@
 /**
  * Shoots filmstrips of eight frames from the built site, for judging motion:
- * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--out DIR] [NAME…]`.
+ * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--captions off] [--out DIR] [NAME…]`.
  */
 import { chromium } from '@playwright/test'
 import { mkdirSync } from 'node:fs'
@@ -13,7 +13,8 @@ import { serveStaticFiles } from './serve.mjs'
 /**
  * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM` or `seek TIME`, and starts once a drawn mark's `kind text`
  * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
- * `<followers>` stand for the members that had those roles at first.
+ * `<followers>` stand for the members that had those roles at first. `<others>` are all but `<follower>`, `<spare>` is another
+ * follower, and `<endpoint>` is `<follower>`'s client URL.
  */
 const STRIPS = {
   heartbeat: {
@@ -158,7 +159,79 @@ for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
     ms: Array(7).fill(ms / 7),
   }
 
-const defaults = { size: '1440x900', theme: 'light', members: '5', out: 'test-results/filmstrips' }
+/** Steps that give the Logs view some entries from two terms. Afterward, `<follower>` leads and `<leader>` follows. */
+const TWO_TERMS = [
+  'traffic off',
+  'etcdctl put size S',
+  'etcdctl put pet cat',
+  'transfer <follower>',
+  'wait 300ms',
+  'etcdctl put city oslo',
+  'etcdctl put size M',
+  'wait 300ms',
+]
+/** Steps that leave `<follower>` cut off, with `count` entries that no one else has, while the others elect a new leader. */
+const strand = (count) => [
+  'partition <follower> | <others>',
+  ...Array.from({ length: count }, (_, i) => `etcdctl --endpoints=<endpoint> put milk ${i + 1} &`),
+  'wait 6s',
+]
+
+/**
+ * The Logs view's strips: the steps, the mark to start at, and the intervals.
+ *
+ * @type {Record<string, [string[], string, number[]]>}
+ */
+const LOGS_STRIPS = {
+  commit: [['press Write a key'], 'token', [900, 700, 700, 900, 900, 1900, 700]],
+  vote: [['press A rejected vote'], 'message pre-vote', [350, 400, 900, 2300, 500, 900, 1800]],
+  'older-term': [
+    [...strand(3), 'crash leader', 'wait 300ms', 'long-timers', 'wait 800ms', 'heal', 'campaign <follower>'],
+    'message pre-vote',
+    [350, 400, 900, 2300, 500, 900, 1800],
+  ],
+  truncation: [
+    [...strand(2), 'etcdctl put pet owl', 'transfer <spare>', 'wait 300ms', 'heal'],
+    'callout .*append rejected',
+    [2500, 2200, 2000, 1500, 1100, 700, 1400],
+  ],
+  'catch-up': [
+    ['crash <leader>', ...puts(3), 'wait 200ms', 'restart <leader>'],
+    'member <leader> (?!down)',
+    Array(7).fill(1300),
+  ],
+  snapshot: [
+    ['crash <leader>', ...puts(30), 'wait 200ms', 'restart <leader>'],
+    'message snapshot',
+    [500, 900, 900, 900, 500, 500, 1500],
+  ],
+  'add-member': [['press Add member'], 'member .*(not started|new)', [350, ...Array(6).fill(2200)]],
+  'remove-member': [
+    ['wait 5s', 'etcdctl member remove $<leader> &'],
+    'quorum .*→',
+    [300, 400, ...Array(5).fill(1100)],
+  ],
+  crash: [
+    ['slow-disk <leader> 900ms', ...puts(2), 'wait 200ms', 'crash <leader>'],
+    'member <leader> down',
+    [100, 100, 100, 100, 100, 300, 600],
+  ],
+  partition: [
+    ['partition <follower> | <others>', 'press Write a key'],
+    'token',
+    [900, 500, 400, 400, 400, 600, 900],
+  ],
+}
+for (const [name, [steps, from, ms]] of Object.entries(LOGS_STRIPS))
+  STRIPS[`logs-${name}`] = { view: 'logs', steps: [...TWO_TERMS, ...steps], from, ms, maxMembers: 8 }
+
+const defaults = {
+  size: '1440x900',
+  theme: 'light',
+  members: '5',
+  captions: 'on',
+  out: 'test-results/filmstrips',
+}
 const { values, positionals } = parseArgs({
   options: Object.fromEntries(
     Object.entries(defaults).map(([key, value]) => [key, { type: 'string', default: value }]),
@@ -177,23 +250,34 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
+async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   const params = new URLSearchParams(RUN)
   params.set('members', String(Math.min(Number(values.members), maxMembers)))
   params.set('theme', values.theme)
+  params.set('view', view)
   await page.goto(`${site.url}#${params.toString()}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
   if (!state) throw new Error('The page has no scripting API.')
   const { leader, members } = state
   const followers = members.map(({ name }) => name).filter((name) => name !== leader)
-  const roles = { leader, follower: followers.at(-1), followers: followers.join(' ') }
+  const others = [leader, ...followers.slice(0, -1)].join(' ')
+  const endpoint = `127.0.0.1:${members.findIndex(({ name }) => name === followers.at(-1)) + 1}2379`
+  const roles = {
+    leader,
+    follower: followers.at(-1),
+    followers: followers.join(' '),
+    others,
+    endpoint,
+    spare: followers[0],
+  }
+  const fillIn = (text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])
   if (inside !== undefined) {
     await page.getByRole('button', { name: new RegExp(`^${roles[inside]}, `) }).click()
     await page.getByRole('toolbar').getByRole('button', { name: 'Look inside' }).click()
   }
-  for (const step of steps.map((text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])))
+  for (const step of steps.map(fillIn))
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()
     else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
@@ -209,18 +293,20 @@ async function shoot({ steps, from, ms, inside, maxMembers = 9 }) {
       if (isThere) setTimeout(() => window.etcdscope?.pause(), isInside ? 150 : 0)
       return isThere
     },
-    [from, inside],
+    [fillIn(from), inside],
     { timeout: 60_000 },
   )
   await page.waitForTimeout(200)
-  const frames = [await page.screenshot()]
+  const clip =
+    values.captions === 'off' ? ((await page.getByTestId('stage').boundingBox()) ?? undefined) : undefined
+  const frames = [await page.screenshot({ clip })]
   for (const interval of ms) {
     await page.evaluate(async (wait) => {
       window.etcdscope?.play()
       await new Promise((resolve) => setTimeout(resolve, wait))
       window.etcdscope?.pause()
     }, interval)
-    frames.push(await page.screenshot())
+    frames.push(await page.screenshot({ clip }))
   }
   await page.close()
   return frames

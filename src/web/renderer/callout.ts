@@ -1,5 +1,6 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
+import type { Interval } from './animation.ts'
 import { boxPath, type Box } from './geometry.ts'
 import { shapeMark, textMark, type Mark } from './mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
@@ -61,6 +62,9 @@ export type CalloutBlock =
       readonly value: string
       readonly decides: boolean
     }
+
+/** The part of a callout's opening in which its contents fade in. The text that it covers has faded out by then. */
+export const CONTENTS_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** Sizes in pixels at scale 1. */
 const [WIDTH, PAD, FONT, ROW_HEIGHT] = [296, 16, 14, 23]

@@ -8,7 +8,7 @@ import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import { annotationLayer } from './layers/annotation.ts'
 import { clientsLayer, layoutClientCards } from './layers/clients.ts'
 import { membersLayer } from './layers/members.ts'
-import { messagesLayer, routesLayer } from './layers/messages.ts'
+import { messagesLayer, routesLayer, transfersLayer } from './layers/messages.ts'
 import { linksLayer, partitionLayer } from './layers/network.ts'
 import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './layers/overlays.ts'
 import { talliesLayer } from './layers/tallies.ts'
@@ -54,6 +54,7 @@ const LOGS_LAYERS: readonly Layer[] = [
   membersLayer,
   comparisonLayer,
   notesLayer,
+  transfersLayer,
   messagesLayer,
   selectionLayer,
 ]

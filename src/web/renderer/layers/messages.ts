@@ -99,6 +99,20 @@ export const messagesLayer: Layer = (frame, below) => {
   })
 }
 
+/** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
+export const transfersLayer: Layer = (frame) => {
+  const { callout } = frame.motion
+  const taken: Box[] = []
+  return visibleFlights(frame).flatMap((flight) => {
+    const marks = transferMarks(flight, frame) ?? []
+    const box = listDrawnItems(marks).at(-1)?.box
+    if (box === undefined || (frame.isStill && taken.some((other) => overlapArea(box, other) > 0))) return []
+    taken.push(box)
+    const isBystander = callout !== null && flight.to !== callout.member
+    return transformMarks(marks, { x: 0, y: 0, opacity: isBystander ? 1 - callout.presence : 1 })
+  })
+}
+
 /** Shifts along a track, as shares of its length, and across it, in pixels, at which to try a still message. */
 const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
   [0, 0.1, -0.1, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5].map((along) => ({ along, across })),
@@ -110,21 +124,12 @@ const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
  */
 function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[] {
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
-  const transfers: Box[] = []
   const named = namedMessages(frame)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
   const messages = visibleMessages(frame).toSorted(
     (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
   )
   return messages.flatMap(({ flight, style }) => {
-    const transfer = transferMarks(flight, frame)
-    if (transfer !== null) {
-      const box = listDrawnItems(transfer).at(-1)?.box
-      if (box === undefined || transfers.some((other) => overlapArea(box, other) > 0)) return []
-      transfers.push(box)
-      taken.push(box)
-      return transfer
-    }
     if (style.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, style, frame)
     for (const variant of [style, withoutText(style)]) {
       const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, variant, frame)
@@ -159,8 +164,8 @@ function namedMessages({ selection, highlights }: Frame): readonly number[] {
   )
 }
 
-/** Returns the messages to draw, with the dots first. A story's step leaves out those that its caption cannot be about. */
-function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+/** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
+function visibleFlights(frame: Frame): readonly Flight[] {
   const { flights, highlights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
@@ -176,11 +181,14 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
       isFlightRelevantToCaption(flight, at, world.members, entryAt)
     )
   }
-  return flights
-    .filter(isShown)
-    .slice(-MAX_MESSAGES)
+  return flights.filter(isShown).slice(-MAX_MESSAGES)
+}
+
+/** Returns the visible messages that travel along links, with the dots first. */
+function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+  return visibleFlights(frame)
     .flatMap((flight) => {
-      const style = describeMessage(flight, frame)
+      const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
       return style === null ? [] : { flight, style }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
@@ -192,8 +200,6 @@ function paintRank({ shape }: MessageStyle): number {
 
 function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
-  const transfer = transferMarks(flight, frame)
-  if (transfer !== null) return transfer
   const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
   const track = findTrack(flight, style, box, frame)
   if (track === null) return []

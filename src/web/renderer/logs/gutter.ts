@@ -1,6 +1,7 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
-import { calloutMarks, summarizeCallout, type Callout } from '../callout.ts'
-import type { Frame, Layer } from '../frame.ts'
+import { progressIn } from '../animation.ts'
+import { calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../callout.ts'
+import type { Frame, Layer, Motion } from '../frame.ts'
 import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../geometry.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../text-width.ts'
@@ -8,10 +9,12 @@ import { LINE_HEIGHT } from './layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogTable, type LogTable } from './table.ts'
 
+type OpenCallout = NonNullable<Motion['callout']>
+
 /** The narrowest widths in pixels at which a card is laid out: with a comparison, and with quorum bars. */
-const MIN_CARD_WIDTH = { facts: 216, quorums: 296 }
-/** A card is scaled down to at most this before it is summarized in one line instead. */
-const MIN_CARD_SCALE = 0.83
+const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
+/** The width at which a card beside the rows has scale 1, and the limits of its scale. */
+const [USUAL_CARD_WIDTH, MIN_CARD_SCALE, MAX_CARD_SCALE] = [230, 0.89, 1.3]
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
 export const decisionCardLayer: Layer = (frame) => {
@@ -27,20 +30,14 @@ export const decisionCardLayer: Layer = (frame) => {
 }
 
 /** Returns null if the stage has no room for the card. */
-function cardMarks(
-  callout: Callout & { readonly key: string },
-  { layout }: LogTable,
-  frame: Frame,
-): readonly Mark[] | null {
+function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): readonly Mark[] | null {
   const { gutter, isNarrow } = layout
   if (gutter === null) return null
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
   const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
-  const scale = clamp(
-    gutter.width / (isNarrow ? gutter.width : Math.max(least, 240)),
-    hasQuorums ? 0.89 : MIN_CARD_SCALE + 0.04,
-    1.3,
-  )
+  const scale = isNarrow
+    ? 1
+    : clamp(gutter.width / Math.max(least, USUAL_CARD_WIDTH), MIN_CARD_SCALE, MAX_CARD_SCALE)
   const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
   const [width, height] = [natural.width * scale, natural.height * scale]
   const bottom = isNarrow ? frame.size.height - 2 : gutter.y + gutter.height
@@ -57,15 +54,16 @@ function cardMarks(
       stroke: 'l2',
       item: { kind: 'callout', member: callout.member, text, box },
     }),
-    ...transformMarks(marks, { x: box.x, y: box.y, scale }),
+    ...transformMarks(marks, {
+      x: box.x,
+      y: box.y,
+      scale,
+      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
+    }),
   ]
 }
 
-function summaryMarks(
-  callout: Callout & { readonly key: string },
-  { layout: { footer } }: LogTable,
-  frame: Frame,
-): readonly Mark[] {
+function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, frame: Frame): readonly Mark[] {
   const box = { ...footer, height: LINE_HEIGHT - 2 }
   const text = summarizeCallout(callout)
   const size = clamp(
@@ -84,6 +82,7 @@ function summaryMarks(
       size,
       weight: 640,
       fill: 'bg0',
+      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
     }),
   ]
 }

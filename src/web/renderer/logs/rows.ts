@@ -241,7 +241,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
   })
   const count = last - first + 1
   const size = frame.layout.minFontSize + 0.5
-  const texts = count < 2 ? [] : [frame.t('entries', { n: count }), `+${count}`]
+  const texts = count < 2 || span.first === 1 ? [] : [frame.t('entries', { n: count }), `+${count}`]
   const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 24)
   const creases = [5, 10, ...(box.width > 24 ? [box.width - 10, box.width - 5] : [])]
     .map(
@@ -259,7 +259,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
   const arrival = arrivalOf(member, first, frame)
-  const emphasis = span.first === 1 && text === undefined ? OPACITY.history : 1
+  const emphasis = span.first === 1 ? OPACITY.history : 1
   const opacity = arrival.opacity * span.opacity * emphasis * table.opacity
   return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
 }
