@@ -60,7 +60,7 @@ describe('an added member', () => {
     const n4 = sim.member('n4')
     expect([n4.unstarted, n4.status, n4.membershipStatus]).toEqual([true, 'down', 'voter'])
     expect(traceEventsOfKind(sim, 'configured')).toMatchObject([
-      { change: 'added', subject: 'n4', voters: 4, learners: 0 },
+      { change: 'added', subject: 'n4', voters: 4, learners: 0, before: { voters: 3, quorum: 2 } },
     ])
     expect(sendRequestAndWait(sim, 'n1', { verb: 'member-list' }).text).toContain(
       `${idOf(sim, 'n4')}, unstarted, , http://127.0.0.1:42380, , false`,
@@ -489,6 +489,7 @@ it('adding and removing members violates no invariant, and a clone runs identica
   expect(runWithCheckers(sim, 30_000_000, changes)).toEqual([])
   runWithCheckers(copy, 30_000_000, changes)
   expect(traceEventsOfKind(sim, 'configured').map(({ voters }) => voters)).toEqual([4, 3, 2])
+  expect(traceEventsOfKind(sim, 'configured').map(({ before }) => before?.voters)).toEqual([3, 4, 3])
   expect(leaderOf(sim).server?.node.status().voters).toEqual(
     [sim.member('n3').id, sim.member('n4').id].sort(),
   )

@@ -80,21 +80,23 @@ export function logTailMarks(
   frame: FrameContext,
 ): readonly Mark[] {
   const rows = rowsOf(member, motion, disc, frame)
-  const settled = placeSettledRows(rows, disc)
   // Entries that replace truncated ones take their slots, so nothing scrolls.
-  const isScrolling = motion.truncation === undefined && rows.some(({ arrived }) => arrived < 1)
-  const current = isScrolling
-    ? placeRows(
-        rows.map(({ entry, arrived }) => ({
-          isThin: isHousekeepingEntry(entry),
-          growth: easeCubicOut(arrived),
-        })),
-        disc,
-      )
-    : settled
+  const placeWithRoomUpTo = (last: number): readonly PlacedRow[] =>
+    placeRows(
+      rows.map(({ entry, arrived }, i) => ({
+        isThin: isHousekeepingEntry(entry),
+        growth: i <= last || motion.truncation !== undefined ? 1 : easeCubicOut(arrived),
+      })),
+      disc,
+    )
+  const current = placeWithRoomUpTo(-1)
   const marks = rows.flatMap((row, i) => {
     // A new row waits under its token, and the oldest shrinks away as it leaves.
-    const { box, kept } = (row.arrived < 1 ? settled : current)[i] ?? { box: disc.log, kept: 0 }
+    const placed =
+      row.arrived < 1
+        ? placeWithRoomUpTo(rows.findLastIndex(({ arrived }) => arrived >= row.arrived))
+        : current
+    const { box, kept } = placed[i] ?? { box: disc.log, kept: 0 }
     const opacity = progressIn(ROW_FADE_IN, row.arrived) * (1.6 * kept - 0.6)
     if (opacity <= 0) return []
     const pose = { ...boxCenter(box), opacity, scale: 0.7 + 0.3 * kept }

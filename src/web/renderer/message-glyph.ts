@@ -3,6 +3,7 @@ import type { Frame } from './frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from './log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from './mark.ts'
+import { ackMarks, ballotMarks, ballotPath, type BallotKind } from './quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from './text-width.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 
@@ -168,6 +169,14 @@ function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, lay
   return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }
 
+/** The messages of an election, which are drawn as ballots. */
+const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
+  MsgPreVote: 'pre-vote',
+  MsgPreVoteResp: 'pre-vote',
+  MsgVote: 'vote',
+  MsgVoteResp: 'vote',
+}
+
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
 const CROSS = 'M-4-4L4 4M4-4L-4 4'
 /** A database cylinder, 14 units wide. */
@@ -200,7 +209,25 @@ export function messageGlyph(
   if (style.shape === 'token' && style.isHousekeeping === true) {
     const box = boxAround(ORIGIN, 1.5 * size, 0.4 * size)
     const item = { kind: 'token', text: style.text, box } as const
-    return { box, marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item })] }
+    return {
+      box,
+      marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item }), ...delayMarks(id, flight, box)],
+    }
+  }
+  const ballot = BALLOT_KINDS[flight.type]
+  if (
+    style.shape === 'answer' &&
+    (ballot !== undefined || (flight.type === 'MsgAppResp' && !flight.reject))
+  ) {
+    // It already has the shape of the cell that it will fill.
+    const side = (ballot === undefined ? 1.5 : 1.9) * size
+    const box = boxAround(ORIGIN, side, side)
+    const item = { kind: 'message', text: ballot === undefined ? t('ack', flight) : style.text, box } as const
+    const marks =
+      ballot === undefined
+        ? ackMarks(id, true, ORIGIN, side)
+        : ballotMarks(id, ballot, flight.reject ? 'rejected' : 'granted', ORIGIN, side)
+    return { box, marks: [shapeMark(id, '', { item }), ...marks, ...delayMarks(id, flight, box)] }
   }
   const mono = style.shape === 'token'
   const label = shortLabel(flight, style, frame) ?? style.text
@@ -221,19 +248,18 @@ export function messageGlyph(
   const paint = isSolid
     ? ({ fill: mono && style.isInternal ? 'i3' : 'i1' } as const)
     : ({
-        fill: isColored ? termFillColor(flight.term) : 'bg2',
+        fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
         stroke: isColored ? hue : 'i1',
-        width: 1.3,
+        width: ballot === undefined ? 1.3 : 1.7,
+        dash: ballot === 'pre-vote' ? [4, 3] : [],
       } as const)
   const textColor = isSolid ? 'bg0' : 'i1'
-  const item = {
-    kind: mono ? 'token' : 'message',
-    text: style.text === '' && flight.type === 'MsgAppResp' ? t('ack', flight) : style.text,
-    box,
-  } as const
-  const marks: Mark[] = [
-    shapeMark(id, boxPath(box, style.shape === 'answer' ? height : 4), { ...paint, item }),
-  ]
+  const item = { kind: mono ? 'token' : 'message', text: style.text, box } as const
+  const outline =
+    ballot === undefined
+      ? boxPath(box, style.shape === 'answer' ? height : 4)
+      : ballotPath(box, Math.round(0.6 * size))
+  const marks: Mark[] = [shapeMark(id, outline, { ...paint, item })]
   if (icon !== null) {
     const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
     marks.push(
@@ -246,16 +272,11 @@ export function messageGlyph(
       textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: textColor }),
     )
   if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
-  if (flight.delayed) {
-    const corner = { x: box.x + box.width, y: box.y }
-    marks.push(
-      shapeMark(`${id}:delayed`, `${circlePath(7)}M0-4V0H3.5`, {
-        ...corner,
-        fill: 'bg0',
-        stroke: 'i1',
-        width: 1.5,
-      }),
-    )
-  }
-  return { marks, box }
+  return { marks: [...marks, ...delayMarks(id, flight, box)], box }
+}
+
+/** Draws a clock on the corner of a message that the user has delayed. */
+function delayMarks(id: string, { delayed }: Flight, { x, y, width }: Box): readonly Mark[] {
+  const paint = { x: x + width, y, fill: 'bg0', stroke: 'i1', width: 1.5 } as const
+  return delayed ? [shapeMark(`${id}:delayed`, `${circlePath(7)}M0-4V0H3.5`, paint)] : []
 }

@@ -1,4 +1,4 @@
-import { boxAround, circlePath, formatCoord, ORIGIN, type Box, type Point } from './geometry.ts'
+import { arcPath, boxAround, circlePath, formatCoord, ORIGIN, type Box, type Point } from './geometry.ts'
 import { shapeMark, transformMarks, type Mark } from './mark.ts'
 
 /** One cell per voter, filled from the left, with a line after the cell that completes a quorum. */
@@ -25,7 +25,8 @@ const DISC = circlePath(UNITS / 2 - 0.4)
 const BALLOT = ballotPath(boxAround(ORIGIN, 14, 18), 5)
 const CHECK = 'M-3.6 0.4l2.6 3 4.6-6'
 const CROSS = 'M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2'
-const LOG_ROWS = 'M-3.6-3H3.6M-3.6 0H3.6M-3.6 3H3.6'
+const TIMER = arcPath(UNITS / 2 - 0.9, 0, 270)
+const LOG_ROWS = 'M-3.6-1.8H3.6M-3.6 1.8H3.6'
 const PLUS = 'M-3.6 0H3.6M0-3.6V3.6'
 const DASH = [2.4, 2.37]
 
@@ -39,10 +40,10 @@ export function ballotPath({ x, y, width, height }: Box, fold: number): string {
 export function ackMarks(id: string, isAcked: boolean, center: Point, side: number): readonly Mark[] {
   const marks = isAcked
     ? [
-        shapeMark(id, DISC, { fill: 'i1', stroke: 'i1' }),
+        shapeMark(`${id}:face`, DISC, { fill: 'i1', stroke: 'i1' }),
         shapeMark(`${id}:icon`, CHECK, { stroke: 'bg0', width: 2, round: true }),
       ]
-    : [shapeMark(id, DISC, { fill: 'bg0', stroke: 'i3', width: 1.2, dash: DASH })]
+    : [shapeMark(`${id}:face`, DISC, { fill: 'bg0', stroke: 'i3', width: 1.2, dash: DASH })]
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
@@ -59,7 +60,7 @@ export function ballotMarks(
 ): readonly Mark[] {
   const isFilled = kind === 'vote' && state === 'granted'
   const marks = [
-    shapeMark(id, BALLOT, {
+    shapeMark(`${id}:face`, BALLOT, {
       fill: isFilled ? 'i1' : 'bg0',
       stroke: state === 'pending' ? 'l3' : 'i1',
       width: 1.2,
@@ -78,7 +79,7 @@ export function ballotMarks(
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
-/** Draws a small member, `side` pixels wide: a disc with the rows of its log, dashed and faint unless it is up. */
+/** Draws a small member, `side` pixels wide: a disc with a timer and the rows of its log, or dashed and faint unless it is up. */
 export function smallMemberMarks(
   id: string,
   state: 'up' | 'down' | 'ghost',
@@ -90,12 +91,13 @@ export function smallMemberMarks(
     shapeMark(
       id,
       DISC,
-      isUp ? { fill: 'bg1', stroke: 'i1', width: 1.6 } : { fill: 'bg0', stroke: 'i3', dash: DASH },
+      isUp ? { fill: 'bg1', stroke: 'i2', width: 0.7 } : { fill: 'bg0', stroke: 'i3', dash: DASH },
     ),
     shapeMark(`${id}:icon`, state === 'ghost' ? PLUS : LOG_ROWS, {
-      stroke: state === 'down' ? 'l2' : 'i1',
-      width: 1.7,
+      stroke: ({ up: 'i3', down: 'l2', ghost: 'i1' } as const)[state],
+      width: state === 'ghost' ? 1.4 : 2.1,
     }),
+    ...(isUp ? [shapeMark(`${id}:timer`, TIMER, { stroke: 'i2', width: 1.6 })] : []),
   ]
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }

@@ -14,7 +14,7 @@ export function findQuorumChange({
   viewMs,
   isStill,
 }: FrameContext): QuorumChange | null {
-  const event = events.findLast(({ kind }) => kind === 'configured' || kind === 'joint')
+  const event = events.findLast(({ kind }) => kind === 'configured')
   if (event?.kind !== 'configured' || event.before === undefined || world.cluster.joint !== null) return null
   const progress = (viewMs(at) - viewMs(event.at)) / QUORUM_CHANGE_MS
   if (progress >= 1) return null

@@ -5,7 +5,8 @@ import {
   type NetworkLinksView,
   type World,
 } from '../../model/protocol/view/world.ts'
-import { lerp, lerpPoint } from './geometry.ts'
+import { boxCenter, lerp, lerpPoint, type Point } from './geometry.ts'
+import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageOptions } from './input.ts'
 import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from './memo-cache.ts'
@@ -77,20 +78,38 @@ export interface GlidingLayout extends StageLayout {
   readonly presence?: ReadonlyMap<Name, number>
 }
 
-/** Interpolates between two layouts. `share` runs from 0 to 1. */
+/** The radius in pixels of the Add member button's circle, and how far it is above the center of its reserved box. */
+const ADD_SEAT = { radius: 34, lift: 12 }
+
+/** Returns the center of the Add member seat, which is the reserved box in the bottom right corner, if there is one. */
+function findAddSeat({ reserved, size }: StageLayout): Point | undefined {
+  const box = reserved.find(({ x, y }) => x > size.width / 2 && y > size.height / 2)
+  return box && { x: boxCenter(box).x, y: boxCenter(box).y - ADD_SEAT.lift }
+}
+
+/** Interpolates between two layouts. A new member grows out of the Add member seat. `share` runs from 0 to 1. */
 export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: number): GlidingLayout {
   if (share >= 1 || from === to) return to
   const presenceIn = ({ positions, presence }: GlidingLayout, name: Name): number =>
     presence?.get(name) ?? Number(positions.has(name))
   const all = [...new Map([...from.positions, ...to.positions])]
+  const seat = findAddSeat(to)
+  // It fills the seat at once, and stays that small while it passes the others.
+  const seated = Math.min(1, ADD_SEAT.radius / (DISC_RADIUS * to.k))
+  const grown = seat === undefined ? share : lerp(seated * Math.min(1, 40 * share), 1, share ** 6)
   return {
     ...to,
     k: lerp(from.k, to.k, share),
     cutaways: blendCutaways(from, to, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
     positions: new Map(
-      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
+      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? seat ?? end, end, share)]),
     ),
-    presence: new Map(all.map(([name]) => [name, lerp(presenceIn(from, name), presenceIn(to, name), share)])),
+    presence: new Map(
+      all.map(([name]) => [
+        name,
+        lerp(presenceIn(from, name), presenceIn(to, name), from.positions.has(name) ? share : grown),
+      ]),
+    ),
   }
 }

@@ -51,6 +51,21 @@ describe('a member', () => {
     expect(marks.filter(({ id }) => id.endsWith(':hatch')).map(({ id }) => id)).toEqual(['entry:n1:19:hatch'])
   })
 
+  test('draws housekeeping entries thin and without text, so that they push no write out', () => {
+    const kinds = { 15: 'no-op', 17: 'attributes', 18: 'version' } as const
+    const { marks } = drawTestStage(createHealthyTestWorld(5), {
+      entryAt: (index, term) => ({ ...entryAt(index, term)!, kind: kinds[index as 15] ?? 'put' }),
+    })
+    const rows = listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === 'n1')
+    expect(rows.map(({ entry }) => entry?.index)).toEqual([15, 16, 17, 18, 19])
+    expect(rows.map(({ box }) => box.height < 6)).toEqual([false, false, true, true, false])
+    expect(rows.flatMap((a, i) => rows.slice(i + 1).filter((b) => overlapArea(a.box, b.box) > 0))).toEqual([])
+    const texts = marks.flatMap((mark) =>
+      mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
+    )
+    expect(texts).toEqual(['15', 'new leader', '16', 'k=16', '19', 'k=19'])
+  })
+
   test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {
     const items = draw(worldWith({ n1: { status: 'down', timer: null }, n3: { firstIndex: 19 } }))
     const textsOf = (name: string) => items.filter(({ member }) => member === name).map(({ text }) => text)
@@ -159,6 +174,40 @@ describe('an election', () => {
     expect(labelsOf(world, { events, at: after(2000) })).not.toContain('n1 lost: no majority')
   })
 
+  test('draws a pre-vote dashed and a vote solid: the outline, the tally, the request and the response', () => {
+    const dashes = (pre: boolean) => {
+      const ballots = {
+        pre,
+        term: 5,
+        voters: ['n1', 'n2', 'n3', 'n4', 'n5'],
+        outgoing: [],
+        quorum: 3,
+        votes: [],
+      }
+      const times = { sent: { at: FIXTURE_TIME - 5000, seq: 0 }, arrivesAt: FIXTURE_TIME + 5000 }
+      const { marks } = drawTestStage(
+        worldWith({ n1: { role: pre ? 'pre-candidate' : 'candidate', ballots } }),
+        {
+          flights: [
+            createTestFlight(1, { ...times, type: pre ? 'MsgPreVote' : 'MsgVote', from: 'n1', to: 'n3' }),
+            createTestFlight(2, {
+              ...times,
+              type: pre ? 'MsgPreVoteResp' : 'MsgVoteResp',
+              from: 'n4',
+              to: 'n1',
+            }),
+          ],
+        },
+      )
+      return ['member:n1:face', 'quorum:n1:0:0:face', 'message:1', 'message:2:face'].map((id) => {
+        const mark = marks.find((one) => one.id === id)
+        return mark?.kind === 'shape' ? mark.dash.length > 0 : null
+      })
+    }
+    expect(dashes(true)).toEqual([true, true, true, true])
+    expect(dashes(false)).toEqual([false, false, false, false])
+  })
+
   test('labels a log that lacks two or more committed entries', () => {
     const behind = (index: number) =>
       labelsOf(worldWith({ n1: { last: { index, term: 3 }, commit: index, durable: index } })).filter(
@@ -194,19 +243,19 @@ describe('a write', () => {
     expect(draw(world, { flights, at: after(400) }).some(({ kind }) => kind === 'token')).toBe(false)
   })
 
+  const peerProgress = (peer: string, match: number) =>
+    ({
+      peer,
+      state: 'StateReplicate',
+      match,
+      next: 20,
+      paused: false,
+      inflight: 0,
+      recentActive: true,
+    }) as const
+
   test('is counted at the leader by the acknowledgments it has received, not by the followers’ disks', () => {
-    const progress = ['n1', 'n3', 'n4', 'n5'].map(
-      (peer) =>
-        ({
-          peer,
-          state: 'StateReplicate',
-          match: peer === 'n4' ? 19 : 18,
-          next: 20,
-          paused: false,
-          inflight: 0,
-          recentActive: true,
-        }) as const,
-    )
+    const progress = ['n1', 'n3', 'n4', 'n5'].map((peer) => peerProgress(peer, peer === 'n4' ? 19 : 18))
     expect(find(draw(worldWith({ n2: { commit: 18, progress } })), 'quorum:n2').text).toBe(
       'entry 19: 2 of 5 acks',
     )
@@ -214,23 +263,62 @@ describe('a write', () => {
     expect(find(draw(worldWith({ n2: { commit: 19, progress } })), 'quorum:n2')).toBeUndefined()
   })
 
-  test('is shown whole on its client’s card, which covers no member', () => {
-    const what = { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' } as const
-    const request: ClientRequestView = {
-      request: 1,
-      what,
-      to: 'n2',
-      byUser: true,
-      sentAt: FIXTURE_TIME,
-      deadline: FIXTURE_TIME + 5_000_000,
-      state: 'waiting',
-      doneAt: null,
-      text: '',
-      value: null,
-      revision: 0,
-      responseCount: 0,
-      outcome: null,
+  test('has its acks in view for a moment after its commit', () => {
+    const events = happened({
+      kind: 'committed',
+      member: 'n2',
+      from: 19,
+      to: 19,
+      term: 3,
+      leads: true,
+      runs: [],
+      stored: ['n1', 'n2', 'n5'],
+      voters: 5,
+    })
+    const progress = ['n1', 'n5'].map((peer) => peerProgress(peer, 19))
+    const opacityAfter = (ms: number) =>
+      drawTestStage(worldWith({ n2: { progress } }), { events, at: after(ms) }).marks.find(
+        ({ id }) => id === 'quorum:n2',
+      )?.opacity
+    expect([500, 1200, 1600].map(opacityAfter)).toEqual([1, 0.5, undefined])
+  })
+
+  const what = { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' } as const
+  const request: ClientRequestView = {
+    request: 1,
+    what,
+    to: 'n2',
+    byUser: true,
+    sentAt: FIXTURE_TIME,
+    deadline: FIXTURE_TIME + 5_000_000,
+    state: 'waiting',
+    doneAt: null,
+    text: '',
+    value: null,
+    revision: 0,
+    responseCount: 0,
+    outcome: null,
+  }
+
+  test('fades from its client’s card once it has succeeded, unless a story or the user may still need it', () => {
+    const cardAfter = (ms: number, state: ClientRequestView['state'], overrides: Overrides = {}) => {
+      const clients = [{ name: 'you', requests: [{ ...request, state, doneAt: FIXTURE_TIME }] }]
+      const items = draw(
+        { ...createHealthyTestWorld(5), clients },
+        { showsIdleClients: true, at: after(ms), ...overrides },
+      )
+      return find(items, 'client:you').text
     }
+    expect(cardAfter(3000, 'ok')).toContain('ok')
+    expect(cardAfter(3000, 'ok', { isStill: true })).toContain('ok')
+    expect(cardAfter(9000, 'ok')).toBe('you')
+    expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('ok')
+    expect(cardAfter(9000, 'ok', { showsIdleClients: false })).toContain('ok')
+    expect(cardAfter(9000, 'timeout')).toContain('outcome unknown')
+    expect(cardAfter(9000, 'error')).toContain('refused')
+  })
+
+  test('is shown whole on its client’s card, which covers no member', () => {
     const items = draw({ ...createHealthyTestWorld(5), clients: [{ name: 'you', requests: [request] }] })
     const card = find(items, 'client:you')
     expect(card.text?.replaceAll('\n', ' ')).toBe(`you put ${what.key} ${what.value} waiting 0.0 / 5 s`)
@@ -394,6 +482,7 @@ describe('a new member', () => {
     voters: 6,
     quorum: 4,
     learners: 0,
+    before: { voters: 5, quorum: 3 },
     isNewMachine: true,
   })
   const seatsOf = (items: readonly DrawnItem[]) =>
@@ -407,6 +496,30 @@ describe('a new member', () => {
     expect(middle![0]!.x).toBeCloseTo((start![0]!.x + end![0]!.x) / 2)
     expect(seatsOf(draw(six, { events, isStill: true }))).toEqual(end)
   })
+
+  test('grows out of the Add member seat', () => {
+    const seat = { x: 1140, y: 538, width: 104, height: 96 }
+    const { box } = find(
+      draw(createHealthyTestWorld(6), { events, reserved: [seat], at: after(120) }),
+      'member:n6',
+    )
+    expect(box.width).toBeGreaterThan(40)
+    expect(overlapArea(box, seat)).toBeCloseTo(box.width * box.height)
+  })
+
+  test.each([1260, 390])(
+    'changes the quorum on a card that covers no member, on a stage %i pixels wide',
+    (width) => {
+      const drawAfter = (ms: number) =>
+        draw(createHealthyTestWorld(6), { events, size: { width, height: 500 }, at: after(ms) })
+      const items = drawAfter(2000)
+      const card = find(items, 'quorum-change')
+      expect(card.text).toBe('5 → 6 voters, quorum 3 → 4')
+      for (const { box } of items.filter(({ kind }) => kind === 'member'))
+        expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
+      expect(find(drawAfter(3500), 'quorum-change')).toBeUndefined()
+    },
+  )
 
   test('takes the seat of the member that it replaces, and no one else moves', () => {
     const before = worldWith({ n3: { status: 'down', isVoter: false } })

@@ -11,6 +11,7 @@ import { membersLayer } from './layers/members.ts'
 import { messagesLayer, routesLayer, transfersLayer } from './layers/messages.ts'
 import { linksLayer, partitionLayer } from './layers/network.ts'
 import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './layers/overlays.ts'
+import { quorumChangeLayer } from './layers/quorum-change.ts'
 import { talliesLayer } from './layers/tallies.ts'
 import type { StageLayout } from './layout.ts'
 import { arcsLayer, partitionLinesLayer } from './logs/arcs.ts'
@@ -119,7 +120,8 @@ export function buildStageDrawing(
   const marks: Mark[] = []
   const isLogs = layout.logs !== undefined
   for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
-  const callout = (isLogs ? decisionCardLayer : calloutLayer)(frame, marks)
+  const ringCardLayer = motion.callout === null ? quorumChangeLayer : calloutLayer
+  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(frame, marks)
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
     marks: [

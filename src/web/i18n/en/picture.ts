@@ -33,6 +33,9 @@ export const pictureTexts = {
   preVotes: (p: { n: number; quorum: number }) =>
     `${p.n} ${pluralize(p.n, 'pre-vote', 'pre-votes')}, ${p.quorum} needed`,
   votesBrief: (p: { n: number; quorum: number }) => `${p.n} ${pluralize(p.n, 'vote', 'votes')}`,
+  preVotesBrief: (p: { n: number; quorum: number }) => `${p.n} ${pluralize(p.n, 'pre-vote', 'pre-votes')}`,
+  quorumChange: (p: { from: number; to: number }) =>
+    p.from === p.to ? `quorum stays ${p.to}` : `quorum ${p.from} → ${p.to}`,
   acks: (p: { index: number; n: number; of: number }) => `entry ${p.index}: ${p.n} of ${p.of} acks`,
   electionLost: 'lost: no majority',
   lost: 'lost',
@@ -237,7 +240,7 @@ export const pictureTexts = {
   explainDisk: 'on disk\nno longer hatched',
   explainCommit: 'committed\ncannot be lost',
   explainTimer: 'election timer\ntime left to wait',
-  explainVotes: 'its votes\none box per member',
+  explainVotes: 'its votes\none ballot per member',
   explainHeartbeat: 'heartbeat\nresets the timer',
   explainTerm: 'its term\neach has a color',
   explainSnapshot: 'snapshot\nreplaces older entries',

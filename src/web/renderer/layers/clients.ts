@@ -1,6 +1,9 @@
+import { easeCubicInOut } from 'd3'
+
 import { USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Name } from '../../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../../model/protocol/view/world.ts'
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../animation.ts'
 import { crownBox } from '../disc.ts'
 import type { Frame, FrameContext, Layer, PlacedCard } from '../frame.ts'
 import {
@@ -8,6 +11,7 @@ import {
   boxPath,
   clamp,
   inflateBox,
+  lerp,
   lerpPoint,
   lineBetween,
   linePath,
@@ -17,7 +21,7 @@ import {
 import { findStripArea, placeClientStrips } from '../client-strip.ts'
 import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
-import { shapeMark, textMark, type Mark } from '../mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
 import { outerRimPoint, type PlacedBox } from '../place-box.ts'
 import { placeBoxCached } from '../placement.ts'
 import { formatRequestState, listCommandForms } from '../request-text.ts'
@@ -32,6 +36,15 @@ const NARROW_STAGE_WIDTH = 640
 const NARROW_COLUMNS = 15
 /** The background client's card goes this many simulated microseconds after its last write. */
 const WORKLOAD_CARD_MICROS = 1_500_000
+
+/** How long a card stays open after a success. */
+const LINGER: Linger = { stayMs: 4000, fadeMs: 700 }
+const WORKLOAD_LINGER: Linger = { stayMs: 700, fadeMs: 700 }
+/** Playback milliseconds in which a card opens for a new request. */
+const OPEN_MS = 250
+/** A card first unfolds, and then its requests fade in. */
+const CARD_UNFOLD: Interval = { from: 0, to: 0.5 }
+const REQUESTS_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** How much a card shows. `columns` is its maximum width in characters. A tight card may touch the discs. */
 interface CardSize {
@@ -53,25 +66,64 @@ const CARD_SIZES: readonly CardSize[] = [
 ]
 
 /** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
-export const clientsLayer: Layer = ({ cards, world, layout }) => [
-  ...cards.flatMap(({ client, box }) => {
-    const request = world.clients.find(({ name }) => name === client)?.requests.at(-1)
+export const clientsLayer: Layer = (frame) => [
+  ...frame.cards.flatMap(({ client, box }) => {
+    const request = frame.world.clients.find(({ name }) => name === client)?.requests.at(-1)
     const target =
-      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && layout.logs === undefined
-        ? layout.positions.get(request.to)
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && frame.layout.logs === undefined
+        ? frame.layout.positions.get(request.to)
         : undefined
-    return target === undefined
-      ? []
-      : shapeMark(`client:${client}:line`, linePath(lineBetween(boxCenter(box), target)), { stroke: 'l3' })
+    if (target === undefined) return []
+    const line = linePath(lineBetween(boxCenter(box), target))
+    return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, frame) })
   }),
-  ...cards.flatMap(cardMarks),
+  ...frame.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, frame))),
 ]
 
-function cardMarks({ client, box, lines, fontSize: size }: PlacedCard): readonly Mark[] {
+/**
+ * Returns how far a card is open, from 0 to 1. It closes a while after its requests have succeeded, and opens again while
+ * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
+ */
+function cardOpenness(name: Name, frame: Frame): number {
+  const { world, showsIdleClients, inside, selection, hover, age } = frame
+  const client = world.clients.find((one) => one.name === name)
+  const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
+  if (client === undefined || client.requests.length === 0) return 1
+  if (!showsIdleClients || inside !== undefined || isPointedAt) return 1
+  const isWorkload = name === WORKLOAD_CLIENT_NAME
+  return Math.max(
+    ...client.requests.map((request, i, all) => {
+      const { state, sentAt, doneAt } = request
+      const opened = clamp(age(sentAt) / OPEN_MS)
+      // A failure stays until a later request is done.
+      const endedAt = state === 'waiting' || isSuccess(request) ? doneAt : (all[i + 1]?.doneAt ?? null)
+      if (endedAt === null) return opened
+      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, frame))
+    }),
+  )
+}
+
+function isSuccess({ state, what, text }: ClientRequestView): boolean {
+  return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
+}
+
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears. */
+function cardMarks(
+  { client, box: full, lines: all, fontSize: size }: PlacedCard,
+  openness: number,
+): readonly Mark[] {
   const id = `client:${client}`
-  const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  return [
+  const unfolded = isQuiet ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
+  const requestsOpacity = isQuiet ? 1 : progressIn(REQUESTS_FADE_IN, openness)
+  const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
+  const box = {
+    ...full,
+    width: lerp(estimateTextWidth(all[0]?.text ?? '', size) + 2 * PAD * size, full.width, unfolded),
+    height: all[0]?.indent === undefined ? lerp((LEADING + PAD) * size, full.height, unfolded) : full.height,
+  }
+  const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
+  const marks = [
     shapeMark(id, boxPath(box, 6), { fill: isQuiet ? 'bg0' : 'bg2', stroke: isQuiet ? 'l1' : 'l2', item }),
     ...lines.map(({ text, style, indent }, i) =>
       textMark(`${id}:${style}:${i}`, text, {
@@ -85,9 +137,11 @@ function cardMarks({ client, box, lines, fontSize: size }: PlacedCard): readonly
         mono: style === 'command',
         weight: style === 'alert' || (style === 'command' && !isQuiet) ? 620 : 440,
         fill: style === 'name' || isQuiet ? 'i3' : style === 'state' ? 'i2' : 'i1',
+        opacity: i === 0 ? 1 : requestsOpacity,
       }),
     ),
   ]
+  return transformMarks(marks, { x: 0, y: 0, opacity: isQuiet ? openness : 1 })
 }
 
 /** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */

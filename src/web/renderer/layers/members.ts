@@ -70,9 +70,12 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
   const hue = has('term') ? termLineColor(member.term) : 'i1'
   const statuses = statusTexts(member, frame)
   const campaigns = member.role.endsWith('candidate') && !isOut && has('votes')
+  const width = clamp(0.04 * disc.radius, 2.5, 4)
+  const isCandidate = campaigns && member.role === 'candidate'
+  // A leader's outline is solid, a candidate's double, and a pre-candidate's dashed like its ballots.
   const outline =
     leads || campaigns
-      ? { stroke: hue, width: clamp(0.04 * disc.radius, 2.5, 4), dash: leads ? [] : [10, 6] }
+      ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : [9, 6] }
       : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? [5, 4] : [] } as const)
   const body = [
     shapeMark(`${id}:face`, circlePath(disc.radius), {
@@ -80,6 +83,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
       ...outline,
       ...(isOut && { stroke: 'i2' }),
     }),
+    ...(isCandidate ? [shapeMark(`${id}:candidacy`, circlePath(disc.radius + 1.5 * width), outline)] : []),
     ...timerMarks(member, frame),
     ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
     ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
@@ -105,9 +109,9 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     }),
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...flagMarks(member, hue, frame),
     ...(frame.layout.logs === undefined || member.unstarted ? [] : downBadgeMarks(id, gone, disc)),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
+    ...flagMarks(member, hue, frame),
   ]
 }
 

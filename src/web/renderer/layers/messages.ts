@@ -3,6 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
+import { declutterMessages } from '../declutter.ts'
 import { DROP_MS, LANDING_MS } from '../effects.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
@@ -87,7 +88,7 @@ export const messagesLayer: Layer = (frame, below) => {
   const background = frame.world.clients.find(
     ({ name }) => name === WORKLOAD_CLIENT_NAME && (isJoining || frame.demo != null),
   )
-  return visibleMessages(frame).flatMap(({ flight, style }) => {
+  const messages = visibleMessages(frame).map(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
     const isBackground = background?.requests.some(({ request }) => request === flight.request) === true
     const opacity = isBackground
@@ -95,8 +96,10 @@ export const messagesLayer: Layer = (frame, below) => {
       : isBystander
         ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
         : 1
-    return transformMarks(messageMarks(flight, style, frame), { x: 0, y: 0, opacity })
+    const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
+    return transformMarks(messageMarks(flight, drawnAs, frame), { x: 0, y: 0, opacity })
   })
+  return frame.inside === undefined ? declutterMessages(messages, below) : messages.flat()
 }
 
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
@@ -194,8 +197,11 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
 }
 
-function paintRank({ shape }: MessageStyle): number {
-  return shape === 'dot' ? 0 : shape === 'snapshot' ? 2 : 1
+/** Messages with text are painted over those without, and the most important last. */
+function paintRank(style: MessageStyle): number {
+  if (style.shape === 'dot' || (style.shape === 'token' && style.isHousekeeping === true)) return 0
+  if (style.shape === 'answer') return style.counts || style.text === '' ? 1 : 3
+  return { tag: 2, token: 4, snapshot: 5 }[style.shape]
 }
 
 function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {

@@ -1,5 +1,6 @@
 import { easeBackOut } from 'd3'
 
+import { progressIn, type Interval } from '../animation.ts'
 import { calloutMarks } from '../callout.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
@@ -30,12 +31,15 @@ import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes } from './clients.ts'
 
 const CALLOUT_START_SCALE = 0.6
+/** As a callout opens, the text under it fades out before its own fades in. */
+const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
+const CONTENTS_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
 export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {
-  const kinds = ['client', 'quorum', 'annotation', 'partition']
+  const kinds = ['quorum', 'annotation', 'partition']
   const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
-  return [...crownBoxes(frame, frame.glide.to), ...boxes]
+  return [...crownBoxes(frame, frame.glide.to), ...frame.cards.map(({ box }) => box), ...boxes]
 }
 
 /** Places the note on disabled rules near the top left corner. On a crowded stage, it is lower and may touch the discs. */
@@ -218,7 +222,12 @@ export const calloutLayer: Layer = (frame) => {
       fill: 'bg2',
       item: { kind: 'callout', member: callout.member, text, box },
     }),
-    ...transformMarks(marks, { x: box.x, y: box.y, scale }),
+    ...transformMarks(marks, {
+      x: box.x,
+      y: box.y,
+      scale,
+      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
+    }),
   ]
   // The callout grows out of its member.
   const grown = lerp(CALLOUT_START_SCALE, 1, easeBackOut(callout.presence))
@@ -233,6 +242,11 @@ export const calloutLayer: Layer = (frame) => {
 /** Removes the text that an open callout covers, so that no letters peek out from under its edge. */
 export function hideCoveredText(below: readonly Mark[], callout: readonly Mark[]): readonly Mark[] {
   const [cover] = listDrawnItems(callout)
-  if (cover === undefined || (callout[0]?.opacity ?? 0) < 1) return below
-  return below.filter((mark) => mark.kind !== 'text' || overlapArea(textBox(mark), cover.box) === 0)
+  if (cover === undefined) return below
+  const opacity = 1 - progressIn(COVERED_FADE_OUT, callout[0]?.opacity ?? 0)
+  return below.flatMap((mark) =>
+    mark.kind === 'text' && overlapArea(textBox(mark), cover.box) > 0
+      ? transformMarks([mark], { x: 0, y: 0, opacity })
+      : mark,
+  )
 }

@@ -1,4 +1,4 @@
-import { progressIn, type Interval } from '../animation.ts'
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../animation.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import type { Name } from '../../../model/name.ts'
 import { memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
@@ -20,6 +20,7 @@ import {
 import { findHighlightedEntries } from '../highlights.ts'
 import { DISC_RADIUS } from '../layout-constraints.ts'
 import type { StageLayout } from '../layout.ts'
+import { isHousekeepingAt } from '../message-glyph.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
 import { outerRimPoint, type PlacedBox } from '../place-box.ts'
 import { placeBoxCached, placeGlidingBox } from '../placement.ts'
@@ -28,8 +29,8 @@ import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
-
-const DONE_OPACITY = 0.55
+/** How long the acks of an entry stay after its commit. */
+const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 
 /** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
 interface Tally {
@@ -37,8 +38,7 @@ interface Tally {
   readonly bars: readonly [QuorumBar, ...QuorumBar[]]
   /** Descriptions, longest first. */
   readonly texts: readonly string[]
-  /** Whether there is nothing left to wait for, so that the tally can recede. */
-  readonly isDone: boolean
+  readonly opacity: number
 }
 
 interface PlacedTally extends Tally {
@@ -51,15 +51,12 @@ interface PlacedTally extends Tally {
 export const talliesLayer: Layer = (frame) =>
   placeTallies(frame).flatMap((tally) => {
     const { callout } = frame.motion
-    const opacity =
-      progressIn(TALLY_FADE_IN, frame.motion.of(tally.member).campaigning ?? 1) *
-      (tally.isDone ? DONE_OPACITY : 1)
     // The member's own callout replaces its tally.
     const hidden = callout?.member === tally.member ? callout.presence : 0
     return transformMarks([...tetherMarks(tally, frame), ...tallyMarks(tally)], {
       x: tally.box.x,
       y: tally.box.y,
-      opacity: opacity * (1 - hidden),
+      opacity: tally.opacity * (1 - hidden),
     })
   })
 
@@ -164,15 +161,16 @@ function placeBeside(
 
 function tallyOf(member: MemberView, frame: Frame): Tally | null {
   const { name, ballots } = member
-  const { has, t, world, motion, events, at, glide, highlights } = frame
+  const { has, t, world, motion, events, at, glide } = frame
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
   const votesTally = (bars: Tally['bars']): Tally => {
     const counts = { n: bars[0].filled, quorum: bars[0].quorum }
+    const isPre = bars[0].kind === 'pre-vote'
     return {
       member: name,
       bars,
-      texts: [t(bars[0].kind === 'pre-vote' ? 'preVotes' : 'votes', counts), t('votesBrief', counts)],
-      isDone: false,
+      texts: [t(isPre ? 'preVotes' : 'votes', counts), t(isPre ? 'preVotesBrief' : 'votesBrief', counts)],
+      opacity: progressIn(TALLY_FADE_IN, motion.of(name).campaigning ?? 1),
     }
   }
   const { defeat } = motion.of(name)
@@ -182,7 +180,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     // It gives up at the rejection that puts a quorum out of reach.
     const kind = defeat.pre ? 'pre-vote' : 'vote'
     const bar = { kind, voters, quorum, filled: grants, rejected: voters - quorum + 1 } as const
-    return { member: name, bars: [bar], texts: [t('electionLost'), t('lost')], isDone: false }
+    return { member: name, bars: [bar], texts: [t('electionLost'), t('lost')], opacity: 1 }
   }
   if (member.role !== 'leader') {
     if (ballots === null || member.role === 'follower' || !has('votes')) return null
@@ -210,18 +208,34 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     return votesTally([
       { kind: 'vote', voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants },
     ])
-  const acks = has('quorum') ? countAcks(member, frame) : null
-  // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
-  const isBesideThePoint =
-    acks?.isDone === true && highlights !== null && findHighlightedEntries(highlights, world).length === 0
-  return isBesideThePoint ? null : acks
+  return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null
 }
 
-/** Counts the voters that a leader knows to have its last entry on disk. Null if the count would mislead. */
-export function countAcks(member: MemberView, { t, world, motion }: Frame): Tally | null {
+/** Returns the acks of a leader's last entry other than housekeeping. They appear with it, and fade after its commit. */
+function fadingAcks(member: MemberView, frame: Frame): Tally | null {
+  const { name, commit, firstIndex } = member
+  const { world, motion, events, highlights } = frame
+  let { index } = member.last
+  while (index > firstIndex && isHousekeepingAt(index, member, frame)) index--
+  const acks = countAcks(member, frame, index)
+  // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
+  if (highlights !== null)
+    return index > commit || findHighlightedEntries(highlights, world).length > 0 ? acks : null
+  const committed = events.findLast(
+    (event) => event.kind === 'committed' && event.member === name && event.leads && event.from <= index,
+  )
+  const appending = motion.of(name).appends.find(({ first }) => first === commit + 1)?.progress ?? 1
+  const opacity = Math.max(
+    index > commit ? appending : 0,
+    committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, frame),
+  )
+  return acks === null || opacity === 0 ? null : { ...acks, opacity }
+}
+
+/** Counts the voters that a leader knows to have an entry on disk, by default its last. Null if the count would mislead. */
+export function countAcks(member: MemberView, { t, world }: Frame, index = member.last.index): Tally | null {
   const { name } = member
   const [incoming, ...outgoing] = memberVoterSets(member, world)
-  const { index } = member.last
   const matchOf = (voter: Name): number =>
     voter === name ? member.durable : (member.progress?.find(({ peer }) => peer === voter)?.match ?? 0)
   const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({
@@ -237,6 +251,6 @@ export function countAcks(member: MemberView, { t, world, motion }: Frame): Tall
     member: name,
     bars,
     texts: [t('acks', counts), t('entryNumber', counts)],
-    isDone: index <= member.commit && motion.of(name).commits.length === 0,
+    opacity: 1,
   }
 }

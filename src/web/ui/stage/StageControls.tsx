@@ -2,11 +2,14 @@ import { BookOpenText, PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
+import { ORIGIN } from '../../renderer/geometry.ts'
+import { quorumBarMarks, quorumBarWidth } from '../../renderer/quorum-bar.ts'
 import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
+import { SvgMarks } from './SvgMarks.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import { playAction } from './use-tool.ts'
 import { ViewTabs } from './ViewTabs.tsx'
@@ -64,13 +67,14 @@ export const StageControls = memo(function StageControls() {
   )
 })
 
-/** Shows how many voters are up and how many are needed, with one pip per voter and a notch at the quorum. */
+/** Shows how many voters are up and how many are needed, with one small member per voter and a line at the quorum. */
 function QuorumDisplay() {
   const t = useT()
   const world = useCoarseWorld()
   if (world === null) return null
   const { sets, countedBy, connected } = summarizeQuorum(world)
   const [{ up, voters, quorum }, outgoing] = sets
+  const bar = { kind: 'member', voters, quorum, filled: up } as const
   const notes = [
     ...(outgoing === undefined ? [] : [t('actions.outgoingVoters', outgoing)]),
     ...(countedBy === null ? [] : [t('actions.countedBy', { name: countedBy })]),
@@ -78,11 +82,9 @@ function QuorumDisplay() {
   ]
   return (
     <div className={styles.quorum} role="group" aria-label={t('actions.quorum')}>
-      <span className={styles.pips} aria-hidden>
-        {Array.from({ length: voters }, (_, i) => (
-          <i key={i} data-up={i < up || undefined} data-quorum={i + 1 === quorum || undefined} />
-        ))}
-      </span>
+      <svg className={styles.voters} viewBox={`-1 -13 ${quorumBarWidth(bar, 16)} 26`} aria-hidden>
+        <SvgMarks marks={quorumBarMarks('voters', bar, ORIGIN, 16)} />
+      </svg>
       <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>
       {notes.map((note) => (
         <small key={note}>{note}</small>
