@@ -186,7 +186,17 @@ const LOGS_STRIPS = {
   commit: [['press Write a key'], 'token', [900, 700, 700, 900, 900, 1900, 700]],
   vote: [['press A rejected vote'], 'message pre-vote', [350, 400, 900, 2300, 500, 900, 1800]],
   'older-term': [
-    [...strand(3), 'crash leader', 'wait 300ms', 'long-timers', 'wait 800ms', 'heal', 'campaign <follower>'],
+    [
+      ...strand(3),
+      'crash leader',
+      'wait 300ms',
+      'long-timers',
+      'wait 800ms',
+      'heal',
+      'campaign <follower>',
+      'wait 100ms',
+      'campaign <follower>',
+    ],
     'message pre-vote',
     [350, 400, 900, 2300, 500, 900, 1800],
   ],
@@ -209,7 +219,7 @@ const LOGS_STRIPS = {
   'remove-member': [
     ['wait 5s', 'etcdctl member remove $<leader> &'],
     'quorum .*→',
-    [300, 400, ...Array(5).fill(1100)],
+    [400, 1200, 2500, 4000, 4000, 3000, 3000],
   ],
   crash: [
     ['slow-disk <leader> 900ms', ...puts(2), 'wait 200ms', 'crash <leader>'],
@@ -297,16 +307,16 @@ async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9
     { timeout: 60_000 },
   )
   await page.waitForTimeout(200)
-  const clip =
-    values.captions === 'off' ? ((await page.getByTestId('stage').boundingBox()) ?? undefined) : undefined
-  const frames = [await page.screenshot({ clip })]
+  const stage = values.captions === 'off' ? await page.getByTestId('stage').boundingBox() : null
+  const area = stage === null ? {} : { clip: stage }
+  const frames = [await page.screenshot(area)]
   for (const interval of ms) {
     await page.evaluate(async (wait) => {
       window.etcdscope?.play()
       await new Promise((resolve) => setTimeout(resolve, wait))
       window.etcdscope?.pause()
     }, interval)
-    frames.push(await page.screenshot({ clip }))
+    frames.push(await page.screenshot(area))
   }
   await page.close()
   return frames

@@ -109,7 +109,9 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     }),
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(frame.layout.logs === undefined || member.unstarted ? [] : downBadgeMarks(id, gone, disc)),
+    ...(frame.layout.logs === undefined || member.unstarted || (isOut && status !== 'down')
+      ? []
+      : downBadgeMarks(id, gone, disc)),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, frame),
   ]

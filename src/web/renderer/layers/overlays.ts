@@ -1,7 +1,7 @@
 import { easeBackOut } from 'd3'
 
 import { progressIn, type Interval } from '../animation.ts'
-import { calloutMarks } from '../callout.ts'
+import { calloutMarks, CONTENTS_FADE_IN } from '../callout.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxAround,
@@ -33,7 +33,6 @@ import { crownBoxes } from './clients.ts'
 const CALLOUT_START_SCALE = 0.6
 /** As a callout opens, the text under it fades out before its own fades in. */
 const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
-const CONTENTS_FADE_IN: Interval = { from: 0.5, to: 1 }
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
 export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {

@@ -43,6 +43,8 @@ export const arcsLayer: Layer = (frame) => {
         return []
       const isSplit =
         world.links.groups?.some((group) => group.includes(a.name) !== group.includes(b.name)) === true
+      // Across a partition, a whole side of candidates would only add clutter.
+      if (isSplit && a.role !== 'leader' && b.role !== 'leader') return []
       const { start, control, end } = arcBetween(table.layout, disc.radius, from, to)
       const id = `link:${a.name}:${b.name}`
       return [
@@ -73,7 +75,7 @@ export const partitionLinesLayer: Layer = (frame) => {
   const text = frame.t('partition')
   const size = frame.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
-    const hasLabel = logs.rowPitch - logs.cellHeight >= size + 3
+    const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
     const width = hasLabel ? estimateTextWidth(text, size, 560) + 14 : 18
     const box = boxAround({ x: logs.cells.x + 8 + width / 2, y: line.y1 }, width, size + 2)
     const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined

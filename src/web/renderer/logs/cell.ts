@@ -28,6 +28,9 @@ export const CELL_RADIUS = 6
 /** A cell shows its label only if it is this many times as wide as the minimum font size. */
 const MIN_LABELED_EMS = 4.8
 
+/** A low cell shows its term beside its label from this width on. */
+const MIN_INLINE_TERM_EMS = 7.5
+
 /** Draws a cell around the origin: hatched until fsync, outlined once durable, and filled once committed. */
 export function cellMarks(
   id: string,
@@ -58,15 +61,22 @@ export function cellMarks(
 function cellTextMarks(
   id: string,
   box: Box,
-  { term, termText, label, isData }: Cell,
+  { term, termText, label, isData, filled }: Cell,
   { fontSize, minFontSize, notation }: CellStyle,
 ): readonly Mark[] {
-  const room = box.width - 8
-  const hasLabel = label !== '' && box.width >= MIN_LABELED_EMS * minFontSize
   const hasTwoLines = box.height >= 3.3 * minFontSize
+  // Without a fill, the term's number carries its color.
+  const termColor = filled < 1 ? termLineColor(term) : null
+  const indent =
+    hasTwoLines || notation || box.width < MIN_INLINE_TERM_EMS * minFontSize
+      ? 0
+      : estimateTextWidth(`t${term}`, minFontSize) + 3
+  const room = box.width - 8 - indent
+  const hasLabel = label !== '' && box.width >= MIN_LABELED_EMS * minFontSize
   const labelMarks = (y: number, largest: number, weight: number): readonly Mark[] => {
     const size = Math.max(minFontSize, Math.min(largest, room / estimateTextWidth(label, 1, weight, isData)))
     const paint = {
+      x: indent / 2,
       y: y + BASELINE_EMS * size,
       size,
       weight,
@@ -77,11 +87,13 @@ function cellTextMarks(
     return [textMark(`${id}:label`, text, paint)]
   }
   if (hasLabel && !notation) {
-    if (!hasTwoLines) return labelMarks(0, fontSize, isData ? 620 : 440)
-    const corner = { x: box.x + 7, y: box.y + minFontSize + 4, anchor: 'start' } as const
+    const paint = { size: minFontSize, anchor: 'start', fill: termColor ?? 'i2' } as const
+    const termMark = hasTwoLines
+      ? textMark(`${id}:term`, termText, { ...paint, x: box.x + 7, y: box.y + minFontSize + 4 })
+      : textMark(`${id}:term`, `t${term}`, { ...paint, x: box.x + 4, y: BASELINE_EMS * minFontSize })
     return [
-      textMark(`${id}:term`, termText, { ...corner, size: minFontSize, fill: 'i2' }),
-      ...labelMarks(0.13 * box.height, fontSize, isData ? 620 : 440),
+      ...(hasTwoLines || indent > 0 ? [termMark] : []),
+      ...labelMarks(hasTwoLines ? 0.13 * box.height : 0, fontSize, isData ? 620 : 440),
     ]
   }
   const size = Math.min(
@@ -92,7 +104,7 @@ function cellTextMarks(
   const isStacked = hasLabel && hasTwoLines
   const y = (isStacked ? -0.17 * box.height : 0) + BASELINE_EMS * size
   return [
-    textMark(`${id}:term`, String(term), { y, size, weight: 640 }),
+    textMark(`${id}:term`, String(term), { y, size, weight: 640, fill: termColor ?? 'i1' }),
     ...(isStacked ? labelMarks(0.26 * box.height, minFontSize + 0.5, 440) : []),
   ]
 }

@@ -6,7 +6,7 @@ import { DISC_RADIUS, type StageLayoutParams } from '../layout-constraints.ts'
 export interface LogsLayout {
   /** The area of the cells. The indexes are above it, and the discs to its left. */
   readonly cells: Box
-  /** The distance between two rows, and the height of a cell. */
+  /** The distance between two rows on one side of a partition, and the height of a cell. */
   readonly rowPitch: number
   readonly cellHeight: number
   /** The width of the area left of the discs in which messages travel. */
@@ -36,6 +36,8 @@ const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
 const MIN_WIDE_WIDTH = 640
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = 40
+/** The extra distance between the sides of a partition, as a share of a row's. */
+const SIDE_GAP = 0.34
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
 const NARROW_BRACKET_WIDTH = 38
 
@@ -60,13 +62,14 @@ export function layoutLogRows(
   const count = Math.max(1, members.length)
   const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * MIN_PITCH_WITH_GUTTER
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
-  const rowPitch = clamp(room / count, 12, isNarrow ? 84 : Math.max(112, height / 6))
+  const slots = count + SIDE_GAP * (groups.length - 1)
+  const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
   const radius = Math.min(rowPitch * (rowPitch < 60 ? 0.44 : 0.41), isNarrow ? 24 : 0.04 * width + 4)
   const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
   const gutterWidth = isNarrow ? NARROW_BRACKET_WIDTH : clamp(0.225 * width, 214, 340)
   const left = arcWidth + 2 * radius + (isNarrow ? 6 : 16)
-  const y = top + (isNarrow ? 0 : Math.max(0, room - count * rowPitch) / 2)
-  const cells = { x: left, y, width: width - left - gutterWidth, height: count * rowPitch }
+  const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
+  const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
   const bottom = y + cells.height
   const seatTop = Math.min(height - 8, ...reserved.filter((box) => !isAtTop(box)).map((box) => box.y))
   const below = { x: 8, y: bottom + 2, width: width - 16, height: hasGutterBelow ? CARD_HEIGHT : LINE_HEIGHT }
@@ -80,14 +83,16 @@ export function layoutLogRows(
     .map((group) => group.toSorted((a, b) => a - b))
     .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
   const order = sides.flat()
+  const rowTop = (member: number): number =>
+    y + (order.indexOf(member) + SIDE_GAP * sides.findIndex((side) => side.includes(member))) * rowPitch
   const lineEnd = isNarrow ? width : cells.x + cells.width + NARROW_BRACKET_WIDTH
   return {
     k: radius / DISC_RADIUS,
     positions: new Map(
-      members.map((name, i) => [name, { x: arcWidth + radius, y: y + (order.indexOf(i) + 0.5) * rowPitch }]),
+      members.map((name, i) => [name, { x: arcWidth + radius, y: rowTop(i) + rowPitch / 2 }]),
     ),
     partitionLines: sides.slice(1).map(([first = 0]) => {
-      const lineY = y + order.indexOf(first) * rowPitch
+      const lineY = rowTop(first) - (SIDE_GAP / 2) * rowPitch
       return { x1: 0, y1: lineY, x2: lineEnd, y2: lineY }
     }),
     logs: {

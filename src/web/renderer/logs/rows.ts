@@ -344,12 +344,12 @@ function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readon
       term: number,
       entry: EntryView | undefined,
       isHatched: boolean,
-      struck: number,
+      strike: number,
       fallen: number,
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
       const cell = { ...describeCell(term, isFold ? undefined : entry, frame), isHatched, filled: 0 }
-      const marks = [...cellMarks(id, box, cell, cellStyle(table, frame)), ...strikeMarks(id, box, struck)]
+      const marks = [...cellMarks(id, box, cell, cellStyle(table, frame)), ...strikeMarks(id, box, strike)]
       const { x, y } = boxCenter(box)
       const drop = easeQuadIn(fallen)
       return transformMarks(marks, {

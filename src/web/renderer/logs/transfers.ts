@@ -37,6 +37,8 @@ const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
 /** Playback milliseconds in which a message leaves its row. */
 const LAUNCH_MS = 200
+/** The distance in pixels between a dropped message and the cross ahead of it. */
+const CROSS_GAP = 8
 /** The most entries to examine for keys that have changed since a snapshot was sent. */
 const MAX_SCAN = 50
 
@@ -105,13 +107,13 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
     // A message sent at a held instant leaves when the hold ends.
     const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(flight.sent.at + 1) / LAUNCH_MS)
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
-    // A picture that is meant to be read has its messages between the rows.
-    const gaps = Math.min(
-      Math.round(Math.abs(exactY - startY) / rowPitch),
-      Math.round(Math.abs(to.y - from.y) / rowPitch) - 1,
-    )
-    const y =
-      frame.isStill && flight.type === 'MsgApp' ? from.y + direction * (gaps + 0.5) * rowPitch : exactY
+    // A picture that is meant to be read has its messages beside a row, instead of on it.
+    const passed = table.rows
+      .map((row) => row.y)
+      .filter((rowY) => (exactY - rowY) * direction > 0 && (rowY - from.y) * direction >= 0)
+    const beside =
+      from.y + direction * (Math.max(0, ...passed.map((rowY) => Math.abs(rowY - from.y))) + rowPitch / 2)
+    const y = frame.isStill && flight.type === 'MsgApp' ? beside : exactY
     return launched <= 0
       ? []
       : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
@@ -123,7 +125,7 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
   const fallen = Number.isFinite(age(end)) ? clamp(age(end) / DROP_MS) : 0.3
   const cross = shapeMark(`message:${flight.id}:dropped`, 'M-6-6L6 6M6-6L-6 6', {
     x: cargo.trailX ?? 0,
-    y: endY + (direction * (cargo.height + 16)) / 2,
+    y: endY + direction * (cargo.height / 2 + CROSS_GAP),
     stroke: 'i1',
     width: 2.4,
     opacity: 1 - fallen,
@@ -167,7 +169,7 @@ function findStop(
     .map(({ y1 }) => (y1 - startY) * direction)
     .filter((ahead) => ahead > -height && ahead < Math.abs(toY - startY))
   if (dropped.why === 'cut' && walls.length > 0)
-    return startY + direction * (Math.min(...walls) - height / 2 - 8)
+    return startY + direction * (Math.min(...walls) - height / 2 - CROSS_GAP)
   const shortOfRow = toY - (direction * ((layout.logs?.cellHeight ?? 0) + height)) / 2
   return lerp(startY, shortOfRow, clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at)))
 }
