@@ -18,7 +18,7 @@ declare const etcdscope: Etcdscope
 /** Five members, whose logs end at index 18. */
 const RUN = '#v=1&seed=12&members=5&t=8s&play=0&motion=reduced'
 const LOGS = `${RUN}&view=logs`
-/** Logs of several hundred entries, none of them compacted. */
+/** Logs of several hundred entries, of which only the first is compacted. */
 const LONG_LOGS =
   '#v=1&seed=7&members=3&set.workload=100&set.snapshotCount=10000&t=6s&play=0&motion=reduced&view=logs'
 
@@ -192,9 +192,9 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
   await expect(locateLogsTable(page).locator('[tabindex="0"]')).toHaveCount(1)
   await tabTo(page, /^term \d/)
   await page.keyboard.press('Home')
-  await expect(focused).toHaveAttribute('data-index', '1')
+  await expect(focused).toHaveAttribute('data-index', '2')
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight')
-  await expect(focused).toHaveAttribute('data-index', '31')
+  await expect(focused).toHaveAttribute('data-index', '32')
   expect(await locateLogsTable(page).getByRole('columnheader').count()).toBeLessThan(40)
   await page.keyboard.press('End')
   await expect.poll(() => lastDrawnIndex(page)).toBe(newest)

@@ -87,8 +87,7 @@ export function useLogCursor(
     }
     wanted.current = to
     setCursor(to)
-    if (event.key === 'End' && members.every(({ last }) => last.index <= to.index))
-      session.setView({ logsEnd: null })
+    if (event.key === 'End') session.setView({ logsEnd: null })
     else reveal(to)
   }
   const onFocus = ({ target }: FocusEvent): void => {
