@@ -6,7 +6,7 @@ import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { isInFlight, type MemberView, type World } from '../../../model/protocol/view/world.ts'
 import type { Name } from '../../../model/input/input.ts'
-import { boxAround, boxCenter, clampBoxToStage, type Box } from '../../renderer/geometry.ts'
+import { boxAround, boxCenter, clampBoxToStage, type Box, type Point } from '../../renderer/geometry.ts'
 import type { StageLayout } from '../../renderer/layout.ts'
 import { isNetworkLinkUp } from '../../../model/protocol/view/reachability.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
@@ -53,7 +53,9 @@ export function StageHitTargets(props: TargetsProps) {
         <button
           type="button"
           className={styles.target}
-          style={boxStyle(clampBoxToStage(boxAround(boxCenter(partition), 44, 44), layout.size))}
+          style={boxStyle(
+            clampBoxToStage(boxAround(partitionHandle(partition, layout), 44, 44), layout.size),
+          )}
           aria-label={t('stage.wallButton')}
           aria-pressed={selection?.kind === 'partition'}
           onClick={() => session.select({ kind: 'partition' })}
@@ -85,6 +87,11 @@ export function StageHitTargets(props: TargetsProps) {
       })}
     </>
   )
+}
+
+/** Returns where a partition's button is. In the Logs view, its label is among the cells, so the button goes to the line's left end. */
+function partitionHandle(label: Box, { logs }: StageLayout): Point {
+  return { ...boxCenter(label), ...(logs !== undefined && { x: 0 }) }
 }
 
 /** Extends a box to the minimum size of a touch target, 44 px. */
