@@ -64,7 +64,7 @@ test.each(RECREATING_STORIES)(
   },
 )
 
-/** Stage sizes next to a five-member log in presentation mode (with a caption and with a question), and on a phone. */
+/** Stage sizes next to the sidebar in presentation mode (with a caption and with a question), and on a phone. */
 const NARROW = [
   { width: 392, height: 298, isPresenting: true },
   { width: 392, height: 257, isPresenting: true },

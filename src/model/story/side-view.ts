@@ -60,15 +60,26 @@ const FOCUS_BY_VIEW: Readonly<Record<string, StoryInsideView['focus']>> = {
   revisions: 'store',
 }
 
-/** Returns the member that a `show` line opens, or null if the stage shows the cluster. */
+/** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
 export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
   const focus = FOCUS_BY_VIEW[view]
   return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
 }
 
+/** The Logs view, as a step shows it. */
+export interface StoryLogsView {
+  /** Whether to use the Raft paper's notation. */
+  readonly notation: boolean
+}
+
+/** Returns the Logs view that `show log` or `show terms` puts on the stage, or null for any other `show` line. */
+export function getStoryLogsView({ view }: StorySideViewSpec): StoryLogsView | null {
+  return view === 'log' || view === 'terms' ? { notation: view === 'terms' } : null
+}
+
 /** Returns whether a `show` line asks for a figure beside the stage. */
-export function hasStoryFigure({ view }: StorySideViewSpec): boolean {
-  return view !== 'nothing' && !(view in FOCUS_BY_VIEW)
+export function hasStoryFigure(shown: StorySideViewSpec): boolean {
+  return shown.view !== 'nothing' && getStoryInsideView(shown) === null && getStoryLogsView(shown) === null
 }
 
 /** Extra highlights from a `light` line, in addition to what the caption and its block refer to. */

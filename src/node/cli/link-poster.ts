@@ -34,7 +34,9 @@ function drawLinkPoster(state: UrlHashState): Result<PosterDrawing> {
   if (source === null) {
     const runs = state.recording === null ? [] : [{ recording: state.recording }]
     const [still] = buildStoryStillFrames({ runs, steps: [{ run: 0, pos: state.at ?? START_POS }] })
-    return still === undefined ? err('this link names no run') : ok(drawRunPoster(still, lang, selected))
+    if (still === undefined) return err('this link names no run')
+    const logs = state.view === 'logs' && { logs: { notation: false } }
+    return ok(drawRunPoster({ ...still, ...logs }, lang, selected))
   }
   const page = findStoryMarkdown(readGuide(lang), source)
   if (!page.ok) return page

@@ -1,13 +1,10 @@
 import { range, sum } from 'd3'
 
 import { formatSeconds } from '../../base/format-seconds.ts'
-import type { Lang } from '../../base/lang.ts'
-import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { clusterVoterSets } from '../../model/protocol/view/voter-sets.ts'
 import type { MemberView } from '../../model/protocol/view/world.ts'
 import type { PlayedStory, StoryStep } from '../../model/story/story.ts'
-import { formatEntryLabel } from '../../web/i18n/format.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
 import { boxPath } from '../../web/renderer/geometry.ts'
 import { shapeMark, termFillColor, textMark, type Mark, type TextMark } from '../../web/renderer/mark.ts'
@@ -29,8 +26,6 @@ export interface PosterFigure {
   readonly title: string
   /** Rows of cells. The first cell names the row. */
   readonly table: readonly (readonly string[])[]
-  /** For a table of log entries, the term of each cell, which colors it, or 0. */
-  readonly terms?: readonly (readonly number[])[]
   readonly results: readonly { readonly about: string; readonly is: string }[]
 }
 
@@ -38,7 +33,7 @@ export interface PosterFigure {
 export const FIGURE_WIDTH = 320
 const [PAD, FONT_SIZE, MIN_FONT_SIZE, LINE_HEIGHT, ROW_HEIGHT, GAP] = [14, 14, 12, 19, 28, 8]
 const INNER_WIDTH = FIGURE_WIDTH - 2 * PAD
-const [MAX_LOG_ROWS, MAX_TERM_COLUMNS, MAX_COMMANDS] = [6, 12, 3]
+const MAX_COMMANDS = 3
 
 /** Returns the figure of a story's step, or null if it shows none, or a panel that has no static form. */
 export function buildPosterFigure(
@@ -82,33 +77,6 @@ export function buildPosterFigure(
       })
       return { title: t('leases'), table, results }
     }
-    case 'log': {
-      const indexes = listLogRows(members, still)
-      const termsAt = (index: number) =>
-        members.map((one) => (index > one.last.index ? 0 : termAtIndex(one, index)))
-      const rows = indexes.map((index) => [
-        String(index),
-        ...termsAt(index).map((term) => (term === 0 ? '' : formatLogCell(index, term, still, story.lang))),
-      ])
-      return {
-        title: t('logs'),
-        table: [names, ...rows],
-        terms: [[], ...indexes.map((index) => [0, ...termsAt(index)])],
-        results,
-      }
-    }
-    case 'terms': {
-      const last = Math.max(0, ...members.map((one) => one.last.index))
-      const indexes = range(Math.max(1, last - MAX_TERM_COLUMNS + 1), last + 1)
-      const terms = members.map((one) => indexes.map((index) => termAtIndex(one, index)))
-      const rows = members.map(({ name }, i) => [name, ...(terms[i] ?? []).map((term) => String(term || ''))])
-      return {
-        title: t('logs'),
-        table: [['', ...indexes.map(String)], ...rows],
-        terms: [[], ...terms.map((row) => [0, ...row])],
-        results: [],
-      }
-    }
     case 'members': {
       const stateOf = (one: MemberView): string => {
         if (one.unstarted) return t('unstarted')
@@ -149,23 +117,6 @@ export function buildPosterFigure(
   }
 }
 
-/** Returns the indexes of the newest log entries, from the first write on. */
-function listLogRows(members: readonly MemberView[], { entries }: StillFrame): readonly number[] {
-  const last = Math.max(0, ...members.map((one) => one.last.index))
-  const firstWrite = Math.min(
-    last,
-    ...entries.flatMap(({ asked, index }) => (asked === undefined ? [] : index)),
-  )
-  return range(Math.max(1, firstWrite, last - MAX_LOG_ROWS + 1), last + 1)
-}
-
-/** Returns a label that fits a narrow column: for a put, only its value. */
-function formatLogCell(index: number, term: number, { entries }: StillFrame, lang: Lang): string {
-  const entry = entries.find((one) => one.index === index && one.term === term)
-  if (entry === undefined) return '…'
-  return entry.kind === 'put' && !/^\d+$/.test(entry.value) ? entry.value : formatEntryLabel(entry, lang)
-}
-
 /** Returns a figure's text on one line, for an alt text. */
 export function describePosterFigure({ title, table, results }: PosterFigure): string {
   const rows = table.map((row) => row.filter((cell) => cell !== '').join(' '))
@@ -174,7 +125,7 @@ export function describePosterFigure({ title, table, results }: PosterFigure): s
 }
 
 /** Draws a figure `FIGURE_WIDTH` px wide, from the origin down. Returns its marks and its height in px. */
-export function drawPosterFigure({ title, table, terms, results }: PosterFigure): {
+export function drawPosterFigure({ title, table, results }: PosterFigure): {
   readonly marks: readonly Mark[]
   readonly height: number
 } {
@@ -194,16 +145,13 @@ export function drawPosterFigure({ title, table, terms, results }: PosterFigure)
   // Spare room is shared by the columns after the first. If there is none, they shrink alike.
   const spare = (room - size * sum(columns)) / Math.max(1, columns.length - 1)
   const widths = columns.map((ems, i) => ems * size + (i === 0 ? 0 : spare))
-  for (const [rowIndex, row] of table.entries()) {
+  for (const row of table) {
     const continues = row[0] === '' && row !== table[0]
     if (!continues && row !== table[0]) marks.push(rule(y))
     y += continues ? LINE_HEIGHT - 9 : ROW_HEIGHT - 9
     for (const [i, cell] of row.entries()) {
       const isHeading = i === 0 || (row[0] === '' && !continues)
       const x = Math.round(PAD + sum(widths.slice(0, i)) + GAP * i)
-      const term = terms?.[rowIndex]?.[i] ?? 0
-      const chip = { x: -3, y: -16, width: Math.round(widths[i] ?? 0) + 5, height: 22 }
-      if (term > 0) marks.push(shapeMark('figure', boxPath(chip, 3), { x, y, fill: termFillColor(term) }))
       write(truncateText(cell, (widths[i] ?? 0) + 1, size), { x, size, weight: isHeading ? 660 : 420 })
     }
     y += 9

@@ -18,6 +18,7 @@ import { loadTranslations } from '../../web/i18n/texts.ts'
 const FIGURE_IDS = ['figure', 'member', 'about', 'is']
 const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly alt: RegExp }>> = {
   wal: { kind: 'wal-segment', alt: /[\da-f]{16}-[\da-f]{16}\.wal/ },
+  log: { kind: 'entry', alt: /commit index|提交索引/ },
   revisions: { kind: 'label', alt: /\bdb\b/ },
 }
 

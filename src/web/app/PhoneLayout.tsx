@@ -4,7 +4,7 @@ import { useT } from '../i18n/use-t.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
-import { useStorySideView, useTermsExercise } from '../ui/kit/use-side-view.ts'
+import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
@@ -40,9 +40,8 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const hasActions = useHasActionBar()
   const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
-  const exerciseFigure = useTermsExercise()
-  const subject = useStorySideView() ?? exerciseFigure
-  const isInside = useApp(({ view }) => view.inside !== null)
+  const subject = useStorySideView()
+  const needsTallStage = useApp(({ view }) => view.inside !== null || view.stage === 'logs')
   useBackgroundPlayback(subject !== null || visibleArea !== null)
   const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.
@@ -57,7 +56,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-story-kind={isSimple ? 'story' : storyKind}
       data-page={page}
       data-timeline={isTimelineOpen ? 'open' : 'folded'}
-      data-subject={subject !== null || (storyKind === 'story' && isInside) || undefined}
+      data-subject={subject !== null || (storyKind === 'story' && needsTallStage) || undefined}
       data-tour={isInTour ? 'led' : undefined}
       data-entering={hasLeftTour || undefined}
       data-keyboard={visibleArea !== null || undefined}

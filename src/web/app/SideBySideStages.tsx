@@ -103,13 +103,18 @@ function RunPane({
 }
 
 /**
- * Returns a session for the second run that shares the main session's story and detail level, or null until it has
+ * Returns a session for the second run that shares the main session's story and view, or null until it has
  * started.
  */
 function useSideBySideSession({ recording: { config } }: SideBySideRun): Session | null {
   const { story } = useSession()
   const { session } = useComparisonRun((base) => ok({ ...base, config }))
-  const [detail, present, motion] = useApp(({ view }) => [view.detail, view.present, view.motion])
-  useEffect(() => session?.setView({ detail, present, motion }), [session, detail, present, motion])
+  const [detail, present, motion, stage, showsNotation] = useApp(
+    ({ view }) => [view.detail, view.present, view.motion, view.stage, view.showsNotation] as const,
+  )
+  useEffect(
+    () => session?.setView({ detail, present, motion, stage, showsNotation }),
+    [session, detail, present, motion, stage, showsNotation],
+  )
   return useMemo(() => (session === null ? null : { ...session, story }), [session, story])
 }

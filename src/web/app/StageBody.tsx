@@ -12,6 +12,7 @@ import { Stage } from '../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../ui/stage/print-stage.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { useIsSequenceShown } from '../ui/stage/use-stage-controls.ts'
+import { StoryStageActions } from '../ui/story/StoryStageActions.tsx'
 import { StagePoster } from './StagePoster.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
@@ -60,6 +61,7 @@ export function StageBody() {
           <SideBySideStages beside={beside} />
         ))}
       {isPreviousRun && !isEmbedded && <StagePoster />}
+      {shown && !isPreviousRun && <StoryStageActions />}
       {shown && isSimple && <SimpleLayoutFooter />}
       <SimulationStatusMessage />
     </>

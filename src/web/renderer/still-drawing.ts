@@ -30,7 +30,7 @@ export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
 /** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,
  * and `events` add the callout of a decision at this instant. */
 export function buildStillFrameDrawing(
-  { world, flights, entries, at, electionMs, inside }: StillFrame,
+  { world, flights, entries, at, electionMs, inside, logs }: StillFrame,
   lang: Lang,
   {
     entryAt,
@@ -58,7 +58,13 @@ export function buildStillFrameDrawing(
     },
   }
   const { marks } = buildStageDrawing(
-    { ...STILL_OPTIONS, electionMicros: electionMs * 1000, ...options, ...opened },
+    {
+      ...STILL_OPTIONS,
+      electionMicros: electionMs * 1000,
+      logs: logs && { ...logs, end: null, entry: null },
+      ...options,
+      ...opened,
+    },
     {
       storage: inside === undefined ? [] : [{ pos: { at, seq: 0 }, causes: [], view: inside.storage }],
       world,

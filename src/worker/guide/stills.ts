@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { getStoryInsideView, hasStoryFigure } from '../../model/story/side-view.ts'
+import { getStoryInsideView, getStoryLogsView, hasStoryFigure } from '../../model/story/side-view.ts'
 import type { PlayedStoryCaption } from '../../model/story/story.ts'
 import { buildLeasesAndWatchers } from '../panels/keys.ts'
 import { RunHistory } from '../views/history.ts'
@@ -43,6 +43,7 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
       const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes })
       const opened = sideView === undefined || beside != null ? null : getStoryInsideView(sideView)
       const member = sim.members.find(({ name }) => name === opened?.member) ?? sim.leader() ?? sim.members[0]
+      const logs = sideView === undefined ? null : getStoryLogsView(sideView)
       stills.set(step, {
         world,
         flights: buildRecentFlightViews(sim),
@@ -53,6 +54,7 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
           member !== undefined && {
             inside: { focus: opened.focus, key: opened.key, storage: buildStorageView(sim, member, history) },
           }),
+        ...(logs !== null && { logs }),
         ...(sideView !== undefined && hasStoryFigure(sideView) && { keySpaces: buildLeasesAndWatchers(sim) }),
         electionMs: recording.config.electionMs,
       })

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react'
 
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from './Authoring.tsx'
-import { useTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
+import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
 import { Header } from '../../../web/app/Header.tsx'
 import { LazyHelpDialog } from '../../../web/app/lazy-help-dialog.ts'
 import { StageBody } from '../../../web/app/StageBody.tsx'
@@ -30,7 +30,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   const covered = useApp(({ view }) => view.drill !== null)
   const isReady = useStorySelector((now) => now.hasTag('attempting'))
   // While the student compares logs, no election timer may run out.
-  const staysPaused = useTermsExercise() !== null
+  const staysPaused = useIsTermsExercise()
   const usedPointer = useRef(false)
   const begin = (): void => {
     if (!usedPointer.current) focusWorkspace()

@@ -7,12 +7,7 @@ import { useT } from '../../../web/i18n/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StoryMachineContext } from '../../../web/session/machines/story-state.ts'
-import {
-  useApp,
-  useSession,
-  useStorySelector,
-  useWorldWithoutTimers,
-} from '../../../web/session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/assignment.ts'
@@ -21,11 +16,9 @@ import type { StoryProse } from '../../../model/story/page.ts'
 import { parseAuthorSolutionStats, toSolutionStats } from '../model/solution-stats.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/kit/RichText.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../../web/ui/kit/use-media.ts'
-import { useTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
+import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
 import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
 import { NameField } from '../../../web/ui/kit/NameField.tsx'
-import { TermsFigure, TermsTable } from '../../../web/ui/panels/subject/TermsFigure.tsx'
 import {
   CopyLinkButton,
   hasKeyboard,
@@ -98,12 +91,6 @@ function AuthorProse({
   )
 }
 
-/** Shows every log in full, if the assignment asks for that. */
-function AssignmentLogs({ Figure }: { readonly Figure: typeof TermsTable }) {
-  const world = useWorldWithoutTimers()
-  return useTermsExercise() !== null && world !== null ? <Figure world={world} /> : null
-}
-
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
 export function AssignmentBrief() {
   const t = useT(authoringTexts)
@@ -117,7 +104,6 @@ export function AssignmentBrief() {
       <p>
         <AuthorProse prose={story?.steps[0]?.note} context={context} />
       </p>
-      <AssignmentLogs Figure={TermsTable} />
       <dl>
         {story?.task?.alert != null && (
           <div>
@@ -144,7 +130,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
   const t = useT(authoringTexts)
   const now = useStorySelector((state) => state)
   const { context } = now
-  const staysPaused = useTermsExercise() !== null
+  const staysPaused = useIsTermsExercise()
   return (
     <EditorStatusStrip
       headline={<AuthorProse prose={context.story?.steps[0]?.headline} context={context} />}
@@ -165,8 +151,6 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
 /** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
 export function ReceivedAssignmentPanel() {
   const author = useAuthor()
-  // A phone shows the logs in place of the stage.
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const t = useT(authoringTexts)
   const session = useSession()
   const context = useStorySelector((now) => now.context)
@@ -205,7 +189,6 @@ export function ReceivedAssignmentPanel() {
       <header>
         <h2>{story?.title}</h2>
       </header>
-      {!phone && <AssignmentLogs Figure={TermsFigure} />}
       {solutions.length > 0 ? (
         <SolutionComparison solutions={solutions} />
       ) : (
@@ -254,7 +237,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     session.select(null)
     if (hasKeyboard()) field.current?.focus()
   }, [session, isOver])
-  const showsTerms = useTermsExercise() !== null
+  const showsTerms = useIsTermsExercise()
   useEffect(() => {
     if (showsTerms) session.setView({ panel: 'task' })
   }, [session, showsTerms])

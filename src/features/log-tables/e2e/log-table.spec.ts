@@ -2,7 +2,9 @@ import type { Page } from '@playwright/test'
 
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
+import type { LogTable } from '../../../model/raft-logs/table.ts'
 import { sampleDiagonal } from '../../../../tests/support/scale.ts'
+import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { expect, test } from '../../../../e2e/site.ts'
 import { locatePageLink } from '../../../../e2e/user-actions.ts'
 
@@ -12,7 +14,10 @@ const SLOW = { timeout: 30_000 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const textField = (page: Page) => page.getByRole('textbox', { name: 'The table as text' })
 const caption = (page: Page) => page.locator('[data-story=here]')
-const figureRows = (page: Page) => page.getByRole('group', { name: 'Logs', exact: true }).locator('tbody tr')
+
+const termsByName = (table: LogTable) => Object.fromEntries(table.map(({ name, terms }) => [name, terms]))
+const expectLogs = (page: Page, logs: Readonly<Record<string, readonly number[]>>) =>
+  expect.poll(() => readDrawnLogs(page), SLOW).toEqual(logs)
 
 async function copyLink(page: Page, name = 'Copy link'): Promise<string> {
   await button(page, name).click(SLOW)
@@ -90,13 +95,13 @@ for (const embed of sampleDiagonal(0, ['', '&embed=stage+narration&controls=play
     await expect(caption(page)).toContainText('a is about to start an election', SLOW)
     await next('a wins the election for term 4')
     await next('c loses entries 2 and 3')
-    await expect(figureRows(page)).toHaveText([/^a\s*124$/, /^b\s*124$/, /^c\s*124$/])
+    await expectLogs(page, { a: [1, 2, 4], b: [1, 2, 4], c: [1, 2, 4] })
     await button(page, 'Back to the table').first().click()
 
     await button(page, 'Play a history that leads to them').click(SLOW)
     await expect(caption(page)).toContainText('Every log starts empty', SLOW)
     for (const text of ['Term 1', 'Term 2', 'Term 3', 'exactly the logs']) await next(text)
-    await expect(figureRows(page)).toHaveText([/^a\s*12$/, /^b\s*1$/, /^c\s*133$/])
+    await expectLogs(page, { a: [1, 2], b: [1], c: [1, 3, 3] })
     await button(page, 'Back to the table').last().click()
     await expect(button(page, 'Let c run')).toBeVisible()
   })
@@ -117,11 +122,9 @@ test('one link gives a student their own table, and the submission is graded', a
   await button(page, 'Get my table').click()
   await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible(SLOW)
   await button(page, 'Begin').click(SLOW)
-  await expect(figureRows(page)).toHaveText(
-    table.map(({ name, terms }) => new RegExp(`^${name}\\s*${terms.join('')}$`)),
-  )
+  await expectLogs(page, termsByName(table))
   await button(page, `Campaign ${right}`).click()
-  await expect(figureRows(page).getByRole('img')).toBeVisible(SLOW)
+  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible(SLOW)
   await button(page, 'Write a key').click()
   const submission = await copyLink(page, 'Copy submission link')
 
@@ -133,3 +136,20 @@ test('one link gives a student their own table, and the submission is graded', a
   await expect(page.getByTestId('task-status')).toContainText('1 of 1 solved it', SLOW)
   await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
 })
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+])
+  test(`the homework draws each log once and in full, ${viewport.width} px wide`, async ({ page, site }) => {
+    const table = studentLogTable({ classSeed: 126046, student: 'Ada' })
+    await page.setViewportSize(viewport)
+    await page.goto(`${site}#v=1&page=logs&class=126046`)
+    await page.getByLabel('Your name').fill('Ada')
+    await button(page, 'Get my table').click()
+    await expectLogs(page, termsByName(table))
+    await button(page, 'Begin').click(SLOW)
+    for (const { name } of table) await expect(button(page, `Campaign ${name}`)).toBeInViewport({ ratio: 1 })
+    await expectLogs(page, termsByName(table))
+    await expect(page.locator('[data-drawn=figure]')).toHaveCount(0)
+  })

@@ -60,6 +60,18 @@ test('the sequence view exports its own marks', async ({ page, site }) => {
   expect(text).not.toContain('member:n1:timer')
 })
 
+test('the Logs view exports with its notation', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&t=3s&play=0&view=logs&notation=1`)
+  await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
+  await openExport(page)
+  // A moment of a stretch is drawn like a video frame, from a second session.
+  await page.getByRole('button', { name: 'From the start' }).click()
+  await page.getByRole('slider', { name: 'Moment', exact: true }).press('End')
+  const { name, bytes } = await save(page, 'SVG')
+  expect(name).toBe('etcdscope-logs-3.000s.svg')
+  expect(bytes.toString('utf8')).toContain('nextIndex')
+})
+
 test('a stretch exports as a video of the announced length, and the page stays where it is', async ({
   page,
   site,

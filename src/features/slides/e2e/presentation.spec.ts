@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { sampleDiagonal } from '../../../../tests/support/scale.ts'
+import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { chooseFromMenu } from '../../../../e2e/user-actions.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
 import { storyTitle } from '../../../../e2e/story-title.ts'
@@ -138,6 +139,19 @@ test.describe('in presentation mode', () => {
       await page.keyboard.press('Enter')
       await expect(page).toHaveURL(/scene=two-replicas&present=1$/)
     })
+  })
+
+  test('the presenter switches to the Logs view and back', async ({ page, site }) => {
+    const countEntries = async () => (await readDrawnLogs(page)).n1?.length ?? 0
+    await page.goto(`${site}#${PAUSED_HASH}&present=1`)
+    await expect.poll(countEntries).toBeGreaterThan(0)
+    const inRing = await countEntries()
+    await page.keyboard.press('v')
+    await expect(page).toHaveURL(/view=logs/)
+    await expect.poll(countEntries).toBeGreaterThan(inRing)
+    await expect.poll(() => findSmallText(page)).toEqual([])
+    await page.keyboard.press('v')
+    await expect.poll(countEntries).toBe(inRing)
   })
 
   test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {

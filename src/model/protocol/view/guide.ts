@@ -1,4 +1,4 @@
-import type { StoryInsideView } from '../../story/side-view.ts'
+import type { StoryInsideView, StoryLogsView } from '../../story/side-view.ts'
 import type { TraceEvent } from '../../events/trace.ts'
 import type { KeySpaceView } from './keys.ts'
 import type { StorageView } from './storage.ts'
@@ -60,6 +60,8 @@ export interface StillFrame {
   readonly electionMs: number
   /** Set if the frame shows one member from the inside. */
   readonly inside?: Omit<StoryInsideView, 'member'> & { readonly storage: StorageView }
+  /** Set if the frame shows the Logs view. */
+  readonly logs?: StoryLogsView
   /** The trace events of this instant, up to the frame's position. */
   readonly events?: readonly TraceEvent[]
   /** The leases and watchers of each running member, by name. Set if the frame has a figure. */

@@ -13,6 +13,14 @@ export interface AltTextFacts {
   readonly selected: string | null
 }
 
+/** Facts about one member's row in the Logs view. */
+export interface LogAltTextFacts {
+  readonly name: string
+  readonly commit: number
+  /** The log's newest ranges of equal term, in ascending order. Both indexes are inclusive. */
+  readonly terms: readonly { readonly term: number; readonly first: number; readonly last: number }[]
+}
+
 /** Facts about an opened member. A half is null if the picture is about the other one. */
 interface InsideAltTextFacts {
   readonly member: string
@@ -102,6 +110,19 @@ export const texts = {
     ]
       .filter((sentence) => sentence !== false)
       .join(' '),
+  withLogs: (p: { picture: string; logs: readonly LogAltTextFacts[] }) =>
+    [
+      p.picture,
+      ...p.logs.map(({ name, commit, terms }) => {
+        const ranges = terms.map(
+          ({ term, first, last }) =>
+            `${first === last ? `entry ${first}` : `entries ${first} to ${last}`} of term ${term}`,
+        )
+        return terms.length === 0
+          ? `${name}’s log is empty.`
+          : `${name} has ${formatList(ranges)}, and its commit index is ${commit}.`
+      }),
+    ].join(' '),
   drawnItem: (p: { kind: string; text: string }) => `${ITEM_NOUNS[p.kind] ?? 'the label'} “${p.text}”`,
   alsoShows: (p: { alt: string; phrases: readonly string[] }) =>
     `${p.alt} The picture shows ${formatList(p.phrases)}.`,

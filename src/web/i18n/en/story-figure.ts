@@ -25,13 +25,6 @@ export const texts = {
   notCounting: 'not counting',
   leaseOf: (p: { ttl: number; keys: string }) => `${p.keys} · lease of ${p.ttl} s`,
 
-  logs: 'Logs',
-  termsKey: 'Each number is an entry’s term. A bar marks entries known to be committed.',
-  logsKey: 'Small number: the term. Filled: known to be committed.',
-  noWrites: 'These logs contain no writes.',
-  empty: 'empty',
-  snapshot: 'snapshot',
-
   listOf: (p: { names: string }) => `Member list of ${p.names}`,
   releases: 'Releases',
   clusterVersion: (p: { version: string }) => `cluster version ${p.version}`,

@@ -68,6 +68,18 @@ export const texts: TranslatedCatalog<typeof en> = {
     ]
       .filter((sentence) => sentence !== false)
       .join(''),
+  withLogs: (p) =>
+    [
+      p.picture,
+      ...p.logs.map(({ name, commit, terms }) => {
+        const ranges = terms.map(
+          ({ term, first, last }) => `任期 ${term} 的条目 ${first === last ? first : `${first} 到 ${last}`}`,
+        )
+        return terms.length === 0
+          ? `${name} 的日志是空的。`
+          : `${name} 有${ranges.join('、')}，提交索引是 ${commit}。`
+      }),
+    ].join(''),
   drawnItem: (p) => `${ITEM_NOUNS[p.kind] ?? '文字'}“${p.text}”`,
   alsoShows: (p) => `${p.alt}图中有${p.phrases.join('、')}。`,
   picture: (p) =>

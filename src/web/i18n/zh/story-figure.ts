@@ -26,13 +26,6 @@ export const texts: TranslatedCatalog<typeof english> = {
   notCounting: '不计时',
   leaseOf: (p) => `${p.keys} · 租约 ${p.ttl} 秒`,
 
-  logs: '日志',
-  termsKey: '数字是条目的任期。带下划线的，是这个成员已知提交的条目。',
-  logsKey: '小数字是任期；填了色，表示已知提交。',
-  noWrites: '这些日志里没有写入。',
-  empty: '空',
-  snapshot: '快照',
-
   listOf: (p) => `${p.names} 手里的名单`,
   releases: 'etcd 版本',
   clusterVersion: (p) => `集群版本 ${p.version}`,

@@ -1,10 +1,22 @@
-import { getStoryInsideView, type StorySideViewSpec } from '../../../model/story/side-view.ts'
+import {
+  getStoryInsideView,
+  getStoryLogsView,
+  type StorySideViewSpec,
+} from '../../../model/story/side-view.ts'
 import type { UiViewState } from './app-state.ts'
 import { DEFAULT_PANEL } from './panels.ts'
 
 type SideViewState = Pick<
   UiViewState,
-  'panel' | 'inside' | 'stage' | 'half' | 'serverLog' | 'selection' | 'showsSideView'
+  | 'panel'
+  | 'inside'
+  | 'stage'
+  | 'showsNotation'
+  | 'logsEnd'
+  | 'half'
+  | 'serverLog'
+  | 'selection'
+  | 'showsSideView'
 >
 
 const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
@@ -29,10 +41,13 @@ export function hasOwnPanel({ view }: StorySideViewSpec): boolean {
  */
 export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   const { view, args } = shown
+  const logs = getStoryLogsView(shown)
   return {
     panel: PANEL_BY_VIEW[view] ?? DEFAULT_PANEL,
     inside: getStoryInsideView(shown)?.member ?? null,
-    stage: 'cluster',
+    stage: logs === null ? 'cluster' : 'logs',
+    showsNotation: logs?.notation ?? false,
+    logsEnd: null,
     half: null,
     serverLog: view === 'logs' ? { member: args[0] ?? null } : null,
     selection: null,

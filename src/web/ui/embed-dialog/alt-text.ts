@@ -1,17 +1,24 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
+import type { MemberView } from '../../../model/protocol/view/world.ts'
+import type { LogAltTextFacts } from '../../i18n/en/embed-dialog.ts'
 import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../renderer/mark.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
 
 const MAX_REVISIONS = 4
+const MAX_TERMS = 8
 /** The kinds of drawn item that best explain a word of the caption, best first. Other kinds come last. */
 const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal-record', 'key', 'client']
 
 /** Describes a still frame for people who cannot see it. */
-export function buildAltText({ world, inside }: StillFrame, selected: string | null, lang: Lang): string {
+export function buildAltText(
+  { world, inside, logs }: StillFrame,
+  selected: string | null,
+  lang: Lang,
+): string {
   const t = createCatalogTranslator(embedDialogTexts, lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
@@ -37,7 +44,7 @@ export function buildAltText({ world, inside }: StillFrame, selected: string | n
   }
   const { members, cluster, links } = world
   const leader = members.find(({ name }) => name === cluster.leader)
-  return t('picture', {
+  const picture = t('picture', {
     members: members.length,
     leader: leader?.name ?? null,
     term: leader?.term ?? cluster.term,
@@ -46,6 +53,16 @@ export function buildAltText({ world, inside }: StillFrame, selected: string | n
     sides: links.groups ?? [],
     selected,
   })
+  return logs === undefined ? picture : t('withLogs', { picture, logs: members.map(summarizeLog) })
+}
+
+function summarizeLog({ name, runs, last, commit }: MemberView): LogAltTextFacts {
+  const terms = runs.map(({ index, term }, i) => ({
+    term,
+    first: index,
+    last: (runs[i + 1]?.index ?? last.index + 1) - 1,
+  }))
+  return { name, commit, terms: terms.filter((run) => run.last >= run.first).slice(-MAX_TERMS) }
 }
 
 /**

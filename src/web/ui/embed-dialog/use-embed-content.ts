@@ -5,6 +5,7 @@ import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
+import { getStoryLogsView } from '../../../model/story/side-view.ts'
 import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
@@ -14,6 +15,7 @@ import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
 import { createHexColorResolver } from '../stage/print-stage.ts'
+import { useLogsOptions } from '../stage/use-logs-options.ts'
 import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
 import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
@@ -45,6 +47,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
   const selected = useApp(({ view: { selection } }) =>
     selection?.kind === 'member' ? selection.member : null,
   )
+  const logs = useLogsOptions()
   const now = useStorySelector((state) => state)
   const [palettes] = useState(pagePalettes)
   const { source, story, step } = now.context
@@ -59,6 +62,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       ...EMPTY_URL_HASH_PARAMS,
       recording,
       at: moment?.pos ?? null,
+      view: logs === undefined ? null : 'logs',
       engine: ETCDSCOPE_VERSION,
       expect,
     }),
@@ -71,20 +75,22 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     const { run } = session.store.getState()
     if (moment === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), caption: '' }
     const at = session.playhead()
+    const storyStep = opens === 'story' ? currentStep : null
+    const shownLogs = storyStep === null ? logs && { notation: false } : getStoryLogsView(storyStep.sideView)
     const still = {
       world: moment.world,
       flights: [...run.flights.values()],
       entries: [],
       at,
       electionMs: recording.config.electionMs,
+      ...(shownLogs && { logs: shownLogs }),
     }
-    const storyStep = opens === 'story' ? currentStep : null
     const caption =
       storyStep === null ? [] : proseToTextParts(storyStep.headline, storyStep.values, story?.lang ?? lang)
     return renderPoster(
       {
         still,
-        entryAt: (index, term) => run.entries.get(entryIndexTermKey(index, term)),
+        entryAt: (index, term, member) => run.entries.get(entryIndexTermKey(index, term), member),
         highlights: storyStep === null ? null : buildHighlights(storyStep.highlights, caption),
         detail: storyStep === null ? FULL_DETAIL_LEVEL : getCaptionDetailLevel(storyStep),
         caption: storyStep === null ? null : partsToPlainText(caption),

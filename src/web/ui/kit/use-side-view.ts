@@ -8,12 +8,11 @@ export function useStorySideView(): StorySideViewSpec | null {
   return useStorySelector(selectSideView)
 }
 
-/** Returns the figure of an exercise that is solved on whole logs (`show terms`), or else null. */
-export function useTermsExercise(): StorySideViewSpec | null {
-  return useStorySelector(({ context: { story } }) => {
-    const shown = story?.task == null ? undefined : story.steps[0]?.sideView
-    return shown?.view === 'terms' ? shown : null
-  })
+/** Returns whether the open story is an exercise that is solved on whole logs (`show terms`). */
+export function useIsTermsExercise(): boolean {
+  return useStorySelector(
+    ({ context: { story } }) => story?.task != null && story.steps[0]?.sideView.view === 'terms',
+  )
 }
 
 function selectSideView(now: StoryMachineState): StorySideViewSpec | null {

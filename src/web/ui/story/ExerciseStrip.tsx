@@ -14,7 +14,7 @@ import { formatClusterSetting } from '../../../model/recording/settings.ts'
 import { copyText } from '../kit/copy-text.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { useTermsExercise } from '../kit/use-side-view.ts'
+import { useIsTermsExercise } from '../kit/use-side-view.ts'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory, openNextStory } from './story-navigation.ts'
 import { getLanguagePack } from '../../i18n/translator.ts'
@@ -41,7 +41,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
     useApp(({ run }) => run.userActions.length === 0) &&
     now.matches('attempting') &&
     now.context.source?.kind === 'story'
-  const hasButtons = useTermsExercise() !== null
+  const hasButtons = useIsTermsExercise()
   const hasNotice = useApp(({ notice }) => notice !== null)
   // The simplified layout has no live narration.
   const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)

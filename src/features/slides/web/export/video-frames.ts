@@ -119,7 +119,7 @@ export async function drawSlide(
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
-  const { inside, detail } = page.store.getState().view
+  const { inside, detail, stage, showsNotation } = page.store.getState().view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
@@ -134,6 +134,8 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     isStill: false,
     showsIdleClients: false,
     inside: inside === null ? undefined : { member: inside, half: null, entry: null, key: null, line: null },
+    logs:
+      inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }
 }
 

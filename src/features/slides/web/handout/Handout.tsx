@@ -111,7 +111,11 @@ function Step({ storyStep, story, still }: StepProps & { readonly still: StillFr
         still={still}
         detail={getCaptionDetailLevel(storyStep)}
         highlights={buildHighlights(highlights, parts)}
-        label={still.inside === undefined ? t('picture', { n }) : buildAltText(still, null, story.lang)}
+        label={
+          (still.inside ?? still.logs) === undefined
+            ? t('picture', { n })
+            : buildAltText(still, null, story.lang)
+        }
       />
       <div>
         <p className={styles.caption}>

@@ -1,48 +1,23 @@
 import { useT } from '../../../../web/i18n/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../../../web/session/session-context.tsx'
-import type { StoryMachineState } from '../../../../web/session/machines/story-machine.ts'
-import type { StorySideViewSpec } from '../../../../model/story/side-view.ts'
+import type { PlayedStoryCaption } from '../../../../model/story/story.ts'
 import { LazyStoryFigure } from '../../../../web/ui/panels/LazyStoryFigure.tsx'
-import { CaptionFigure } from '../../../../web/ui/story/CaptionFigure.tsx'
-import { canShowCaptionFigure } from '../../../../web/ui/story/can-show-figure.ts'
-import type { PresentationSidebarPlan } from './sidebar-plan.ts'
+import { hasPresentableFigure } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
-import { PresentationLog } from './PresentationLog.tsx'
 import { formatCommand, formatRequestState } from '../../../../web/renderer/request-text.ts'
 
-/**
- * Widths in presentation pixels: a figure, the log table without members, and a member's column in a small and a large
- * cluster.
- */
-const WIDTH = { figure: 568, table: 65, few: 134, many: 109 }
-
-/**
- * Sidebar in presentation mode: the logs with a quorum tally, or the story's figure, followed by the latest client
- * requests.
- */
-export function PresentationSidebar({
-  now,
-  plan,
-  sideView,
-}: {
-  readonly now: StoryMachineState
-  readonly plan: PresentationSidebarPlan
-  readonly sideView: StorySideViewSpec
-}) {
-  const members = useWorldWithoutTimers()?.members.length ?? 0
-  const logs = WIDTH.table + members * (members > 3 ? WIDTH.many : WIDTH.few)
-  const width = Math.max(plan.all.includes('figure') ? WIDTH.figure : 0, plan.all.includes('log') ? logs : 0)
+/** Sidebar in presentation mode: the story's figure, if this step has one, and the latest client requests. */
+export function PresentationSidebar({ caption }: { readonly caption: PlayedStoryCaption }) {
+  const hasFigure = hasPresentableFigure(caption)
   return (
-    <aside className={styles.board} style={{ width }}>
-      {plan.current === 'log' && <PresentationLog />}
-      {plan.current === 'log' && canShowCaptionFigure(now) && <CaptionFigure context={now.context} />}
-      {plan.current === 'figure' && (
+    <aside className={styles.board}>
+      {hasFigure && (
         <div className={styles.figure}>
-          <LazyStoryFigure shown={sideView} />
+          <LazyStoryFigure shown={caption.sideView} />
         </div>
       )}
       {/* The other figures need the full height and already show the effect of a write. */}
-      {(plan.current !== 'figure' || sideView.view === 'members') && <RecentRequests />}
+      {(!hasFigure || caption.sideView.view === 'members') && <RecentRequests />}
     </aside>
   )
 }

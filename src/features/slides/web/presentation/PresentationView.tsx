@@ -34,12 +34,13 @@ import { buildStoryNavItems } from '../../../../web/ui/story/nav-items.ts'
 import { StoryCaption } from '../../../../web/ui/story/StoryCaption.tsx'
 import { useGuideForNavigation } from '../../../../web/ui/story/use-guide-for-navigation.ts'
 import { FaultTools } from './FaultTools.tsx'
-import { planPresentationSidebar } from './sidebar-plan.ts'
+import { hasPresentationSidebar } from './sidebar-plan.ts'
 import { PresentationSidebar } from './PresentationSidebar.tsx'
 import { LiveCaption } from './LiveCaption.tsx'
 import { SceneListDialog } from './SceneListDialog.tsx'
 import styles from './PresentationView.module.css'
 import { useCaptionStepper } from './use-caption-stepper.ts'
+import { useLogsToggle } from './use-logs-toggle.ts'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
@@ -86,14 +87,17 @@ export function PresentationView({
   const [isListOpen, setListOpen] = useState(false)
   const places = buildStoryNavItems(now.context, guide).filter(({ name }) => name !== null)
   const isNarrating = isStoryNarrating(now)
-  // The simplified view has no logs or tallies beside it.
+  // The simplified view has no figures or tallies beside it.
   const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
   const { story } = now.context
   const caption = getStoryCaptionAt(story, now.context)
-  const sidebarPlan =
-    isSimple || story === null || caption === null || getStoryMode(now.context) !== 'story'
-      ? null
-      : planPresentationSidebar(story, caption)
+  const hasSidebar =
+    !isSimple &&
+    story !== null &&
+    caption !== null &&
+    getStoryMode(now.context) === 'story' &&
+    hasPresentationSidebar(story, caption)
+  const logsToggle = useLogsToggle()
   const next = (): void => {
     if (areToolsOpen) closeTools()
     if (now.matches('diverged')) session.story.send({ type: 'NEXT' })
@@ -123,6 +127,8 @@ export function PresentationView({
         return isNarrating ? back : null
       case 'q':
         return () => setBlank('qr')
+      case 'v':
+        return logsToggle.run
       case 'x':
         return areToolsOpen ? closeTools : () => setToolsOpen(true)
       case 'Escape':
@@ -155,21 +161,14 @@ export function PresentationView({
             />
           )}
         </main>
-        {sidebarPlan !== null && caption !== null && (
-          <PresentationSidebar now={now} plan={sidebarPlan} sideView={caption.sideView} />
-        )}
+        {hasSidebar && <PresentationSidebar caption={caption} />}
       </div>
       {areToolsOpen && <FaultTools onDone={closeTools} />}
-      {!isHidden &&
-        !areToolsOpen &&
-        isNarrating &&
-        sidebarPlan === null &&
-        !isSimple &&
-        canShowCaptionFigure(now) && (
-          <div className={styles.row}>
-            <CaptionFigure context={now.context} />
-          </div>
-        )}
+      {!isHidden && !areToolsOpen && isNarrating && !hasSidebar && !isSimple && canShowCaptionFigure(now) && (
+        <div className={styles.row}>
+          <CaptionFigure context={now.context} />
+        </div>
+      )}
       {!isHidden && (
         <section
           className={styles.caption}
@@ -221,6 +220,7 @@ function SceneHeading({
   readonly onCode: () => void
 }) {
   const t = useT(presentationTexts)
+  const logsToggle = useLogsToggle()
   const { story, step, answer } = now.context
   if (story === null || step > 0 || answer !== null || !isStoryNarrating(now)) return null
   return (
@@ -235,6 +235,10 @@ function SceneHeading({
             {' · '}
           </>
         )}
+        <button type="button" aria-keyshortcuts="v" onClick={logsToggle.run}>
+          {logsToggle.label}
+        </button>
+        {' · '}
         <button type="button" aria-keyshortcuts="x" onClick={onBreak}>
           {t('breakIt')}
         </button>

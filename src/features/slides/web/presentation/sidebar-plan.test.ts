@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readGuide } from '../../../../node/cli/read-guide.ts'
 import { getPlaylistLinks } from '../../../../model/story/guide.ts'
 import { playBuiltInStory } from '../../../../../tests/play-story.ts'
-import { planPresentationSidebar } from './sidebar-plan.ts'
+import { hasPresentationSidebar } from './sidebar-plan.ts'
 
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'raft-lecture')
@@ -14,11 +14,11 @@ test.each(LECTURE)(
   'in presentation mode, the board of %s keeps its width across the steps of a run',
   (name) => {
     const story = playBuiltInStory(name)
-    const kinds = new Map<number, string>()
-    for (const storyStep of story.steps.filter(({ beside }) => beside === null)) {
-      const has = [...new Set(planPresentationSidebar(story, storyStep)?.all)].sort().join()
-      expect(has).toBe(kinds.get(storyStep.run) ?? has)
-      kinds.set(storyStep.run, has)
+    const byRun = new Map<number, boolean>()
+    for (const step of story.steps.filter(({ beside }) => beside === null)) {
+      const hasSidebar = hasPresentationSidebar(story, step)
+      expect(hasSidebar).toBe(byRun.get(step.run) ?? hasSidebar)
+      byRun.set(step.run, hasSidebar)
     }
   },
 )

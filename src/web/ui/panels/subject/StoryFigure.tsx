@@ -8,12 +8,10 @@ import { useApp, useWorldWithoutTimers, useStorySelector } from '../../../sessio
 import type { StorySideViewSpec } from '../../../../model/story/side-view.ts'
 import { ClientsFigure, RecentResponses } from './ClientsFigure.tsx'
 import { KeysFigure, LeasesFigure } from './KeyFigures.tsx'
-import { LogsFigure } from './LogFigures.tsx'
 import { ClusterSummaryRow } from './ClusterSummaryRow.tsx'
 import { MembershipFigure, ReleasesFigure } from './MemberFigures.tsx'
 import { HighlightedMessages } from './HighlightedMessages.tsx'
 import type { FigureProps } from './figure-parts.tsx'
-import { TermsFigure } from './TermsFigure.tsx'
 import styles from './StoryFigure.module.css'
 import { TerminalFigure } from './TerminalFigure.tsx'
 import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
@@ -26,8 +24,6 @@ interface FigureSpec {
 
 /** The story figures, keyed by the argument of a story's `show` line. Other arguments display a panel instead. */
 export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
-  log: { Component: LogsFigure },
-  terms: { Component: TermsFigure, showsResponses: true },
   keys: { Component: KeysFigure },
   leases: { Component: LeasesFigure },
   members: { Component: MembershipFigure },
@@ -93,9 +89,7 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
         <div className={styles.figure} data-drawn="figure" tabIndex={0} role="group" aria-label={t('figure')}>
           <figure.Component world={world} />
           {children !== undefined && <HighlightedMessages />}
-          {figure.showsResponses !== true &&
-            (children !== undefined || shown.view !== 'log') &&
-            !isPresenting && <RecentResponses world={world} />}
+          {figure.showsResponses !== true && !isPresenting && <RecentResponses world={world} />}
         </div>
       )}
     </div>

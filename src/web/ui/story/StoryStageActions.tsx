@@ -1,0 +1,55 @@
+import { isRemovedMember } from '../../../model/protocol/view/world.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { useSession, useStorySelector, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { useIsTermsExercise } from '../kit/use-side-view.ts'
+import styles from './StoryStageActions.module.css'
+
+/**
+ * The row under the stage in a story about whole logs: an exercise's Campaign buttons, or else the link back to the
+ * page that generated the story. Renders nothing in other stories.
+ */
+export function StoryStageActions() {
+  const { lang } = useT()
+  const session = useSession()
+  const isNarrated = useStorySelector(({ context }) => context.story?.task === null)
+  const parent = isNarrated ? session.storyParent()?.(lang) : undefined
+  if (useIsTermsExercise()) return <CampaignButtons />
+  if (parent === undefined) return null
+  return (
+    <div className={styles.row}>
+      <button type="button" className={controls.link} onClick={() => session.closeStory()}>
+        {parent.back}
+      </button>
+    </div>
+  )
+}
+
+/** One button per member, which starts that member's election. They stay when disabled, so that the stage keeps its size. */
+function CampaignButtons() {
+  const t = useT('stage')
+  const session = useSession()
+  const members = useWorldWithoutTimers()?.members.filter((one) => !isRemovedMember(one)) ?? []
+  const isAttempting = useStorySelector((now) => now.matches('attempting'))
+  const campaign = (member: string): void => {
+    session.play()
+    void session.act({ kind: 'campaign', member })
+  }
+  return (
+    <div className={styles.row}>
+      <span aria-hidden>{t('campaign')}</span>
+      {members.map(({ name, status, role }) => (
+        <button
+          key={name}
+          type="button"
+          className={`${controls.button} ${styles.campaign}`}
+          aria-label={`${t('campaign')} ${name}`}
+          disabled={!isAttempting || status !== 'running' || role === 'leader'}
+          onClick={() => campaign(name)}
+        >
+          {name}
+        </button>
+      ))}
+    </div>
+  )
+}
