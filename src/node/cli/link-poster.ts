@@ -35,7 +35,7 @@ function drawLinkPoster(state: UrlHashState): Result<PosterDrawing> {
     const runs = state.recording === null ? [] : [{ recording: state.recording }]
     const [still] = buildStoryStillFrames({ runs, steps: [{ run: 0, pos: state.at ?? START_POS }] })
     if (still === undefined) return err('this link names no run')
-    const logs = state.view === 'logs' && { logs: { notation: false } }
+    const logs = state.view === 'logs' && { logs: { notation: state.notation } }
     return ok(drawRunPoster({ ...still, ...logs }, lang, selected))
   }
   const page = findStoryMarkdown(readGuide(lang), source)

@@ -30,11 +30,6 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   console: 'console',
 }
 
-/** Returns whether one of the panels shows a side view's subject. */
-export function hasOwnPanel({ view }: StorySideViewSpec): boolean {
-  return view in PANEL_BY_VIEW
-}
-
 /**
  * Returns the view state that displays a story's `show` directive. Views without a panel of their own use the default
  * panel.

@@ -63,6 +63,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       recording,
       at: moment?.pos ?? null,
       view: logs === undefined ? null : 'logs',
+      notation: logs?.notation ?? false,
       engine: ETCDSCOPE_VERSION,
       expect,
     }),
@@ -76,7 +77,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     if (moment === null) return { ...POSTER_SIZE, src: '', alt: t('frame'), caption: '' }
     const at = session.playhead()
     const storyStep = opens === 'story' ? currentStep : null
-    const shownLogs = storyStep === null ? logs && { notation: false } : getStoryLogsView(storyStep.sideView)
+    const shownLogs = storyStep === null ? logs : getStoryLogsView(storyStep.sideView)
     const still = {
       world: moment.world,
       flights: [...run.flights.values()],

@@ -5,6 +5,7 @@ import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx
 import type { StoryMachineContext } from '../../session/machines/story-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
+import { getStoryLogsView } from '../../../model/story/side-view.ts'
 import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
 import { buildCaptionFigureData, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
@@ -14,11 +15,12 @@ import { getLanguagePack } from '../../i18n/translator.ts'
 /** Shows the figure for the current story caption, if it has one. */
 export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {
   const now = getCurrentStoryCaption(context)
-  if (now === null) return null
+  // The Logs view counts copies and compares log ends itself.
+  if (now === null || getStoryLogsView(now.source.sideView) !== null) return null
   const placeholders = now.source.headline.flatMap(({ kind, text }) => (kind === 'placeholder' ? [text] : []))
   // Next to the keys, members or leases views, count a write's copies only if the caption names it.
-  const isLogView = ['log', 'nothing'].includes(now.source.sideView.view)
-  const highlighted = now.source.highlights.filter(({ kind }) => isLogView || kind !== 'entry')
+  const isStageAlone = now.source.sideView.view === 'nothing'
+  const highlighted = now.source.highlights.filter(({ kind }) => isStageAlone || kind !== 'entry')
   return <Figure content={{ text: now.text, placeholders, highlighted }} />
 }
 

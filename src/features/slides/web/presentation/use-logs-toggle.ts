@@ -10,9 +10,6 @@ export function useLogsToggle(): { readonly label: string; readonly run: () => v
   const isShown = useLogsOptions() !== undefined
   return {
     label: t(isShown ? 'showCluster' : 'showLogs'),
-    run: () => {
-      session.lookInside(null)
-      session.setView({ stage: isShown ? 'cluster' : 'logs' })
-    },
+    run: () => session.switchView(isShown ? 'cluster' : 'logs'),
   }
 }
