@@ -64,7 +64,9 @@ function moveRemovedRow(
 const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   appended: {
     ms: LANDING_MS,
-    animate: ({ member, first, last }, progress, { of, logChanges }) => {
+    animate: ({ member, first, last, at }, progress, { of, logChanges }) => {
+      // The entries that a run starts with are in place from the first frame.
+      if (at === 0) return
       of(member).appends.push({ first, last, progress })
       logChanges.push({ member, lastBefore: first - 1, progress })
     },

@@ -152,4 +152,6 @@ for (const viewport of [
     for (const { name } of table) await expect(button(page, `Campaign ${name}`)).toBeInViewport({ ratio: 1 })
     await expectLogs(page, termsByName(table))
     await expect(page.locator('[data-drawn=figure]')).toHaveCount(0)
+    // The run is paused at 1 ms, and `drawn()` also lists entries that are still fading in.
+    await expect(page.getByTestId('stage').locator('text[opacity^="0.0"]')).toHaveCount(0)
   })

@@ -23,22 +23,20 @@ export function entryIndexTermKey(index: number, term: number): string {
  * recent entries, so its cost does not grow with the log.
  */
 export class LogEntryStore {
-  static readonly EMPTY = new LogEntryStore(new Map(), new Map(), new Map(), '', Infinity)
+  static readonly EMPTY = new LogEntryStore(new Map(), new Map(), new Map(), Infinity)
 
   private constructor(
     private readonly older: ReadonlyMap<string, EntryView>,
     private readonly recent: ReadonlyMap<string, EntryView>,
     /** For keys shared by different entries: every append of one of them, in order. */
     private readonly conflicts: Conflicts,
-    /** The etcd key that all puts so far have written: '' before the first put, null if there are several. */
-    readonly onlyKey: string | null,
     /** Number of trace events at the displayed moment. The worker runs ahead, so entries reported later are ignored. */
     private readonly eventCount: number,
   ) {}
 
   /** Recreates a store for lookups from the result of `toData`. */
   static from({ older, recent, conflicts }: LogEntryStoreData): LogEntryStore {
-    return new LogEntryStore(older, recent, conflicts, null, Infinity)
+    return new LogEntryStore(older, recent, conflicts, Infinity)
   }
 
   toData(): LogEntryStoreData {
@@ -55,8 +53,8 @@ export class LogEntryStore {
 
   /** Returns a view of the store at the moment when `eventCount` trace events had occurred. */
   at(eventCount: number): LogEntryStore {
-    const { older, recent, conflicts, onlyKey } = this
-    return conflicts.size === 0 ? this : new LogEntryStore(older, recent, conflicts, onlyKey, eventCount)
+    const { older, recent, conflicts } = this
+    return conflicts.size === 0 ? this : new LogEntryStore(older, recent, conflicts, eventCount)
   }
 
   /** Returns whether different entries have had this index and term. */
@@ -67,20 +65,15 @@ export class LogEntryStore {
   /** Returns the store with `more` added. Older entries that `isNeeded` rejects may be dropped. */
   with(more: readonly EntryView[], isNeeded: (entry: EntryView) => boolean = () => true): LogEntryStore {
     if (more.length === 0) return this
-    const onlyKey = more.reduce<string | null>(
-      (key, entry) => (entry.kind !== 'put' || key === entry.key ? key : key === '' ? entry.key : null),
-      this.onlyKey,
-    )
     const named = more.map((entry) => [entryIndexTermKey(entry.index, entry.term), entry] as const)
     const conflicts = this.conflictsWith(named)
     const { older, recent, eventCount } = this
     if (recent.size + more.length <= MAX_RECENT_ENTRIES)
-      return new LogEntryStore(older, new Map([...recent, ...named]), conflicts, onlyKey, eventCount)
+      return new LogEntryStore(older, new Map([...recent, ...named]), conflicts, eventCount)
     return new LogEntryStore(
       new Map([...[...older].filter(([, entry]) => isNeeded(entry)), ...recent, ...named]),
       new Map(),
       conflicts,
-      onlyKey,
       eventCount,
     )
   }
