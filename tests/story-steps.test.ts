@@ -71,10 +71,13 @@ const NARROW = [
   { width: 390, height: 399 },
 ]
 
+/** The Logs view has no sidebar in presentation mode. */
+const NARROW_FOR_LOGS = NARROW.map((size) => (size.isPresenting === true ? { ...size, width: 709 } : size))
+
 test.each(LECTURE)("in %s, every client's response and every rejected vote is drawn", (name) => {
   const story = playBuiltInStory(name)
   const missing = buildStoryStillFrames(story).flatMap((still, step) =>
-    NARROW.flatMap((size) => {
+    (still.logs === undefined ? NARROW : NARROW_FOR_LOGS).flatMap((size) => {
       const { highlights, checks } = story.steps[step]!
       const ids = buildStillFrameDrawing(still, 'en', {
         size,

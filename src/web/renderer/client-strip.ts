@@ -15,18 +15,27 @@ interface StripArea {
   readonly bottom: number
   readonly room: number
   readonly count: number
+  readonly fontSize: number
+  /** Set to put the cards side by side instead, from right to left. */
+  readonly isRow?: true
 }
 
 /** Returns the area in the Logs view's footer or above a narrow cutaway, or null if the layout has room for whole cards. */
 export function findStripArea(
-  { cutaways, logs, positions, k, size }: StageLayout,
+  { cutaways, logs, positions, k, size, minFontSize }: StageLayout,
   { rulesOff }: FrameContext,
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
-    const right = footer.x + footer.width
-    if (!isNarrow) return { right, bottom: footer.y + footer.height, room: 0.6 * footer.width, count: 1 }
-    return { right, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width, count: 2 }
+    const common = { right: footer.x + footer.width, count: 2, fontSize: Math.max(FONT.small, minFontSize) }
+    if (!isNarrow)
+      return {
+        ...common,
+        bottom: footer.y + footer.height,
+        room: (footer.width - GAP) / 2,
+        isRow: true,
+      }
+    return { ...common, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width }
   }
   const cutaway = cutaways?.at(-1)
   if (cutaway?.isNarrow !== true) return null
@@ -37,20 +46,22 @@ export function findStripArea(
     bottom: cutaway.box.y - 4,
     room: size.width - 6 - left,
     count: rulesOff.length > 0 ? 1 : 2,
+    fontSize: FONT.small,
   }
 }
 
 /** Lays out one-line cards for the clients that were active last. A command that does not fit is shortened, down to its verb. */
 export function placeClientStrips(
   clients: readonly ClientView[],
-  { right, bottom, room, count }: StripArea,
+  { right, bottom, room, count, fontSize, isRow }: StripArea,
   { at, t }: FrameContext,
 ): readonly PlacedCard[] {
   const latest = clients
     .flatMap(({ name, requests }) => requests.slice(-1).map((request) => ({ name, request })))
     .sort((a, b) => a.request.request - b.request.request)
     .slice(-count)
-    .sort((a, b) => a.name.localeCompare(b.name))
+    .sort((a, b) => b.name.localeCompare(a.name))
+  let end = right
   return latest.flatMap(({ name, request }, row) => {
     const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
     const forms = listCommandForms(request)
@@ -68,12 +79,13 @@ export function placeClientStrips(
       ).map(([text, style]) => {
         const indent = width - GAP
         // Measure the widest digits, so that a running clock does not resize the card.
-        width += estimateTextWidth(text.replace(/\d/g, '0'), FONT.small, 440, style === 'command') + GAP
+        width += estimateTextWidth(text.replace(/\d/g, '0'), fontSize, 440, style === 'command') + GAP
         return { text, style, indent }
       })
-      const y = bottom - (latest.length - row) * (HEIGHT + 2)
-      const box = { x: right - width, y, width, height: HEIGHT }
-      if (width <= room) return { client: name, box, lines, fontSize: FONT.small }
+      if (width > room) continue
+      const box = { x: end - width, y: bottom - (isRow ? 1 : row + 1) * (HEIGHT + 2), width, height: HEIGHT }
+      if (isRow) end = box.x - GAP
+      return { client: name, box, lines, fontSize }
     }
     return []
   })

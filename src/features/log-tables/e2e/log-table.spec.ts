@@ -144,6 +144,7 @@ for (const viewport of [
   test(`the homework draws each log once and in full, ${viewport.width} px wide`, async ({ page, site }) => {
     const table = studentLogTable({ classSeed: 126046, student: 'Ada' })
     await page.setViewportSize(viewport)
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.goto(`${site}#v=1&page=logs&class=126046`)
     await page.getByLabel('Your name').fill('Ada')
     await button(page, 'Get my table').click()
@@ -153,5 +154,10 @@ for (const viewport of [
     await expectLogs(page, termsByName(table))
     await expect(page.locator('[data-drawn=figure]')).toHaveCount(0)
     // The run is paused at 1 ms, and `drawn()` also lists entries that are still fading in.
-    await expect(page.getByTestId('stage').locator('text[opacity^="0.0"]')).toHaveCount(0)
+    const cells = page.locator('path[data-mark^="entry:"]')
+    await expect(cells.first()).toBeAttached()
+    const opacities = await cells.evaluateAll((all) =>
+      all.map((one) => Number(getComputedStyle(one).opacity)),
+    )
+    expect(Math.min(...opacities)).toBeGreaterThan(0.5)
   })
