@@ -83,7 +83,7 @@ function QuorumDisplay() {
   return (
     <div className={styles.quorum} role="group" aria-label={t('actions.quorum')}>
       <svg className={styles.voters} viewBox={`-1 -13 ${quorumBarWidth(bar, 16)} 26`} aria-hidden>
-        <SvgMarks marks={quorumBarMarks('voters', bar, ORIGIN, 16)} />
+        <SvgMarks marks={quorumBarMarks('voters', bar, ORIGIN, 16)} isIcon />
       </svg>
       <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>
       {notes.map((note) => (

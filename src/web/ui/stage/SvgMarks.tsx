@@ -5,19 +5,28 @@ import { isSameMark, type Mark, type ColorToken } from '../../renderer/mark.ts'
 const MONO = { fontFamily: 'var(--mono)' }
 const HALO = { paintOrder: 'stroke' } as const
 
-/** Renders marks as SVG elements. Re-renders only when the array's identity changes. */
-export const SvgMarks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
-  return marks.map((mark) => <MarkShape key={mark.id} mark={mark} />)
+/**
+ * Renders marks as SVG elements. Re-renders only when the array's identity changes.
+ * The marks of an icon have no `data-mark` attribute, which identifies the parts of a picture.
+ */
+export const SvgMarks = memo(function SvgMarks({
+  marks,
+  isIcon = false,
+}: {
+  readonly marks: readonly Mark[]
+  readonly isIcon?: boolean
+}) {
+  return marks.map((mark) => <MarkShape key={mark.id} mark={mark} id={isIcon ? undefined : mark.id} />)
 })
 
 const MarkShape = memo(
-  function MarkShape({ mark }: { readonly mark: Mark }) {
+  function MarkShape({ mark, id }: { readonly mark: Mark; readonly id: string | undefined }) {
     const transform = `translate(${mark.x} ${mark.y})${mark.rotate === 0 ? '' : ` rotate(${mark.rotate})`}${mark.scale === 1 ? '' : ` scale(${mark.scale})`}`
     const opacity = mark.opacity === 1 ? undefined : mark.opacity
     if (mark.kind === 'shape') {
       return (
         <path
-          data-mark={mark.id}
+          data-mark={id}
           d={mark.d}
           transform={transform}
           opacity={opacity}
@@ -36,7 +45,7 @@ const MarkShape = memo(
         : { stroke: cssColor(mark.halo), strokeWidth: 5, strokeLinejoin: 'round' as const }
     return (
       <text
-        data-mark={mark.id}
+        data-mark={id}
         transform={transform}
         opacity={opacity}
         textAnchor={mark.anchor}
