@@ -250,7 +250,7 @@ test('by pointer: a removed member rejoins under the same name with an empty dat
 
 /** Tabs to the tab list and selects the Members panel with the arrow keys. */
 async function selectMembersTab(page: Page): Promise<void> {
-  await tabTo(page, /^Log$/)
+  await tabTo(page, /^Keys$/)
   const tab = page.getByRole('tab', { name: 'Members' })
   for (let i = 0; i < 6 && (await tab.getAttribute('aria-selected')) !== 'true'; i++) {
     const selected = tab.locator('..').getByRole('tab', { selected: true })
