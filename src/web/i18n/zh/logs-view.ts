@@ -7,7 +7,7 @@ export const texts: typeof english = {
   column: (p) => (p.first === p.last ? `索引 ${p.first}` : `索引 ${p.first} 到 ${p.last}`),
   cell: (p) => `任期 ${p.term}，${p.content}，${p.state}`,
   fold: (p) => (p.first === p.last ? `显示条目 ${p.first}` : `显示条目 ${p.first} 到 ${p.last}`),
-  snapshot: (p) => `已压缩到 ${p.last}`,
+  snapshot: (p) => `到 ${p.last} 为止的条目在快照里`,
   noEntry: '没有条目',
   buffered: '未落盘',
   durable: '已落盘',

@@ -118,7 +118,7 @@ export const texts: typeof english = {
   entryCard: (p) => `条目 ${p.index}`,
   entryTerm: (p) => `任期 ${p.term}`,
   entryGone: '此刻没有哪个成员的日志里有这个条目。',
-  attributesEntry: (p) => `内部条目：${p.name} 公布自己的名字和客户端 URL，每个成员启动时都会这样做。`,
+  attributesEntry: (p) => `内部条目：${p.name} 公布自己的名字和客户端地址，每个成员启动时都会这样做。`,
   versionEntry: (p) => `内部条目：领导者把集群版本设为所有成员都支持的 ${p.version}。`,
   noOpEntry: '新领导者追加的空条目（no-op），它一提交，之前的条目也就都提交了。',
   confChangeEntry: '成员变更条目，每个成员应用到它时，变更才在该成员上生效。',

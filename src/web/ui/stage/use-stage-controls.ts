@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
-import { getStoryInsideView } from '../../../model/story/side-view.ts'
+import { getStoryInsideView, getStoryLogsView } from '../../../model/story/side-view.ts'
 import type { Box } from '../../renderer/geometry.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
@@ -48,7 +48,7 @@ function useHasStoryTabs(): boolean {
     (now) =>
       !isStoryNarrating(now) &&
       now.context.story?.steps.some(
-        ({ sideView }) => getStoryInsideView(sideView) !== null || ['log', 'terms'].includes(sideView.view),
+        ({ sideView }) => getStoryInsideView(sideView) !== null || getStoryLogsView(sideView) !== null,
       ) === true,
   )
 }
