@@ -50,10 +50,11 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
     }
     case 'MsgApp': {
       if (flight.entries === 0) {
-        // The commit index rides on an empty append. Between small discs, there is no room to say so.
+        // The commit index rides on an empty append. Between small discs or beside a quorum card, there is no room to say so.
         const isNotable =
           flight.commit > (to?.commit ?? 0) &&
           !frame.disc.hasTiles &&
+          frame.motion.quorumChange === null &&
           !isHousekeepingAt(flight.commit, from, frame)
         return ifAll(
           isNotable

@@ -412,7 +412,7 @@ describe('a callout', () => {
       ownTerm: 3,
       hint: { index: 18, term: 3 },
     })
-    expect(calloutOf(refused)?.text).toMatch(/Term of entry 19 4 ≠ 3 No: append rejected$/)
+    expect(calloutOf(refused)?.text).toMatch(/entry 19\? n2 n1 Term 4 ≠ 3 No: append rejected$/)
     const truncated = happened({
       kind: 'truncated',
       member: 'n1',
@@ -422,7 +422,9 @@ describe('a callout', () => {
       newTerm: 3,
       entries: [],
     })
-    expect(calloutOf(truncated)?.text).toMatch(/Term of entry 18 3 ≠ 2 No: truncate entries 18–20$/)
+    expect(calloutOf(truncated)?.text).toMatch(
+      /entry 18 the leader’s\? n2 n1 Term 3 ≠ 2 No: truncate entries 18–20$/,
+    )
     const committed = happened({
       kind: 'committed',
       member: 'n2',

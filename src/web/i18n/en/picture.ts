@@ -136,8 +136,6 @@ export const pictureTexts = {
   voterCount: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'voter', 'voters')}`,
   needed: (p: { n: number }) => `${p.n} needed`,
   votersChange: (p: { from: number; to: number }) => `${p.from} → ${p.to} voters`,
-  neededChange: (p: { from: number; to: number }) =>
-    p.from === p.to ? `still ${p.to} needed` : `${p.from} → ${p.to} needed`,
   acksNeeded: (p: { member: string; needed: string }) => `on disk, ${p.needed} needed`,
   votesNeeded: (p: { member: string; needed: string }) => `votes for ${p.member}, ${p.needed} needed`,
   preVotesNeeded: (p: { member: string; needed: string }) => `pre-votes for ${p.member}, ${p.needed} needed`,

@@ -124,7 +124,6 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   voterCount: (p) => `${p.n} 个投票成员`,
   needed: (p) => `需要 ${p.n} 个`,
   votersChange: (p) => `${p.from} → ${p.to} 个投票成员`,
-  neededChange: (p) => (p.from === p.to ? `仍需要 ${p.to} 个` : `需要 ${p.from} → ${p.to} 个`),
   acksNeeded: (p) => `已落盘，需要 ${p.needed} 个`,
   votesNeeded: (p) => `投给 ${p.member}，需要 ${p.needed} 票`,
   preVotesNeeded: (p) => `预投给 ${p.member}，需要 ${p.needed} 票`,

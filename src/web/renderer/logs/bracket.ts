@@ -152,7 +152,7 @@ function describeCount(
     const { from, to } = quorumChange
     return [
       t('votersChange', { from: from.voters, to: to.voters }),
-      t('neededChange', { from: from.quorum, to: to.quorum }),
+      t('quorumChange', { from: from.quorum, to: to.quorum }),
     ]
   }
   if (count === null)
