@@ -5,12 +5,9 @@ import type { SimMicros } from '../../model/position.ts'
 import { termAtIndex } from '../../model/explain/term-at-index.ts'
 import type { SelectableStageItem } from './selection.ts'
 
-/** The things that a caption refers to, which are highlighted on the stage and in the log. */
+/** The things that a caption refers to, which are highlighted on the stage. */
 export interface CaptionHighlights {
-  /**
-   * Members that the caption names. The log table dims all others, unless this is empty. The stage dims only members
-   * that are down.
-   */
+  /** Members that the caption names. */
   readonly members: readonly Name[]
   /** Members whose last entry is highlighted. */
   readonly logEnds: readonly Name[]
@@ -22,26 +19,6 @@ export interface CaptionHighlights {
 
 export interface HighlightedEntry extends TermAndIndex {
   readonly member: Name
-}
-
-/** Returns whether a member is dimmed because the caption names only other members. */
-export function isMemberDimmed(highlights: CaptionHighlights | null, member: Name): boolean {
-  return highlights !== null && highlights.members.length > 0 && !highlights.members.includes(member)
-}
-
-/** Returns whether an entry in a member's log is highlighted. */
-export function isEntryHighlighted(
-  highlights: CaptionHighlights | null,
-  { name, last }: MemberView,
-  at: TermAndIndex,
-): boolean {
-  if (highlights === null) return false
-  const isEnd = highlights.logEnds.includes(name) && last.index === at.index
-  return (
-    isEnd ||
-    highlights.entries.some((one) => one.member === name && isSame(one, at)) ||
-    highlights.writes.some((one) => isSame(one, at))
-  )
 }
 
 /** Returns the highlighted entries that are already in their members' logs. Entries still in flight are excluded. */
