@@ -74,7 +74,7 @@ test('a write travels along its column, and the bracket closes before the follow
   expect(
     copies.filter(({ box }) => Math.abs(boxCenter(box).x - boxCenter(cell.box).x) < 1).length,
   ).toBeGreaterThan(1)
-  expect(before.find(/^quorum/)?.text).toMatch(/^[12] of 5: on disk, 3 needed/)
+  expect(before.find(/^quorum/)?.text).toMatch(/^[12] of 5: acks at n2, 3 needed/)
   expect(markOf(before, 'bracket:closed')).toBeUndefined()
   expect(after.find(/^quorum/)?.text).toBe('3 of 5: a majority: committed')
   expect(markOf(after, 'bracket:closed')).toBeDefined()
@@ -115,11 +115,7 @@ test('an entry of an old term on a majority does not close the bracket', () => {
   const { marks } = drawTestStage(world, { logs: { ...LOGS, notation: true } })
   const texts = listDrawnItems(marks).map(({ member, text }) => `${member} ${text}`)
   expect(texts).toEqual(
-    expect.arrayContaining([
-      'n2 2 of 3: but an old term: not committed',
-      'n1 matchIndex 19',
-      'n1 nextIndex 21',
-    ]),
+    expect.arrayContaining(['n2 2 of 3: a majority, but an old term', 'n1 matchIndex 19', 'n1 nextIndex 21']),
   )
   expect(marks.map(({ id }) => id)).not.toContain('bracket:closed')
 })

@@ -174,7 +174,11 @@ export const selectionLayer: Layer = (
       const row = items.find(({ id }) => id === `entry:${member}:${index}`)
       return row === undefined
         ? []
-        : shapeMark(`highlight:${row.id}`, boxPath(row.box, 3), { stroke: 'i1', width: 2.2 })
+        : shapeMark(
+            `highlight:${row.id}`,
+            layout.logs === undefined ? boxPath(row.box, 3) : boxPath(inflateBox(row.box, 2.5), 8),
+            { stroke: 'i1', width: 2.2 },
+          )
     }),
   ]
 }

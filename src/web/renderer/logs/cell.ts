@@ -1,6 +1,14 @@
 import { MIN_OPACITY } from '../animation.ts'
 import { boxAround, boxPath, hatchPath, ORIGIN, type Box } from '../geometry.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, type Mark, type MarkItem } from '../mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  type Mark,
+  type MarkItem,
+  type TextMark,
+} from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../text-width.ts'
 
 /** The appearance of one log entry. */
@@ -8,8 +16,10 @@ export interface Cell {
   readonly term: number
   /** The term in words, such as "term 3". */
   readonly termText: string
-  /** The entry's contents, or '' if they are unknown or not worth showing. */
-  readonly label: string
+  /** Texts for the entry's contents, longest first. Empty if they are unknown. */
+  readonly labels: readonly string[]
+  /** Whether etcd wrote the entry for its own bookkeeping, so that the cell stays blank. */
+  readonly isHousekeeping: boolean
   /** Whether the label is data, such as `pet=cat`, rather than a description. */
   readonly isData: boolean
   readonly isHatched: boolean
@@ -26,10 +36,7 @@ export interface CellStyle {
 
 export const CELL_RADIUS = 6
 /** A cell shows its label only if it is this many times as wide as the minimum font size. */
-const MIN_LABELED_EMS = 4.8
-
-/** A low cell shows its term beside its label from this width on. */
-const MIN_INLINE_TERM_EMS = 7.5
+const MIN_LABELED_EMS = 4.3
 
 /** Draws a cell around the origin: hatched until fsync, outlined once durable, and filled once committed. */
 export function cellMarks(
@@ -61,51 +68,64 @@ export function cellMarks(
 function cellTextMarks(
   id: string,
   box: Box,
-  { term, termText, label, isData, filled }: Cell,
+  cell: Cell,
   { fontSize, minFontSize, notation }: CellStyle,
 ): readonly Mark[] {
-  const hasTwoLines = box.height >= 3.3 * minFontSize
-  // Without a fill, the term's number carries its color.
+  const { term, termText, labels, isData, isHousekeeping, filled } = cell
+  if (isHousekeeping && !notation) return []
+  const hasTwoLines = box.height >= 2.6 * minFontSize
+  const hasLabel =
+    labels.length > 0 &&
+    !isHousekeeping &&
+    box.width >= MIN_LABELED_EMS * minFontSize &&
+    (hasTwoLines || !notation)
+  // Without a fill, the term's text carries its color.
   const termColor = filled < 1 ? termLineColor(term) : null
-  const indent =
-    hasTwoLines || notation || box.width < MIN_INLINE_TERM_EMS * minFontSize
-      ? 0
-      : estimateTextWidth(`t${term}`, minFontSize) + 3
-  const room = box.width - 8 - indent
-  const hasLabel = label !== '' && box.width >= MIN_LABELED_EMS * minFontSize
-  const labelMarks = (y: number, largest: number, weight: number): readonly Mark[] => {
-    const size = Math.max(minFontSize, Math.min(largest, room / estimateTextWidth(label, 1, weight, isData)))
-    const paint = {
+  const termMark = (text: string, size: number, paint: Partial<TextMark>): Mark =>
+    textMark(`${id}:term`, text, { size, weight: 640, fill: termColor ?? 'i1', ...paint })
+  /** Draws the label in the part of the cell that begins `indent` pixels from its left edge. */
+  const labelMark = (indent: number, y: number, largest: number, weight: number): Mark => {
+    const room = box.width - 8 - indent
+    const sizeOf = (text: string): number =>
+      Math.min(largest, room / estimateTextWidth(text, 1, weight, isData))
+    const label = labels.find((text) => sizeOf(text) >= minFontSize) ?? labels.at(-1) ?? ''
+    const size = Math.max(minFontSize, sizeOf(label))
+    const text = isData ? shortenWrite(label, room, size) : truncateText(label, room + 4, size)
+    return textMark(`${id}:label`, text, {
       x: indent / 2,
       y: y + BASELINE_EMS * size,
       size,
       weight,
       mono: isData,
       fill: isData ? 'i1' : 'i2',
-    } as const
-    const text = isData ? shortenWrite(label, room, size) : truncateText(label, room + 4, size)
-    return [textMark(`${id}:label`, text, paint)]
+    })
   }
   if (hasLabel && !notation) {
-    const paint = { size: minFontSize, anchor: 'start', fill: termColor ?? 'i2' } as const
-    const termMark = hasTwoLines
-      ? textMark(`${id}:term`, termText, { ...paint, x: box.x + 7, y: box.y + minFontSize + 4 })
-      : textMark(`${id}:term`, `t${term}`, { ...paint, x: box.x + 4, y: BASELINE_EMS * minFontSize })
+    const [weight, x] = [isData ? 620 : 440, box.x + (hasTwoLines ? 7 : 5)]
+    const corner = { x, anchor: 'start', fill: termColor ?? 'i2' } as const
+    if (hasTwoLines)
+      return [
+        termMark(termText, minFontSize, {
+          ...corner,
+          y: box.y + minFontSize + Math.min(4, 0.06 * box.height),
+          weight: 420,
+        }),
+        labelMark(0, 0.6 * minFontSize, fontSize, weight),
+      ]
+    const brief = `t${term}`
     return [
-      ...(hasTwoLines || indent > 0 ? [termMark] : []),
-      ...labelMarks(hasTwoLines ? 0.13 * box.height : 0, fontSize, isData ? 620 : 440),
+      termMark(brief, minFontSize, { ...corner, y: BASELINE_EMS * minFontSize }),
+      labelMark(estimateTextWidth(brief, minFontSize, 640) + 3, 0, fontSize, weight),
     ]
   }
   const size = Math.min(
     Math.max(fontSize + 2, 0.36 * box.height),
     box.width / estimateTextWidth(`${term} `, 1, 640),
   )
-  if (size < minFontSize || (label === '' && !notation && box.width < 2.6 * minFontSize)) return []
-  const isStacked = hasLabel && hasTwoLines
-  const y = (isStacked ? -0.17 * box.height : 0) + BASELINE_EMS * size
+  if (size < minFontSize) return []
   return [
-    textMark(`${id}:term`, String(term), { y, size, weight: 640, fill: termColor ?? 'i1' }),
-    ...(isStacked ? labelMarks(0.26 * box.height, minFontSize + 0.5, 440) : []),
+    termMark(String(term), size, { y: (hasLabel ? -0.19 * box.height : 0) + BASELINE_EMS * size }),
+    ...(hasLabel ? [labelMark(0, 0.26 * box.height, minFontSize + 0.5, 440)] : []),
   ]
 }
 

@@ -31,7 +31,7 @@ export interface Span {
 
 /** Widths as multiples of a column's. */
 const WEIGHT = { thin: 0.3, fold: 1, outerFold: 0.3 }
-/** Where logs are shown whole, columns grow by up to this factor to fill the width. */
+/** Columns grow by up to this factor to fill the width. */
 const MAX_STRETCH = 1.35
 const [MIN_COLUMNS, MIN_FOLD] = [4, 4]
 
@@ -62,8 +62,15 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
     for (const index of findContext(logs, total)) choose(index, usual)
   }
   const budget = total <= Math.min(unfoldedLength, most) ? most : usual
+  const anchors = chosen
   let index = newest
   while (index >= 1 && choose(index, budget)) index--
+  if (end === null && index >= 1) {
+    // Thin columns next to the oldest fold add nothing to it.
+    const firstKept = chosen.findIndex((one) => anchors.includes(one) || !isThin(one))
+    chosen = chosen.slice(Math.max(0, firstKept))
+    spans = weighSpans(chosen, total, weightOf)
+  }
   // Scrolled to the very start, the window fills up to the right.
   if (index < 1) for (index = newest + 1; index <= total && choose(index, budget);) index++
   // A fold between two columns has to hide a few entries to be worth reading.
@@ -72,7 +79,7 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
       for (index = first; index <= last; index++) choose(index, Math.min(most, usual + 2))
   // Logs that are too short to fill the width leave room to grow.
   const isWhole = spans.every(({ isFold }) => !isFold)
-  const slots = Math.max(sumWidths(spans), isWhole ? usual / (unfoldedLength > 0 ? MAX_STRETCH : 1) : 0)
+  const slots = Math.max(sumWidths(spans), usual / (isWhole && unfoldedLength === 0 ? 1 : MAX_STRETCH))
   let x = 0
   return spans.map((span) => {
     const placed = { ...span, x, width: (span.width * width) / slots }

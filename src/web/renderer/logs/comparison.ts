@@ -65,11 +65,11 @@ function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame):
           table,
           frame,
         )),
+    ...retryMarks(comparison, table, frame),
     ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
     ...(truncation === undefined || own.index === 1
       ? []
       : signMarks('match', '=', theirs.member, own.member, own.index - 1, table)),
-    ...retryMarks(comparison, table, frame),
   ]
 }
 
@@ -189,8 +189,8 @@ function retryMarks(
   if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
   const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
   const { rowPitch, cellHeight } = table.layout
-  // The arrow takes the side that faces away from the leader, since the sign is on the other.
-  const side = Math.sign(from.y - leaderBox.y)
+  // The arrow keeps clear of the sign, which faces the leader, unless it would then run into the indexes.
+  const side = from.y < table.layout.cells.y + rowPitch / 2 ? 1 : Math.sign(from.y - leaderBox.y)
   const depth = side * clamp((rowPitch - cellHeight) / 2 - 4, 6, 11)
   const d = `M${formatCoord(boxCenter(from).x)} 0v${depth}H${formatCoord(x)}v${-depth}m-4 ${5 * side}l4 ${-5 * side}l4 ${5 * side}`
   const probe = inflateBox({ ...to, x: x - to.width / 2 }, 2.5)

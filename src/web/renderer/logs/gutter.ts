@@ -13,8 +13,10 @@ type OpenCallout = NonNullable<Motion['callout']>
 
 /** The narrowest widths in pixels at which a card is laid out: with a comparison, and with quorum bars. */
 const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
-/** The width at which a card beside the rows has scale 1, and the limits of its scale. */
-const [USUAL_CARD_WIDTH, MIN_CARD_SCALE, MAX_CARD_SCALE] = [230, 0.89, 1.3]
+/** The width at which a card beside the rows has scale 1, and its largest scale. */
+const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
+/** The size in pixels of a card's smallest text at scale 1. */
+const CARD_MIN_FONT_SIZE = 13
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
 export const decisionCardLayer: Layer = (frame) => {
@@ -35,9 +37,8 @@ function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): re
   if (gutter === null) return null
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
   const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
-  const scale = isNarrow
-    ? 1
-    : clamp(gutter.width / Math.max(least, USUAL_CARD_WIDTH), MIN_CARD_SCALE, MAX_CARD_SCALE)
+  const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
+  const scale = clamp(fitting, frame.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
   const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
   const [width, height] = [natural.width * scale, natural.height * scale]
   const bottom = isNarrow ? frame.size.height - 2 : gutter.y + gutter.height

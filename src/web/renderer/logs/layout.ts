@@ -66,7 +66,9 @@ export function layoutLogRows(
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
   const radius = Math.min(rowPitch * (rowPitch < 60 ? 0.44 : 0.41), isNarrow ? 24 : 0.04 * width + 4)
   const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
-  const gutterWidth = isNarrow ? NARROW_BRACKET_WIDTH : clamp(0.225 * width, 214, 340)
+  const gutterWidth = isNarrow
+    ? NARROW_BRACKET_WIDTH
+    : clamp(0.225 * width, size.isPresenting === true ? 254 : 214, 340)
   const left = arcWidth + 2 * radius + (isNarrow ? 6 : 16)
   const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
   const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
@@ -104,7 +106,7 @@ export function layoutLogRows(
       arcWidth,
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
-      footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width + 60 - arcWidth },
+      footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },
       note: { x: isNarrow ? 8 : arcWidth, y: controlsBottom + 2 },
       notation,
       openness: 1,

@@ -65,7 +65,7 @@ export const rowsLayer: Layer = (frame) => {
 /** Labels the columns and folds, leaving out the labels that have no room. */
 function indexMarks(
   { spans, edge, layout, fontSize }: LogTable,
-  { t, layout: { minFontSize } }: Frame,
+  { t, disc, layout: { minFontSize } }: Frame,
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
   const y =
@@ -89,7 +89,8 @@ function indexMarks(
     })
   const title = textMark('index', t('index'), {
     ...paint,
-    x: Math.min(free, layout.cells.x) - 10,
+    // The first row's crown rises to the right of it.
+    x: Math.min(free - 6, layout.arcWidth + 0.5 * disc.radius - 4),
     anchor: 'end',
     size: minFontSize + 0.5,
   })
@@ -156,7 +157,8 @@ function describeCell(
   return {
     term,
     termText: frame.t('termNumber', { term }),
-    label: isHousekeepingEntry(entry) ? '' : (entryLabels(entry, frame)[0] ?? ''),
+    labels: [...entryLabels(entry, frame).slice(0, 1), ...(entry?.kind === 'no-op' ? [frame.t('noOp')] : [])],
+    isHousekeeping: isHousekeepingEntry(entry),
     isData: entry?.kind === 'put',
   }
 }

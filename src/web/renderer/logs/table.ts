@@ -44,7 +44,7 @@ export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
 }
 
 /** The preferred and minimum widths of a column, in multiples of the minimum font size. */
-const PITCH = { labeled: 8, notation: 5.4, narrow: 4, narrowNotation: 3, min: 1.9 }
+const PITCH = { labeled: 8, notation: 5.4, narrow: 4, narrowNotation: 3, min: 1.7 }
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -97,7 +97,7 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     boxOf,
     right: edge(Infinity),
     opacity: openness ** 3,
-    fontSize: Math.max(minFontSize + 0.5, Math.min(0.27 * cellHeight, cells.width / 44)),
+    fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
   }
 }
 

@@ -107,13 +107,9 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
     // A message sent at a held instant leaves when the hold ends.
     const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(flight.sent.at + 1) / LAUNCH_MS)
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
-    // A picture that is meant to be read has its messages beside a row, instead of on it.
-    const passed = table.rows
-      .map((row) => row.y)
-      .filter((rowY) => (exactY - rowY) * direction > 0 && (rowY - from.y) * direction >= 0)
-    const beside =
-      from.y + direction * (Math.max(0, ...passed.map((rowY) => Math.abs(rowY - from.y))) + rowPitch / 2)
-    const y = frame.isStill && flight.type === 'MsgApp' ? beside : exactY
+    // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
+    const isParked = frame.isStill && flight.type === 'MsgApp' && flight.dropped === null
+    const y = isParked ? to.y - (direction * rowPitch) / 2 : exactY
     return launched <= 0
       ? []
       : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
