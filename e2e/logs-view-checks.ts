@@ -16,10 +16,10 @@ function inspectLogs(): readonly string[] {
   const controls = [...stage.querySelectorAll('[role=tablist], button:not([role=group] *, [role=toolbar] *)')]
   return etcdscope.drawn().marks.flatMap(({ kind, member, index, box: [x, y, width, height] }) => {
     if (kind !== 'entry') return []
-    const isCovered = controls.some((control) => {
-      const { left, top, right, bottom } = control.getBoundingClientRect()
-      return left < x + width - 1 && right > x + 1 && top < y + height - 1 && bottom > y + 1
-    })
+    const points = [x + 2, x + width / 2, x + width - 2].flatMap((px) =>
+      [y + 2, y + height / 2, y + height - 2].map((py) => document.elementFromPoint(px, py)),
+    )
+    const isCovered = controls.some((control) => points.some((top) => control.contains(top)))
     const isListed = stage.querySelector(`table [data-row="${member}"][data-index="${index}"]`) !== null
     return [
       ...(isCovered ? [`a control covers entry ${index} of ${member}`] : []),

@@ -63,8 +63,10 @@ for (const [i, moment] of SCENARIOS.entries())
     const page = await sharedPages.get('')
     await showVisualScenario(page, site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
     await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(DESKTOP_SCREENS)))
+    // The Logs view outlines a selected entry itself, and not its member.
+    const outlined = moment.view === 'logs' ? '' : moment.select
     if (FULLY_CHECKED.includes(moment))
-      expect.soft(await findSvgExportProblems(page, moment.select), 'the saved picture').toEqual([])
+      expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
     await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(TOUCH_SCREENS)))
     // A recording that is too large for a URL cannot be embedded or presented.
     if (FULLY_CHECKED.includes(moment) && moment.recording === undefined) {

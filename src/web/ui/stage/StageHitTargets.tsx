@@ -78,7 +78,7 @@ export function StageHitTargets(props: TargetsProps) {
             key={name}
             type="button"
             className={`${styles.target} ${isCrowded ? styles.keyboardOnly : ''}`}
-            style={boxStyle(clampBoxToStage(toTouchTarget(box), layout.size))}
+            style={clientButtonStyle(box, layout)}
             aria-label={t('stage.clientButton', { name: clientDisplayName(name, t.lang), waiting })}
             aria-expanded={selection?.kind === 'client' && selection.client === name}
             onClick={() => session.select({ kind: 'client', client: name })}
@@ -92,6 +92,14 @@ export function StageHitTargets(props: TargetsProps) {
 /** Returns where a partition's button is. In the Logs view, its label is among the cells, so the button goes to the line's left end. */
 function partitionHandle(label: Box, { logs }: StageLayout): Point {
   return { ...boxCenter(label), ...(logs !== undefined && { x: 0 }) }
+}
+
+/** Sizes a client's button for touch. In the Logs view, the part that reaches into the last row is clipped. */
+function clientButtonStyle(card: Box, { size, logs }: StageLayout): Record<string, string> {
+  const box = clampBoxToStage(toTouchTarget(card), size)
+  if (logs === undefined) return boxStyle(box)
+  const overlap = Math.min(card.y, logs.cells.y + logs.cells.height) - box.y
+  return { ...boxStyle(box), clipPath: `inset(${overlap > 0 ? overlap : -4}px -4px -4px)` }
 }
 
 /** Extends a box to the minimum size of a touch target, 44 px. */
