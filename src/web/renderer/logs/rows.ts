@@ -94,7 +94,8 @@ function indexMarks(
     anchor: 'end',
     size: minFontSize + 0.5,
   })
-  return transformMarks([title, ...labels], { ...ORIGIN, opacity: layout.openness })
+  const hasRoom = title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
+  return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity: layout.openness })
 }
 
 function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonly Mark[] {
