@@ -96,7 +96,7 @@ test('at 200% zoom, Details is clear of the view tabs, and the inside view is no
   }
 })
 
-test('in forced colors, the quorum squares, the timeline’s thumb and the selected tab are visible', async ({
+test('in forced colors, the quorum display, the timeline’s thumb and the selected tab are visible', async ({
   page,
   site,
 }) => {
@@ -105,7 +105,11 @@ test('in forced colors, the quorum squares, the timeline’s thumb and the selec
   // The stage's dark text would be invisible on the system's black.
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   const background = await page.getByRole('main').evaluate((main) => getComputedStyle(main).backgroundColor)
-  for (const mark of ['main [data-up]', 'footer div:has(+ [role=slider])'])
-    await expect(page.locator(mark).first()).not.toHaveCSS('background-color', background)
+  const voter = page.getByRole('group', { name: 'Quorum' }).locator('path').first()
+  for (const invisible of [background, 'none']) await expect(voter).not.toHaveCSS('stroke', invisible)
+  await expect(page.locator('footer div:has(+ [role=slider])').first()).not.toHaveCSS(
+    'background-color',
+    background,
+  )
   await expect(page.getByRole('tab', { selected: true })).toHaveCSS('outline-style', 'solid')
 })

@@ -159,6 +159,31 @@ test('a conflicting tail is compared, falls out, and only then is replaced', () 
   expect(markOf(at(3400), newest.id)!.opacity).toBeCloseTo(1)
 })
 
+test('after a rejected append, the probe steps left to the column in which the next append arrives', () => {
+  const at = play(
+    [...STRAND, 'etcdctl put pet owl', 'transfer n5', 'wait 300ms', 'heal'],
+    ({ kind }) => kind === 'append-rejected',
+  )
+  const [held, stepped] = [at(1000), at(3000)]
+  const probe = markOf(stepped, 'retry:probe')
+  const retried = [6000, 7000, 8000, 9000].flatMap((ms) =>
+    at(ms).marks.filter(({ id }) => id.endsWith(':probe:text')),
+  )
+  const column = stepped.find(/^entry \d+ new leader/, 'n2')!.box
+  expect(held.find(/^label ≠/)!.box.x).toBeGreaterThan(column.x + column.width)
+  expect(probe?.item?.box.x).toBeCloseTo(column.x - 2.5)
+  expect(retried[0]?.x).toBeCloseTo(boxCenter(column).x, 0)
+})
+
+test('a member that catches up by entries is slow enough to watch', () => {
+  const at = play(
+    ['crash n5', put('a'), put('b'), put('c'), 'restart n5'],
+    (event) => event.kind === 'appended' && event.member === 'n5',
+  )
+  const ys = [-2000, -1000].map((ms) => at(ms).find(/^token 3 entries/)?.box.y)
+  expect(ys[1]).toBeGreaterThan(ys[0]!)
+})
+
 test('a snapshot carries the leader’s keys to a row that ends before the leader’s begins', () => {
   const writes = Array.from({ length: 24 }, (_, i) => put(`k${i % 3}`))
   const at = play(['crash n5', ...writes, 'restart n5'], ({ kind }) => kind === 'snapshot-received', {

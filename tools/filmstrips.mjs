@@ -207,8 +207,8 @@ const LOGS_STRIPS = {
   ],
   'catch-up': [
     ['crash <leader>', ...puts(3), 'wait 200ms', 'restart <leader>'],
-    'member <leader> (?!down)',
-    Array(7).fill(1300),
+    'token 3 entries',
+    Array(7).fill(750),
   ],
   snapshot: [
     ['crash <leader>', ...puts(30), 'wait 200ms', 'restart <leader>'],
@@ -222,7 +222,7 @@ const LOGS_STRIPS = {
     [400, 1200, 2500, 4000, 4000, 3000, 3000],
   ],
   crash: [
-    ['slow-disk <leader> 900ms', ...puts(2), 'wait 200ms', 'crash <leader>'],
+    ['slow-disk <leader> 900ms', ...puts(2), 'wait 200ms', 'press Crash…', 'choose <leader>'],
     'member <leader> down',
     [100, 100, 100, 100, 100, 300, 600],
   ],

@@ -37,7 +37,7 @@ export interface Comparison {
   readonly missing?: { readonly member: Name; readonly first: number; readonly last: number }
   /** Set if the two positions had to hold the same entry, and do not. */
   readonly isMismatch?: true
-  /** The index that the follower suggests for the leader's next probe. */
+  /** The index that the leader probes next. */
   readonly retryAt?: number
   /** The truncation that the mismatch causes. The logs match up to the entry before it. */
   readonly truncation?: TraceEventOf<'truncated'>
@@ -175,8 +175,7 @@ function numbersMarks(
 
 /** Returns a callout in one line: the figure that decides, and the verdict. */
 export function summarizeCallout({ member, blocks, verdict }: Callout): string {
-  const block = blocks.at(-1)
-  const row = block?.kind === 'numbers' ? block.rows.at(-1) : undefined
+  const row = blocks.find((block) => block.kind === 'numbers')?.rows.at(-1)
   if (row !== undefined) return `${row.label} ${row.values.join(` ${row.sign} `)} · ${verdict}`
   return `${member} · ${verdict}`
 }

@@ -4,6 +4,7 @@ import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/member-change-e
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import type { World } from '../../model/protocol/view/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { FrameContext } from './frame.ts'
 
@@ -33,6 +34,7 @@ export function voteCallout(
   const termRow = [t('lastTerm'), theirs.term, own.term] as const
   const indexRow = [t('lastIndex'), theirs.index, own.index] as const
   const termDecides = theirs.term !== own.term
+  const isLongerLogOlder = (theirs.term - own.term) * (theirs.index - own.index) < 0
   const position = (name: Name, { index, term }: TermAndIndex, other: TermAndIndex) => ({
     member: name,
     index,
@@ -41,7 +43,10 @@ export function voteCallout(
   return {
     ...about,
     title: t('isUpToDate', { candidate }),
-    blocks: [numbers([candidate, member], termRow, ...(termDecides ? [] : [indexRow]))],
+    blocks: [
+      numbers([candidate, member], termRow, ...(termDecides ? [] : [indexRow])),
+      ...(isLongerLogOlder ? [fact(t('termOutranksLength'), '', false)] : []),
+    ],
     compared: {
       entries: [position(candidate, theirs, own), position(member, own, theirs)],
       ...(reason !== null &&
@@ -56,6 +61,7 @@ export function voteCallout(
 export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: FrameContext): Callout {
   const { member, leader, prev, ownTerm, hint } = event
   const last = world.members.find(({ name }) => name === member)?.last ?? hint
+  const retryAt = findNextProbe(event, world)
   return {
     member,
     others: [leader],
@@ -73,9 +79,17 @@ export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world
       ],
       isMismatch: true,
       ...(last.index < prev.index && { missing: { member, first: last.index + 1, last: prev.index } }),
-      ...(hint.index > 0 && { retryAt: hint.index }),
+      ...(retryAt > 0 && { retryAt }),
     },
   }
+}
+
+/** Returns the index that a leader probes after a rejection. It skips its entries of terms above the hint's (`findConflictByTerm`). */
+function findNextProbe({ leader, prev, hint }: TraceEventOf<'append-rejected'>, { members }: World): number {
+  const newer = members
+    .find(({ name }) => name === leader)
+    ?.runs.find(({ term }) => hint.term > 0 && term > hint.term)
+  return Math.min(prev.index - 1, hint.index, (newer?.index ?? Infinity) - 1)
 }
 
 /** Explains why a follower deletes a conflicting entry and all that follow it (Raft paper, §5.3). */

@@ -87,13 +87,13 @@ function findAddSeat({ reserved, size }: StageLayout): Point | undefined {
   return box && { x: boxCenter(box).x, y: boxCenter(box).y - ADD_SEAT.lift }
 }
 
-/** Interpolates between two layouts. A new member grows out of the Add member seat. `share` runs from 0 to 1. */
+/** Interpolates between two layouts. In the ring, a new member grows out of the Add member seat. `share` runs from 0 to 1. */
 export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: number): GlidingLayout {
   if (share >= 1 || from === to) return to
   const presenceIn = ({ positions, presence }: GlidingLayout, name: Name): number =>
     presence?.get(name) ?? Number(positions.has(name))
   const all = [...new Map([...from.positions, ...to.positions])]
-  const seat = findAddSeat(to)
+  const seat = to.logs === undefined ? findAddSeat(to) : undefined
   // It fills the seat at once, and stays that small while it passes the others.
   const seated = Math.min(1, ADD_SEAT.radius / (DISC_RADIUS * to.k))
   const grown = seat === undefined ? share : lerp(seated * Math.min(1, 40 * share), 1, share ** 6)

@@ -176,9 +176,11 @@ function flightKind({
   reject,
   index,
   entries,
+  commit,
 }: TraceEventOf<'sent'>): 'rejection' | 'handover' | 'snapshot' | null {
   if (reject) return 'rejection'
   if (type === 'MsgTimeoutNow') return 'handover'
-  // Entries from the start of the log do for a new member what a snapshot would.
-  return type === 'MsgSnap' || (type === 'MsgApp' && index === 0 && entries > 1) ? 'snapshot' : null
+  // A batch of entries that were committed without a member catches it up, as a snapshot would.
+  const isCatchUp = type === 'MsgApp' && entries > 1 && (index === 0 || index + 1 < commit)
+  return type === 'MsgSnap' || isCatchUp ? 'snapshot' : null
 }

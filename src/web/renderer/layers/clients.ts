@@ -77,7 +77,7 @@ export const clientsLayer: Layer = (frame) => [
     const line = linePath(lineBetween(boxCenter(box), target))
     return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, frame) })
   }),
-  ...frame.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, frame))),
+  ...frame.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, frame), frame)),
 ]
 
 /**
@@ -107,15 +107,17 @@ function isSuccess({ state, what, text }: ClientRequestView): boolean {
   return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
 }
 
-/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears. */
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view. */
 function cardMarks(
   { client, box: full, lines: all, fontSize: size }: PlacedCard,
   openness: number,
+  { layout }: Frame,
 ): readonly Mark[] {
   const id = `client:${client}`
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  const unfolded = isQuiet ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
-  const requestsOpacity = isQuiet ? 1 : progressIn(REQUESTS_FADE_IN, openness)
+  const disappears = isQuiet || layout.logs !== undefined
+  const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
+  const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
   const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
   const box = {
     ...full,
@@ -141,7 +143,7 @@ function cardMarks(
       }),
     ),
   ]
-  return transformMarks(marks, { x: 0, y: 0, opacity: isQuiet ? openness : 1 })
+  return transformMarks(marks, { x: 0, y: 0, opacity: disappears ? openness : 1 })
 }
 
 /** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */

@@ -26,7 +26,7 @@ import { isFlightRelevantToCaption } from '../highlights.ts'
 import { findEntrySlot } from '../log-tail.ts'
 import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogTable } from '../logs/table.ts'
-import { transferMarks } from '../logs/transfers.ts'
+import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
 import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../mark.ts'
 import { describeMessage, messageGlyph, type MessageStyle } from '../message-glyph.ts'
 import { cardAnchor } from './clients.ts'
@@ -105,14 +105,19 @@ export const messagesLayer: Layer = (frame, below) => {
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
 export const transfersLayer: Layer = (frame) => {
   const { callout } = frame.motion
+  const snapshots = findSnapshotTransfers(frame)
   const taken: Box[] = []
   return visibleFlights(frame).flatMap((flight) => {
     const marks = transferMarks(flight, frame) ?? []
     const box = listDrawnItems(marks).at(-1)?.box
     if (box === undefined || (frame.isStill && taken.some((other) => overlapArea(box, other) > 0))) return []
     taken.push(box)
-    const isBystander = callout !== null && flight.to !== callout.member
-    return transformMarks(marks, { x: 0, y: 0, opacity: isBystander ? 1 - callout.presence : 1 })
+    // A decision or a snapshot has the stage to itself.
+    const hidden = Math.max(
+      callout !== null && flight.to !== callout.member ? callout.presence : 0,
+      ...(flight.type === 'MsgSnap' ? [] : snapshots.map(({ presence }) => presence)),
+    )
+    return transformMarks(marks, { x: 0, y: 0, opacity: 1 - hidden })
   })
 }
 

@@ -197,7 +197,10 @@ function labelMarks(
   const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
   const size = Math.min(largest, room / estimateTextWidth(headline, 1, 700))
   const indent = isNarrow ? estimateTextWidth(headline, size, 700) + 10 : 0
-  const lines = wrapText(note, room - indent, noteSize, isNarrow ? 1 : 3)
+  // Beside the rows, each clause has its own line.
+  const lines = (isNarrow ? [note] : note.split(/(?<=[,\uff0c]) ?/)).flatMap((clause) =>
+    wrapText(clause, room - indent, noteSize, isNarrow ? 1 : 2),
+  )
   const height = isNarrow ? size : size + 1.4 * noteSize * lines.length
   const { x, y } =
     isNarrow || gutter === null

@@ -174,7 +174,7 @@ function signMarks(
   ]
 }
 
-/** Moves the probe left along a follower's row, from the index that did not match to the one that it suggests instead. */
+/** Moves the probe left along a follower's row, from the index that did not match to the one that the leader tries next. */
 function retryMarks(
   { entries: [leader, { member, index }], retryAt }: Comparison,
   table: LogTable,
@@ -201,7 +201,11 @@ function retryMarks(
       width: 2,
       round: true,
     }),
-    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), { stroke: 'i1', width: 2.6 }),
+    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), {
+      stroke: 'i1',
+      width: 2.6,
+      item: { kind: 'label', text: String(retryAt), box: probe },
+    }),
   ]
 }
 

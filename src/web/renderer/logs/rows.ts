@@ -196,10 +196,12 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
   const { commits, truncation } = frame.motion.of(name)
   const entry = frame.entryAt(index, term, name)
   const isReplacement = truncation !== undefined && index >= truncation.event.from
+  const arrival = arrivalOf(member, index, frame)
+  // Until its fsync, the disk still holds the entries that were truncated.
+  const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
   const cell = {
     ...describeCell(term, entry, frame),
-    // Until its fsync, the disk still holds the entries that were truncated.
-    isHatched: index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at),
+    isHatched: isBuffered && arrival.y === 0,
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
@@ -207,7 +209,6 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
     ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
     : undefined
   const { x, y } = boxCenter(box)
-  const arrival = arrivalOf(member, index, frame)
   const id = `entry:${name}:${index}`
   const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
   const isSelected = frame.logs?.entry?.member === name && frame.logs.entry.index === index
@@ -268,15 +269,22 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
 }
 
 /** Draws the entries that a member has dropped from its log as one gray block. */
-function snapshotMarks({ name, firstIndex }: MemberView, table: LogTable, frame: Frame): readonly Mark[] {
+function snapshotMarks(
+  { name, firstIndex, status }: MemberView,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
   const last = firstIndex - 1
   const box = table.boxOf(name, 1, last)
   if (last < 1 || box === null) return []
   const { t } = frame
   const size = Math.max(frame.layout.minFontSize, 0.95 * table.fontSize)
-  const text = [t('compactedLog'), t('inSnapshot'), t('snapshot')].find(
-    (one) => estimateTextWidth(one, size) <= box.width - 10,
-  )
+  // A member that is down has only its disk, whose log starts after its latest snapshot.
+  const texts =
+    status === 'down'
+      ? [t('inSnapshot'), t('snapshot')]
+      : [t('compactedLog'), t('compactedBrief'), t('compacted')]
+  const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 10)
   const id = `snapshot:${name}`
   const { x, y } = boxCenter(box)
   const item = {

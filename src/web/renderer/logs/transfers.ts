@@ -320,7 +320,7 @@ function snapshotCargo(
   const marks = [
     shapeMark(id, boxPath(box, CELL_RADIUS + 2), {
       fill: 'i1',
-      item: { kind: 'message', text: `${t('snapshot')}: ${title}`, box },
+      item: { kind: 'message', text: title, box },
     }),
     textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: 680, fill: 'bg0' }),
     ...lines.map((line, i) =>
