@@ -10,7 +10,13 @@ import { listDrawnItems, type DrawnItem, type Mark } from '../src/web/renderer/m
 import { entryIndexTermKey } from '../src/web/session/store/entry-store.ts'
 import { samplePlayback } from './support/playback-samples.ts'
 import { createTestRecording } from './support/runs.ts'
-import { createTestMemberView, createTestWorld, drawTestStage } from './support/worlds.ts'
+import {
+  createHealthyTestWorld,
+  createTestMemberView,
+  createTestWorld,
+  drawTestStage,
+  FIXTURE_TIME,
+} from './support/worlds.ts'
 
 /** Checks that each motion of the Logs view shows its cause, on real runs in which n2 leads five members. */
 
@@ -120,6 +126,20 @@ test('an entry of an old term on a majority does not close the bracket', () => {
   expect(marks.map(({ id }) => id)).not.toContain('bracket:closed')
 })
 
+test('a fold fills only its committed entries, and hatches those that are not on disk', () => {
+  const member = createTestMemberView('n1', {
+    runs: [{ index: 1, term: 3 }],
+    last: { index: 100, term: 3 },
+    commit: 80,
+    durable: 90,
+  })
+  const { marks } = drawTestStage(createTestWorld([member]), { logs: { ...LOGS, end: 50 } })
+  const pieces = marks
+    .filter(({ id }) => /^fold:n1:51-100:\d/.test(id))
+    .map(({ id, fill }) => `${id.slice(15)} ${fill}`)
+  expect(pieces).toEqual(['51 f3', '81 bg2', '91 bg2', '91:hatch null'])
+})
+
 const isStaleVote = (event: TraceEvent): boolean => event.kind === 'vote' && event.reason === 'stale-log'
 
 test('a rejected vote shows the gap between the two last entries, and its figures cover no row', () => {
@@ -143,6 +163,38 @@ test('a longer log with an older last term is tagged as such, and has no gap', (
   expect(held.find(/^label older term/)!.box.x).toBeGreaterThan(held.find(/^label newer term/)!.box.x)
   expect(held.find(/^label missing/)).toBeUndefined()
   expect(held.find(/^callout/)!.text).not.toContain('Last index')
+})
+
+test('with the log check off, a vote for a stale log is not called up to date', () => {
+  const own = { index: 19, term: 3 }
+  const vote = {
+    kind: 'vote',
+    id: 1,
+    at: FIXTURE_TIME,
+    seq: 1,
+    cause: 0,
+    member: 'n1',
+    candidate: 'n3',
+    term: 5,
+    pre: false,
+    granted: true,
+    reason: null,
+    own,
+    theirs: { ...own, index: 17 },
+    votedFor: null,
+    ownTerm: 5,
+    leads: false,
+    leaseTicksLeft: 0,
+  } as const
+  const { marks } = drawTestStage(createHealthyTestWorld(3), {
+    logs: LOGS,
+    events: [vote],
+    restedAt: FIXTURE_TIME,
+  })
+  const texts = listDrawnItems(marks).map(({ text }) => text)
+  expect(texts).toEqual(
+    expect.arrayContaining(['missing', expect.stringContaining('No, but the check is off')]),
+  )
 })
 
 test('a conflicting tail is compared, falls out, and only then is replaced', () => {

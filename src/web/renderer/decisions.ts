@@ -1,6 +1,7 @@
 /** Builds the callouts for the decisions that members make. Each shows the values that its event recorded. */
 import { quorumSize } from '../../base/quorum.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/member-change-error.ts'
+import { isLogBehind } from '../../model/events/is-log-behind.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
@@ -19,7 +20,9 @@ export function voteCallout(
   const { member, candidate, own, theirs, reason, pre } = event
   if (reason === null && (logs === undefined || member === candidate)) return undefined
   const rejected = reason === 'in-lease' ? 'requestIgnored' : pre ? 'preVoteRejected' : 'voteRejected'
-  const verdict = t(reason !== null ? rejected : pre ? 'preVoteGranted' : 'voteGranted')
+  const isStale = isLogBehind(theirs, own)
+  const granted = isStale ? 'grantedUnchecked' : pre ? 'preVoteGranted' : 'voteGranted'
+  const verdict = t(reason === null ? granted : rejected)
   const about = { member, others: [candidate], verdict }
   if (reason !== null && reason !== 'stale-log') {
     const leader = world.members.find(({ name }) => name === member)?.lead ?? ''
@@ -49,7 +52,7 @@ export function voteCallout(
     ],
     compared: {
       entries: [position(candidate, theirs, own), position(member, own, theirs)],
-      ...(reason !== null &&
+      ...(isStale &&
         theirs.index < own.index && {
           missing: { member: candidate, first: theirs.index + 1, last: own.index },
         }),

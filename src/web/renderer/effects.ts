@@ -125,10 +125,13 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
       if (role === 'leader') own.dethroning = progress
       moveRemovedRow(member, progress, motion, frame)
       if (lostEntries === 0) return
-      own.loss = { entries: lostEntries, progress }
       const last = frame.world.members.find(({ name }) => name === member)?.last.index ?? 0
+      // Some of the lost entries may have replaced others, so their number does not say where the log ended.
+      const append = frame.events.findLast((one) => one.kind === 'appended' && one.member === member)
+      const lastBefore = append?.kind === 'appended' ? append.last : last + lostEntries
+      own.loss = { lastBefore, progress }
       // The columns stay until the entries have fallen.
-      motion.logChanges.push({ member, lastBefore: last + lostEntries, progress: progress ** 4 })
+      motion.logChanges.push({ member, lastBefore, progress: progress ** 4 })
     },
   },
   stopped: {

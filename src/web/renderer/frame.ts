@@ -80,8 +80,8 @@ export interface MemberMotion {
   readonly appends: EntryTransition[]
   readonly commits: EntryTransition[]
   truncation?: { readonly event: TraceEventOf<'truncated'>; readonly progress: number }
-  /** The number of entries that it has just lost in a crash. */
-  loss?: { readonly entries: number; readonly progress: number }
+  /** Set if it has just lost entries in a crash. Its log ended at `lastBefore`. */
+  loss?: { readonly lastBefore: number; readonly progress: number }
   /** The votes with which it has just won an election, or lost an election or a pre-vote. */
   victory?: TraceEventOf<'election'>
   defeat?: TraceEventOf<'election'>

@@ -44,8 +44,8 @@ export interface LogsOptions {
   readonly notation: boolean
   /** The last index to give a column, or null to follow the newest entries and those that differ between members. */
   readonly end: number | null
-  /** The selected entry, or null. */
-  readonly entry: { readonly member: Name; readonly index: number } | null
+  /** The selected entry, or null. A `term` of 0 matches any. */
+  readonly entry: { readonly member: Name; readonly index: number; readonly term: number } | null
 }
 
 export interface InsideOptions {

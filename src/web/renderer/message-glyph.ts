@@ -85,6 +85,8 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
       }
     }
     case 'MsgAppResp': {
+      // A narrow Logs view has no room for words beside its discs.
+      if (reject && frame.layout.logs?.isNarrow === true) return { shape: 'answer', text: '', counts: false }
       if (reject)
         return ifAll(
           from?.last.index === 0

@@ -82,6 +82,7 @@ export function createPageNavigator(
       view: {
         ...view,
         isSummaryOpen: false,
+        logsEnd: null,
         ...entryView(route),
         ...(isNewRun && { tour: null, detail: FULL_DETAIL_LEVEL }),
       },
@@ -143,9 +144,21 @@ export function createPageNavigator(
       const { visit } = store.getState()
       void restore(from).then(() => {
         if (to !== undefined || store.getState().visit !== visit) return
-        const { inside, stage, half, panel, isDetailsOpen, selection, tour, detail } = from.state.view
+        const { inside, stage, showsNotation, half, panel, isDetailsOpen, selection, tour, detail } =
+          from.state.view
         store.setState(({ view }) => ({
-          view: { ...view, inside, stage, half, panel, isDetailsOpen, selection, tour, detail },
+          view: {
+            ...view,
+            inside,
+            stage,
+            showsNotation,
+            half,
+            panel,
+            isDetailsOpen,
+            selection,
+            tour,
+            detail,
+          },
         }))
       })
     },
@@ -185,7 +198,6 @@ function entryView({ page }: Route): Partial<UiViewState> {
   const cluster = {
     inside: null,
     stage: 'cluster' as const,
-    logsEnd: null,
     stretch: null,
     half: null,
     line: null,

@@ -158,10 +158,9 @@ function describeCount(
   if (count === null)
     return [t('voterCount', { n: world.cluster.voters }), t('needed', { n: world.cluster.quorum })]
   const { kind, member, sets, responses, outcome } = count
+  const hasAgreed = (name: string): boolean => responses.get(name)?.isYes === true
   const headline = sets
-    .map(({ names }) =>
-      t('count', { n: names.filter((name) => responses.get(name)?.isYes === true).length, of: names.length }),
-    )
+    .map(({ names }) => t('count', { n: names.filter(hasAgreed).length, of: names.length }))
     .join(', ')
   const needed = sets.map(({ quorum }) => quorum).join(' + ')
   if (outcome === 'open')
@@ -172,14 +171,16 @@ function describeCount(
         needed,
       }),
     ]
-  const isMajority = sets.every(({ names, quorum }) => 2 * quorum > names.length)
-  const note = {
+  // With that safety rule off, a quorum is less than a majority.
+  const isMajority = sets.every(({ names }) => 2 * names.filter(hasAgreed).length > names.length)
+  const notes = {
     'old-term': 'oldTermOnQuorum',
-    committed: isMajority ? 'majorityCommitted' : 'quorumCommitted',
+    committed: 'majorityCommitted',
     won: 'electionWon',
     lost: 'electionLost',
   } as const
-  return [headline, t(note[outcome])]
+  const isLowered = sets.some(({ names, quorum }) => 2 * quorum <= names.length)
+  return [headline, t(outcome !== 'lost' && isLowered && !isMajority ? 'quorumReached' : notes[outcome])]
 }
 
 /** Labels the bracket: beside it, or on a narrow stage below the rows. */

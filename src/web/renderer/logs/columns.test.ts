@@ -46,6 +46,10 @@ test('scrolling back folds the newer entries, and stops at the first', () => {
   expect(describeColumns([log(40)], { end: 2 })).toBe('1 2 3 4 5 6 7 (8-40)')
 })
 
+test('pinned indexes keep their columns while scrolled back', () => {
+  expect(describeColumns([log(100)], { end: 50, pins: [100, 99] })).toBe('(1-46) 47 48 49 50 (51-98) 99 100')
+})
+
 test('any logs are covered exactly once, from left to right, within the width', () => {
   const lengths = fc.array(fc.nat(300), { minLength: 1, maxLength: 9 })
   fc.assert(

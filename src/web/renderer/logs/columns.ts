@@ -56,9 +56,10 @@ export function chooseColumns(request: ColumnsRequest): readonly Span[] {
     return true
   }
   const newest = Math.min(end ?? total, total)
+  for (const index of [newest, ...pins]) choose(index, most)
   if (end === null) {
     const ends = logs.map(({ last }) => last.index)
-    for (const index of [total, ...pins, ...ends, ...findConflicts(logs)]) choose(index, most)
+    for (const index of [...ends, ...findConflicts(logs)]) choose(index, most)
     for (const index of findContext(logs, total)) choose(index, usual)
   }
   const budget = total <= Math.min(unfoldedLength, most) ? most : usual

@@ -5,7 +5,16 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import { isRemovedMember, type EntryView, type MemberView } from '../../../model/protocol/view/world.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import type { EntryTransition, Frame, Layer } from '../frame.ts'
-import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../geometry.ts'
+import {
+  boxCenter,
+  boxPath,
+  formatCoord,
+  hatchPath,
+  inflateBox,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../log-tail.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
@@ -211,7 +220,8 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
   const { x, y } = boxCenter(box)
   const id = `entry:${name}:${index}`
   const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
-  const isSelected = frame.logs?.entry?.member === name && frame.logs.entry.index === index
+  const selected = frame.logs?.entry
+  const isSelected = selected?.member === name && selected.index === index && (selected.term || term) === term
   const outline = boxPath(inflateBox({ ...box, x: -box.width / 2, y: -box.height / 2 }, 2), CELL_RADIUS + 2)
   return transformMarks(
     isSelected ? [...marks, shapeMark(`${id}:selected`, outline, { stroke: 'i1', width: 2.5 })] : marks,
@@ -225,23 +235,31 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
   )
 }
 
-/** Draws a member's entries in a fold as one block per term, creased like folded paper. */
+/** Draws a member's entries in a fold as one block per term and state, creased like folded paper. */
 function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
-  const { name, runs, commit } = member
+  const { name, runs, commit, durable } = member
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
   const box = table.boxOf(name, first, last)
   if (first > last || box === null) return []
   const id = `fold:${name}:${span.first}${span.first === 1 ? '' : `-${span.last}`}`
-  const pieces = runs.flatMap(({ index, term }, i) => {
-    const [from, to] = [Math.max(first, index), Math.min(last, (runs[i + 1]?.index ?? Infinity) - 1)]
-    if (from > to) return []
-    const along = (at: number): number => box.x + (box.width * (at - first)) / (last - first + 1)
-    const piece = boxPath({ ...box, x: along(from), width: along(to + 1) - along(from) }, 2)
-    const paint =
-      to <= commit
-        ? { fill: termFillColor(term) }
-        : ({ fill: 'bg2', stroke: termLineColor(term), width: 1.5 } as const)
-    return shapeMark(`${id}:${from}`, piece, paint)
+  const starts = [...new Set([first, commit + 1, durable + 1, ...runs.map(({ index }) => index)])]
+    .filter((index) => index >= first && index <= last)
+    .sort((a, b) => a - b)
+  const along = (index: number): number => box.x + (box.width * (index - first)) / (last - first + 1)
+  const pieces = starts.flatMap((start, i) => {
+    const piece = { ...box, x: along(start), width: along(starts[i + 1] ?? last + 1) - along(start) }
+    const term = termAtIndex(member, start)
+    const outline = { stroke: termLineColor(term), width: 1.5 }
+    return [
+      shapeMark(
+        `${id}:${start}`,
+        boxPath(piece, 2),
+        start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
+      ),
+      ...(start > durable
+        ? [shapeMark(`${id}:${start}:hatch`, hatchPath(piece, 9), { ...outline, opacity: 0.35 })]
+        : []),
+    ]
   })
   const count = last - first + 1
   const size = frame.layout.minFontSize + 0.5
@@ -384,7 +402,7 @@ function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readon
     const settled = frame.motion.callout?.compared?.truncation
     if (settled?.member === name && index >= settled.from && index <= settled.last)
       return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, frame)
-    if (loss === undefined || index <= last.index || index > last.index + loss.entries) return []
+    if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
     const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
     return fall(term, frame.entryAt(index, term, name), true, 0, loss.progress)
   })

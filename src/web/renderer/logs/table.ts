@@ -155,17 +155,17 @@ function describeColumns(
   const pitch = isNarrow
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
     : PITCH[notation ? 'notation' : 'labeled']
-  // nextIndex may point just past the longest log.
-  const next = notation ? [Math.max(0, ...logs.map(({ last }) => last.index)) + 1] : []
+  const selected = options?.entry?.index ?? 0
+  const longest = Math.max(0, ...logs.map(({ last }) => last.index))
+  const pins = [
+    // nextIndex may point just past the longest log.
+    ...(notation ? [longest + 1] : []),
+    ...(selected <= longest ? [selected] : []),
+    ...findHighlightedEntries(highlights, world).map(({ index }) => index),
+  ]
   return {
     logs,
-    pins: [
-      ...next,
-      ...(options?.entry == null ? [] : [options.entry]).filter(({ index }) =>
-        logs.some(({ last }) => index <= last.index),
-      ),
-      ...findHighlightedEntries(highlights, world),
-    ].map((pin) => (typeof pin === 'number' ? pin : pin.index)),
+    pins: options?.end == null ? pins : [],
     end: options?.end ?? null,
     width: cells.width,
     pitch: Math.max(pitch * minFontSize, isNarrow ? 0 : cells.width / (notation ? 12 : 7)),

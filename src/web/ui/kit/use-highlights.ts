@@ -1,32 +1,18 @@
 import { useMemo } from 'react'
 
-import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
-import { findHighlightedEntries, type CaptionHighlights } from '../../renderer/highlights.ts'
+import type { CaptionHighlights } from '../../renderer/highlights.ts'
 import { buildHighlights } from './build-highlights.ts'
 import { getCurrentStoryCaption } from './current-caption.ts'
 
 /** Returns the highlights of the current story caption, or null if none is shown. */
 export function useCaptionHighlights(): CaptionHighlights | null {
   const context = useStorySelector(selectStoryContextIfAtStep)
-  const highlights = useMemo(() => {
+  return useMemo(() => {
     const caption = context === null ? null : getCurrentStoryCaption(context)
     return caption === null ? null : buildHighlights(caption.source.highlights, caption.text)
   }, [context])
-  const holders = useApp(({ moment }) =>
-    highlights === null || moment === null || highlights.members.length === 0
-      ? ''
-      : findHighlightedEntries(highlights, moment.world)
-          .map(({ member }) => member)
-          .join(),
-  )
-  return useMemo(
-    () =>
-      highlights === null || holders === ''
-        ? highlights
-        : { ...highlights, members: [...new Set([...highlights.members, ...holders.split(',')])] },
-    [highlights, holders],
-  )
 }
 
 /** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */

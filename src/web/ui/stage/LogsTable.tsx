@@ -74,7 +74,12 @@ export const LogsTable = memo(function LogsTable({
         data-row={member.name}
         data-index={entry?.index ?? range?.last}
         aria-label={text}
-        aria-pressed={entry && selected?.member === member.name && selected.index === entry.index}
+        aria-pressed={
+          entry &&
+          selected?.member === member.name &&
+          selected.index === entry.index &&
+          (selected.term || entry.term) === entry.term
+        }
         onClick={() => openLogItem(session, item, items)}
       />
     )
