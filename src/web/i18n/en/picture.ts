@@ -149,6 +149,7 @@ export const pictureTexts = {
   oldTermOnQuorum: 'a majority, but an old term',
   electionWon: 'a majority: elected',
   legendCommitted: 'committed',
+  legendCommitIndex: 'commit index',
   legendDurable: 'on disk',
   legendBuffered: 'only in memory',
   // Inside a member

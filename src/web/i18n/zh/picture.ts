@@ -137,6 +137,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   oldTermOnQuorum: '达到多数，但属于旧任期',
   electionWon: '达到多数：当选',
   legendCommitted: '已提交',
+  legendCommitIndex: '提交索引',
   legendDurable: '已落盘',
   legendBuffered: '只在内存里',
   memoryName: '内存',

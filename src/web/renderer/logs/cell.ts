@@ -90,7 +90,9 @@ function cellTextMarks(
       Math.min(largest, room / estimateTextWidth(text, 1, weight, isData))
     const label = labels.find((text) => sizeOf(text) >= minFontSize) ?? labels.at(-1) ?? ''
     const size = Math.max(minFontSize, sizeOf(label))
-    const text = isData ? shortenWrite(label, room, size) : truncateText(label, room + 4, size)
+    // Under a term, there is rarely room for more than the value.
+    const brief = notation && sizeOf(label) < minFontSize ? label.slice(label.indexOf('=') + 1) : label
+    const text = isData ? shortenWrite(brief, room, size) : truncateText(label, room + 4, size)
     return textMark(`${id}:label`, text, {
       x: indent / 2,
       y: y + BASELINE_EMS * size,

@@ -73,7 +73,7 @@ function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame):
   ]
 }
 
-/** Outlines a cell. `note` goes in a tag on its upper edge. */
+/** Outlines a cell. `note` goes in a tag on its lower edge, or on its upper one if the footer is in the way. */
 function outlineMarks(
   id: string,
   box: Box | null,
@@ -85,9 +85,10 @@ function outlineMarks(
   if (note === undefined) return [outline]
   const size = layout.minFontSize + 0.5
   const width = estimateTextWidth(note, size, 640) + 12
+  const isAbove = layout.logs?.isNarrow === true && box.y + box.height + 1.3 * size > layout.logs.footer.y
   const center = {
     x: Math.min(boxCenter(box).x, layout.size.width - width / 2 - 2),
-    y: box.y + box.height + 0.5 * size,
+    y: isAbove ? box.y - 0.5 * size : box.y + box.height + 0.5 * size,
   }
   const tag = boxAround(center, width, 1.45 * size)
   return [

@@ -118,6 +118,10 @@ export const legendLayer: Layer = (frame) => {
         shapeMark('legend:hatch', hatchPath(swatch, 5), { stroke: termLineColor(term) }),
       ],
     },
+    {
+      text: t('legendCommitIndex'),
+      marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: 3, round: true })],
+    },
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
   const end = Math.min(line.x + line.width, ...cards.map(({ box }) => (isNarrow ? Infinity : box.x)))

@@ -31,7 +31,7 @@ export interface LogsLayoutParams extends StageLayoutParams {
 
 /** Heights in pixels. */
 export const LINE_HEIGHT = 28
-const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
+const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT, CROWN_HEIGHT] = [24, 32, 156, 13]
 /** Below this stage width in pixels, there is no room for a gutter beside the rows. */
 const MIN_WIDE_WIDTH = 640
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
@@ -64,7 +64,10 @@ export function layoutLogRows(
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
   const slots = count + SIDE_GAP * (groups.length - 1)
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
-  const radius = Math.min(rowPitch * (rowPitch < 60 ? 0.44 : 0.41), isNarrow ? 24 : 0.04 * width + 4)
+  const radius = Math.min(
+    clamp((rowPitch - CROWN_HEIGHT) / 2, 0.38 * rowPitch, 0.41 * rowPitch),
+    isNarrow ? 24 : 0.04 * width + 4,
+  )
   const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
