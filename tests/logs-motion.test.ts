@@ -140,6 +140,22 @@ test('a fold fills only its committed entries, and hatches those that are not on
   expect(pieces).toEqual(['51 f3', '81 bg2', '91 bg2', '91:hatch null'])
 })
 
+test('when the view changes, the discs glide into a column and the rows unroll from them', () => {
+  const world = createHealthyTestWorld(5)
+  const from = drawTestStage(world).layout
+  const [start, middle, end] = [0.1, 0.55, 1].map((share) =>
+    drawTestStage(world, { logs: LOGS }, { from, share }),
+  )
+  const boxOf = (drawing: typeof start, id: string) =>
+    listDrawnItems(drawing!.marks).find((item) => item.id === id)!.box
+  const reach = (drawing: typeof start): number =>
+    boxOf(drawing, 'entry:n2:19').x - boxOf(drawing, 'member:n2').x
+  expect(start!.marks.find(({ id }) => id === 'tail:entry:n2:19')!.opacity).toBeGreaterThan(0.9)
+  expect(reach(middle)).toBeGreaterThan(reach(start))
+  expect(reach(end)).toBeGreaterThan(reach(middle))
+  expect(new Set([...end!.layout.positions.values()].map(({ x }) => x)).size).toBe(1)
+})
+
 const isStaleVote = (event: TraceEvent): boolean => event.kind === 'vote' && event.reason === 'stale-log'
 
 test('a rejected vote shows the gap between the two last entries, and its figures cover no row', () => {

@@ -1,3 +1,4 @@
+import type { Interval } from './animation.ts'
 import { BASELINE_EMS, MONO_CHAR_EMS } from './text-width.ts'
 import type { StageLayer } from '../../model/protocol/view/layers.ts'
 import { clamp, type Box } from './geometry.ts'
@@ -24,6 +25,9 @@ export interface DiscMetrics {
 /** Pixels between two rows or tiles. */
 export const SLOT_GAP = 2
 
+/** The part of the change to the Logs view in which a disc's own entries fade out. */
+export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
+
 /**
  * Lays out the inside of a disc.
  *
@@ -35,7 +39,7 @@ export function measureDisc(
   digits: number,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
-  if (logs !== undefined) return measureRowDisc(r, minFontSize)
+  if (logs !== undefined && logs.openness >= TAIL_FADE_OUT.to) return measureRowDisc(r, minFontSize)
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize

@@ -4,7 +4,7 @@ import { progressIn, type Interval } from '../animation.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { isRemovedMember, resetsTimer, type MemberView } from '../../../model/protocol/view/world.ts'
-import { crownBox, type DiscMetrics } from '../disc.ts'
+import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../disc.ts'
 import type { Frame, Layer, MemberMotion } from '../frame.ts'
 import { arcPath, boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
 import { logTailMarks } from '../log-tail.ts'
@@ -77,6 +77,10 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     leads || campaigns
       ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : [9, 6] }
       : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? [5, 4] : [] } as const)
+  const contents = [
+    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
+    ...(member.unstarted ? [] : gaugeMarks(member, disc)),
+  ]
   const body = [
     shapeMark(`${id}:face`, circlePath(disc.radius), {
       fill: 'bg1',
@@ -86,8 +90,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     ...(isCandidate ? [shapeMark(`${id}:candidacy`, circlePath(disc.radius + 1.5 * width), outline)] : []),
     ...timerMarks(member, frame),
     ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
-    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
-    ...(member.unstarted ? [] : gaugeMarks(member, disc)),
+    ...(frame.layout.logs === undefined ? contents : fadeUnrolling(contents, frame.layout.logs.openness)),
     ...badgeMarks(member, frame),
     ...(isRemovedMember(member)
       ? [
@@ -115,6 +118,12 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, frame),
   ]
+}
+
+/** Fades out a disc's contents as the Logs view opens. Its rows now stand for the entries, so these give up their IDs. */
+function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Mark[] {
+  const copies = contents.map((mark) => ({ ...mark, id: `tail:${mark.id}`, item: undefined }))
+  return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
 
 /** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries. */

@@ -11,6 +11,8 @@ export interface LogsLayout {
   readonly cellHeight: number
   /** The width of the area left of the discs in which messages travel. */
   readonly arcWidth: number
+  /** The distance between a disc and its row. */
+  readonly discGap: number
   /** Whether text goes below the rows instead of beside them. */
   readonly isNarrow: boolean
   /** The area reserved for a decision's figures. Null on a stage that has only the footer to spare. */
@@ -72,7 +74,8 @@ export function layoutLogRows(
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
     : clamp(0.225 * width, size.isPresenting === true ? 254 : 214, 340)
-  const left = arcWidth + 2 * radius + (isNarrow ? 6 : 16)
+  const discGap = isNarrow ? 6 : 16
+  const left = arcWidth + 2 * radius + discGap
   const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
   const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
   const bottom = y + cells.height
@@ -107,6 +110,7 @@ export function layoutLogRows(
         Math.min(isNarrow ? 50 : 76, rowPitch * (rowPitch < 60 && !notation ? 0.74 : 0.64)),
       ),
       arcWidth,
+      discGap,
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
       footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },

@@ -63,7 +63,8 @@ export const rowsLayer: Layer = (frame) => {
     ...indexMarks(table, frame),
     ...inPaintOrder.flatMap((row) =>
       transformMarks(rowMarks(row, table, frame), {
-        ...ORIGIN,
+        x: row.shift,
+        y: 0,
         opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
       }),
     ),
@@ -73,7 +74,7 @@ export const rowsLayer: Layer = (frame) => {
 
 /** Labels the columns and folds, leaving out the labels that have no room. */
 function indexMarks(
-  { spans, edge, layout, fontSize }: LogTable,
+  { spans, edge, layout, fontSize, opacity }: LogTable,
   { t, disc, layout: { minFontSize } }: Frame,
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
@@ -85,16 +86,16 @@ function indexMarks(
   let free = Infinity
   const labels = spans
     .toSorted((a, b) => b.first - a.first)
-    .flatMap(({ first, last, isFold, opacity }) => {
+    .flatMap(({ first, last, isFold, opacity: presence }) => {
       const [left, right] = [edge(first), edge(last + 1)]
       const texts = isFold ? [`${first}–${last}`, '…'] : [String(first)]
       const half = (text: string): number => estimateTextWidth(text, size, 420, true) / 2
       const x = (left + right) / 2
       const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
-      if (text === undefined || opacity <= 0.5) return []
+      if (text === undefined || presence <= 0.5) return []
       free = x - half(text)
       const id = `index:${first}${isFold ? `-${last}` : ''}`
-      return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * opacity - 1 })
+      return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * presence - 1 })
     })
   const title = textMark('index', t('index'), {
     ...paint,
@@ -104,7 +105,7 @@ function indexMarks(
     size: minFontSize + 0.5,
   })
   const hasRoom = title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
-  return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity: layout.openness })
+  return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
 function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonly Mark[] {
@@ -226,9 +227,7 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
   return transformMarks(
     isSelected ? [...marks, shapeMark(`${id}:selected`, outline, { stroke: 'i1', width: 2.5 })] : marks,
     {
-      // While the view changes, the cells unroll from the disc.
-      x:
-        x + ((frame.layout.positions.get(name)?.x ?? x) - table.layout.cells.x) * (1 - table.layout.openness),
+      x,
       y: y + arrival.y,
       opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
     },

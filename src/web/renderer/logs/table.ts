@@ -33,6 +33,8 @@ export interface LogRow {
   readonly member: MemberView
   /** The y of the row's center. */
   readonly y: number
+  /** How far right of its columns the row is while it unrolls from its gliding disc. 0 at rest. */
+  readonly shift: number
   /** From 0 to 1 while the row appears or leaves. */
   readonly presence: number
 }
@@ -68,7 +70,9 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
   const { cells, cellHeight, openness } = layout
   const rows = frame.world.members.flatMap((member) => {
     const center = positions.get(member.name)
-    return center === undefined ? [] : { member, y: center.y, presence: presence?.get(member.name) ?? 1 }
+    if (center === undefined) return []
+    const shift = openness < 1 ? center.x + frame.disc.radius + layout.discGap - cells.x : 0
+    return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
   })
   const windows = blendWindows(frame, layout, rows)
   const spans = new Map<string, VisibleSpan>()
@@ -96,7 +100,7 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     edge,
     boxOf,
     right: edge(Infinity),
-    opacity: openness ** 3,
+    opacity: openness ** 8,
     fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
   }
 }
