@@ -125,7 +125,7 @@ forEachInputDevice(0, ({ name, press }) => {
     await open(page, site + LOGS)
     const cell = (await listMarks(page, 'entry', 'n2')).find(({ index }) => index === 17)!
     if (name === 'by keyboard') {
-      await tabTo(page, /^term 2, k6=6/)
+      await tabTo(page, /^n1, index 18, term 2, k6=6/)
       for (const key of ['ArrowLeft', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
     } else if (name === 'by touch') await page.touchscreen.tap(...centerOf(cell))
     else await page.mouse.click(...centerOf(cell))
@@ -190,7 +190,7 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
 
   const focused = locateLogsTable(page).locator(':focus')
   await expect(locateLogsTable(page).locator('[tabindex="0"]')).toHaveCount(1)
-  await tabTo(page, /^term \d/)
+  await tabTo(page, /^n\d, index \d/)
   await page.keyboard.press('Home')
   await expect(focused).toHaveAttribute('data-index', '2')
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight')
@@ -202,9 +202,63 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
   await expect(focused).toHaveCount(1)
 })
 
+test('Older scrolls back until the logs start', async ({ page, site }) => {
+  await open(page, site + LOGS)
+  const oldest = Math.min(...(await listIndexes(page)))
+  await button(page, 'Older').click()
+  await expect.poll(() => listIndexes(page)).toContain(oldest - 1)
+  await page.evaluate(() => etcdscope.show({ select: 'entry:n1:2' }))
+  await expect(button(page, 'Older')).toHaveCount(0)
+})
+
+test('Tab leads from the view switch to a cell and its card, and Escape leads back', async ({
+  page,
+  site,
+}) => {
+  await open(page, site + LOGS)
+  await page.getByRole('tab', { name: 'Logs' }).focus()
+  await tabTo(page, /^n1, follower/, 3)
+  await tabTo(page, /^n1, index 18/, 20)
+  await page.keyboard.press('Enter')
+  await expect(card(page, 18)).toBeVisible()
+  await tabTo(page, /^Why\?/, 2)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('article')).toBeFocused()
+  await page.keyboard.press('Escape')
+  const cell = page.getByRole('button', { name: /^n1, index 18/ })
+  await expect(cell).toBeFocused()
+  await tabTo(page, /^Why\?/, 2)
+  await page.keyboard.press('Escape')
+  await expect(card(page, 18)).toHaveCount(0)
+  await expect(cell).toBeFocused()
+})
+
+test('on a narrow stage, Add member moves from the seat to the action bar', async ({ page, site }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await open(page, `${site}${LOGS}&select=entry:n2:17`)
+  await expect(button(page, 'Add member')).toBeVisible()
+  await card(page, 17).getByRole('button', { name: 'Why?' }).click()
+  await expect(button(page, 'Add member')).toHaveCount(0)
+  await page.locator('#actions [aria-haspopup=menu]').last().click()
+  await expect(page.getByRole('menuitem', { name: 'Add member' })).toBeVisible()
+})
+
+test('a member’s toolbar leaves its log visible, and the stage keeps its size', async ({ page, site }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await open(page, site + LOGS)
+  const stage = await page.getByTestId('stage').boundingBox()
+  for (const member of ['n1', 'n3', 'n5']) {
+    await locateMemberButton(page, member).click()
+    const { y, height } = (await page.getByRole('toolbar', { name: member }).boundingBox())!
+    const [, top, , cellHeight] = (await listMarks(page, 'entry', member))[0]!.box
+    expect(y + height <= top || y >= top + cellHeight, member).toBe(true)
+    expect(await page.getByTestId('stage').boundingBox()).toEqual(stage)
+  }
+})
+
 test('playback waits while a cell has the focus', async ({ page, site }) => {
   await open(page, site + LOGS)
-  await tabTo(page, /^term \d/)
+  await tabTo(page, /^n\d, index \d/)
   await page.evaluate(() => etcdscope.play(1))
   await page.keyboard.press('ArrowLeft')
   await expect(locateLogsTable(page).locator(':focus')).toHaveAttribute('data-index', '17')
@@ -215,6 +269,18 @@ test('playback waits while a cell has the focus', async ({ page, site }) => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('Newest stays above the rows, and an entry’s card below the playback controls', async ({
+    page,
+    site,
+  }) => {
+    await open(page, `${site}${LOGS}&select=entry:n1:6`)
+    await button(page, 'Older').tap()
+    const newest = (await button(page, 'Newest').boundingBox())!
+    expect(newest.y + newest.height).toBeLessThanOrEqual((await listMarks(page, 'entry'))[0]!.box[1])
+    const play = (await button(page, 'Play').boundingBox())!
+    expect((await card(page, 6).boundingBox())!.y).toBeGreaterThanOrEqual(play.y + play.height)
+  })
 
   test('a sideways swipe scrolls a long log', async ({ page, site }) => {
     await open(page, site + LONG_LOGS)

@@ -17,6 +17,7 @@ export function createInitialAppState(
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
+    isStageNarrow: false,
     notice: null,
   }
 }

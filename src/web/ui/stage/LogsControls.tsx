@@ -1,12 +1,14 @@
-import { ChevronsRight } from 'lucide-react'
+import { ChevronLeft, ChevronsRight } from 'lucide-react'
 import { useEffect, useEffectEvent, useState, type RefObject } from 'react'
 
 import type { World } from '../../../model/protocol/view/world.ts'
 import { logsViewTexts } from '../../i18n/logs-view-texts.ts'
 import { useTexts } from '../../i18n/use-t.ts'
+import type { LogsLayout } from '../../renderer/logs/layout.ts'
 import type { DrawnItem } from '../../renderer/mark.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
+import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 import styles from './LogsControls.module.css'
 import { LogsTable } from './LogsTable.tsx'
 import { useLogGestures } from './use-log-gestures.ts'
@@ -14,16 +16,22 @@ import { useStageControls } from './use-stage-controls.ts'
 
 /** Milliseconds between two updates of the table during playback. */
 const TABLE_REFRESH_MS = 2000
+/** The height of a button in the row of indexes, in pixels. */
+const HEADING_HEIGHT = 24
+/** Below this row pitch in pixels, the discs are so small that a label on Older would cover the first one's crown. */
+const MIN_LABELED_PITCH = 76
 
 /** Makes the Logs view scrollable, and readable by keyboard and screen reader. `items` are drawn from `world`. */
 export function LogsControls({
   world,
+  layout,
   items,
   isPlaying,
   isInteractive,
   stage,
 }: {
   readonly world: World
+  readonly layout: LogsLayout
   readonly items: readonly DrawnItem[]
   readonly isPlaying: boolean
   /** Whether entries can be selected. */
@@ -45,20 +53,38 @@ export function LogsControls({
     const timer = setInterval(() => refresh(), TABLE_REFRESH_MS)
     return () => clearInterval(timer)
   }, [isPlaying])
+  const firstIndex = listColumnIndexes(items)[0] ?? 0
+  const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
+  const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first
+  const headingTop = layout.cells.y - HEADING_HEIGHT + (layout.rowPitch - layout.cellHeight) / 4
   return (
     <div className={styles.controls} role="group">
-      <LogsTable {...table} isInteractive={isInteractive} />
+      {hasOlder && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.heading} ${styles.older}`}
+          style={{ top: headingTop, left: firstCell.box.x }}
+          aria-label={texts.older}
+          onClick={() => session.setView({ logsEnd: firstIndex - 1 })}
+        >
+          <ChevronLeft size={16} aria-hidden />
+          {!layout.isNarrow && layout.rowPitch >= MIN_LABELED_PITCH && texts.older}
+        </button>
+      )}
       {isScrolled && (
         <button
           type="button"
-          className={`${controls.button} ${controls.solid} ${styles.newest}`}
+          className={`${controls.button} ${controls.solid} ${layout.isNarrow ? styles.heading : styles.newest}`}
+          style={layout.isNarrow ? { top: headingTop, right: 4 } : undefined}
           data-beside-tabs={hasNotation || undefined}
+          aria-label={texts.newest}
           onClick={() => session.setView({ logsEnd: null })}
         >
-          {texts.newest}
+          {!layout.isNarrow && texts.newest}
           <ChevronsRight size={16} aria-hidden />
         </button>
       )}
+      <LogsTable {...table} isInteractive={isInteractive} />
     </div>
   )
 }

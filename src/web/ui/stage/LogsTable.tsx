@@ -53,7 +53,8 @@ export const LogsTable = memo(function LogsTable({
       entry === undefined
         ? range && texts[kind === 'fold' ? 'fold' : 'snapshot'](range)
         : texts.cell({
-            term: entry.term,
+            member: member.name,
+            ...entry,
             content: content === undefined ? '…' : formatEntryLabel(content, lang),
             state: texts[getEntryState(member, entry.index)],
           })

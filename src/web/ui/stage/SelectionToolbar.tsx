@@ -3,6 +3,7 @@ import { useLayoutEffect, useState, type ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
+import type { Name } from '../../../model/name.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { estimateTextWidth } from '../../renderer/text-width.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
@@ -13,7 +14,7 @@ import { CardDock } from './CardDock.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from './Stage.module.css'
 import { sendSimInputs } from './use-tool.ts'
-import { boxCenter, inflateBox } from '../../renderer/geometry.ts'
+import { boxCenter, inflateBox, type Box } from '../../renderer/geometry.ts'
 import type { StageLayout } from '../../renderer/layout.ts'
 import type { DrawnItem } from '../../renderer/mark.ts'
 import { outerRimPoint } from '../../renderer/place-box.ts'
@@ -63,7 +64,7 @@ export function SelectionToolbar({
       height: TOOLBAR_HEIGHT,
       near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
       taken: [
-        ...(target.kind === 'member' ? [] : [inflateBox(own, 4)]),
+        ...(target.kind === 'member' ? listLogRowBoxes(layout, target.member) : [inflateBox(own, 4)]),
         ...items.flatMap(({ kind, box }) => (['client', 'quorum', 'partition'].includes(kind) ? box : [])),
       ],
     })
@@ -74,6 +75,13 @@ export function SelectionToolbar({
   if (actionSet === null || crowded) return null
   const style = placement === null ? undefined : { left: `${placement.box.x}px`, top: `${placement.box.y}px` }
   return <ActionToolbar actionSet={actionSet} style={style} />
+}
+
+/** Returns the box of a member's row in the Logs view, and none in other views. */
+function listLogRowBoxes({ logs, positions }: StageLayout, member: Name): readonly Box[] {
+  const center = positions.get(member)
+  if (logs === undefined || center === undefined) return []
+  return [{ ...logs.cells, y: center.y - logs.cellHeight / 2, height: logs.cellHeight }]
 }
 
 /**

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
@@ -28,7 +28,7 @@ import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './StageFooter.tsx'
 import { InFlightMessageButtons, StageHitTargets } from './StageHitTargets.tsx'
-import { StageControls } from './StageControls.tsx'
+import { AddMemberSeat, StageControls } from './StageControls.tsx'
 import { useReservedBoxes } from './use-stage-controls.ts'
 import { useStageShortcuts } from './use-stage-shortcuts.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
@@ -139,6 +139,8 @@ function StageDrawing({
     useStorySelector(isStoryNarrating) ? layout : recording,
     isReducedMotion,
   )
+  const isStageNarrow = layout.logs?.isNarrow === true
+  useLayoutEffect(() => session.store.setState({ isStageNarrow }), [session, isStageNarrow])
   useStageShortcuts(world, armed, selected, locked, hasMenu)
   const section = useRef<HTMLElement>(null)
   const buildMarks = () => {
@@ -187,6 +189,7 @@ function StageDrawing({
       onClick={handleClick}
       onClickCapture={handleMemberEntryClick}
     >
+      <StageControls />
       <StagePicture options={options} tween={tween}>
         {(stillItems) => {
           const targets = { world, layout, items: stillItems ?? movingItems, selection: selected, armed }
@@ -200,17 +203,19 @@ function StageDrawing({
               {layout.cutaways?.[0] !== undefined && hasMenu && (
                 <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />
               )}
-              {options.logs !== undefined && (
+              {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
+              <AddMemberSeat />
+              {/* Last in tab order, so that an entry's card follows its cell. */}
+              {layout.logs !== undefined && (
                 <LazyLogsControls
                   world={world}
+                  layout={layout.logs}
                   items={targets.items}
                   isPlaying={stillItems === null}
                   isInteractive={hasMenu}
                   stage={section}
                 />
               )}
-              {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
-              <StageControls />
               {selection !== null && armed === null && !locked && !docked && (
                 <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
               )}

@@ -14,11 +14,11 @@ import { useStageControls } from './use-stage-controls.ts'
 import { playAction } from './use-tool.ts'
 import { ViewTabs } from './ViewTabs.tsx'
 
-/** The controls that float over the stage: the view tabs, the notation toggle, the quorum display, Details and the empty seat that adds a member. */
+/** The controls that float over the top of the stage: the view tabs, the notation toggle, the quorum display and Details. */
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation } = useStageControls()
+  const { hasQuorum, hasDetails, hasTabs, hasNotation } = useStageControls()
   const [isDetailsOpen, showsNotation] = useApp(({ view }) => [view.isDetailsOpen, view.showsNotation])
   if (!hasQuorum && !hasDetails && !hasTabs) return null
   return (
@@ -38,18 +38,6 @@ export const StageControls = memo(function StageControls() {
         </button>
       )}
       {hasQuorum && <QuorumDisplay />}
-      {hasSeat && (
-        <button
-          type="button"
-          className={styles.seat}
-          onClick={() => playAction(session, session.addMember())}
-        >
-          <span>
-            <Plus size={24} strokeWidth={1.6} aria-hidden />
-          </span>
-          {t('actions.addMember')}
-        </button>
-      )}
       {hasDetails && (
         <button
           type="button"
@@ -64,6 +52,21 @@ export const StageControls = memo(function StageControls() {
         </button>
       )}
     </div>
+  )
+})
+
+/** The empty seat that adds a member. */
+export const AddMemberSeat = memo(function AddMemberSeat() {
+  const t = useT()
+  const session = useSession()
+  if (!useStageControls().hasSeat) return null
+  return (
+    <button type="button" className={styles.seat} onClick={() => playAction(session, session.addMember())}>
+      <span>
+        <Plus size={24} strokeWidth={1.6} aria-hidden />
+      </span>
+      {t('actions.addMember')}
+    </button>
   )
 })
 

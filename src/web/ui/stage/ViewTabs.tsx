@@ -37,13 +37,13 @@ export function ViewTabs({ className }: { readonly className: string | undefined
   )
 }
 
-/** A link from the cluster view to the inside view. Like the seat, it is left out on phones, whose caption has no room. */
+/** A link from the cluster view to the inside view. It is left out on phones, whose caption has no room. */
 export function LookInsideLink({ className }: { readonly className: string }) {
   const t = useT('stage')
   const session = useSession()
-  const { hasSeat } = useStageControls()
+  const { hasInsideLink } = useStageControls()
   const name = useApp(selectInsideMember)
-  if (!hasSeat || name === null) return null
+  if (!hasInsideLink || name === null) return null
   return (
     <button type="button" className={className} onClick={() => session.lookInside(name)}>
       {t('lookInsideOf', { name })}

@@ -6,6 +6,7 @@ import {
   useState,
   type FocusEvent,
   type KeyboardEvent,
+  type RefObject,
 } from 'react'
 
 import type { Name } from '../../../model/name.ts'
@@ -14,6 +15,7 @@ import { clamp } from '../../renderer/geometry.ts'
 import type { DrawnItem } from '../../renderer/mark.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
+import { useWhyCard } from '../kit/why-context.tsx'
 import { listColumnIndexes, revealLogIndex } from './log-navigation.ts'
 
 interface LogCell {
@@ -38,6 +40,7 @@ export function useLogCursor(
   /** The cell to focus as soon as it is drawn. */
   const wanted = useRef<LogCell | null>(null)
   usePlaybackHold(hasFocus)
+  const onClick = useFocusReturn(ref, selected !== null)
   const entries = items.filter(({ kind }) => kind === 'entry')
   const findEntry = (cell: LogCell | null): DrawnItem | undefined =>
     entries.find(({ member, entry }) => member === cell?.member && entry?.index === cell?.index)
@@ -104,7 +107,33 @@ export function useLogCursor(
       findEntry(cursor) ??
       findEntry(selected) ??
       entries.findLast(({ member }) => member === entries[0]?.member),
-    tableProps: { ref, onKeyDown, onFocus, onBlur },
+    tableProps: { ref, onClick, onKeyDown, onFocus, onBlur },
+  }
+}
+
+/**
+ * Returns the focus to the table's tab stop when an entry's card or its why-card closes with the focus in it. This applies
+ * only to a card that was opened from the table. Returns the callback that reports such an opening.
+ */
+function useFocusReturn(table: RefObject<HTMLElement | null>, hasCard: boolean): () => void {
+  const isOpener = useRef(false)
+  const hasWhyCard = useWhyCard().target !== null
+  useEffect(() => {
+    if (!isOpener.current || hasWhyCard) return
+    isOpener.current = hasCard
+    if (document.activeElement === document.body)
+      table.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true })
+  }, [table, hasCard, hasWhyCard])
+  // A focused cell holds playback, which would surprise a user who has switched to the pointer.
+  useEffect(() => {
+    const forget = (): void => {
+      isOpener.current = false
+    }
+    addEventListener('pointerdown', forget)
+    return () => removeEventListener('pointerdown', forget)
+  }, [])
+  return () => {
+    isOpener.current = true
   }
 }
 

@@ -66,6 +66,7 @@ export function useStageControls() {
         view.isDetailsOpen,
       ] as const,
   )
+  const isNarrow = useApp(({ isStageNarrow }) => isStageNarrow)
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   const hasStoryTabs = useHasStoryTabs() && hasActions
@@ -77,7 +78,8 @@ export function useStageControls() {
   return {
     hasQuorum: hasActions && !isEmbedded && !getPage(page).isSideBySide && isCluster,
     hasDetails,
-    hasSeat: hasDetails && !phone && (isCluster || isLogs),
+    hasSeat: hasDetails && !phone && (isCluster || (isLogs && !isNarrow)),
+    hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,
   }
