@@ -11,7 +11,7 @@ import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
 /**
- * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM` or `seek TIME`, and starts once a drawn mark's `kind text`
+ * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`
  * matches `from`, or in the inside view the caption. `ms` are the intervals of playback between its frames. In a step, `<leader>`, `<follower>` and
  * `<followers>` stand for the members that had those roles at first. `<others>` are all but `<follower>`, `<spare>` is another
  * follower, and `<endpoint>` is `<follower>`'s client URL.
@@ -222,9 +222,17 @@ const LOGS_STRIPS = {
     [400, 1200, 2500, 4000, 4000, 3000, 3000],
   ],
   crash: [
-    ['slow-disk <leader> 900ms', ...puts(2), 'wait 200ms', 'press Crash…', 'choose <leader>'],
+    [
+      'slow-disk <leader> 900ms',
+      ...puts(2),
+      'wait 200ms',
+      'crash <leader>',
+      'wait 50ms',
+      'restart <leader>',
+      'rewind 0.09',
+    ],
     'member <leader> down',
-    [100, 100, 100, 100, 100, 300, 600],
+    [130, 130, 130, 130, 600, 1500, 4500],
   ],
   partition: [
     ['partition <follower> | <others>', 'press Write a key'],
@@ -291,6 +299,14 @@ async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()
     else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
+    else if (step.startsWith('rewind '))
+      await page.evaluate(
+        async (seconds) => {
+          const { at = '' } = (await window.etcdscope?.state()) ?? {}
+          await window.etcdscope?.seek(`${(parseFloat(at) - seconds).toFixed(6)}s`)
+        },
+        Number(step.slice(7)),
+      )
     else if (step.startsWith('seek ')) await page.evaluate((at) => window.etcdscope?.seek(at), step.slice(5))
     else await page.evaluate((line) => window.etcdscope?.act(line), step)
   await page.evaluate(() => window.etcdscope?.play())

@@ -254,7 +254,7 @@ function appendCargo(
     const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
     const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
-      shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'i3' : 'i1' }),
+      shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'l2' : 'i1' }),
       ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
     )
   }
