@@ -1,10 +1,10 @@
-import { type CSSProperties, use } from 'react'
+import { type CSSProperties, use, useCallback, useState } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
-import { useStorySideView } from '../ui/kit/use-side-view.ts'
+import { useIsTermsExercise, useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
@@ -26,6 +26,9 @@ import { useViewport } from './use-viewport.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
+/** The height of the sheet's tabs in pixels. Matches `PanelTabs.module.css`. */
+const TABS_HEIGHT = 44
+
 /** Layout for narrow screens. The panel is a bottom sheet below the caption, or sits beside the stage in landscape. */
 export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
@@ -45,7 +48,19 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   useBackgroundPlayback(subject !== null || visibleArea !== null)
   const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.
-  const sheet = usePaneSize('sheet', sheetBounds(height, storyKind === 'exercise' ? 0.18 : 0.38))
+  const bounds = sheetBounds(height, storyKind === 'exercise' ? 0.18 : 0.38)
+  // An exercise on whole logs needs no panel, so its sheet shows only the tabs until the user reaches for it.
+  const [isSheetUsed, setSheetUsed] = useState(false)
+  // The tabs render in a portal, so their React events do not bubble through the sheet.
+  const watchSheetUse = useCallback((element: HTMLElement | null) => {
+    for (const type of ['click', 'keyup'])
+      element?.addEventListener(type, () => setSheetUsed(true), { once: true })
+  }, [])
+  const isSheetCollapsed = useIsTermsExercise() && !isSheetUsed && !showsWhyCard
+  const sheet = usePaneSize(
+    'sheet',
+    isSheetCollapsed ? { ...bounds, min: TABS_HEIGHT, initial: TABS_HEIGHT } : bounds,
+  )
   const hasPanels = page !== 'playground' || isDetailsOpen
   const hasSheet = !isInTour && !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
   const isTimelineOpen = hasPanels && wantsTimeline === true
@@ -101,7 +116,12 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         <CaptionArea armed={!isHandheld} />
       </section>
       {hasSheet && (
-        <aside className={styles.side} aria-label={t('shell.panel')}>
+        <aside
+          className={styles.side}
+          aria-label={t('shell.panel')}
+          data-collapsed={isSheetCollapsed || undefined}
+          ref={watchSheetUse}
+        >
           <div className={styles.grab}>
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>

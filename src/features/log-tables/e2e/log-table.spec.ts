@@ -161,3 +161,46 @@ for (const viewport of [
     )
     expect(Math.min(...opacities)).toBeGreaterThan(0.5)
   })
+
+test('on a phone, the homework explains each wrong answer, and its solved strip fits', async ({
+  page,
+  site,
+}) => {
+  test.slow()
+  const elections = predictElections(studentLogTable({ classSeed: 126046, student: 'Ada' }))
+  const loser = elections.find(({ wins }) => !wins)?.candidate
+  const keeper = elections.find(({ wins, end }) => wins && end.term === 5)?.candidate
+  const right = elections.find(({ wins, end }) => wins && end.term < 5)?.candidate
+  const alert = page.getByRole('alert').filter({ hasText: 'out of reach' })
+  const stageHeight = async () => (await page.getByRole('main').boundingBox())?.height ?? 0
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(`${site}#v=1&page=logs&class=126046`)
+  await page.getByLabel('Your name').fill('Ada')
+  await button(page, 'Get my table').click()
+  await button(page, 'Begin').click(SLOW)
+  await expect(button(page, 'Start again')).toBeVisible(SLOW)
+  const height = await stageHeight()
+  expect(height).toBeGreaterThan(400)
+  for (const [name, reason] of [
+    [loser, 'lost the election for term 6'],
+    [keeper, 'won, but a leader never overwrites its own entry 5'],
+  ]) {
+    await button(page, `Campaign ${name}`).click()
+    await expect(alert).toContainText(`${name} ${reason}`, SLOW)
+    expect(await stageHeight()).toBe(height)
+    await button(page, 'Start again').click()
+    await expect(alert).toBeHidden()
+  }
+
+  await button(page, `Campaign ${right}`).click()
+  // Ada's leader has no entry 5 to conflict with, so only a write overwrites it.
+  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible(SLOW)
+  await expect(alert).toBeHidden()
+  await button(page, 'Write a key').click()
+  await expect(button(page, 'Copy submission link')).toBeInViewport({ ratio: 1, ...SLOW })
+  await expect(page.getByLabel('Your name')).toBeInViewport({ ratio: 1 })
+  await expect(button(page, 'Try it again')).toBeInViewport({ ratio: 1 })
+  expect(await stageHeight()).toBeGreaterThanOrEqual(height)
+  await page.getByRole('tab', { name: 'Task' }).click()
+  await expect(page.getByRole('row', { name: /^without a leader/ })).toBeInViewport()
+})

@@ -111,6 +111,11 @@ export const guideTexts = {
   hideTask: 'Hide',
   copySolution: 'Copy my solution',
   solutionCopied: 'Link to your solution copied.',
+  electionLost: (p: { member: string; term: number }) => `${p.member} lost the election for term ${p.term}.`,
+  leaderKeepsEntry: (p: { member: string; index: number }) =>
+    `${p.member} won, but a leader never overwrites its own entry ${p.index}.`,
+  termOver: (p: { term: number }) => `Nobody can lead term ${p.term} anymore.`,
+  outOfReach: 'The goal is now out of reach. Press “Start again”.',
   startAgain: 'Start again',
   nextExercise: 'Next exercise',
   yourName: 'Your name',

@@ -5,7 +5,8 @@ import { formatLocalizedDuration } from '../../i18n/format.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { findExerciseDeadEnd, type ExerciseDeadEnd } from '../../../model/raft-logs/dead-end.ts'
 import type { Guide } from '../../../model/story/guide.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
 import { SAFETY_RULES } from '../../../model/recording/config.ts'
@@ -45,7 +46,10 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
   const hasNotice = useApp(({ notice }) => notice !== null)
   // The simplified layout has no live narration.
   const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
-  const [isFolded, fold] = useCollapsedInstructions(failed || isSolved || isSimple)
+  const members = useWorldWithoutTimers()?.members ?? []
+  const conditions = goals.map(({ text }) => text)
+  const deadEnd = hasButtons && now.matches('attempting') ? findExerciseDeadEnd(conditions, members) : null
+  const [isFolded, fold] = useCollapsedInstructions(failed || isSolved || isSimple || deadEnd !== null)
   return (
     <section
       className={styles.exercise}
@@ -76,6 +80,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
               {setupDiffers ? t('otherwise') : renderProse(opened > 0 ? hints[opened - 1] : storyStep?.note)}
             </p>
           )}
+          {deadEnd !== null && <DeadEndAlert deadEnd={deadEnd} />}
           {isUntouched && !hasButtons && <p className={styles.hint}>{t('touchOne')}</p>}
           {isSolved && at !== null ? (
             <SolutionActions at={at} />
@@ -105,6 +110,23 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         )}
       </ExerciseNav>
     </section>
+  )
+}
+
+/** Explains why the goal can no longer be met, and points to the restart button. */
+function DeadEndAlert({ deadEnd }: { readonly deadEnd: ExerciseDeadEnd }) {
+  const t = useT('guide')
+  return (
+    <p className={styles.deadEnd} role="alert">
+      <b>
+        {deadEnd.why === 'lost'
+          ? t('electionLost', deadEnd)
+          : deadEnd.why === 'keeps-entry'
+            ? t('leaderKeepsEntry', deadEnd)
+            : t('termOver', deadEnd)}
+      </b>{' '}
+      {t('outOfReach')}
+    </p>
   )
 }
 
