@@ -18,8 +18,6 @@ import { useStageControls } from './use-stage-controls.ts'
 const TABLE_REFRESH_MS = 2000
 /** The height of a button in the row of indexes, in pixels. */
 const HEADING_HEIGHT = 24
-/** Below this row pitch in pixels, the discs are so small that a label on Older would cover the first one's crown. */
-const MIN_LABELED_PITCH = 76
 
 /** Makes the Logs view scrollable, and readable by keyboard and screen reader. `items` are drawn from `world`. */
 export function LogsControls({
@@ -63,12 +61,13 @@ export function LogsControls({
         <button
           type="button"
           className={`${controls.button} ${styles.heading} ${styles.older}`}
-          style={{ top: headingTop, left: firstCell.box.x }}
+          style={{ top: headingTop, left: firstCell.box.x, width: firstCell.box.x - layout.cells.x }}
           aria-label={texts.older}
           onClick={() => session.setView({ logsEnd: firstIndex - 1 })}
         >
-          <ChevronLeft size={16} aria-hidden />
-          {!layout.isNarrow && layout.rowPitch >= MIN_LABELED_PITCH && texts.older}
+          <span title={texts.older}>
+            <ChevronLeft size={16} aria-hidden />
+          </span>
         </button>
       )}
       {isScrolled && (
