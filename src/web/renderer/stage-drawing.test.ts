@@ -371,7 +371,7 @@ describe('a callout', () => {
     expect(calloutOf(stale)?.member).toBe('n1')
     expect(calloutOf(stale)?.text).toMatch(/Last term 3 = 3 Last index 17 < 19 No: pre-vote rejected$/)
     expect(calloutOf(happened({ ...vote, pre: false, theirs: { index: 30, term: 2 } }))?.text).toMatch(
-      /Last term 2 < 3 No: vote rejected$/,
+      /Last term 2 < 3 Term outranks length +No: vote rejected$/,
     )
   })
 
