@@ -88,7 +88,7 @@ function indexMarks(
     .toSorted((a, b) => b.first - a.first)
     .flatMap(({ first, last, isFold, opacity: presence }) => {
       const [left, right] = [edge(first), edge(last + 1)]
-      const texts = isFold ? [`${first}–${last}`, '…'] : [String(first)]
+      const texts = !isFold ? [String(first)] : first === 1 ? ['…'] : [`${first}–${last}`, '…']
       const half = (text: string): number => estimateTextWidth(text, size, 420, true) / 2
       const x = (left + right) / 2
       const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
