@@ -29,10 +29,8 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   const text = svg.bytes.toString('utf8')
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id)
   expect(new Set(ids).size).toBe(ids.length)
-  const staticMarkCount = await page.locator('main svg[aria-hidden=true] :is(path, text)').count()
-  expect(ids.length).toBeGreaterThanOrEqual(
-    staticMarkCount - (await page.locator('main button svg path').count()),
-  )
+  expect(ids.length).toBeGreaterThanOrEqual(await page.locator('main section > svg :is(path, text)').count())
+  expect(await page.locator('main section > svg text').count()).toBeGreaterThan(20)
   for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(ids).toContain(`member:${name}`)
   expect(ids).toContain('member:n1:timer')
   expect(ids).toContain('selection')
