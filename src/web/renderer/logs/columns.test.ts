@@ -33,6 +33,15 @@ test('a log that is far behind keeps its end in view, and the distance is folded
   expect(describeColumns([log(400), log(21)])).toBe('(1-19) 20 21 22 (23-397) 398 399 400')
 })
 
+test('the last entry of every log has a column (report log-table-hides-a-gap)', () => {
+  const ends = [25, 22, 17, 24, 25, 20, 21]
+  const columns = describeColumns(
+    ends.map((last) => log(last)),
+    { width: 270, pitch: 46 },
+  ).split(' ')
+  expect(columns).toEqual(expect.arrayContaining(ends.map(String)))
+})
+
 test('a conflict and the last matching entry get columns, however old they are', () => {
   expect(describeColumns([log(90, { 1: 1, 3: 30 }), log(90, { 1: 1, 2: 30 })])).toMatch(/^\(1-28\) 29 30 \(/)
 })
