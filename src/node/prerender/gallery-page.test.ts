@@ -18,8 +18,8 @@ test.each(LANGS)(
     const stories = [...guide.cards.values()].filter(
       ({ name, links }) => links === null && !name.startsWith('drill-'),
     )
-    expect(listed.slice(0, 4)).toEqual(Array(4).fill('playground'))
-    expect(listed.slice(4).sort()).toEqual(stories.map(({ name }) => name).sort())
+    expect(listed.slice(0, 5)).toEqual(Array(5).fill('playground'))
+    expect(listed.slice(5).sort()).toEqual(stories.map(({ name }) => name).sort())
   },
 )
 

@@ -381,17 +381,26 @@ function shareOf(flight: Flight, track: Track, frame: Frame): number {
 }
 
 /** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */
-function reachOf({ dropped, sent, arrivesAt }: Flight, { start, end }: Track, { glide }: Frame): number {
+function reachOf(
+  { from, to, dropped, sent, arrivesAt }: Flight,
+  { start, end }: Track,
+  { glide, layout }: Frame,
+): number {
   if (dropped === null) return 1
   const byTime = clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at))
   if (dropped.why !== 'cut') return byTime
-  const reachIn = ({ partitionLines }: StageLayout): number => {
-    const crossings = partitionLines.flatMap(
-      (line) => segmentIntersection(lineBetween(start, end), line) ?? [],
+  const endsIn = ({ positions }: StageLayout) =>
+    [positions.get(from) ?? start, positions.get(to) ?? end] as const
+  const inset = (distance(...endsIn(layout)) - distance(start, end)) / 2
+  // Each layout's lines are crossed by its own link, since a gliding one would start to cross them all of a sudden.
+  const reachIn = (settled: StageLayout): number => {
+    const ends = endsIn(settled)
+    const crossings = settled.partitionLines.flatMap(
+      (line) => segmentIntersection(lineBetween(...ends), line) ?? [],
     )
-    return crossings.length === 0
-      ? byTime
-      : Math.max(0, Math.min(...crossings) - 10 / Math.max(1, distance(start, end)))
+    if (crossings.length === 0) return byTime
+    const length = distance(...ends)
+    return clamp((Math.min(...crossings) * length - inset - 10) / Math.max(1, length - 2 * inset))
   }
   return lerp(reachIn(glide.from), reachIn(glide.to), glide.share)
 }
