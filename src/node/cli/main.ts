@@ -91,7 +91,7 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
       '--scene <name>': 'link to a scene of the guide',
       '--lesson <name>': 'link to a lesson',
       '--exercise <name>': 'link to an exercise',
-      '--playground <view>': 'embed a playground: cluster, wal, revisions or inside',
+      '--playground <view>': 'embed a playground: cluster, logs, wal, revisions or inside',
       '--step <n>': 'step of the story',
       '--until <n>': 'last step of an embedded clip',
       '--at <time>': 'moment of the run: 2s, or "after line 6" of a script',
