@@ -123,7 +123,7 @@ export const notesLayer: Layer = (frame, below) => {
 
 /** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
 export const selectionLayer: Layer = (
-  { selection, hover, picked, highlights, world, layout, disc, has },
+  { selection, hover, picked, highlights, world, layout, disc, has, motion },
   below,
 ) => {
   const marks = picked.flatMap((name) => {
@@ -172,7 +172,13 @@ export const selectionLayer: Layer = (
     ...(highlights?.targets ?? []).flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
     ...findHighlightedEntries(highlights, world).flatMap(({ member, index }) => {
       const row = items.find(({ id }) => id === `entry:${member}:${index}`)
-      return row === undefined
+      // The Logs view has outlined a compared entry already, under its tag.
+      const isTagged =
+        layout.logs !== undefined &&
+        motion.callout?.compared?.entries.some(
+          (one) => one.member === member && one.index === index && one.note !== undefined,
+        ) === true
+      return row === undefined || isTagged
         ? []
         : shapeMark(
             `highlight:${row.id}`,
