@@ -111,7 +111,6 @@ describe.for(BROWSERS)('$name', (program) => {
     await page.evaluate(() => etcdscope.act('etcdctl put color red'))
     await page.click('button', 'Details')
     for (const [tab, text] of Object.entries({
-      Log: 'color',
       Disk: 'segment 0',
       Keys: 'color',
       Members: 'leader',
@@ -123,6 +122,22 @@ describe.for(BROWSERS)('$name', (program) => {
     await page.click('[role=tab]', 'Console')
     await (await page.find('[role=tabpanel] :is(input, textarea)')).sendKeys('etcdctl get color', Key.ENTER)
     await expect.poll(() => page.text('[role=tabpanel]')).toMatch(/get color\s+via n\d\s+color\s+red/)
+  })
+
+  test('the Logs view has a write in every member’s row', async () => {
+    await page.open(PLAYGROUND)
+    await page.evaluate(() => etcdscope.act('etcdctl put color red'))
+    await page.click('[role=tab]', 'Logs')
+    await page.find('table[aria-label="Raft logs"] button', /color=red/)
+    const countRowsWithout = () => {
+      const { marks } = etcdscope.drawn()
+      const members = marks.filter(({ kind }) => kind === 'member')
+      return (
+        members.length -
+        marks.filter(({ kind, text }) => kind === 'entry' && text?.includes('color=red')).length
+      )
+    }
+    await expect.poll(() => page.evaluate(countRowsWithout)).toBe(0)
   })
 
   test('a lesson underlines its glossary terms, and advances to its next step', async () => {
