@@ -1,8 +1,8 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { Interval } from './animation.ts'
+import { progressIn, type Interval } from './animation.ts'
 import { boxPath, type Box } from './geometry.ts'
-import { shapeMark, textMark, type Mark } from './mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark, type ShapeMark } from './mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
 import { estimateTextWidth, truncateText, wrapText } from './text-width.ts'
 
@@ -109,6 +109,26 @@ export function calloutMarks(
     ),
   )
   return { marks, box: { x: 0, y: 0, width, height: banner.y + banner.height + PAD - 2 } }
+}
+
+/** Draws an open callout's card in `box`, with the `contents` from `calloutMarks` at `scale`. */
+export function calloutCardMarks(
+  { key, member, presence }: { readonly key: string; readonly member: Name; readonly presence: number },
+  contents: readonly Mark[],
+  box: Box,
+  scale: number,
+  paint: Partial<Pick<ShapeMark, 'fill' | 'stroke'>>,
+): readonly Mark[] {
+  const text = contents.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
+  return [
+    shapeMark(key, boxPath(box, 10), { ...paint, item: { kind: 'callout', member, text, box } }),
+    ...transformMarks(contents, {
+      x: box.x,
+      y: box.y,
+      scale,
+      opacity: progressIn(CONTENTS_FADE_IN, presence),
+    }),
+  ]
 }
 
 function factMarks(

@@ -35,6 +35,11 @@ export function memberVoterSets(
   return first === undefined ? clusterVoterSets(world) : [first, ...more]
 }
 
+/** Returns the last index that a leader knows a voter to have on disk: its matchIndex, or its own last fsynced index. */
+export function matchIndexOf({ name, durable, progress }: MemberView, voter: Name): number {
+  return voter === name ? durable : (progress?.find(({ peer }) => peer === voter)?.match ?? 0)
+}
+
 /** Creates a voter set with a simple majority quorum. */
 export function createVoterSet(names: readonly Name[]): VoterSet {
   return { names, quorum: quorumSize(names.length) }

@@ -1,7 +1,7 @@
 import { easeBackOut } from 'd3'
 
 import { progressIn, type Interval } from '../animation.ts'
-import { calloutMarks, CONTENTS_FADE_IN } from '../callout.ts'
+import { calloutCardMarks, calloutMarks } from '../callout.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxAround,
@@ -221,22 +221,12 @@ export const calloutLayer: Layer = (frame) => {
   ) as [number, number]
   const pointer = `M${base.x + nx} ${base.y + ny}L${tip.x} ${tip.y}L${base.x - nx} ${base.y - ny}Z`
   const pointers = distance(center, nearestPointInBox(box, center)) > disc.radius + 3 ? [pointer] : []
-  const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
   const outline = { stroke: 'i1', width: 3, round: true } as const
   const all = [
     ...pointers.map((d) => shapeMark('callout:pointer:outline', d, outline)),
     shapeMark('callout:outline', boxPath(box, 10), outline),
     ...pointers.map((d) => shapeMark('callout:pointer', d, { fill: 'bg2' })),
-    shapeMark(callout.key, boxPath(box, 10), {
-      fill: 'bg2',
-      item: { kind: 'callout', member: callout.member, text, box },
-    }),
-    ...transformMarks(marks, {
-      x: box.x,
-      y: box.y,
-      scale,
-      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
-    }),
+    ...calloutCardMarks(callout, marks, box, scale, { fill: 'bg2' }),
   ]
   // The callout grows out of its member.
   const grown = lerp(CALLOUT_START_SCALE, 1, easeBackOut(callout.presence))

@@ -1,7 +1,7 @@
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../animation.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import type { Name } from '../../../model/name.ts'
-import { memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
+import { matchIndexOf, memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
@@ -236,12 +236,10 @@ function fadingAcks(member: MemberView, frame: Frame): Tally | null {
 export function countAcks(member: MemberView, { t, world }: Frame, index = member.last.index): Tally | null {
   const { name } = member
   const [incoming, ...outgoing] = memberVoterSets(member, world)
-  const matchOf = (voter: Name): number =>
-    voter === name ? member.durable : (member.progress?.find(({ peer }) => peer === voter)?.match ?? 0)
   const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({
     voters: names.length,
     quorum,
-    filled: names.filter((voter) => matchOf(voter) >= index).length,
+    filled: names.filter((voter) => matchIndexOf(member, voter) >= index).length,
   })
   const bars: Tally['bars'] = [bar(incoming), ...outgoing.map(bar)]
   // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.

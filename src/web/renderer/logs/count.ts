@@ -2,7 +2,12 @@
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import type { Name } from '../../../model/name.ts'
-import { createVoterSet, memberVoterSets, type VoterSet } from '../../../model/protocol/view/voter-sets.ts'
+import {
+  createVoterSet,
+  matchIndexOf,
+  memberVoterSets,
+  type VoterSet,
+} from '../../../model/protocol/view/voter-sets.ts'
 import type { MemberView } from '../../../model/protocol/view/world.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import { MAX_EFFECT_MS } from '../effects.ts'
@@ -71,8 +76,7 @@ function countAcks(leader: MemberView, frame: Frame): Count | null {
   const { name, commit, last, runs, term } = leader
   const { events, flights, at, age } = frame
   const sets = memberVoterSets(leader, frame.world)
-  const matchOf = (voter: Name): number =>
-    voter === name ? leader.durable : (leader.progress?.find(({ peer }) => peer === voter)?.match ?? 0)
+  const matchOf = (voter: Name): number => matchIndexOf(leader, voter)
   const onQuorum = Math.min(
     last.index,
     ...sets.map(({ names, quorum }) => names.map(matchOf).sort((a, b) => b - a)[quorum - 1] ?? 0),

@@ -1,6 +1,6 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
 import { progressIn } from '../animation.ts'
-import { calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../callout.ts'
+import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../callout.ts'
 import type { Frame, Layer, Motion } from '../frame.ts'
 import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../geometry.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
@@ -48,20 +48,7 @@ function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): re
     ? gutter.y
     : Math.max(gutter.y, (frame.layout.positions.get(callout.member)?.y ?? 0) - height / 2)
   const box = { x: gutter.x + gutter.width - width, y: Math.min(level, bottom - height), width, height }
-  const text = marks.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
-  return [
-    shapeMark(callout.key, boxPath(box, 10), {
-      fill: 'bg1',
-      stroke: 'l2',
-      item: { kind: 'callout', member: callout.member, text, box },
-    }),
-    ...transformMarks(marks, {
-      x: box.x,
-      y: box.y,
-      scale,
-      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
-    }),
-  ]
+  return calloutCardMarks(callout, marks, box, scale, { fill: 'bg1', stroke: 'l2' })
 }
 
 function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, frame: Frame): readonly Mark[] {
