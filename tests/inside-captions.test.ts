@@ -128,7 +128,7 @@ function playWrites(
   }
   const run = new SeekableRun(recording, [])
   run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
-  const segments = run.segmentsFor(member)
+  const segments = run.segmentsFor({ member, focus: null })
   const pacing = buildPlaybackPacing(segments, recording, 1, true)
   const events = segments
     .slice(1)

@@ -22,7 +22,7 @@ const SIZES = [
   { width: 1182, height: 548 },
   { width: 390, height: 500 },
   { width: 656, height: 450 },
-  { width: 390, height: minInsideHeight(390) },
+  { width: 390, height: minInsideHeight(390, true, null) },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
@@ -31,7 +31,7 @@ const [MAX_MOVE, MAX_FADE] = [40, 0.7]
 
 function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
   const { world, events, at, viewMs, storage, subjects } = sample
-  const inside = { member: MEMBER, half: null, entry: null, key: null, line: null }
+  const inside = { member: MEMBER, focus: null, half: null, entry: null, key: null, line: null }
   return drawTestStage(world, { events, at, viewMs, storage, subjects, inside, size: SIZES[0], ...overrides })
     .marks
 }
@@ -88,7 +88,9 @@ test(
         last = marks
         if (frame++ % 150 !== 0) continue
         run.moveTo(posAtEndOfInstant(Math.floor(at)))
-        const sought = draw(sample, { storage: new StorageRecorder(run, MEMBER).recent })
+        const sought = draw(sample, {
+          storage: new StorageRecorder(run, { member: MEMBER, focus: null }).recent,
+        })
         if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
       }
     }
@@ -141,7 +143,7 @@ test('marks keep distinct IDs while a member opens or closes', () => {
     inside: 'n3',
   })
   const { world, at, viewMs, storage } = sample!
-  const inside = { member: 'n3', half: null, entry: null, key: null, line: null }
+  const inside = { member: 'n3', focus: null, half: null, entry: null, key: null, line: null }
   const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
   for (const [from, to] of [views, views.toReversed()])
     for (const share of [0.1, 0.5, 0.9]) {

@@ -105,7 +105,7 @@ export class SimFrameBuilder {
   /** Returns everything not yet sent to the page, and clears the buffers. */
   flush(simulatedTo: SimMicros): SimFrameBatch {
     const { history } = this.run
-    const segments = this.run.segmentsFor(this.storage?.member ?? null, this.segments)
+    const segments = this.run.segmentsFor(this.storage?.opened ?? null, this.segments)
     const open = reuseIfEqual(this.openSegment, segments.at(-1))
     const report: SimFrameBatch = {
       kind: 'frames',

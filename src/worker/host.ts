@@ -1,4 +1,5 @@
 import { assertNever, defined } from '../base/assert.ts'
+import type { OpenedMember } from '../model/protocol/view/storage.ts'
 import { ok, err, type Result } from '../base/result.ts'
 import {
   WORKER_PROTOCOL_VERSION,
@@ -10,7 +11,7 @@ import {
   type WorkerRequest,
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import type { Input, Name } from '../model/input/input.ts'
+import type { Input } from '../model/input/input.ts'
 import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos, type SimMicros } from '../model/position.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
@@ -70,7 +71,7 @@ export class WorkerHost {
   private frames: SimFrameBuilder | null = null
   private readAhead: ReadAhead | null = null
   /** The member that the inside view shows, or null. */
-  private inside: Name | null = null
+  private opened: OpenedMember | null = null
   private epoch = 0
   private resetPos: Pos = { at: 0, seq: 0 }
   private running = false
@@ -150,7 +151,7 @@ export class WorkerHost {
       case 'seek':
         return this.seek(run, message.to)
       case 'open':
-        this.inside = message.member
+        this.opened = message.opened
         return this.seek(run, {
           kind: 'pos',
           pos: message.epoch === this.epoch ? message.at : this.resetPos,
@@ -176,7 +177,7 @@ export class WorkerHost {
    * Loads a recording at position `at`, or if that is null at the end of time 0, once the members have started. On
    * error the current run is kept.
    */
-  private load({ recording, at, undo, inside = null }: WorkerRequest<'load'>): WorkerResult<'load'> {
+  private load({ recording, at, undo, opened = null }: WorkerRequest<'load'>): WorkerResult<'load'> {
     if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
@@ -187,7 +188,7 @@ export class WorkerHost {
       void this.loadCheckersLazily()
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run
-    this.inside = inside
+    this.opened = opened
     this.undoHistory = new UndoHistory(again ? this.undoHistory : null)
     if (undo !== undefined) this.undoHistory.restoreActions(undo)
     return this.postReset('load')
@@ -203,7 +204,7 @@ export class WorkerHost {
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {
     const here = run.sim.pos
-    const resolved = resolveSeekTarget(run, target, this.inside)
+    const resolved = resolveSeekTarget(run, target, this.opened?.member ?? null)
     if (!resolved.ok) {
       // The search moved the run, so restore the page's position.
       run.moveTo(target.kind === 'pos' ? here : target.from)
@@ -343,7 +344,7 @@ export class WorkerHost {
     this.epoch++
     this.readAhead = null
     const Recorder = this.chunks.storage
-    const storage = this.inside === null || Recorder === undefined ? null : new Recorder(run, this.inside)
+    const storage = this.opened === null || Recorder === undefined ? null : new Recorder(run, this.opened)
     const reset = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
     this.frames = new SimFrameBuilder(this.epoch, run, reset.world, storage)
     this.resetPos = reset.pos

@@ -40,7 +40,7 @@ export function buildRunResetMessage(
     recent: recentOf(run),
     markers: [...history.markers],
     eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
-    segments: run.segmentsFor(storage?.member ?? null),
+    segments: run.segmentsFor(storage?.opened ?? null),
     storage: storage?.recent ?? [],
   }
 }

@@ -17,7 +17,7 @@ import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
 import type { WriteOutcomeIndex } from '../model/explain/write-outcomes.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
-import type { Name } from '../model/name.ts'
+import type { OpenedMember } from '../model/protocol/view/storage.ts'
 
 const SECOND = 1_000_000
 /** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */
@@ -127,9 +127,9 @@ export class SeekableRun {
    * Returns the pacing segments after the first `skip`, for the inside of a member or with null for the cluster. The
    * last is open-ended.
    */
-  segmentsFor(inside: Name | null, skip = 0): readonly PacingSegment[] {
+  segmentsFor(opened: OpenedMember | null, skip = 0): readonly PacingSegment[] {
     const open = buildPacingSegment(this.analyzer.episodes, this.closed.at(-1)?.to ?? START_POS, null)
-    return [...this.closed.slice(skip), open].map((segment) => adaptSegmentToView(segment, inside))
+    return [...this.closed.slice(skip), open].map((segment) => adaptSegmentToView(segment, opened))
   }
 
   get closedSegments(): number {

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
+import type { CloseUp } from '../../src/model/protocol/view/storage.ts'
 import type { Flight, World } from '../../src/model/protocol/view/world.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead } from '../../src/web/session/playback/playhead.ts'
@@ -32,7 +33,7 @@ export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | '
 
 /**
  * Plays a recording from `from` to `to` at the Auto speed with holds, and yields a sample every `stepMs` of playback.
- * It uses the worker's frames and the page's reducers and playhead, without a session or any timers. `inside` is the opened member.
+ * It uses the worker's frames and the page's reducers and playhead, without a session or any timers. `inside` is the opened member, and `focus` its close-up.
  */
 export function* samplePlayback(
   recording: Recording,
@@ -41,23 +42,26 @@ export function* samplePlayback(
     to,
     stepMs,
     inside = null,
+    focus = null,
   }: {
     readonly from?: SimMicros
     readonly to: SimMicros
     readonly stepMs: number
     readonly inside?: string | null
+    readonly focus?: CloseUp | null
   },
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(from))
-  const recorder = inside === null ? null : new StorageRecorder(run, inside)
+  const opened = inside === null ? null : { member: inside, focus }
+  const recorder = opened && new StorageRecorder(run, opened)
   const reset = buildRunResetMessage(0, 'load', run, new UndoHistory(), recorder)
   const writer = new SimFrameBuilder(0, run, reset.world, recorder)
   run.advance(posAtEndOfInstant(to), (sim) => writer.writeChanges(sim, 0))
   let state = appendSimFrames(applyRunReset(createInitialAppState(), reset), writer.flush(to))
   const head = new Playhead()
   head.jump(reset.pos)
-  const segments = run.segmentsFor(inside)
+  const segments = run.segmentsFor(opened)
   head.updatePacing(segments, recording, true)
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, 'auto', 1, to)) {

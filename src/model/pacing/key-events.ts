@@ -2,8 +2,9 @@ import { getCaptionPriority } from '../events/event-display.ts'
 import type { CaptionPriority } from '../events/event-spec.ts'
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../input/input.ts'
+import type { OpenedMember } from '../protocol/view/storage.ts'
 import { RepeatLimit } from './repeat-limit.ts'
-import { StorageKeyEventTracker, type StorageTiming } from './storage-key-events.ts'
+import { adaptHoldToCloseUp, StorageKeyEventTracker, type StorageTiming } from './storage-key-events.ts'
 
 /** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
 export interface KeyEvent {
@@ -20,11 +21,21 @@ export interface KeyEvent {
 }
 
 /** Returns the key events for one view: the inside of a member, or with null the cluster. */
-export function selectKeyEvents(all: readonly KeyEvent[], member: Name | null): readonly KeyEvent[] {
-  const own = all.filter(({ inside }) => inside === undefined || inside.member === member)
-  if (member === null) return own
+export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember | null): readonly KeyEvent[] {
+  const own = all.filter(({ inside }) => inside === undefined || inside.member === opened?.member)
+  if (opened === null) return own
+  const { member, focus } = opened
   const shown = new Set(own.map(({ inside }) => inside?.request))
-  return own.filter(({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown))
+  const distinct = own.filter(
+    ({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown),
+  )
+  if (focus === null) return distinct
+  return distinct.flatMap((keyEvent) => {
+    // A close-up has no callouts, so it does not hold for the cluster's decisions.
+    if (keyEvent.inside === undefined) return { ...keyEvent, holdMs: 0 }
+    const holdMs = adaptHoldToCloseUp(keyEvent.event, keyEvent.holdMs, focus)
+    return holdMs === null ? [] : { ...keyEvent, holdMs }
+  })
 }
 
 /** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */

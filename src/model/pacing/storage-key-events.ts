@@ -1,7 +1,8 @@
 import { isStorageEvent } from '../events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../name.ts'
-import type { StoragePart } from '../protocol/view/storage.ts'
+import type { CloseUp, StoragePart } from '../protocol/view/storage.ts'
+import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
 
 /** How an event is shown while its member is open. */
 export interface StorageTiming {
@@ -14,7 +15,7 @@ export interface StorageTiming {
 
 /**
  * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
- * (`PHASE_MS` in web/renderer/inside/transitions.ts) plus 300 ms.
+ * (`listPhases` in web/renderer/inside/transitions.ts) plus 800 ms.
  */
 const TIMINGS = {
   written: [2200, 'log', 'wal'],
@@ -133,6 +134,13 @@ export class StorageKeyEventTracker {
     if (count > max) return null
     return count === 1 ? timing : { ...timing, holdMs: timing.holdMs / 2 }
   }
+}
+
+/** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
+export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
+  const fullMs = CLOSE_UP_HOLDS[focus][event.kind]
+  // A repeat is shortened by the same factor.
+  return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]
 }
 
 type Sync = 'synced' | 'db-committed'

@@ -19,8 +19,7 @@ import type {
   InvariantViolationView,
   World,
 } from './view/world.ts'
-import type { StorageStep } from './view/storage.ts'
-import type { Name } from '../name.ts'
+import type { OpenedMember, StorageStep } from './view/storage.ts'
 import type { RequestMessage, RequestOf, ResponseMessage } from '../../base/request-client.ts'
 import type { Result } from '../../base/result.ts'
 
@@ -69,15 +68,15 @@ export interface RunCommands {
       /** The user actions in the recording that can be undone. */
       undo?: readonly UndoPoint[]
       /** The member that the inside view shows, as for `open`. */
-      inside?: Name | null
+      opened?: OpenedMember | null
     }
     response: Pos
   }
   /**
-   * Reports the storage of `member` from now on, or of no member. The worker resets to `at`, or to the position of its
+   * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`, or to the position of its
    * last reset if that is newer than the page's `epoch`, as when another run is being loaded.
    */
-  open: { request: { epoch: number; at: Pos; member: Name | null }; response: Pos }
+  open: { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
   /** Applies a user action at `at`. Later inputs stay in the old branch. */
   act: { request: { at: Pos; input: Input }; response: Pos }

@@ -1,3 +1,4 @@
+import { CLOSE_UPS, type OpenedMember } from '../protocol/view/storage.ts'
 import { matchConditionPattern, MEMBER_NAME, unquote } from './pattern.ts'
 
 /** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`pattern.ts`). */
@@ -10,6 +11,8 @@ const SIDE_VIEW_PATTERNS = [
   'revisions',
   'revisions MEMBER',
   'revisions MEMBER KEY',
+  'db',
+  'db MEMBER',
   'log',
   'terms',
   'keys',
@@ -46,23 +49,14 @@ export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map
 )
 
 /** A member that a step shows from the inside. */
-export interface StoryInsideView {
-  readonly member: string
-  /** The half that the step is about, or null for both. */
-  readonly focus: 'log' | 'store' | null
+export interface StoryInsideView extends OpenedMember {
   /** The key that the step is about, or null. */
   readonly key: string | null
 }
 
-const FOCUS_BY_VIEW: Readonly<Record<string, StoryInsideView['focus']>> = {
-  inside: null,
-  wal: 'log',
-  revisions: 'store',
-}
-
 /** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
 export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
-  const focus = FOCUS_BY_VIEW[view]
+  const focus = view === 'inside' ? null : CLOSE_UPS.find((one) => one === view)
   return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
 }
 

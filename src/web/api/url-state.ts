@@ -1,4 +1,5 @@
 import { fromBase64url } from '../../base/base64url.ts'
+import { CLOSE_UPS } from '../../model/protocol/view/storage.ts'
 import { toBinaryString } from '../../base/binary-string.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
@@ -233,6 +234,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
   view: keyParser(oneOf(['cluster', 'logs', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
+  focus: keyParser(oneOf(CLOSE_UPS), (draft, value) => (draft.focus = value)),
   notation: keyParser(oneOf(['0', '1']), (draft, value) => (draft.notation = value === '1')),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),

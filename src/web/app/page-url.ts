@@ -1,4 +1,5 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
+import { CLOSE_UPS } from '../../model/protocol/view/storage.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
@@ -56,7 +57,7 @@ export function urlHashToDestination(hash: string) {
     tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
     detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    ...insideFromUrl(shown === 'inside', url.selection),
+    ...insideFromUrl(shown === 'inside', url),
   } satisfies Partial<UiViewState>
   return {
     url,
@@ -71,17 +72,25 @@ export function urlHashToDestination(hash: string) {
   }
 }
 
-/** Returns the view for a URL without a `view` key. An embedded playground about storage opens a member. */
-function defaultView({ embed }: UrlHashParams): NonNullable<UrlHashParams['view']> {
+/** Returns the view for a URL without a `view` key. A close-up, or an embedded playground about storage, opens a member. */
+function defaultView({ embed, focus }: UrlHashParams): NonNullable<UrlHashParams['view']> {
+  if (focus !== null) return 'inside'
   const playground = embed?.playground ?? 'cluster'
   return playground === 'cluster' || playground === 'logs' ? playground : 'inside'
 }
 
 /** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */
-function insideFromUrl(isInside: boolean, selection: UiViewState['selection']) {
-  if (!isInside) return { inside: null, half: null, line: null }
+function insideFromUrl(isInside: boolean, { selection, view, focus, embed }: UrlHashParams) {
+  if (!isInside) return { inside: null, focus: null, half: null, line: null }
   const inside = selection !== null && 'member' in selection ? selection.member : DEFAULT_MEMBER
-  return { inside, half: null, line: null, selection: selection?.kind === 'member' ? null : selection }
+  const embedded = view === null ? CLOSE_UPS.find((one) => one === embed?.playground) : undefined
+  return {
+    inside,
+    focus: focus ?? embedded ?? null,
+    half: null,
+    line: null,
+    selection: selection?.kind === 'member' ? null : selection,
+  }
 }
 
 /** The state that the URL has to reproduce. */

@@ -8,7 +8,7 @@ import type { Box } from './geometry.ts'
 import type { CaptionHighlights } from './highlights.ts'
 import type { StageSize } from './layout-constraints.ts'
 import type { SelectableStageItem } from './selection.ts'
-import type { StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
+import type { OpenedMember, StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
 import type { CutawayHalf } from './inside/cutaway.ts'
 import type { PlanTopic } from '../../model/protocol/view/plan.ts'
 
@@ -48,12 +48,9 @@ export interface LogsOptions {
   readonly entry: { readonly member: Name; readonly index: number; readonly term: number } | null
 }
 
-export interface InsideOptions {
-  readonly member: Name
-  /** The half that the user chose on a narrow stage, or null to follow the captions. */
+export interface InsideOptions extends OpenedMember {
+  /** The half of the overview that the user chose on a narrow stage, or null to follow the captions. */
   readonly half: CutawayHalf | null
-  /** The half that a story's step is about. The other half is dimmed. */
-  readonly focus?: CutawayHalf | null
   /** The index of the selected log entry, and the selected key. */
   readonly entry: number | null
   readonly key: string | null

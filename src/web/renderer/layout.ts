@@ -1,4 +1,6 @@
 import type { Name } from '../../model/input/input.ts'
+import type { OpenedMember } from '../../model/protocol/view/storage.ts'
+import { layoutCloseUp, type CloseUpLayout } from './close-up/layout.ts'
 import { arrangeMembersInLine } from './inline-layout.ts'
 import { clamp, type Box, type Line, type Point } from './geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
@@ -28,6 +30,8 @@ export interface StageLayout {
   readonly minFontSize: number
   /** The opened member. While the view changes, there may be one that closes and one that opens. */
   readonly cutaways?: readonly Cutaway[]
+  /** The close-up that covers the opened member. While the camera moves, there may be two. */
+  readonly closeUps?: readonly CloseUpLayout[]
   /** Set in the Logs view, and while it opens or closes. */
   readonly logs?: LogsLayout | undefined
 }
@@ -78,15 +82,14 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
   return toStageLayout(input, placement, k)
 }
 
-/** Lays out the inside view of `member`. */
-export function layoutInside(input: StageLayoutParams, member: Name, half: CutawayHalf | null): StageLayout {
-  const { k, positions, cutaway } = layoutCutaway(
-    input.members,
-    member,
-    half,
-    input.size,
-    input.reserved.length > 0,
-  )
+/** Lays out the inside view. A close-up keeps the overview's layout beneath it, for the camera to zoom from. */
+export function layoutInside(
+  input: StageLayoutParams,
+  { member, focus }: OpenedMember,
+  half: CutawayHalf | null,
+): StageLayout {
+  const hasControls = input.reserved.length > 0
+  const { k, positions, cutaway } = layoutCutaway(input.members, member, half, input.size, hasControls)
   const { size } = input
   const covered = [
     { x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 },
@@ -98,6 +101,7 @@ export function layoutInside(input: StageLayoutParams, member: Name, half: Cutaw
     positions,
     reserved,
     cutaways: [cutaway],
+    closeUps: focus === null ? [] : [layoutCloseUp(member, focus, size, hasControls)],
   }
 }
 

@@ -10,6 +10,7 @@ import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageOptions } from './input.ts'
 import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from './memo-cache.ts'
+import { blendCloseUps } from './close-up/layout.ts'
 import { blendCutaways } from './inside/cutaway.ts'
 import { blendLogsLayouts } from './logs/layout.ts'
 
@@ -64,10 +65,11 @@ export function layoutSeating(
   }
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (inside !== undefined) {
-    const { member } = inside
-    const half = inside.half ?? inside.focus ?? null
-    return layouts.getOrCompute(JSON.stringify([params, member, half]), () =>
-      layoutInside(params, member, half),
+    const { member, focus } = inside
+    // Beneath a close-up, a narrow overview shows the half that it enlarges.
+    const half = focus === null ? inside.half : focus === 'wal' ? 'log' : 'store'
+    return layouts.getOrCompute(JSON.stringify([params, member, focus, half]), () =>
+      layoutInside(params, inside, half),
     )
   }
   return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
@@ -101,6 +103,7 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
     ...to,
     k: lerp(from.k, to.k, share),
     cutaways: blendCutaways(from, to, share),
+    closeUps: blendCloseUps(from.closeUps, to.closeUps, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
     positions: new Map(
       all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? seat ?? end, end, share)]),

@@ -1,6 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../../model/protocol/view/world.ts'
+import { cameraMarks } from './close-up/camera.ts'
 import { measureDisc } from './disc.ts'
 import { computeMotion, MAX_EFFECT_MS } from './effects.ts'
 import type { Frame, FrameContext, Layer, Motion } from './frame.ts'
@@ -91,7 +92,7 @@ export function buildStageDrawing(
   const { at, viewMs, restedAt, world } = moment
   const nowMs = viewMs(at)
   // At a story's step inside a member, only a snapshot in transit is worth covering anything.
-  const isQuiet = options.inside?.focus != null && options.highlights !== null
+  const isQuiet = options.inside !== undefined && options.highlights !== null
   const context: FrameContext = {
     ...options,
     ...moment,
@@ -117,26 +118,33 @@ export function buildStageDrawing(
   const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
   const disc = measureDisc(layout, context.has, digits)
   const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
-  const marks: Mark[] = []
-  const isLogs = layout.logs !== undefined
-  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
-  const ringCardLayer = motion.callout === null ? quorumChangeLayer : calloutLayer
-  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(frame, marks)
+  const marks = cameraMarks(frame, () => drawLayers(frame))
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
-    marks: [
-      ...hideCoveredText(isLogs && options.isStill ? hideTextUnderMessages(marks) : marks, callout),
-      ...callout,
-    ],
+    marks,
     layout,
     isBusy:
-      callout.length > 0 ||
-      (isLogs && moment.events.slice(-1).some((event) => isRecent(event.at + 1))) ||
+      motion.callout !== null ||
+      motion.quorumChange !== null ||
+      marks.some(({ item }) => item?.kind === 'callout') ||
+      (layout.logs !== undefined && moment.events.slice(-1).some((event) => isRecent(event.at + 1))) ||
       // Transitions inside a member may last as long as a hold.
       moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
       marks.some(({ id }) => id.startsWith('message:')) ||
       moment.events.slice(-1).some((event) => isRecent(event.at)),
   }
+}
+
+function drawLayers(frame: Frame): readonly Mark[] {
+  const marks: Mark[] = []
+  const isLogs = frame.layout.logs !== undefined
+  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
+  const ringCardLayer = frame.motion.callout === null ? quorumChangeLayer : calloutLayer
+  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(frame, marks)
+  return [
+    ...hideCoveredText(isLogs && frame.isStill ? hideTextUnderMessages(marks) : marks, callout),
+    ...callout,
+  ]
 }
 
 /** Positions the members, gliding through the changes of seating that are under way. */

@@ -24,7 +24,7 @@ import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
 import { isStoryMoving, isStoryNarrating } from './machines/story-machine.ts'
-import { followInsideMember } from './inside-member.ts'
+import { followInsideMember, getOpenedMember } from './inside-member.ts'
 import { getPage } from './pages.ts'
 import type { WorkerCrash } from '../../model/protocol/messages.ts'
 
@@ -73,7 +73,7 @@ export function createSession(options: SessionOptions): Session {
       const { run: shown, view } = store.getState()
       // A story's step may rest just before an input of the same instant, which must not happen yet.
       const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()
-      return { kind: 'open', epoch: shown.epoch, at, member: view.inside }
+      return { kind: 'open', epoch: shown.epoch, at, opened: getOpenedMember(view) }
     })
     void opening.then((response) => {
       if (response.ok || response.error.why !== 'not-loaded') return
@@ -83,7 +83,7 @@ export function createSession(options: SessionOptions): Session {
   })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
   const viewMethods = createViewStateMethods(store, modes)
-  const plans = new PlanPlayer(store, frames, run, modes, notices, (member) => viewMethods.lookInside(member))
+  const plans = new PlanPlayer(store, frames, run, modes, notices, viewMethods.lookInside)
   const story = createStoryActor(store, frames, run, modes, client)
   const navigation = createPageNavigator(store, story, saveRun, (next, at) => {
     const loaded = run.load(next, at ?? null)

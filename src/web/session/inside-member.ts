@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
+import type { OpenedMember } from '../../model/protocol/view/storage.ts'
 import { seatMembers } from '../renderer/seating.ts'
 import type { AppState } from './store/app-state.ts'
 
@@ -16,8 +17,13 @@ export function selectInsideMember({ view: { inside, selection }, moment }: AppS
   return wanted.find((name) => moment.world.members.some((member) => member.name === name)) ?? null
 }
 
+/** Returns the opened member and its close-up, or null if the stage shows the whole cluster. */
+export function getOpenedMember({ inside, focus }: AppState['view']): OpenedMember | null {
+  return inside === null ? null : { member: inside, focus }
+}
+
 /**
- * Calls `onChange` whenever another member, or none, is opened. If the opened member does not exist, as after undoing
+ * Calls `onChange` whenever another member, or none, is opened, and when the close-up changes. If the opened member does not exist, as after undoing
  * its addition, opens the default one. Returns a function that stops both.
  * @param isMomentPending Returns true while the member was opened for a moment that is not displayed yet.
  */
@@ -31,6 +37,6 @@ export function followInsideMember(
     const member =
       view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
     if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
-    else if (member !== before.view.inside) onChange()
+    else if (member !== before.view.inside || view.focus !== before.view.focus) onChange()
   })
 }

@@ -197,6 +197,7 @@ function entryView({ page }: Route): Partial<UiViewState> {
   if (page === 'playground') return { line: null }
   const cluster = {
     inside: null,
+    focus: null,
     stage: 'cluster' as const,
     stretch: null,
     half: null,

@@ -10,7 +10,20 @@ import { describeObstacle, describePhase } from './plan-texts.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import { MAX_UNBATCHED_SPEED, maxSpeedWithin } from './playback/look-ahead.ts'
 import type { WorkerRunManager } from './run-client.ts'
+import type { CloseUp } from '../../model/protocol/view/storage.ts'
 import type { AppState } from './store/app-state.ts'
+
+/** The close-up that shows each topic, or null for the overview. Other topics keep the one that is open. */
+const FOCUS_BY_TOPIC: Readonly<Partial<Record<PlanTopic, CloseUp | null>>> = {
+  revisions: 'revisions',
+  lease: 'revisions',
+  rotation: 'wal',
+  snapshot: 'wal',
+  purge: 'wal',
+  'torn-write': 'wal',
+  'fill-page': 'db',
+  'snapshot-transfer': null,
+}
 
 /** Session methods that record several timed inputs as one undo step. Obstacles are reported as a `notice`. */
 export interface PlannedActionMethods {
@@ -68,7 +81,7 @@ export class PlanPlayer {
     private readonly run: WorkerRunManager,
     private readonly modes: UiModesActor,
     private readonly notices: NoticePublisher,
-    private readonly lookInside: (member: Name | null) => void,
+    private readonly lookInside: (member: Name | null, focus?: CloseUp | null) => void,
   ) {}
 
   readonly methods: PlannedActionMethods = {
@@ -125,7 +138,7 @@ export class PlanPlayer {
     }))
     const { phases, target, inside = null } = outcome
     if (goal.kind === 'show') {
-      this.lookInside(inside)
+      this.lookInside(inside, FOCUS_BY_TOPIC[goal.topic])
       await run.settled()
       modes.send({ type: store.getState().view.motion === 'reduced' ? 'PAUSE' : 'PLAY' })
     }

@@ -13,6 +13,7 @@ import { parseRecording } from '../../model/recording/recording-parse.ts'
 import type { Pos } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
+import { getOpenedMember } from './inside-member.ts'
 import type { AppState } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
@@ -136,8 +137,8 @@ export class WorkerRunManager {
   ): Promise<WorkerResult<'load'>> {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
-    const { inside } = this.store.getState().view
-    return this.client.request({ kind: 'load', recording: parsed.value, at, inside, ...(undo && { undo }) })
+    const opened = getOpenedMember(this.store.getState().view)
+    return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...(undo && { undo }) })
   }
 
   private fail(error: UserError): void {

@@ -172,7 +172,7 @@ function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
         ? null
         : {
             ...sideViewToViewState(caption.sideView),
-            ...(caption.beside !== null && { inside: null }),
+            ...(caption.beside !== null && { inside: null, focus: null }),
             invited: false,
           }
     const drill = covers === covered ? null : { drill: covers === null ? null : { covered: covers } }

@@ -18,13 +18,17 @@ import type { UiModesActor } from './machines/modes.ts'
 export interface ViewStateMethods {
   select(selection: AppSelection | null): void
   hover(selection: AppSelection | null): void
-  /** Switches to the inside of a member, or with null back to the cluster view or the Logs view. A switch clears the selection. */
-  lookInside(member: UiViewState['inside']): void
+  /**
+   * Switches to the inside of a member, or with null back to the cluster view or the Logs view. `focus` is a close-up, or null
+   * for the overview. Without it, the close-up stays as it is. A switch clears the selection.
+   */
+  readonly lookInside: (member: UiViewState['inside'], focus?: UiViewState['focus']) => void
   /** Switches the stage to one of its four views. `inside` opens `member`, by default the one that its tab names. */
   switchView(view: StageView | 'inside', member?: UiViewState['inside']): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: {
     inside?: UiViewState['inside']
+    focus?: UiViewState['focus']
     stage?: UiViewState['stage']
     showsNotation?: boolean
     logsEnd?: UiViewState['logsEnd']
@@ -61,11 +65,12 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
   const change = (part: Partial<UiViewState>): void => {
     store.setState((state) => ({ view: { ...state.view, ...part } }))
   }
-  const lookInside: ViewStateMethods['lookInside'] = (inside) => {
+  const lookInside: ViewStateMethods['lookInside'] = (inside, wanted) => {
     const { view } = store.getState()
-    if (inside === view.inside) return
+    const focus = inside === null ? null : wanted === undefined ? view.focus : wanted
+    if (inside === view.inside && focus === view.focus) return
     const stage = view.stage === 'logs' ? 'logs' : 'cluster'
-    change({ inside, stage, stretch: null, half: null, line: null, selection: null, hover: null })
+    change({ inside, focus, stage, stretch: null, half: null, line: null, selection: null, hover: null })
   }
   return {
     select: (selection) => change({ selection }),

@@ -2,7 +2,7 @@ import type { PacingSegment } from '../../model/pacing/episode.ts'
 import type { SlowMotionEpisodeBuilder } from '../pacing/episodes.ts'
 import type { Pos } from '../../model/position.ts'
 import { selectKeyEvents } from '../../model/pacing/key-events.ts'
-import type { Name } from '../../model/name.ts'
+import type { OpenedMember } from '../../model/protocol/view/storage.ts'
 
 const SECOND = 1_000_000
 
@@ -24,13 +24,15 @@ export function buildPacingSegment(
 
 /**
  * Keeps the key events for the inside of a member, or with null for the cluster. Inside, holds explain a write, so it needs
- * less slow motion.
+ * less slow motion. A close-up shows no messages, so that holds for every episode.
  */
-export function adaptSegmentToView(segment: PacingSegment, inside: Name | null): PacingSegment {
-  const keyEvents = selectKeyEvents(segment.keyEvents, inside)
-  if (inside === null) return { ...segment, keyEvents }
+export function adaptSegmentToView(segment: PacingSegment, opened: OpenedMember | null): PacingSegment {
+  const keyEvents = selectKeyEvents(segment.keyEvents, opened)
+  if (opened === null) return { ...segment, keyEvents }
   const episodes = segment.episodes.map((episode) =>
-    episode.byUser || episode.kind === 'replay' ? { ...episode, budget: 1.5 * SECOND } : episode,
+    episode.byUser || episode.kind === 'replay' || opened.focus !== null
+      ? { ...episode, budget: 1.5 * SECOND }
+      : episode,
   )
   return { ...segment, keyEvents, episodes }
 }

@@ -1,7 +1,6 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { Name } from '../../model/name.ts'
 import { START_POS, type SimMicros } from '../../model/position.ts'
-import type { StorageStep, StorageView } from '../../model/protocol/view/storage.ts'
+import type { OpenedMember, StorageStep, StorageView } from '../../model/protocol/view/storage.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
@@ -30,7 +29,7 @@ export class StorageRecorder {
 
   constructor(
     private readonly run: SeekableRun,
-    readonly member: Name,
+    readonly opened: OpenedMember,
   ) {
     const { pos } = run.sim
     const player = run.player.clone()
@@ -46,7 +45,7 @@ export class StorageRecorder {
 
   /** Returns the step after the events `happened`, or null if the storage has not changed. */
   observe(sim: Simulation, happened: readonly TraceEvent[]): StorageStep | null {
-    const member = sim.members.find(({ name }) => name === this.member)
+    const member = sim.members.find(({ name }) => name === this.opened.member)
     if (member === undefined) return null
     const fingerprint = [findServedRead(sim, member)?.request, ...fingerprintOf(sim, member)]
     if (fingerprint.every((part, i) => part === this.fingerprint[i])) return null

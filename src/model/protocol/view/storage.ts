@@ -5,6 +5,16 @@ import type { Pos, SimMicros } from '../../position.ts'
 /** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
 
+/** The close-ups of the inside view, in which one structure fills the stage. */
+export const CLOSE_UPS = ['wal', 'revisions', 'db'] as const
+export type CloseUp = (typeof CLOSE_UPS)[number]
+
+/** A member that the stage shows from the inside: in a close-up, or with a null `focus` as an overview. */
+export interface OpenedMember {
+  readonly member: Name
+  readonly focus: CloseUp | null
+}
+
 /** The most items of each kind that a `StorageView` lists. Each list holds the newest, and the rest are only counted. */
 export const STORAGE_LIMITS = {
   entries: 12,

@@ -20,7 +20,7 @@ export type StorageTexts = {
   readonly [K in StorageEventKind]: WhyCardTemplate<K> & {
     readonly caption: StateClaimTemplate<ClaimOfKind<K>>
   }
-} & Readonly<Record<'idle' | 'idleWal' | 'idleRevisions' | 'down', StateClaimTemplate<string>>>
+} & Readonly<Record<'idle' | 'idleWal' | 'idleRevisions' | 'idleDb' | 'down', StateClaimTemplate<string>>>
 
 /**
  * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the

@@ -3,19 +3,20 @@ import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import type { StoragePart } from '../../../model/protocol/view/storage.ts'
 import type { Frame, Layer } from '../frame.ts'
-import { boxCenter, boxPath, lerp, ORIGIN, type Box, type Point } from '../geometry.ts'
-import { CROWN, statusTexts } from '../layers/members.ts'
-import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
-import { estimateTextWidth, truncateText } from '../text-width.ts'
+import { boxCenter, boxPath, lerp, ORIGIN, type Point } from '../geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
+import { estimateTextWidth } from '../text-width.ts'
 import { currentCutawayBox, titleBox, type Cutaway } from './cutaway.ts'
-import { dbCenter, dbMarks, snapshotFileMarks } from './db.ts'
+import { dbCenter, dbMarks } from './db.ts'
 import { keyIndexMarks } from './key-index.ts'
-import { factLabel, fittingLabel, FONT, type Interior } from './parts.ts'
-import { logCellBox } from './pieces.ts'
-import { measureQuadrants, NARROW_HEADER, type Quadrants } from './quadrants.ts'
+import { fittingLabel, FONT, type Interior } from './parts.ts'
+import { memberTitleMarks } from './member-title.ts'
+import { layoutPieces, logCellBox } from './pieces.ts'
+import { measureQuadrants, NARROW_HEADER, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
-import { blendStates, findPhase, type Machine } from './transitions.ts'
+import { blendStates, findPhase } from './choreography.ts'
+import { OVERVIEW_CHOREOGRAPHY, type Machine } from './transitions.ts'
 import { walMarks } from './wal.ts'
 
 const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
@@ -62,17 +63,17 @@ function cutawayMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
   const box = currentCutawayBox(cutaway)
   const quadrants = measureQuadrants(cutaway)
   const steps = frame.storage?.at(-1)?.view.member === name ? frame.storage : []
-  const machine = blendStates(steps, quadrants, frame)
+  const machine = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, frame)
   const member = frame.world.members.find((one) => one.name === name)
   const corner = Math.round(lerp(box.height / 2, CORNER, openness))
   const outline = boxPath(box, corner)
-  const text = [name, ...(member === undefined ? [] : statusTexts(member, frame).slice(0, 1))].join(' ')
+  const { marks: title, text } = titleOf(cutaway, frame)
   const item = openness >= 0.5 ? ({ kind: 'member', member: name, text, box } as const) : undefined
   const scale = Math.min(box.width / cutaway.box.width, box.height / cutaway.box.height)
   const [from, to] = [boxCenter(cutaway.box), boxCenter(box)]
   const contents = [
     ...(machine === null ? [] : contentMarks(cutaway, { frame, quadrants, machine })),
-    ...titleMarks(cutaway, frame),
+    ...title,
   ]
   return [
     shapeMark(item === undefined ? id : `member:${name}`, outline, { fill: 'bg1', item }),
@@ -122,11 +123,7 @@ function contentMarks(
     size: 20,
     opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
   } as const
-  const { content, overlay } = splitOverlay([
-    ...parts,
-    ...snapshotFileMarks(interior),
-    ...applyArrowMarks(interior, 1 - dark),
-  ])
+  const { content, overlay } = splitOverlay([...parts, ...applyArrowMarks(interior, 1 - dark)])
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
@@ -145,22 +142,8 @@ function darknessOf(machine: Machine): number {
   return 1 - progressIn(MEMORY_FADE_IN, starting)
 }
 
-function quadrantBox(
-  part: StoragePart,
-  { logX, storeX, width, dividerY, memoryTitleY, footerY }: Quadrants,
-): Box {
-  const [top, bottom] =
-    part === 'log' || part === 'index' ? [memoryTitleY - 16, dividerY - 1] : [dividerY + 1, footerY + 6]
-  return {
-    x: (part === 'log' || part === 'wal' ? logX : storeX) - 6,
-    y: top,
-    width: width + 17,
-    height: bottom - top,
-  }
-}
-
 /** Draws a quadrant's directory, its name and, if there is room, what it holds. */
-function headingMarks(part: StoragePart, { frame, quadrants, machine: { view } }: Interior): readonly Mark[] {
+function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readonly Mark[] {
   const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
   const left = part === 'log' || part === 'wal' ? logX : storeX
   const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
@@ -179,18 +162,7 @@ function headingMarks(part: StoragePart, { frame, quadrants, machine: { view } }
       ? []
       : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
     textMark(`${part}:title`, title, { ...style, x, weight: 680 }),
-    ...(part === 'index' && frame.inside?.focus != null && view.memory !== null
-      ? factLabel(
-          'index:revision',
-          [frame.t('atRevision', view.memory), `rev ${view.memory.revision}`],
-          room + 10,
-          {
-            ...style,
-            x: after,
-            fill: 'i2',
-          },
-        )
-      : fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after })),
+    ...fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after }),
   ]
 }
 
@@ -230,35 +202,10 @@ function applyArrowMarks(
 }
 
 /** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
-function titleMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
-  const { member: name, box, isNarrow } = cutaway
-  const member = frame.world.members.find((one) => one.name === name)
-  if (member === undefined) return []
-  const leads = member.role === 'leader' && member.status !== 'down'
-  const size = isNarrow ? 16 : 20
-  const [left, y] = isNarrow
-    ? [box.x + 12, box.y + NARROW_HEADER / 2 + 3]
-    : [titleBox(cutaway).x + 10, box.y - 16]
-  const x = left + (leads ? 1.5 * size : 0)
-  const shortName = truncateText(name, isNarrow ? 80 : 200, size)
-  const after = x + estimateTextWidth(shortName, size, 700) + 0.35 * size
-  return [
-    ...(leads
-      ? [
-          shapeMark(`cutaway:${name}:crown`, CROWN, {
-            x: left + 0.6 * size,
-            y,
-            scale: size / 19,
-            fill: termLineColor(member.term),
-          }),
-        ]
-      : []),
-    textMark(`cutaway:${name}:name`, shortName, { x, y, anchor: 'start', size, weight: 700 }),
-    ...fittingLabel(`cutaway:${name}:status`, statusTexts(member, frame), box.x + box.width - after - 140, {
-      x: after,
-      y,
-      size,
-      fill: 'i2',
-    }),
-  ]
+function titleOf(cutaway: Cutaway, frame: Frame): ReturnType<typeof memberTitleMarks> {
+  const { member, box, isNarrow } = cutaway
+  const at = isNarrow
+    ? { x: box.x + 12, y: box.y + NARROW_HEADER / 2 + 3 }
+    : { x: titleBox(cutaway).x + 10, y: box.y - 16 }
+  return memberTitleMarks(member, frame, at, isNarrow ? 16 : 20, box.x + box.width - at.x - 140)
 }

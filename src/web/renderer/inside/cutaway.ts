@@ -1,4 +1,6 @@
 import type { Name } from '../../../model/name.ts'
+import type { CloseUp } from '../../../model/protocol/view/storage.ts'
+import { minCloseUpHeight } from '../close-up/layout.ts'
 import { boxAround, clamp, lerp, lerpPoint, type Box, type Point } from '../geometry.ts'
 import { DISC_RADIUS, type StageSize } from '../layout-constraints.ts'
 
@@ -29,8 +31,9 @@ const [TOP, RIM] = [56, 176]
 /** Where the view tabs end, in pixels from the left. */
 const TABS_END = 274
 
-/** Returns the least height in pixels at which the quadrants do not overlap, on a stage of this width. */
-export function minInsideHeight(width: number, hasControls = true): number {
+/** Returns the least height in pixels that the overview or a close-up needs, on a stage of this width. */
+export function minInsideHeight(width: number, hasControls: boolean, focus: CloseUp | null): number {
+  if (focus !== null) return minCloseUpHeight(width, hasControls)
   return width < MIN_WIDE_WIDTH ? 364 + (hasControls ? TOP : 0) : 350
 }
 

@@ -1,7 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
 import { findRead, focusOf, sweptShare } from './revision-lines.ts'
-import { splitOverlay } from './overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import { boxCenter, boxPath, clamp, curvePath, lerp, lerpPoint, ORIGIN, type Point } from '../geometry.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
@@ -20,7 +19,6 @@ import {
   FLAG,
   FONT,
   formatSize,
-  hasSnapshotByWal,
   NAME_FONT,
   noteMarks,
   outlineOpacity,
@@ -28,7 +26,8 @@ import {
   type Interior,
 } from './parts.ts'
 import type { Quadrants } from './quadrants.ts'
-import { findPhase, type LivePiece } from './transitions.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
 
 const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
 const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
@@ -60,22 +59,8 @@ export function dbMarks(interior: Interior): readonly Mark[] {
     ...machine.all('older').flatMap((older) => olderMarks(older, interior)),
     ...machine.all('row').flatMap((row) => rowMarks(row, isFound(row), interior)),
     ...pageMarks(interior),
-    ...(hasSnapshotByWal(interior)
-      ? []
-      : machine.all('snapshot').flatMap((file) => snapshotMarks(file, interior))),
+    ...machine.all('snapshot').flatMap((file) => snapshotMarks(file, interior)),
     ...spaceMarks(interior),
-  ]
-}
-
-/** Draws the snapshot file undimmed for a story about the WAL, and on a narrow stage below the segments. */
-export function snapshotFileMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants } = interior
-  if (!hasSnapshotByWal(interior)) return []
-  const marks = machine.all('snapshot').flatMap((file) => snapshotMarks(file, interior))
-  const { content, overlay } = splitOverlay(marks)
-  return [
-    ...transformMarks(content, { x: quadrants.isNarrow ? quadrants.logX - quadrants.storeX : 0, y: 0 }),
-    ...overlay,
   ]
 }
 
@@ -338,10 +323,6 @@ function pageMarks(interior: Interior): readonly Mark[] {
   const texts = [
     `${frame.t('dbSize', sizes)} · ${frame.t('holdsUpTo', sizes)}`,
     `${frame.t('dbSize', sizes)} · ${frame.t('upTo', sizes)}`,
-    // Recovery starts from this index, so a story prefers it to the bytes of the rows.
-    ...(frame.inside?.focus != null && db.depth < 2
-      ? [`${sizes.size} · ${frame.t('holdsUpTo', sizes)}`]
-      : []),
     frame.t('dbSize', sizes),
     frame.t('dbSizeBrief', sizes),
   ]

@@ -42,7 +42,8 @@ import {
 import { generationMarks } from './generations.ts'
 import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
-import { findPhase, type LivePiece } from './transitions.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
 
 const REBUILT_DOT_FADE_IN: Interval = { from: 0, to: 1 / 6 }
 const CANCELED_WATCH_FALL: Interval = { from: 0.6, to: 1 }

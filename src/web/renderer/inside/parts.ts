@@ -52,11 +52,6 @@ export interface Interior {
   readonly selected: number | null
 }
 
-/** Returns whether the snapshot file is drawn with the WAL, because a story's step is about that half. */
-export function hasSnapshotByWal({ frame: { inside }, machine }: Interior): boolean {
-  return inside?.focus === 'log' && inside.half !== 'store' && machine.view.snapshot !== null
-}
-
 /** Font sizes in pixels. */
 export const FONT = { small: 12, label: 13, title: 15 } as const
 /** Font sizes of file names. Their characters are a whole number of pixels wide, so hinting cannot shift their parts. */

@@ -12,6 +12,7 @@ import type {
   WalView,
 } from '../../../model/protocol/view/storage.ts'
 import { clamp, type Box } from '../geometry.ts'
+import { memoizeLayout } from './choreography.ts'
 import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
 
 /** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
@@ -56,15 +57,11 @@ export type Piece<K extends PieceKind = PieceKind> = {
   [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: Pose } & PieceData[Kind]
 }[K]
 
-const cache = new WeakMap<StorageView, readonly [Quadrants, ReadonlyMap<string, Piece>]>()
-
-/** Places the pieces of one state, by ID. Those that do not fit are folded away at the edge through which they left. */
-export function layoutPieces(view: StorageView, quadrants: Quadrants): ReadonlyMap<string, Piece> {
-  const known = cache.get(view)
-  if (known?.[0] === quadrants) return known[1]
+/** Places the pieces of one state. Those that do not fit are folded away at the edge through which they left. */
+export const layoutPieces = memoizeLayout((view, quadrants: Quadrants): readonly Piece[] => {
   const { memory, wal, db, snapshot } = view
   const { storeX, footerY, width } = quadrants
-  const all: readonly Piece[] = [
+  return [
     ...(memory === null ? [] : logPieces(memory, quadrants)),
     ...walPieces(wal, quadrants),
     ...(db === null ? [] : [...storePieces(db, memory, quadrants), ...pagePieces(db, quadrants)]),
@@ -79,10 +76,7 @@ export function layoutPieces(view: StorageView, quadrants: Quadrants): ReadonlyM
           },
         ]),
   ]
-  const pieces = new Map(all.map((piece) => [piece.id, piece]))
-  cache.set(view, [quadrants, pieces])
-  return pieces
-}
+})
 
 function pose(box: Box, { opacity = 1, hatch = 0, fill = 1 }: Partial<Pose> = {}): Pose {
   return { x: box.x, y: box.y, width: box.width, height: box.height, opacity, hatch, fill }
@@ -127,7 +121,7 @@ function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): rea
   const gap = clamp(spare / opened - wal.trayHeight, 2, 12)
   const entryBytes = typicalEntryBytes(segments)
   let { y } = wal
-  return segments.toReversed().flatMap((segment, i): readonly Piece[] => {
+  const trays = segments.toReversed().map((segment, i): readonly Piece[] => {
     const id = `wal:${segment.name}`
     const box = { ...wal, y: y + NAME_HEIGHT, height: i < opened ? wal.trayHeight : 3 }
     if (i + 1 < named) y += NAME_HEIGHT + (i < opened ? wal.trayHeight + gap : 0)
@@ -146,6 +140,8 @@ function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): rea
       ),
     ]
   })
+  // The oldest segment, at the bottom, leaves first.
+  return trays.reverse().flat()
 }
 
 /** Returns the typical bytes that an entry takes in the WAL, with the HardState records that accompany it. */

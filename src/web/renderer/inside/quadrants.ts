@@ -1,3 +1,4 @@
+import type { StoragePart } from '../../../model/protocol/view/storage.ts'
 import { clamp, type Box } from '../geometry.ts'
 import { MemoCache } from '../memo-cache.ts'
 import type { Cutaway } from './cutaway.ts'
@@ -101,4 +102,19 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
       footerY,
     }
   })
+}
+
+/** Returns the box of one quadrant, with its heading. */
+export function quadrantBox(
+  part: StoragePart,
+  { logX, storeX, width, dividerY, memoryTitleY, footerY }: Quadrants,
+): Box {
+  const [top, bottom] =
+    part === 'log' || part === 'index' ? [memoryTitleY - 16, dividerY - 1] : [dividerY + 1, footerY + 6]
+  return {
+    x: (part === 'log' || part === 'wal' ? logX : storeX) - 6,
+    y: top,
+    width: width + 17,
+    height: bottom - top,
+  }
 }

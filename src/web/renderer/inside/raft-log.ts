@@ -21,7 +21,8 @@ import {
 } from './parts.ts'
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
-import { findPhase, type LivePiece } from './transitions.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
 const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }
@@ -188,7 +189,7 @@ function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[
   // The count stays at zero while the snapshot is being saved.
   const isSaving = machine.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
-  if (frame.inside?.focus != null && n > MAX_STORY_COUNTDOWN) return []
+  if (frame.highlights !== null && n > MAX_STORY_COUNTDOWN) return []
   const texts =
     n === 0 ? [frame.t('snapshotNow')] : [frame.t('snapshotIn', { n }), frame.t('snapshotInBrief', { n })]
   return fittingLabel('log:snapshot', texts, Math.min(176, quadrants.width - 256), {

@@ -7,7 +7,8 @@ import { boxAround, boxPath, clamp, lerp, ORIGIN, type Box } from '../geometry.t
 import { shapeMark, textMark, transformMarks, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
 import { arrowMarks, dotBox, elide, FONT, noteMarks, outlineOpacity, type Interior } from './parts.ts'
-import { findPhase, type Transition } from './transitions.ts'
+import { findPhase } from './choreography.ts'
+import type { Transition } from './transitions.ts'
 
 /** The two lines that cross the key index at a revision: the compaction line and the read line. */
 

@@ -30,12 +30,8 @@ export function listRecentSubjects(segments: readonly PacingSegment[], at: numbe
 /** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
 export function dimmingOf(
   part: StoragePart,
-  { subjects = [], age, at, viewMs, inside, demo, highlights }: FrameContext,
+  { subjects = [], age, at, viewMs, highlights }: FrameContext,
 ): number {
-  const isLog = part === 'log' || part === 'wal'
-  if (inside?.line != null || demo === 'revisions') return Number(isLog)
-  if (demo === 'rotation') return Number(!isLog)
-  if (inside?.focus != null) return Number(isLog !== ((inside.half ?? inside.focus) === 'log'))
   // A story's step has its own caption, which need not be about the last event.
   if (highlights !== null) return 0
   return subjects.reduce((before, subject) => {
@@ -48,8 +44,7 @@ export function dimmingOf(
 }
 
 /** Returns the half that the captions are about, from 0 (log) to 1 (store). A subject may begin in the store and end in the log. */
-export function panOf({ subjects = [], age, demo }: Pick<FrameContext, 'subjects' | 'age' | 'demo'>): number {
-  if (demo === 'revisions' || demo === 'rotation') return Number(demo === 'revisions')
+export function panOf({ subjects = [], age }: Pick<FrameContext, 'subjects' | 'age'>): number {
   const halfOf = (part: StoragePart | undefined): number => Number(part === 'index' || part === 'db')
   return subjects.reduce((before, { at, parts }) => {
     const panned = (fromMs: number): number => easeCubicInOut(clamp((age(at) - fromMs) / PAN_MS))

@@ -27,7 +27,6 @@ import {
   fittingLabel,
   FONT,
   formatSize,
-  hasSnapshotByWal,
   NAME_FONT,
   outlineOpacity,
   slotMarks,
@@ -36,7 +35,8 @@ import {
 } from './parts.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
-import { findPhase, type LivePiece } from './transitions.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
 
 const SEGMENT_SLIDE_IN: Interval = { from: 1 / 3, to: 1 }
 const SEGMENT_FALL: Interval = { from: 0.375, to: 1 }
@@ -91,18 +91,13 @@ export function walMarks(interior: Interior): readonly Mark[] {
   return [
     ...stackPurgedTrays(trays, interior).flatMap((tray) => trayMarks(tray, interior)),
     ...readHeadMarks(interior),
-    ...fittingLabel(
-      'wal:limits',
-      quadrants.isNarrow && hasSnapshotByWal(interior) ? [] : texts,
-      quadrants.width,
-      {
-        x: quadrants.logX,
-        y: quadrants.footerY,
-        size: FONT.small,
-        // Deleted segments fall through this line.
-        opacity: 1 - fadeInOut(findPhase(machine, 'purge')?.progress ?? 0),
-      },
-    ),
+    ...fittingLabel('wal:limits', texts, quadrants.width, {
+      x: quadrants.logX,
+      y: quadrants.footerY,
+      size: FONT.small,
+      // Deleted segments fall through this line.
+      opacity: 1 - fadeInOut(findPhase(machine, 'purge')?.progress ?? 0),
+    }),
   ]
 }
 

@@ -2,7 +2,6 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { WorkerClient } from '../worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import { focusSegments } from '../store/playground-focus.ts'
 import {
   comparePos,
   END_OF_INSTANT_SEQ,
@@ -234,11 +233,7 @@ export class FramePlayer {
     if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(reset.pos)
-    this.head.updatePacing(
-      focusSegments(reset.segments, this.store.getState().view),
-      reset.recording,
-      this.hasHolds(),
-    )
+    this.head.updatePacing(reset.segments, reset.recording, this.hasHolds())
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))

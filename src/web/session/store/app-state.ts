@@ -167,6 +167,8 @@ export type StageView = 'cluster' | 'logs' | 'sequence'
 export interface UiViewState {
   /** The member that the stage shows from the inside, or null. */
   readonly inside: Name | null
+  /** The close-up of the opened member, or null for its overview. Always null if no member is open. */
+  readonly focus: InsideOptions['focus']
   /** The view of the whole cluster that the stage shows. An opened member takes precedence. */
   readonly stage: StageView
   /** Whether the Logs view uses the Raft paper's notation. */

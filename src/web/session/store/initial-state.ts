@@ -47,6 +47,7 @@ const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', t
 
 const DEFAULT_VIEW_STATE: UiViewState = {
   inside: null,
+  focus: null,
   stage: 'cluster',
   showsNotation: false,
   logsEnd: null,

@@ -5,7 +5,6 @@ import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/mes
 import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
 import type { EntryView, Flight, World } from '../../../model/protocol/view/world.ts'
 import { updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
-import { focusSegments } from './playground-focus.ts'
 import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { patchWorld } from './patch-world.ts'
@@ -55,7 +54,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
     markers: reset.markers,
     eventLog: reset.eventLog,
-    segments: focusSegments(reset.segments, state.view),
+    segments: reset.segments,
     // The cutaway keeps its contents while it closes.
     storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
     simulatedTo: reset.pos.at,
@@ -102,7 +101,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
       .at(state.moment?.eventCount ?? Infinity),
     markers: report.markers.length === 0 ? state.run.markers : [...state.run.markers, ...report.markers],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
-    segments: withSegments(state.run.segments, focusSegments(report.segments, state.view)),
+    segments: withSegments(state.run.segments, report.segments),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
   }

@@ -53,6 +53,8 @@ export interface UrlHashParams {
   readonly at: Pos | null
   /** With `inside`, the selection names the opened member. */
   readonly view: 'cluster' | 'logs' | 'inside' | 'sequence' | null
+  /** The close-up of the inside view. */
+  readonly focus: AppState['view']['focus']
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly notation: boolean
   readonly panel: PanelId | null
@@ -92,6 +94,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   settings: [],
   at: null,
   view: null,
+  focus: null,
   notation: false,
   panel: null,
   selection: null,
@@ -131,6 +134,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
   add('view', state.view)
+  add('focus', state.focus)
   if (state.notation) add('notation', 1)
   add('panel', state.panel)
   add('select', state.selection === null ? null : formatSelectionParam(state.selection))
@@ -196,14 +200,20 @@ export function formatSelectionParam(selection: AppSelection): string {
 /** Returns the URL keys for the view and the selection. Inside, a selection that does not name the opened member gives way to it. */
 export function viewToUrlFields({
   inside,
+  focus,
   stage,
   showsNotation,
   selection,
-}: AppState['view']): Pick<UrlHashParams, 'view' | 'notation' | 'selection'> {
+}: AppState['view']): Pick<UrlHashParams, 'view' | 'focus' | 'notation' | 'selection'> {
   const notation = showsNotation && stage === 'logs' && inside === null
-  if (inside === null) return { view: stage === 'cluster' ? null : stage, notation, selection }
+  if (inside === null) return { view: stage === 'cluster' ? null : stage, focus: null, notation, selection }
   const namesMember = selection !== null && 'member' in selection && selection.member === inside
-  return { view: 'inside', notation, selection: namesMember ? selection : { kind: 'member', member: inside } }
+  return {
+    view: 'inside',
+    focus,
+    notation,
+    selection: namesMember ? selection : { kind: 'member', member: inside },
+  }
 }
 
 /**

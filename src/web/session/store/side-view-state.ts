@@ -10,6 +10,7 @@ type SideViewState = Pick<
   UiViewState,
   | 'panel'
   | 'inside'
+  | 'focus'
   | 'stage'
   | 'showsNotation'
   | 'logsEnd'
@@ -24,6 +25,7 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   revisions: 'keys',
   leases: 'keys',
   wal: 'disk',
+  db: 'keys',
   members: 'members',
   releases: 'members',
   logs: 'members',
@@ -36,10 +38,12 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
  */
 export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
   const { view, args } = shown
+  const opened = getStoryInsideView(shown)
   const logs = getStoryLogsView(shown)
   return {
     panel: PANEL_BY_VIEW[view] ?? DEFAULT_PANEL,
-    inside: getStoryInsideView(shown)?.member ?? null,
+    inside: opened?.member ?? null,
+    focus: opened?.focus ?? null,
     stage: logs === null ? 'cluster' : 'logs',
     showsNotation: logs?.notation ?? false,
     logsEnd: null,

@@ -10,7 +10,7 @@ import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { getPlaygroundFocus } from '../../session/store/playground-focus.ts'
+import type { CloseUp } from '../../../model/protocol/view/storage.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
@@ -123,7 +123,7 @@ function isLong(parts: readonly RichTextPart[] | null): boolean {
 /** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
 function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
   const t = useT()
-  const [inside, focus] = useApp(({ view }) => [view.inside, getPlaygroundFocus(view)] as const)
+  const [inside, focus] = useApp(({ view }) => [view.inside, view.focus] as const)
   const select = useMemo(() => createIdleCaptionSelector(t.lang, inside, focus), [t.lang, inside, focus])
   return useApp(({ moment }) => (isIdle && moment !== null ? select(moment.world) : null))
 }
@@ -132,7 +132,7 @@ function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
 function createIdleCaptionSelector(
   lang: Lang,
   inside: string | null,
-  focus: 'log' | 'store' | null,
+  focus: CloseUp | null,
 ): (world: World) => readonly RichTextPart[] {
   let checked: World | null = null
   let kept: readonly RichTextPart[] = []

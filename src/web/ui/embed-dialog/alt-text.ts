@@ -38,8 +38,8 @@ export function buildAltText(
     return t('insidePicture', {
       member,
       isDown: memory === null,
-      log: inside.focus === 'store' ? null : log,
-      store: inside.focus === 'log' ? null : store,
+      log: inside.focus === null || inside.focus === 'wal' ? log : null,
+      store: inside.focus === 'wal' ? null : store,
     })
   }
   const { members, cluster, links } = world

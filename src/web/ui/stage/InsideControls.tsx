@@ -3,6 +3,7 @@ import { useRef, type KeyboardEvent, type PointerEvent } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { boxAround, boxCenter, clamp } from '../../renderer/geometry.ts'
 import type { RevisionLine } from '../../renderer/input.ts'
+import type { CloseUpLayout } from '../../renderer/close-up/layout.ts'
 import type { Cutaway } from '../../renderer/inside/cutaway.ts'
 import { layoutPieces } from '../../renderer/inside/pieces.ts'
 import { measureQuadrants } from '../../renderer/inside/quadrants.ts'
@@ -20,9 +21,11 @@ import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
 /** The controls on an opened member. `items` are those of the still picture, or null during playback. */
 export function InsideControls({
   cutaway,
+  closeUp,
   items,
 }: {
   readonly cutaway: Cutaway
+  readonly closeUp: CloseUpLayout | undefined
   readonly items: readonly DrawnItem[] | null
 }) {
   const line = useApp(({ view }) => view.line)
@@ -34,7 +37,7 @@ export function InsideControls({
           <PartButtons member={cutaway.member} items={items} />
         </div>
       )}
-      {cutaway.isNarrow && line === null && <HalfSwitch cutaway={cutaway} />}
+      {cutaway.isNarrow && closeUp === undefined && <HalfSwitch cutaway={cutaway} />}
       {line !== null && !isLocked && <LineSlider key={line.kind} cutaway={cutaway} line={line} />}
     </>
   )
@@ -81,9 +84,9 @@ function PartButtons({ member, items }: { readonly member: string; readonly item
 function HalfSwitch({ cutaway: { box, pan, panWeight } }: { readonly cutaway: Cutaway }) {
   const t = useT()
   const session = useSession()
-  const shown = useApp(({ view, run, moment }) => {
+  const shown = useApp(({ run, moment }) => {
     const subjects = listRecentSubjects(run.segments, moment?.pos.at ?? 0)
-    const now = panWeight > 0 ? pan : panOf({ subjects, age: () => Infinity, demo: view.demo })
+    const now = panWeight > 0 ? pan : panOf({ subjects, age: () => Infinity })
     return now === 0 ? 'log' : 'store'
   })
   return (
@@ -137,7 +140,7 @@ function LineSlider({ cutaway, line }: { readonly cutaway: Cutaway; readonly lin
     const pieces =
       storage === null
         ? []
-        : [...layoutPieces(storage, quadrants).values()].filter(({ pose }) => pose.opacity > 0)
+        : [...layoutPieces(quadrants)(storage).values()].filter(({ pose }) => pose.opacity > 0)
     const rows = pieces.flatMap((piece) => (piece.kind === 'row' ? piece : []))
     const revision =
       rows.findLast(({ pose }) => boxCenter(pose).x <= x)?.row.main ?? (rows[0]?.row.main ?? min) - 1

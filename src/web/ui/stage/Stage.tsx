@@ -43,6 +43,7 @@ import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { findItemAt, openLogItem } from './log-navigation.ts'
 import { useLogsOptions } from './use-logs-options.ts'
+import { CloseUpControls } from './close-up/CloseUpControls.tsx'
 import { InsideControls } from './InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside-selection.ts'
 import { minInsideHeight } from '../../renderer/inside/cutaway.ts'
@@ -67,12 +68,10 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
   const embed = useApp(({ view }) => view.embed !== null)
   const [isInside, isInTour] = useApp(({ view }) => [view.inside !== null, view.tour?.endedAtAction === null])
-  // If a story's cutaway has to scroll, it starts at the disk, unless the step follows a key in the index.
-  const inside = useInsideOptions()
-  const isAboutDisk = inside?.focus != null && inside.key === null
+  const focus = useApp(({ view }) => view.focus)
   const hasControls = useReservedBoxes(size).length > 0
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
-  const fit = clamp(room.height / minInsideHeight(room.width, hasControls), MIN_INSIDE_SCALE, 1)
+  const fit = clamp(room.height / minInsideHeight(room.width, hasControls, focus), MIN_INSIDE_SCALE, 1)
   const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting && !embed ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
@@ -83,11 +82,11 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div ref={scroller} className={styles.scroller} data-from-end={isInTour || isAboutDisk || undefined}>
+      <div ref={scroller} className={styles.scroller} data-from-end={isInTour || undefined}>
         <div
           ref={ref}
           className={styles.stage}
-          style={isInside ? { minHeight: minInsideHeight(size.width, hasControls), zoom } : undefined}
+          style={isInside ? { minHeight: minInsideHeight(size.width, hasControls, focus), zoom } : undefined}
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (
@@ -132,6 +131,7 @@ function StageDrawing({
   const locked = useActionsLocked()
   const hasMenu = hasLayer(detail, 'menu')
   const layout = layoutSeating(seatMembers(world), options)
+  const closeUp = layout.closeUps?.at(-1)
   // A story stops at its events, which cuts the renderer's glides short.
   const recording = useApp(({ run }) => run.recording)
   const tween = useLayoutTween(
@@ -201,7 +201,10 @@ function StageDrawing({
                 !locked && <CrashToggleButtons world={world} layout={layout} />
               )}
               {layout.cutaways?.[0] !== undefined && hasMenu && (
-                <InsideControls cutaway={layout.cutaways[0]} items={stillItems} />
+                <InsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={stillItems} />
+              )}
+              {closeUp !== undefined && hasMenu && (
+                <CloseUpControls closeUp={closeUp} items={targets.items} />
               )}
               {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
               <AddMemberSeat />

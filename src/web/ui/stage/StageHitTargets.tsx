@@ -129,7 +129,8 @@ const MemberButton = memo(function MemberButton({
   const { name } = member
   const spot = layout.positions.get(name)
   const opened = layout.cutaways?.at(-1)
-  if (spot === undefined) return null
+  const closeUp = layout.closeUps?.at(-1)
+  if (spot === undefined || (closeUp !== undefined && closeUp.member !== name)) return null
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     const { moment } = session.store.getState()
@@ -142,7 +143,7 @@ const MemberButton = memo(function MemberButton({
       className={`${styles.target} ${opened?.member === name ? '' : styles.round} ${armed === null ? '' : styles.aimed}`}
       style={boxStyle(
         opened?.member === name
-          ? titleBox(opened)
+          ? (closeUp?.title ?? titleBox(opened))
           : clampBoxToStage(boxAround(spot, wide, wide), layout.size),
       )}
       aria-label={memberAriaLabel(t, member)}

@@ -7,7 +7,6 @@ import { comparePos } from '../../../model/position.ts'
 import { distance, nearestPointInBox, type Point } from '../../renderer/geometry.ts'
 import type { InsideOptions, RevisionLine } from '../../renderer/input.ts'
 import type { DrawnItem } from '../../renderer/mark.ts'
-import { getPlaygroundFocus } from '../../session/store/playground-focus.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
@@ -21,13 +20,14 @@ import { playAction } from './use-tool.ts'
 export function useInsideOptions(): InsideOptions | undefined {
   // While a story moves to a step, the member that it opens may not exist yet.
   const member = useApp((state) => (state.view.inside === null ? null : selectInsideMember(state)))
-  const [half, line, selection] = useApp(({ view }) => [view.half, view.line, view.selection] as const)
+  const [focus, half, line, selection] = useApp(
+    ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
+  )
   const entry = selection?.kind === 'entry' ? selection.index : null
   const step = useStorySelector((now) =>
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
-  const playgroundFocus = useApp(({ view }) => getPlaygroundFocus(view))
-  const { focus = playgroundFocus, key: storyKey = null } = (step && getStoryInsideView(step)) ?? {}
+  const storyKey = (step && getStoryInsideView(step))?.key ?? null
   const key = line?.kind === 'read' ? line.key : (selectedKeyText(selection) ?? storyKey)
   return useMemo(
     () => (member === null ? undefined : { member, half, focus, line, entry, key }),
@@ -80,7 +80,8 @@ export function startRevisionLine(session: Session, kind: RevisionLine['kind']):
   const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
   if (key === undefined || last === undefined) return
   const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)
-  session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision }, half: 'store' })
+  session.lookInside(state.view.inside, 'revisions')
+  session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision } })
 }
 
 /** Sends the read or the compaction that a line stands for, and plays it. */
@@ -98,6 +99,6 @@ export function sendRevisionLine(session: Session, line: RevisionLine): void {
   const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   playAction(
     session,
-    sending.then(() => session.setView({ line: null, half: 'store' })),
+    sending.then(() => session.setView({ line: null })),
   )
 }

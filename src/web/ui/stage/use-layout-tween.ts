@@ -53,9 +53,10 @@ export function useLayoutTween(
   return state.tween
 }
 
-function viewKey({ cutaways = [], logs }: StageLayout): string {
+function viewKey({ cutaways = [], closeUps = [], logs }: StageLayout): string {
   if (logs !== undefined) return 'logs'
-  return cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`).join()
+  const opened = cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`)
+  return [...opened, ...closeUps.map(({ focus }) => focus)].join()
 }
 
 /** Returns whether a layout was for a stage of about the same size, so that gliding from it keeps the members in view. */

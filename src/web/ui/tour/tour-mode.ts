@@ -26,6 +26,7 @@ export function endTour(session: Session, keepCaption = false): void {
   session.setView({
     detail: FULL_DETAIL_LEVEL,
     inside: null,
+    focus: null,
     half: null,
     tour: keepCaption ? last : null,
   })

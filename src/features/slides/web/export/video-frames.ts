@@ -84,12 +84,12 @@ export async function* drawVideoFrames(
 
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
 export function createExportSession(page: Session, at: number, lang: Lang): Session {
-  const { inside, detail } = page.store.getState().view
+  const { inside, focus, detail } = page.store.getState().view
   return createSession({
     spawn: () => page.spawnWorker(),
     recording: page.recording(),
     at: posAtEndOfInstant(Math.floor(at)),
-    view: { inside, detail, lang },
+    view: { inside, focus, detail, lang },
     play: false,
     speed: page.clock().speed,
   })
@@ -119,7 +119,7 @@ export async function drawSlide(
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
-  const { inside, detail, stage, showsNotation } = page.store.getState().view
+  const { inside, focus, detail, stage, showsNotation } = page.store.getState().view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
@@ -133,7 +133,8 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     electionMicros: config.electionMs * 1000,
     isStill: false,
     showsIdleClients: false,
-    inside: inside === null ? undefined : { member: inside, half: null, entry: null, key: null, line: null },
+    inside:
+      inside === null ? undefined : { member: inside, focus, half: null, entry: null, key: null, line: null },
     logs:
       inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }

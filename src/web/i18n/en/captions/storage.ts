@@ -23,6 +23,8 @@ export const storageTexts: StorageTexts = {
     p`${b`${memberTextPart(member)} appends every entry to its write-ahead log.`} When the open segment is full, it starts a new one.`,
   idleRevisions: (member) =>
     p`${b`${memberTextPart(member)} stores every change as a new revision.`} Old values stay readable until you compact them.`,
+  idleDb: (member) =>
+    p`${b`${memberTextPart(member)} keeps its rows in a B+tree of pages, in one file.`} Write enough, and a leaf splits.`,
   down: (member) =>
     p`${b`${memberTextPart(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   written: {

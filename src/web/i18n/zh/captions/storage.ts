@@ -20,6 +20,8 @@ export const storageTexts: StorageTexts = {
     p`${b`${memberTextPart(member)} 把每个条目追加到预写式日志（WAL）。`}当前的段写满后，它会切分出一个新的。`,
   idleRevisions: (member) =>
     p`${b`${memberTextPart(member)} 把每次改动存成一个新的修订号。`}压缩之前，旧值一直可读。`,
+  idleDb: (member) =>
+    p`${b`${memberTextPart(member)} 把各行存在一棵由页组成的 B+ 树里，整棵树在一个文件中。`}写得够多，叶子页就会分裂。`,
   down: (member) =>
     p`${b`${memberTextPart(member)} 未运行，内存是空的。`}只剩下磁盘。重启时，其余部分都从 WAL 和 db 重建。`,
   written: {

@@ -1,0 +1,41 @@
+import type { TraceEventKind } from '../events/trace.ts'
+import type { CloseUp } from '../protocol/view/storage.ts'
+
+/**
+ * The storage events that each close-up captions, with their holds in playback ms. A hold must cover the close-up's phases
+ * for the event (its `listPhases` in web/renderer/close-up) plus 800 ms. Each event must be in `TIMINGS` (storage-key-events.ts).
+ */
+export const CLOSE_UP_HOLDS: Readonly<Record<CloseUp, { readonly [K in TraceEventKind]?: number }>> = {
+  // The WAL
+  wal: {
+    written: 2200,
+    synced: 1400,
+    'wal-cut': 6000,
+    'snapshot-saved': 6500,
+    purged: 3600,
+    'snapshot-restored': 4500,
+    'memory-lost': 3000,
+    stopped: 2300,
+    replayed: 6000,
+  },
+  // The revisions
+  revisions: {
+    applied: 3100,
+    'snapshot-restored': 4500,
+    'memory-lost': 3000,
+    stopped: 2300,
+    replayed: 3000,
+    'read-served': 4500,
+    'rows-compacted': 5000,
+    'watch-notified': 4500,
+  },
+  // The db
+  db: {
+    'db-committed': 4000,
+    'snapshot-restored': 4500,
+    'read-served': 4500,
+    'rows-compacted': 5000,
+    defragmented: 3000,
+    'leaf-split': 3000,
+  },
+}

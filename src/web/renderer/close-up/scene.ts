@@ -1,0 +1,11 @@
+import type { StorageStep } from '../../../model/protocol/view/storage.ts'
+import type { Frame } from '../frame.ts'
+import type { CloseUpSpace } from './layout.ts'
+
+/** Everything that a close-up is drawn from. */
+export interface CloseUpScene {
+  readonly frame: Frame
+  readonly space: CloseUpSpace
+  /** The member's recent states up to the playhead, oldest first. Never empty. */
+  readonly steps: readonly StorageStep[]
+}
