@@ -55,13 +55,13 @@ const COMMAND_CHUNKS: {
     current: Recording | null,
   ) => readonly (ChunkName | false)[]
 } = {
-  load: ({ at, inside, recording: { config } }) => [
-    inside != null && 'storage',
+  load: ({ at, opened, recording: { config } }) => [
+    opened != null && 'storage',
     config.dataDirs !== undefined && 'dirs',
     // Unless the first frame can show a violation, the checkers load after it. Imported data dirs are never checked.
     config.dataDirs === undefined && (at !== null || config.rulesOff.length > 0) && 'checkers',
   ],
-  open: ({ member }) => [member !== null && 'storage'],
+  open: ({ opened }) => [opened !== null && 'storage'],
   seek: () => [],
   act: (_, current) => [hasConsoleInput(current) && 'line'],
   plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
