@@ -268,12 +268,13 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
 await browser.close()
 await site.close()
 
-async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9 }) {
+async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMembers = 9 }) {
   const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
   const params = new URLSearchParams(RUN)
   params.set('members', String(Math.min(Number(values.members), maxMembers)))
   params.set('theme', values.theme)
-  params.set('view', view)
+  params.set('view', inside === undefined ? view : 'inside')
+  if (focus !== undefined) params.set('focus', focus)
   await page.goto(`${site.url}#${params.toString()}`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const state = await page.evaluate(() => window.etcdscope?.state())
@@ -291,10 +292,8 @@ async function shoot({ steps, from, ms, inside, view = 'cluster', maxMembers = 9
     spare: followers[0],
   }
   const fillIn = (text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])
-  if (inside !== undefined) {
-    await page.getByRole('button', { name: new RegExp(`^${roles[inside]}, `) }).click()
-    await page.getByRole('toolbar').getByRole('button', { name: 'Look inside' }).click()
-  }
+  // The inside view opens on the leader. A digit opens another member.
+  if (inside === 'follower') await page.keyboard.press(roles.follower.slice(1))
   for (const step of steps.map(fillIn))
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()
