@@ -175,20 +175,4 @@ test('a transaction writes several keys in one revision, a lease counts down, an
   )
   await expect(keysPanel(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
   expect(await axeViolations(page)).toEqual([])
-
-  await keysPanel(page).getByRole('button', { name: 'Pages' }).click()
-  await expect(keysPanel(page).getByRole('region', { name: 'B+tree of key bucket' })).toContainText(
-    '3 rows in 1 leaf',
-  )
-  await expect(keysPanel(page).getByRole('rowheader', { name: '2_2' })).toBeVisible()
-  await keysPanel(page).getByRole('button', { name: 'b=2' }).click()
-  await expect(keysPanel(page).locator('[data-pointed]')).toContainText('2_1')
-  const squares = keysPanel(page).getByRole('list', { name: 'The file, page by page' }).getByRole('listitem')
-  const counted = /(\d+) pages/.exec(
-    (await keysPanel(page)
-      .getByText(/pages: \d+ in use/)
-      .textContent()) ?? '',
-  )
-  await expect(squares).toHaveCount(Number(counted?.[1]))
-  expect(await axeViolations(page)).toEqual([])
 })

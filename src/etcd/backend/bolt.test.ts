@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { Rng } from '../../base/rng.ts'
 import { BoltDb } from './bolt-db.ts'
 import { type BoltFile, openBolt } from './bolt-reader.ts'
-import { buildBoltPageMap } from './page-map.ts'
+import { buildBoltPageMap } from '../../../tests/support/bolt-page-map.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
 
 type Rows = readonly (readonly [string, Uint8Array])[]

@@ -47,7 +47,6 @@ export interface ViewStateMethods {
     detail?: UiViewState['detail']
     simplifiesLessons?: boolean
     showsSideView?: boolean
-    showsDbPages?: boolean
     isSummaryOpen?: boolean
     selection?: AppSelection | null
     hover?: AppSelection | null

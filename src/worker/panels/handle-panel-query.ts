@@ -15,7 +15,6 @@ import { buildRequestLifecycle } from './request-lifecycle.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import { buildMemberStatusList } from './members.ts'
 import { buildMessageDetails } from './message.ts'
-import { buildDbPagesView } from './pages.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { buildWriteStages } from './write-stages.ts'
@@ -46,11 +45,6 @@ export function handlePanelQuery(
       return withMember(sim, query.member, (member) => ({
         about: 'keys',
         keys: buildKeysPanelResponse(sim, member, query, new RevisionToEntryLookup(origins)),
-      }))
-    case 'pages':
-      return withMember(sim, query.member, (member) => ({
-        about: 'pages',
-        pages: buildDbPagesView(member, query, new RevisionToEntryLookup(origins)),
       }))
     case 'completion':
       return ok({ about: 'completion', completion: buildTabCompletions(sim, query.text, query.caret) })

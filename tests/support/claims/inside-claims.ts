@@ -1,6 +1,6 @@
 import { decodeUtf8, encodeUtf8 } from '../../../src/base/bytes.ts'
 import { openBolt } from '../../../src/etcd/backend/bolt-reader.ts'
-import { buildBoltPageMap } from '../../../src/etcd/backend/page-map.ts'
+import { buildBoltPageMap } from '../bolt-page-map.ts'
 import type { Disk } from '../../../src/etcd/disk/disk.ts'
 import type { MvccRevisionRow } from '../../../src/etcd/mvcc/row.ts'
 import { findStartSnapshot, readPersistedRaftState } from '../../../src/etcd/server/start/recover.ts'

@@ -2,9 +2,6 @@ import { pluralize } from './phrases.ts'
 
 export const texts = {
   title: 'Keys',
-  views: 'Key views',
-  timeline: 'Timeline',
-  pages: 'Pages',
   of: (p: { member: string }) => `on ${p.member}`,
   filter: 'Key prefix',
   filterShort: 'prefix',
@@ -92,37 +89,4 @@ export const texts = {
   pausedWaits: (p: { to: string }) => `${p.to} will respond when you resume: time is paused.`,
   waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,
   answer: 'Last response',
-  // bbolt pages view
-  noFile: 'There is no db file yet: the first change creates it.',
-  brokenFile: (p: { text: string }) => `bbolt cannot read this file: ${p.text}`,
-  file: (p: { pages: number; used: number; free: number }) =>
-    `${p.pages} pages: ${p.used} in use, ${p.free} free`,
-  size: (p: { size: string; used: string; percent: number }) =>
-    `dbSize ${p.size}, in use ${p.used} (${p.percent}%)`,
-  map: 'The file, page by page',
-  mapFold: (p: { n: number }) => `a square is ${p.n} pages`,
-  mapCell: (p: { from: number; to: number; kind: string }) =>
-    p.from === p.to ? `page ${p.from}: ${p.kind}` : `pages ${p.from} to ${p.to}: ${p.kind}`,
-  kindMeta: 'meta',
-  kindBranch: 'branch',
-  kindLeaf: 'leaf',
-  kindOverflow: 'overflow',
-  kindFreelist: 'freelist',
-  kindFree: 'free',
-  kindBranchKey: 'branch of key bucket',
-  kindLeafKey: 'leaf of key bucket',
-  kindOverflowKey: 'overflow of key bucket',
-  tree: 'B+tree of key bucket',
-  treeSum: (p: { rows: number; leaves: number }) =>
-    `${p.rows} ${pluralize(p.rows, 'row', 'rows')} in ${p.leaves} ${pluralize(p.leaves, 'leaf', 'leaves')}`,
-  order: 'sorted by revision',
-  treeEmpty: 'The key bucket is empty: no change has been written to the file yet.',
-  branch: (p: { page: number; n: number }) =>
-    `branch ${p.page} · ${p.n} ${pluralize(p.n, 'child', 'children')}`,
-  leaf: (p: { page: number }) => `leaf ${p.page}`,
-  inline: 'inline in the root',
-  rows: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'row', 'rows')}`,
-  moreRows: (p: { n: number }) => `${p.n} more`,
-  earlier: 'Earlier rows',
-  later: 'Later rows',
 } as const

@@ -182,8 +182,6 @@ export interface UiViewState {
   /** The read or compaction line that the user is moving, or null. */
   readonly line: InsideOptions['line']
   readonly panel: PanelId
-  /** Whether the Keys panel shows the pages of the `db` file instead of the revision history. */
-  readonly showsDbPages: boolean
   /**
    * Server log shown in the Members panel, for one member or (with a null `member`) for all. Null shows the member
    * list.

@@ -73,7 +73,6 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   demo: null,
   tour: null,
   drill: null,
-  showsDbPages: false,
   isSummaryOpen: false,
   shortcuts: true,
   hasPrivateFiles: false,

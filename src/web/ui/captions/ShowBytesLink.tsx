@@ -27,23 +27,23 @@ export function ShowBytesLink({ event }: { readonly event: TraceEvent | undefine
   )
 }
 
-const DB_PAGES = { panel: 'keys', showsDbPages: true } as const
-
 /** Returns the view that shows the bytes. Without a selection or a caption, they are those of the newest WAL record. */
 function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<Session['setView']>[0] {
   const { selection } = state.view
   const kind = selection?.kind
   const storage = selectStorage(state)
-  if (kind === 'key' || (selection?.kind === 'entry' && selection.revision !== undefined)) return DB_PAGES
-  if (kind === 'entry' || kind === 'file' || storage === null) return { panel: 'disk' }
+  if (storage === null) return { panel: 'disk' }
   const { member, wal, snapshot } = storage
   const openFile = (path: string, offset: number | null) =>
     ({ panel: 'disk', selection: { kind: 'file', member, path: `member/${path}`, offset } }) as const
+  if (kind === 'key' || (selection?.kind === 'entry' && selection.revision !== undefined))
+    return openFile('snap/db', null)
+  if (kind === 'entry' || kind === 'file') return { panel: 'disk' }
   if (event?.kind.startsWith('snapshot-') === true && snapshot !== null)
     return openFile(`snap/${snapshot.name}`, null)
   const subject = event && listRecentSubjects(state.run.segments, event.at).find(({ at }) => at === event.at)
   const part = subject?.parts.at(-1)
-  if (part === 'index' || part === 'db') return DB_PAGES
+  if (part === 'index' || part === 'db') return openFile('snap/db', null)
   if (event?.kind === 'wal-cut') return openFile(`wal/${wal.segments.at(-1)?.name}`, null)
   const records = wal.segments.flatMap(({ name, records: own }) => own.map((record) => ({ name, ...record })))
   const named = event !== undefined && 'index' in event ? event.index : null

@@ -9,7 +9,6 @@ import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
-import { BoltPagesView } from './BoltPagesView.tsx'
 import { KeyHistoryTab } from './KeyHistoryTab.tsx'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
@@ -19,67 +18,44 @@ export interface KeysPanelState {
   readonly read: number
 }
 
-/** The "Keys" panel: one member's key space, as a timeline of revisions or as the pages of its bbolt file. */
+/** The "Keys" panel: one member's key space, as a timeline of revisions. */
 export function KeysPanel() {
   const t = useT(keyPanelTexts)
   const world = useApp((state) => state.moment?.world ?? null)
   const chosen = useApp(({ view }) => (view.selection?.kind === 'member' ? view.selection.member : null))
-  const [pages, inside] = useApp(({ view }) => [view.showsDbPages, view.inside] as const)
+  const inside = useApp(({ view }) => view.inside)
   const session = useSession()
   const [view, setView] = useState<KeysPanelState>({ prefix: '', read: 0 })
   const [lastMember, setLastMember] = useState<string | null>(null)
   // Keep showing the last selected member when something else is selected.
   if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
   const member = world === null ? null : pickMember(world, inside ?? chosen ?? lastMember)
-  const selected = useApp(({ view: { selection, showsDbPages } }) =>
-    showsDbPages && selection?.kind === 'entry' ? selection.revision : undefined,
-  )
   if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
   const viewProps = {
     member,
-    read: view.read || (selected ?? 0),
+    read: view.read,
     onRead: (read: number) => setView({ ...view, read }),
   }
   return (
     <section className={styles.panel} aria-label={t('title')}>
       <div className={styles.bar}>
-        <div className={controls.segments} role="group" aria-label={t('views')}>
-          <button
-            type="button"
-            className={controls.segment}
-            aria-pressed={!pages}
-            onClick={() => session.setView({ showsDbPages: false })}
-          >
-            {t('timeline')}
-          </button>
-          <button
-            type="button"
-            className={controls.segment}
-            aria-pressed={pages}
-            onClick={() => session.setView({ showsDbPages: true })}
-          >
-            {t('pages')}
-          </button>
-        </div>
         <MemberSelect
           member={member}
           onChoose={inside === null ? setLastMember : (name) => session.lookInside(name)}
         />
-        {!pages && (
-          <label className={`${styles.field} ${styles.filter}`}>
-            <span>{t('filterShort')}</span>
-            <input
-              aria-label={t('filter')}
-              value={view.prefix}
-              placeholder={t('filterShort')}
-              size={6}
-              autoComplete="off"
-              autoCapitalize="off"
-              spellCheck={false}
-              onChange={(event) => setView({ ...view, prefix: event.currentTarget.value })}
-            />
-          </label>
-        )}
+        <label className={`${styles.field} ${styles.filter}`}>
+          <span>{t('filterShort')}</span>
+          <input
+            aria-label={t('filter')}
+            value={view.prefix}
+            placeholder={t('filterShort')}
+            size={6}
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            onChange={(event) => setView({ ...view, prefix: event.currentTarget.value })}
+          />
+        </label>
         <span className={styles.field}>
           <GlossaryTerm about="read-line">--rev</GlossaryTerm>
           <input
@@ -103,15 +79,11 @@ export function KeysPanel() {
           </button>
         )}
       </div>
-      {pages ? (
-        <BoltPagesView {...viewProps} />
-      ) : (
-        <KeyHistoryTab
-          {...viewProps}
-          prefix={toBinaryString(encodeUtf8(view.prefix))}
-          onPages={() => session.setView({ showsDbPages: true })}
-        />
-      )}
+      <KeyHistoryTab
+        {...viewProps}
+        prefix={toBinaryString(encodeUtf8(view.prefix))}
+        onPages={() => session.lookInside(member, 'db')}
+      />
       <KeyRequestForm member={member} read={view.read} />
     </section>
   )

@@ -1,4 +1,4 @@
-import type { BoltFile, ParsedBoltPage } from './bolt-reader.ts'
+import type { BoltFile, ParsedBoltPage } from '../../src/etcd/backend/bolt-reader.ts'
 
 type BoltPageKind = 'meta' | 'branch' | 'leaf' | 'overflow' | 'freelist' | 'free'
 
