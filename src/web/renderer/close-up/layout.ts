@@ -20,6 +20,8 @@ export interface CloseUpLayout {
   readonly space: CloseUpSpace
   /** The box of the member's name, which stands for the member as its disc does. */
   readonly title: Box
+  /** Whether the name and the map share their line with the view tabs. */
+  readonly isBesideTabs: boolean
   /** How far the camera has arrived, from 0 to 1. */
   readonly presence: number
 }
@@ -34,7 +36,7 @@ const [TABS_END, MIN_ONE_LINE_WIDTH] = [274, 860]
 const MIN_AREA_HEIGHT = 280
 
 /** Returns the top of the line with the member's name and the map, in stage pixels. */
-export function closeUpHeaderTop(width: number, hasControls: boolean): number {
+function closeUpHeaderTop(width: number, hasControls: boolean): number {
   return !hasControls ? 0 : width < MIN_ONE_LINE_WIDTH ? CONTROLS_HEIGHT : CONTROLS_HEIGHT - HEADER_HEIGHT
 }
 
@@ -67,9 +69,10 @@ export function layoutCloseUp(
     title: {
       x: isBesideTabs ? TABS_END : margin - 10,
       y: closeUpHeaderTop(width, hasControls),
-      width: hasControls ? (isNarrow ? Math.min(150, width - 200) : 260) : width - 2 * margin,
+      width: hasControls ? (isNarrow ? Math.min(150, width - 220) : 200) : width - 2 * margin,
       height: hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
     },
+    isBesideTabs,
     presence: 1,
   }
 }

@@ -62,22 +62,24 @@ function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
 
 function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonly member: Name }) {
   const { write, addMember, network, traffic, undo, redo, reset } = useBarActions()
-  const { power, writeTen, read, compact, deleteKey, keys, files } = useInsideActions(member)
-  const lines = [read, compact]
+  const { power, featured, keys, files } = useInsideActions(member)
+  const [first, ...second] = featured[useApp(({ view }) => view.focus) ?? 'overview']
+  const buttons = [first, ...(isBlock ? second : [])]
+  const withoutButtons = (actions: readonly BarAction[]) => actions.filter((one) => !buttons.includes(one))
   const restarts = useRestartActions().filter(({ label }) => label !== power.label)
   return (
     <Rows
       write={write}
       holds
-      secondRow={isBlock ? lines : null}
+      secondRow={isBlock ? second : null}
       menu={[
-        [...(isBlock ? [] : lines), deleteKey, ...keys],
-        files,
+        withoutButtons(keys),
+        withoutButtons(files),
         [...restarts, ...network, addMember],
         [...traffic, undo, redo, ...reset],
       ]}
     >
-      <ActionButtons actions={[power, writeTen]} />
+      <ActionButtons actions={[power, first]} />
     </Rows>
   )
 }

@@ -71,6 +71,11 @@ export function useInsideActions(name: Name) {
     isPressed: line === id,
     run: () => (line === id ? session.setView({ line: null }) : startRevisionLine(session, id)),
   })
+  const writeTen = { ...plan('write-ten'), hint: t('writeTenHint') }
+  const [read, compact] = [drag('read'), drag('compact')]
+  const deleteKey = write('delete', t('delete', { key }), () => ({ verb: 'del', key }))
+  const [purge, tornWrite, fillPage] = [plan('purge'), plan('torn-write'), plan('fill-page')]
+  const defragment = ask(t('defragment'), { verb: 'defragment' })
   return {
     power: {
       id: 'power',
@@ -78,11 +83,21 @@ export function useInsideActions(name: Name) {
       run: () =>
         act({ kind: status !== 'down' ? 'crash' : isNew === true ? 'start' : 'restart', member: name }),
     },
-    writeTen: { ...plan('write-ten'), hint: t('writeTenHint') },
-    read: drag('read'),
-    compact: drag('compact'),
-    deleteKey: write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
+    writeTen,
+    compact,
+    deleteKey,
+    /** The actions that get buttons in each view. A phone has room for the first. The rest are in the menu's groups. */
+    featured: {
+      overview: [writeTen, read, compact],
+      wal: [writeTen, purge, tornWrite],
+      revisions: [deleteKey, read, compact],
+      db: [fillPage, compact, defragment],
+    } as const,
     keys: [
+      writeTen,
+      read,
+      compact,
+      deleteKey,
       write('txn', t('txn'), () => sampleTxn(session.recording().inputs.length)),
       watch === undefined
         ? ask(t('watch', { key }), watchFrom(0))
@@ -94,14 +109,8 @@ export function useInsideActions(name: Name) {
       ...(compacted > 1 ? [ask(t('watchCompacted'), watchFrom(compacted - 1))] : []),
       plan('lease'),
     ],
-    files: [
-      plan('fill-page'),
-      ask(t('defragment'), { verb: 'defragment' }),
-      plan('purge'),
-      plan('snapshot-transfer'),
-      plan('torn-write'),
-    ],
-  } satisfies Record<string, BarAction | readonly BarAction[]>
+    files: [fillPage, defragment, purge, plan('snapshot-transfer'), tornWrite],
+  }
 }
 
 /** Returns the selected key, or else the last written one that still exists. */

@@ -4,7 +4,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { boxAround, boxCenter, clamp } from '../../renderer/geometry.ts'
 import type { RevisionLine } from '../../renderer/input.ts'
 import type { CloseUpLayout } from '../../renderer/close-up/layout.ts'
-import type { Cutaway } from '../../renderer/inside/cutaway.ts'
+import type { Cutaway, CutawayHalf } from '../../renderer/inside/cutaway.ts'
 import { layoutPieces } from '../../renderer/inside/pieces.ts'
 import { measureQuadrants } from '../../renderer/inside/quadrants.ts'
 import { listRecentSubjects, panOf } from '../../renderer/inside/subject.ts'
@@ -14,6 +14,8 @@ import { toLocalPoint } from '../kit/local-point.ts'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { selectionOf, selectStorage, sendRevisionLine } from './inside-selection.ts'
+import { CameraControls } from './close-up/CameraControls.tsx'
+import { useStageControls } from './use-stage-controls.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
@@ -29,15 +31,18 @@ export function InsideControls({
   readonly items: readonly DrawnItem[] | null
 }) {
   const line = useApp(({ view }) => view.line)
+  const half = useShownHalf(cutaway)
+  const { hasTabs } = useStageControls()
   const isLocked = useActionsLocked()
   return (
     <>
+      {hasTabs && <CameraControls cutaway={cutaway} closeUp={closeUp} half={half} />}
       {items !== null && line === null && (
         <div role="group">
           <PartButtons member={cutaway.member} items={items} />
         </div>
       )}
-      {cutaway.isNarrow && closeUp === undefined && <HalfSwitch cutaway={cutaway} />}
+      {cutaway.isNarrow && closeUp === undefined && <HalfSwitch top={cutaway.box.y} shown={half} />}
       {line !== null && !isLocked && <LineSlider key={line.kind} cutaway={cutaway} line={line} />}
     </>
   )
@@ -80,17 +85,21 @@ function PartButtons({ member, items }: { readonly member: string; readonly item
   )
 }
 
-/** Chooses the half of a narrow cutaway, until the user's next action. */
-function HalfSwitch({ cutaway: { box, pan, panWeight } }: { readonly cutaway: Cutaway }) {
-  const t = useT()
-  const session = useSession()
-  const shown = useApp(({ run, moment }) => {
+/** Returns the half of a narrow overview that is in view, or that it is panning to. */
+function useShownHalf({ pan, panWeight }: Cutaway): CutawayHalf {
+  return useApp(({ run, moment }) => {
     const subjects = listRecentSubjects(run.segments, moment?.pos.at ?? 0)
     const now = panWeight > 0 ? pan : panOf({ subjects, age: () => Infinity })
     return now === 0 ? 'log' : 'store'
   })
+}
+
+/** Chooses the half of a narrow overview, until the user's next action. */
+function HalfSwitch({ top, shown }: { readonly top: number; readonly shown: CutawayHalf }) {
+  const t = useT()
+  const session = useSession()
   return (
-    <div className={styles.halves} style={{ top: box.y }} role="group" aria-label={t('stage.halves')}>
+    <div className={styles.halves} style={{ top }} role="group" aria-label={t('stage.halves')}>
       {(['log', 'store'] as const).map((half) => (
         <button
           key={half}

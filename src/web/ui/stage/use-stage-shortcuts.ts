@@ -76,11 +76,12 @@ export function useStageShortcuts(
   }
 
   const cancel = (): boolean => {
-    // In a presentation, Escape exits. An open why-card closes first.
+    // In a presentation, Escape exits. An open why-card closes first, and a close-up zooms out to the overview.
     const closesMember = inside !== null && !isPresenting && why.target === null
     if (armed !== null) session.armTool(null)
     else if (selection !== null) session.select(null)
-    else if (closesMember) session.lookInside(null)
+    else if (closesMember)
+      session.lookInside(session.store.getState().view.focus === null ? null : inside, null)
     dismissed.current = document.activeElement
     return armed !== null || selection !== null || closesMember
   }
