@@ -22,7 +22,7 @@ const TIMINGS = {
   synced: [1400, 'wal'],
   applied: [3100, 'log', 'index', 'db'],
   'db-committed': [1800, 'db'],
-  'wal-cut': [6000, 'wal'],
+  'wal-cut': [4000, 'wal'],
   'snapshot-saved': [6500, 'db', 'log', 'wal'],
   purged: [3600, 'wal'],
   'snapshot-sent': [3000, 'log', 'db'],

@@ -7,6 +7,7 @@ import type { CatalogTranslator } from '../i18n/catalog.ts'
 import type { Box } from './geometry.ts'
 import type { CaptionHighlights } from './highlights.ts'
 import type { StageSize } from './layout-constraints.ts'
+import type { WalRecordPlace } from './mark.ts'
 import type { SelectableStageItem } from './selection.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
 import type { CutawayHalf } from './inside/cutaway.ts'
@@ -55,6 +56,8 @@ export interface InsideOptions extends OpenedMember {
   readonly entry: number | null
   readonly key: string | null
   readonly line: RevisionLine | null
+  /** The selected record of the WAL close-up. */
+  readonly record?: WalRecordPlace | undefined
 }
 
 /** A line across the key index that the user is moving, just after `revision`. */

@@ -57,6 +57,7 @@ export interface MarkItem {
     | 'partition'
     | 'wal-segment'
     | 'wal-record'
+    | 'wal-other-record'
     | 'damaged-record'
     | 'revision'
     | 'db-row'
@@ -71,9 +72,17 @@ export interface MarkItem {
   readonly entry?: { readonly index: number; readonly term: number } | undefined
   /** In the Logs view, the indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }
+  /** In the WAL close-up, where a record is. */
+  readonly record?: WalRecordPlace
   /** The revision of a dot or a row. */
   readonly revision?: number
   readonly box: Box
+}
+
+/** A record's segment, by file name, and its offset in bytes. */
+export interface WalRecordPlace {
+  readonly segment: string
+  readonly offset: number
 }
 
 /** A thing on the stage, with its box in stage pixels. `id` is stable while it moves. */

@@ -19,7 +19,7 @@ export interface OpenedMember {
 export const STORAGE_LIMITS = {
   entries: 12,
   segments: 6,
-  records: 24,
+  records: 56,
   rows: 16,
   pages: 24,
   text: 24,
@@ -99,6 +99,8 @@ export interface WalView {
   readonly segmentBytes: number
   /** `--max-wals`: the number of segments that a purge keeps, or 0 for all. */
   readonly maxSegments: number
+  /** The snapshot at which a restart would begin, with the name of its file. A file counts once the WAL has recorded it. */
+  readonly snapshot: { readonly name: string; readonly index: number; readonly term: number } | null
 }
 
 export interface WalSegmentView {
@@ -110,10 +112,21 @@ export interface WalSegmentView {
   readonly state: 'open' | 'closed' | 'released'
   /** The bytes written so far, synced or not. The record that fills a segment may overshoot its size. */
   readonly bytes: number
+  /** The bytes that would survive a crash now. 0 until the file's name is durable. */
+  readonly syncedBytes: number
   /** The last entry and snapshot records, in file order. The initial snapshot record at index 0 is left out. */
   readonly records: readonly WalRecordView[]
   /** The number of entry records before `records`. */
   readonly olderRecords: number
+  /** The remaining records in file order, from the first of `records` on if there are older ones. */
+  readonly otherRecords: readonly WalOtherRecordView[]
+}
+
+/** A HardState record, or a record of a segment's header. */
+export interface WalOtherRecordView {
+  readonly type: 'state' | 'crc' | 'metadata' | 'snapshot'
+  readonly offset: number
+  readonly bytes: number
 }
 
 export interface WalRecordView {

@@ -69,7 +69,13 @@ export function layoutCloseUp(
     title: {
       x: isBesideTabs ? TABS_END : margin - 10,
       y: closeUpHeaderTop(width, hasControls),
-      width: hasControls ? (isNarrow ? Math.min(150, width - 220) : 200) : width - 2 * margin,
+      width: hasControls
+        ? isNarrow
+          ? Math.min(150, width - 220)
+          : width < 1000
+            ? 200
+            : 300
+        : width - 2 * margin,
       height: hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
     },
     isBesideTabs,

@@ -2,6 +2,7 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import { asOverlay } from './overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
+import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { Frame } from '../frame.ts'
 import {
   boxAround,
@@ -28,6 +29,7 @@ import {
   type TextMark,
 } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../text-width.ts'
+import type { Passage as AnyPassage } from './choreography.ts'
 import type { Pose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
@@ -55,6 +57,7 @@ export interface Interior {
 /** Font sizes in pixels. */
 export const FONT = { small: 12, label: 13, title: 15 } as const
 /** Font sizes of file names. Their characters are a whole number of pixels wide, so hinting cannot shift their parts. */
+export const SHORT_NAME_FONT = 8 / MONO_CHAR_EMS
 export const NAME_FONT = { small: 7 / MONO_CHAR_EMS, large: 8 / MONO_CHAR_EMS } as const
 
 /** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
@@ -123,6 +126,13 @@ export function cellMarks(
   return marks
 }
 
+/** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject. */
+export function entryLines(entry: EntryLabelFields, t: Frame['t']): readonly string[] {
+  if (entry.kind === 'put') return [entry.key, entry.value]
+  const [first = '', ...rest] = t('entry', entry).split(' ')
+  return rest.length === 0 ? [first] : [first, rest.join(' ')]
+}
+
 /** Draws the dashed outline of a place that a piece is about to take, or has just left. */
 export function slotMarks(
   id: string,
@@ -158,7 +168,7 @@ export function fallMarks(
 }
 
 /** Returns the opacity of the outline that a fallen piece leaves behind until its neighbors close up. */
-export function outlineOpacity({ transition }: Passage): number {
+export function outlineOpacity({ transition }: AnyPassage<string>): number {
   return transition.isStill ? 1 : 1 - (transition.phases.get('settle') ?? 1)
 }
 
@@ -270,17 +280,44 @@ export function fadeOf({ pose, enter, exit }: LivePiece): number {
 /** A flag whose pole stands on the origin, 20 units high. */
 export const FLAG = 'M-1 0V-20L12-15L1-10.5V0Z'
 
-/** Draws a file name from the origin, with its leading zeros faint. `fade` hides the digits after the hyphen. */
-export function fileNameMarks(id: string, name: string, size: number, fade = 0): readonly Mark[] {
+/** Replaces the leading zeros of both numbers in a segment's or a snapshot's name: `…3-…22.wal`. */
+export function shortenFileName(name: string): string {
+  return name.replaceAll(/\b0+(?=[\da-f])/g, '…')
+}
+
+/** Draws a file name from the origin, with its leading zeros faint. `opacities` are those of its two numbers. */
+export function fileNameMarks(
+  id: string,
+  name: string,
+  size: number,
+  opacities: readonly [number, number] = [1, 1],
+): readonly Mark[] {
+  const parts = /^([0…]*)([\da-f]+)(-)([0…]*)([\da-f]+)(\..+)$/.exec(name)?.slice(1) ?? ['', name]
+  const styles = [{ fill: 'i3' }, { weight: 680, opacity: opacities[0] }, { weight: 680 }] as const
   let column = 0
-  return (name.match(/0+(?=[\da-f])|[\da-f]+-|[\da-f]+(?=\.)|.+/g) ?? []).map((text, i, all) => {
+  return parts.flatMap((text, i) => {
     const x = MONO_CHAR_EMS * size * column
     column += text.length
-    const isPadding = /^0+$/.test(text) && all[i + 1]?.startsWith('.') !== true
-    const opacity = !isPadding && all[i + 1]?.startsWith('.') === true ? 1 - fade : 1
-    const paint = isPadding ? ({ fill: 'i4' } as const) : { weight: 680 }
-    return textMark(`${id}:${i}`, text, { x, size, mono: true, anchor: 'start', opacity, ...paint })
+    const style = i === 4 ? { weight: 680, opacity: opacities[1] } : styles[i % 3]
+    return text === '' ? [] : textMark(`${id}:${i}`, text, { x, size, mono: true, anchor: 'start', ...style })
   })
+}
+
+/** Draws the half of a record that a torn write has left, or a corrupt record, around the origin. */
+export function damagedRecordMarks(
+  id: string,
+  { width, height }: Box,
+  type: 'torn' | 'corrupt',
+): readonly Mark[] {
+  const [left, top, step] = [-width / 2, -height / 2, height / 4]
+  const d = `M${left} ${top}h${0.7 * width}l-7 ${step}l9 ${step}l-9 ${step}l6 ${step}H${left}Z`
+  const item = { kind: 'damaged-record', text: type, box: boxAround(ORIGIN, width, height) } as const
+  if (type === 'corrupt')
+    return [
+      shapeMark(id, boxPath(item.box, 4), { fill: 'i1', item }),
+      textMark(`${id}:text`, '!', { y: 5, weight: 700, fill: 'bg0' }),
+    ]
+  return [shapeMark(id, d, { fill: 'l2', stroke: 'i1', width: 1.5, item })]
 }
 
 /** Formats a size as etcdctl does, in powers of 1,000. */

@@ -113,35 +113,33 @@ export const NAME_HEIGHT = 20
 /** The width in pixels of the narrowest readable record, per digit. */
 const DIGIT_WIDTH = 7
 
-/** Stacks the segments with the newest on top. Those for which there is no room keep only their name and an edge. */
-function walPieces({ segments, segmentBytes }: WalView, { wal }: Quadrants): readonly Piece[] {
-  const named = Math.min(segments.length, Math.floor((wal.height - wal.trayHeight) / NAME_HEIGHT))
-  const spare = wal.height - named * NAME_HEIGHT
+/** Stacks the segments, oldest first. Those for which there is no room keep only their name and an edge, or are counted. */
+function walPieces({ segments, olderSegments, segmentBytes }: WalView, { wal }: Quadrants): readonly Piece[] {
+  const lines = Math.max(1, Math.floor((wal.height - wal.trayHeight) / NAME_HEIGHT))
+  const countHeight = olderSegments > 0 || segments.length > lines ? NAME_HEIGHT : 0
+  const named = clamp(lines - Math.sign(countHeight), 1, segments.length)
+  const spare = wal.height - countHeight - named * NAME_HEIGHT
   const opened = clamp(Math.floor(spare / (wal.trayHeight + 2)), 1, 4)
   const gap = clamp(spare / opened - wal.trayHeight, 2, 12)
   const entryBytes = typicalEntryBytes(segments)
-  let { y } = wal
-  const trays = segments.toReversed().map((segment, i): readonly Piece[] => {
+  let y = wal.y + countHeight
+  return segments.flatMap((segment, i): readonly Piece[] => {
     const id = `wal:${segment.name}`
-    const box = { ...wal, y: y + NAME_HEIGHT, height: i < opened ? wal.trayHeight : 3 }
-    if (i + 1 < named) y += NAME_HEIGHT + (i < opened ? wal.trayHeight + gap : 0)
+    const newer = segments.length - 1 - i
+    const box = { ...wal, y: y + NAME_HEIGHT, height: newer < opened ? wal.trayHeight : 3 }
+    if (newer < named) y += NAME_HEIGHT + (newer < opened ? wal.trayHeight + gap : 0)
     const levels = {
-      opacity: Number(i < Math.max(1, named)),
+      opacity: Number(newer < named),
       hatch: Number(segment.state === 'open'),
       fill: Number(segment.state !== 'released'),
     }
+    const spareCells =
+      segment.state === 'open' ? Math.max(0, Math.ceil((segmentBytes - segment.bytes) / entryBytes)) : 0
     return [
       { kind: 'tray', id, pose: pose(box, levels), segment },
-      ...recordPieces(
-        id,
-        segment,
-        segment.state === 'open' ? Math.max(0, Math.ceil((segmentBytes - segment.bytes) / entryBytes)) : 0,
-        wal.width - 8,
-      ),
+      ...recordPieces(id, segment, spareCells, wal.width - 8),
     ]
   })
-  // The oldest segment, at the bottom, leaves first.
-  return trays.reverse().flat()
 }
 
 /** Returns the typical bytes that an entry takes in the WAL, with the HardState records that accompany it. */

@@ -82,7 +82,7 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
         x: logX,
         y: walY,
         width,
-        height: footerY - 16 - walY,
+        height: bottom - 10 - walY,
         trayHeight: bottom - dividerY < 330 ? 30 : 38,
       },
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },

@@ -1,7 +1,6 @@
 import { easeCubicOut } from 'd3'
 
 import { progressIn, type Interval } from '../animation.ts'
-import type { EntrySummary } from '../../../model/events/trace.ts'
 import type { StorageView } from '../../../model/protocol/view/storage.ts'
 import { boxCenter, clamp, type Box, type Point } from '../geometry.ts'
 import { countAcks } from '../layers/tallies.ts'
@@ -11,6 +10,7 @@ import { estimateTextWidth } from '../text-width.ts'
 import {
   carry,
   cellMarks,
+  entryLines,
   factLabel,
   fadeOf,
   fallMarks,
@@ -94,12 +94,6 @@ export function replayShare({ memory, snapshot }: StorageView, index: number): n
   return (REPLAY_STAGGER * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
 }
 
-function entryLines(entry: EntrySummary, { frame }: Interior): readonly string[] {
-  if (entry.kind === 'put') return [entry.key, entry.value]
-  const [first = '', ...rest] = frame.t('entry', entry).split(' ')
-  return rest.length === 0 ? [first] : [first, rest.join(' ')]
-}
-
 function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
   const { id, entry, pose, enter, exit } = piece
   const { index, term } = entry
@@ -116,7 +110,7 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   } as const
   const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
-    ...cellMarks(id, pose, term, entryLines(entry, interior), isListed ? item : null, isSelected),
+    ...cellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
     textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
   ]
   if (exit?.phase === 'truncate') {

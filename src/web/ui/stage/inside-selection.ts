@@ -6,7 +6,7 @@ import type { StorageView } from '../../../model/protocol/view/storage.ts'
 import { comparePos } from '../../../model/position.ts'
 import { distance, nearestPointInBox, type Point } from '../../renderer/geometry.ts'
 import type { InsideOptions, RevisionLine } from '../../renderer/input.ts'
-import type { DrawnItem } from '../../renderer/mark.ts'
+import type { DrawnItem, WalRecordPlace } from '../../renderer/mark.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
@@ -15,6 +15,8 @@ import type { Session } from '../../session/session.ts'
 import type { AppSelection, AppState } from '../../session/store/app-state.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { playAction } from './use-tool.ts'
+
+const WAL_DIR = 'member/wal/'
 
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
@@ -29,10 +31,18 @@ export function useInsideOptions(): InsideOptions | undefined {
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
   const key = line?.kind === 'read' ? line.key : (selectedKeyText(selection) ?? storyKey)
+  const record = useMemo(() => selectedWalRecord(selection), [selection])
   return useMemo(
-    () => (member === null ? undefined : { member, half, focus, line, entry, key }),
-    [member, half, focus, line, entry, key],
+    () => (member === null ? undefined : { member, half, focus, line, entry, key, record }),
+    [member, half, focus, line, entry, key, record],
   )
+}
+
+/** Returns the place of the selected WAL record, or undefined if none is selected. */
+export function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | undefined {
+  if (selection?.kind !== 'file' || selection.offset === null || !selection.path.startsWith(WAL_DIR))
+    return undefined
+  return { segment: selection.path.slice(WAL_DIR.length), offset: selection.offset }
 }
 
 /** Returns the selected key as the inside view writes it. The selection holds its bytes. */
@@ -52,11 +62,14 @@ export function selectionOf({
   member = '',
   entry,
   revision,
+  record,
   text = '',
 }: DrawnItem): AppSelection | null {
+  if (record !== undefined)
+    return { kind: 'file', member, path: WAL_DIR + record.segment, offset: record.offset }
   if (entry !== undefined)
     return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision }) }
-  if (kind === 'wal-segment') return { kind: 'file', member, path: `member/wal/${text}`, offset: null }
+  if (kind === 'wal-segment') return { kind: 'file', member, path: WAL_DIR + text, offset: null }
   return kind === 'key' ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }
 

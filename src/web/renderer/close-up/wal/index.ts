@@ -1,7 +1,48 @@
-import { boxPath } from '../../geometry.ts'
-import { shapeMark, type Mark } from '../../mark.ts'
+import { ORIGIN } from '../../geometry.ts'
+import { fittingLabel } from '../../inside/parts.ts'
+import { transformMarks, type Mark } from '../../mark.ts'
 import type { CloseUpScene } from '../scene.ts'
+import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
+import { composeWalPicture } from './picture.ts'
+import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
+import { tokenFlightMarks } from './records.ts'
+import { raftLogMarks, raftLogPresence } from './replay.ts'
+import { nameFlightMarks, preallocatedFileMarks } from './rotation.ts'
+import { segmentMarks } from './segment.ts'
+import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
 
-export function walCloseUpMarks({ space }: CloseUpScene): readonly Mark[] {
-  return [shapeMark('wal', boxPath(space.area), { stroke: 'l2' })]
+/** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/close-ups.md). */
+export function walCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
+  const picture = composeWalPicture(scene)
+  const { frame, geometry, trays } = picture
+  const { rows, font } = geometry
+  if (trays.length === 0) {
+    const center = { x: rows.x + rows.width / 2, y: rows.y + rows.height / 2 }
+    return fittingLabel('wal:none', [frame.t('noWal')], rows.width, {
+      ...center,
+      anchor: 'middle',
+      size: font.title,
+    })
+  }
+  // The Raft log takes the heading's place. One fades out before the other fades in.
+  const headingOpacity = 1 - Math.min(1, 2 * raftLogPresence(picture))
+  const heading = [
+    ...titleMarks(picture),
+    ...limitLabelMarks(picture),
+    ...(geometry.isNarrow ? purgeTimerMarks(picture) : []),
+  ]
+  return [
+    ...transformMarks(heading, { ...ORIGIN, opacity: headingOpacity }),
+    ...olderSegmentsMarks(picture),
+    ...preallocatedFileMarks(picture),
+    ...bracketMarks(picture),
+    ...trays.flatMap((tray) => segmentMarks(tray, picture)),
+    ...limitLineMarks(picture),
+    ...(geometry.isNarrow ? [] : purgeTimerMarks(picture)),
+    ...snapshotFilesMarks(picture),
+    ...flagMarks(picture),
+    ...raftLogMarks(picture),
+    ...tokenFlightMarks(picture),
+    ...nameFlightMarks(picture),
+  ]
 }

@@ -1,0 +1,174 @@
+import type {
+  StorageView,
+  WalOtherRecordView,
+  WalRecordView,
+  WalSegmentView,
+  WalView,
+} from '../../../../model/protocol/view/storage.ts'
+import { clamp } from '../../geometry.ts'
+import { memoizeLayout } from '../../inside/choreography.ts'
+import { limitShare, pickByteScale, windowOrigin, type ByteScale, type WalGeometry } from './geometry.ts'
+
+/** A piece's kind, the numbers of its pose, and its other data. Flags in a pose run from 0 to 1. */
+type Of<Kind, Fields extends string, Data = object> = Data & {
+  readonly kind: Kind
+  readonly id: string
+  readonly pose: Readonly<Record<Fields | 'opacity', number>>
+}
+
+export type WalPiece =
+  /** `limit` is in pixels from the left edge of the rows. */
+  | Of<'scale', 'pixelsPerByte' | 'limit' | 'windowed'>
+  /** A segment's place in the stack. `y` is the top of its tray. */
+  | Of<'segment', 'y' | 'height' | 'open' | 'released', { readonly segment: WalSegmentView }>
+  /** A segment's length, which changes before its place does. In bytes: the write head, the tray's end and its left edge. */
+  | Of<'extent', 'head' | 'end' | 'origin' | 'provisional', { readonly name: string }>
+  | Of<
+      'record',
+      'hatch' | 'strike',
+      { readonly name: string; readonly record: WalRecordView | WalOtherRecordView }
+    >
+  /** The line that counts the segments for which there is no room. */
+  | Of<'older', never, { readonly count: number }>
+  /** The bracket around the segments that a purge always keeps. */
+  | Of<'bracket', 'top' | 'bottom'>
+  | Of<'snapshot', never, NonNullable<WalView['snapshot']>>
+
+/** The heights in pixels of the line with a segment's name, of the labels under a flag, and of the count of older segments. */
+export const [NAME_HEIGHT, FLAG_LABEL_HEIGHT, OLDER_HEIGHT] = [22, 18, 22]
+/** The least and the greatest height of a tray, and of the gap below it, in pixels. */
+const TRAY = { min: 20, max: 112 }
+const GAP = { min: 2, max: 44 }
+/** The share of a row's spare height that goes to its gap. */
+const GAP_SHARE = 0.25
+/** The share of a scrolled window that is left for the count of earlier entries. */
+const FOLD_SHARE = 0.1
+
+export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
+  const { rows } = geometry
+  const scale = pickByteScale(wal)
+  const places = stackSegments(wal, geometry)
+  const shown = places.filter(({ pose }) => pose.opacity > 0)
+  const count = wal.olderSegments + places.length - shown.length
+  const kept = shown.slice(-Math.max(1, wal.maxSegments))
+  const [first, last] = [kept[0]?.pose, kept.at(-1)?.pose]
+  const isPurgeRelevant =
+    wal.maxSegments > 0 &&
+    (wal.olderSegments + places.length > wal.maxSegments || places.some(({ pose }) => pose.released > 0))
+  return [
+    {
+      kind: 'scale',
+      id: 'wal:scale',
+      pose: {
+        opacity: 1,
+        pixelsPerByte: rows.width / scale.span,
+        limit: rows.width * limitShare(wal, scale),
+        windowed: Number(scale.isWindowed),
+      },
+    },
+    { kind: 'older', id: 'wal:older', pose: { opacity: Number(count > 0) }, count },
+    {
+      kind: 'bracket',
+      id: 'wal:bracket',
+      pose: {
+        opacity: Number(isPurgeRelevant),
+        // The bracket includes the older segments if some of them are kept.
+        top: kept.length < wal.maxSegments && count > 0 ? rows.y : (first?.y ?? rows.y) - NAME_HEIGHT + 6,
+        bottom: (last?.y ?? 0) + (last?.height ?? 0),
+      },
+    },
+    ...places,
+    ...places.flatMap(({ segment }) => contentPieces(segment, wal, scale)),
+    ...(wal.snapshot === null
+      ? []
+      : [
+          {
+            kind: 'snapshot' as const,
+            id: `snapshot:${wal.snapshot.name}`,
+            pose: { opacity: 1 },
+            ...wal.snapshot,
+          },
+        ]),
+  ]
+})
+
+/** Returns the record at which the newest snapshot's flag stands: its last entry, or else its own record. */
+export function findFlaggedRecord({ segments, snapshot }: WalView) {
+  const matches = segments.flatMap(({ name, records }) =>
+    records.flatMap((record) =>
+      record.index === snapshot?.index && !record.isOverwritten ? { name, record } : [],
+    ),
+  )
+  return (
+    matches.findLast(({ record }) => record.type === 'entry' && record.term === snapshot?.term) ??
+    matches.at(-1)
+  )
+}
+
+/** Stacks the segments, oldest first. A lone segment leaves room for the next, and those that do not fit fold upward. */
+function stackSegments(
+  wal: WalView,
+  { rows }: WalGeometry,
+): readonly Extract<WalPiece, { kind: 'segment' }>[] {
+  const { segments, olderSegments } = wal
+  const flagged = findFlaggedRecord(wal)?.name
+  const minPitch = NAME_HEIGHT + TRAY.min + GAP.min
+  const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
+  const folds = olderSegments > 0 || segments.length * minPitch > unfolded
+  const room = unfolded - (folds ? OLDER_HEIGHT : 0)
+  const count = clamp(Math.floor(room / minPitch), 1, Math.max(2, segments.length))
+  const spare = room / count - minPitch
+  const gap = clamp(GAP.min + GAP_SHARE * spare, GAP.min, GAP.max)
+  const height = Math.round(clamp(room / count - NAME_HEIGHT - gap, TRAY.min, TRAY.max))
+  let y = rows.y + (folds ? OLDER_HEIGHT : 0) + NAME_HEIGHT + gap / 2
+  return segments.map((segment, i) => {
+    const isShown = i >= segments.length - count
+    const pose = {
+      y: Math.round(isShown ? y : rows.y),
+      height,
+      opacity: Number(isShown),
+      open: Number(segment.state === 'open'),
+      released: Number(segment.state === 'released'),
+    }
+    if (isShown) y += height + gap + NAME_HEIGHT + (segment.name === flagged ? FLAG_LABEL_HEIGHT : 0)
+    return { kind: 'segment', id: `wal:${segment.name}`, pose, segment }
+  })
+}
+
+function contentPieces(segment: WalSegmentView, wal: WalView, scale: ByteScale): readonly WalPiece[] {
+  const { name, bytes, syncedBytes, state } = segment
+  const origin = windowOrigin(segment, scale)
+  const allocated = scale.isWindowed ? origin + scale.span : wal.segmentBytes
+  const start = origin === 0 ? 0 : origin + FOLD_SHARE * scale.span
+  const records = [...segment.records, ...segment.otherRecords].sort((a, b) => a.offset - b.offset)
+  return [
+    {
+      kind: 'extent',
+      id: `wal:${name}:extent`,
+      name,
+      pose: {
+        opacity: 1,
+        head: bytes,
+        // The open file is preallocated, and a closed one is truncated to its records.
+        end: state === 'open' ? Math.max(allocated, bytes) : bytes,
+        origin,
+        provisional: Number(syncedBytes === 0),
+      },
+    },
+    ...records.map((record): WalPiece => {
+      const { offset, type } = record
+      const isListed = 'index' in record
+      return {
+        kind: 'record',
+        id: `wal:${name}:${offset}:${type}${isListed ? `:${record.index}:${record.term}` : ''}`,
+        name,
+        record,
+        pose: {
+          opacity: Number(offset >= start),
+          hatch: Number(offset + record.bytes > syncedBytes),
+          strike: Number(isListed && record.isOverwritten),
+        },
+      }
+    }),
+  ]
+}

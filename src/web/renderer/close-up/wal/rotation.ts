@@ -1,0 +1,150 @@
+import { easeCubicInOut } from 'd3'
+
+import { progressIn, type Interval } from '../../animation.ts'
+import { boxCenter, boxPath, lerpPoint, ORIGIN, type Point } from '../../geometry.ts'
+import {
+  factLabel,
+  fadeInOut,
+  fileNameMarks,
+  fittingLabel,
+  shortenFileName,
+  tokenMarks,
+} from '../../inside/parts.ts'
+import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../text-width.ts'
+import { listEntries, type Tray, type WalPicture } from './picture.ts'
+import { NAME_HEIGHT } from './pieces.ts'
+
+/** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
+const ZEROS_FADE_IN: Interval = { from: 0, to: 0.1 }
+const FLIGHTS: readonly [Interval, Interval] = [
+  { from: 0.05, to: 0.38 },
+  { from: 0.4, to: 0.95 },
+]
+const TRAVEL: Interval = { from: 0.25, to: 0.8 }
+const LANDING: Interval = { from: 0.85, to: 1 }
+/** The progress of its flight at which the index turns hexadecimal. */
+const TURNS_HEX_AT = 0.55
+
+/** Returns how far a new segment has been named, from 0 to 1. */
+export function namingProgress({ enter }: Tray): number {
+  return enter?.phase === 'rotate' ? (enter.transition.phases.get('name') ?? 1) : 1
+}
+
+/** Returns a segment's name as it is drawn, its width, and the centers of its two numbers in stage pixels. */
+export function measureName({ segment, box }: Tray, { geometry: { isNarrow, font } }: WalPicture) {
+  const text = isNarrow ? shortenFileName(segment.name) : segment.name
+  const advance = MONO_CHAR_EMS * font.name
+  const center = (end: string, value: number): Point => ({
+    x: box.x + advance * (text.indexOf(end) - value.toString(16).length / 2),
+    y: box.y - 7 - BASELINE_EMS * font.name,
+  })
+  return {
+    text,
+    width: advance * text.length,
+    numbers: [center('-', segment.seq), center('.', segment.index)] as const,
+  }
+}
+
+/** Draws a segment's name. A new file is only labeled as preallocated, until its two numbers have landed. */
+export function nameMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { id, box } = tray
+  const { font } = picture.geometry
+  const named = namingProgress(tray)
+  const [seq = 1, index = 1] = FLIGHTS.map((flight) => progressIn(LANDING, progressIn(flight, named)))
+  const name = fileNameMarks(`${id}:name`, measureName(tray, picture).text, font.name, [seq, index])
+  const at = { x: box.x, y: box.y - 7 }
+  const zeros = progressIn(ZEROS_FADE_IN, named)
+  return [
+    ...transformMarks(name, { ...at, opacity: zeros }),
+    ...fittingLabel(`${id}:tmp`, [picture.frame.t('preallocated')], Infinity, {
+      ...at,
+      size: font.label,
+      opacity: 1 - zeros,
+    }),
+  ]
+}
+
+/** Draws the file that etcd has preallocated below a lone segment. With more segments, it appears only when it is needed. */
+export function preallocatedFileMarks({
+  frame,
+  geometry,
+  trays,
+  limitX,
+  blend,
+}: WalPicture): readonly Mark[] {
+  const [first, second] = trays
+  if (first === undefined || trays.length > 2 || blend.view.memory === null) return []
+  const { rows, font } = geometry
+  const y = second?.box.y ?? Math.min(first.box.y + rows.height / 2, rows.y + rows.height - first.box.height)
+  const box = { x: rows.x - 2, y, width: limitX - rows.x + 4, height: first.box.height }
+  const opacity = second === undefined ? 1 : 1 - (second.enter?.progress ?? 1)
+  const isCrowded = y - NAME_HEIGHT < first.box.y + first.box.height
+  const marks = [
+    shapeMark('wal:next', boxPath(box, 7), { stroke: 'l2', dash: [4, 5] }),
+    ...fittingLabel('wal:next:label', [frame.t('nextSegment')], box.width - 20, {
+      ...boxCenter(box),
+      anchor: 'middle',
+      size: font.label,
+    }),
+  ]
+  return isCrowded ? [] : transformMarks(marks, { ...ORIGIN, opacity })
+}
+
+/** Explains the two numbers of a new segment's name inside its tray, until the first entry arrives. */
+export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { id, segment, box, headX } = tray
+  const { frame, geometry } = picture
+  if (segment.state !== 'open' || segment.seq === 0 || segment.olderRecords > 0) return []
+  const first = tray.records.find(({ record }) => 'index' in record)
+  const isEmpty =
+    first === undefined ? 1 : (first.exit?.progress ?? 0) + 1 - Math.min(1, 3 * (first.enter?.progress ?? 1))
+  const size = geometry.font.label
+  const hex = segment.index.toString(16)
+  const texts = [
+    frame.t(geometry.isNarrow ? 'sequenceNumberBrief' : 'sequenceNumber', segment),
+    frame.t('firstEntry', { index: segment.index, hex }),
+  ]
+  const y = box.y + Math.min(box.height / 2, 30) + BASELINE_EMS * size
+  let free = headX + 12
+  return measureName(tray, picture).numbers.flatMap((number, i) => {
+    const text = texts[i] ?? ''
+    const width = estimateTextWidth(text, size, 640)
+    const x = Math.max(free, number.x - width / 2)
+    free = x + width + 18
+    const opacity = isEmpty * progressIn(LANDING, progressIn(FLIGHTS[i] ?? LANDING, namingProgress(tray)))
+    const pointer = `M${number.x} ${box.y - 4}L${Math.max(number.x, x + 8)} ${y - size - 1}`
+    const marks = [
+      ...(number.x + 20 < x
+        ? []
+        : [shapeMark(`${id}:note:${i}:pointer`, pointer, { stroke: 'i1', width: 1.5 })]),
+      ...factLabel(`${id}:note:${i}`, [text], Infinity, { x, y, size, weight: 640, fill: 'i1' }),
+    ]
+    return x + width > geometry.rows.x + geometry.rows.width
+      ? []
+      : transformMarks(marks, { ...ORIGIN, opacity })
+  })
+}
+
+/** Assembles a new name: the previous sequence number plus one, and the last entry's index plus one, in hexadecimal. */
+export function nameFlightMarks(picture: WalPicture): readonly Mark[] {
+  const { trays, geometry } = picture
+  const [previous, tray] = [trays.at(-2), trays.at(-1)]
+  if (previous === undefined || tray === undefined) return []
+  const { seq, index } = tray.segment
+  const last = listEntries([previous]).at(-1)?.box ?? previous.box
+  const sources = [measureName(previous, picture).numbers[0], boxCenter(last)] as const
+  return FLIGHTS.flatMap((flight, i) => {
+    const progress = progressIn(flight, namingProgress(tray))
+    const value = i === 0 ? seq : index
+    const isHex = progress > TURNS_HEX_AT && value > 9
+    const text = isHex ? `${value} = 0x${value.toString(16)}` : `${value - 1} + 1 = ${value}`
+    const [from, to] = [sources[i] ?? ORIGIN, measureName(tray, picture).numbers[i] ?? ORIGIN]
+    const at = lerpPoint(from, to, easeCubicInOut(progressIn(TRAVEL, progress)))
+    const scale = geometry.font.label / 12
+    const token = tokenMarks(`${tray.id}:number:${i}`, text)
+    const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
+    const x = Math.min(Math.max(at.x, half + 2), geometry.heading.x + geometry.heading.width - half)
+    return transformMarks(token, { ...at, x, scale, opacity: fadeInOut(progress, 9) })
+  })
+}
