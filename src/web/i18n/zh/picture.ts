@@ -159,7 +159,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   released: '不再需要：下次清理时删除',
   releasedBrief: '等待清理',
   deletedByPurge: (p) => `已删除：在快照之前，也不在最新的 ${p.keep} 个之内`,
-  tornRecord: '写入被撕裂：截掉不完整的记录',
+  tornRecord: '没写完：截掉不完整的记录',
   nextSegment: '下一个文件，已预分配',
   preallocated: '预分配的文件',
   sequenceNumber: (p) => `序号 ${p.seq}`,

@@ -127,7 +127,7 @@ function recordMarks(
 
 /** Returns the box that a record fills within its slot. */
 function cellBox({ record: { type }, box }: PlacedRecord): Box {
-  const inset = box.width > 12 ? 1.5 : 0.5
+  const inset = box.width > 20 ? 1.5 : 0.4
   const height = (box.height - 8) * (['entry', 'torn', 'corrupt'].includes(type) ? 1 : OTHER_HEIGHT_SHARE)
   const width = Math.max(1, box.width - 2 * inset)
   const isDamaged = type === 'torn' || type === 'corrupt'
@@ -211,7 +211,7 @@ function entryLabelMarks(
   isGray: boolean,
   picture: WalPicture,
 ): readonly Mark[] {
-  const isTall = height >= DETAILED_CELL.height
+  const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
   const entry = isTall && width >= DETAILED_CELL.width ? findEntry(record, picture) : undefined
   const details = entry === undefined ? [] : entryLines(entry, picture.frame.t)
   const [size, small] = [labelSize(picture), picture.geometry.font.small]
