@@ -37,3 +37,8 @@ function pickTargetIndex(cluster: SimClusterState): number {
   }
   return workload.to
 }
+
+/** Returns whether a key is named like those that the background traffic writes. */
+export function isWorkloadKey(key: string): boolean {
+  return /^k\d$/.test(key)
+}

@@ -70,10 +70,10 @@ export function createSession(options: SessionOptions): Session {
   const isMomentPending = (): boolean => isStoryMoving(story.getSnapshot())
   const stopFollowingView = followInsideMember(store, isMomentPending, () => {
     const opening = run.change(() => {
-      const { run: shown, view } = store.getState()
+      const state = store.getState()
       // A story's step may rest just before an input of the same instant, which must not happen yet.
       const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()
-      return { kind: 'open', epoch: shown.epoch, at, opened: getOpenedMember(view) }
+      return { kind: 'open', epoch: state.run.epoch, at, opened: getOpenedMember(state) }
     })
     void opening.then((response) => {
       if (response.ok || response.error.why !== 'not-loaded') return

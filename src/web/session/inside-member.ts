@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
+import { REVISION_LIMITS, type RevisionsCursor } from '../../model/protocol/view/revisions.ts'
 import type { OpenedMember } from '../../model/protocol/view/storage.ts'
 import { seatMembers } from '../renderer/seating.ts'
 import type { AppState } from './store/app-state.ts'
@@ -18,12 +19,24 @@ export function selectInsideMember({ view: { inside, selection }, moment }: AppS
 }
 
 /** Returns the opened member and its close-up, or null if the stage shows the whole cluster. */
-export function getOpenedMember({ inside, focus }: AppState['view']): OpenedMember | null {
-  return inside === null ? null : { member: inside, focus }
+export function getOpenedMember(state: AppState): OpenedMember | null {
+  const { inside, focus } = state.view
+  if (inside === null) return null
+  return { member: inside, focus, ...(focus === 'revisions' && { cursor: getRevisionsCursor(state) }) }
+}
+
+/** Returns the selected key, and the revision of the line that the user is moving if the worker would not list it anyway. */
+function getRevisionsCursor({ view: { inside, selection, line }, moment }: AppState): RevisionsCursor {
+  const current = moment?.world.members.find(({ name }) => name === inside)?.revision ?? 0
+  const isListed = line === null || line.revision > current - REVISION_LIMITS.columns / 2
+  return {
+    key: selection?.kind === 'key' ? selection.key : undefined,
+    revision: isListed ? undefined : line.revision,
+  }
 }
 
 /**
- * Calls `onChange` whenever another member, or none, is opened, and when the close-up changes. If the opened member does not exist, as after undoing
+ * Calls `onChange` whenever another member, or none, is opened, and when the close-up or its cursor changes. If the opened member does not exist, as after undoing
  * its addition, opens the default one. Returns a function that stops both.
  * @param isMomentPending Returns true while the member was opened for a moment that is not displayed yet.
  */
@@ -37,6 +50,10 @@ export function followInsideMember(
     const member =
       view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
     if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
-    else if (member !== before.view.inside || view.focus !== before.view.focus) onChange()
+    else if (
+      view !== before.view &&
+      JSON.stringify(getOpenedMember(state)) !== JSON.stringify(getOpenedMember(before))
+    )
+      onChange()
   })
 }

@@ -137,7 +137,7 @@ export class WorkerRunManager {
   ): Promise<WorkerResult<'load'>> {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
-    const opened = getOpenedMember(this.store.getState().view)
+    const opened = getOpenedMember(this.store.getState())
     return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...(undo && { undo }) })
   }
 

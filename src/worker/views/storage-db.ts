@@ -8,6 +8,7 @@ import { lowerBound, type BoltLeafValue, type BoltTreePage } from '../../etcd/ba
 import { decodeKeyBucketRow, decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
 import type { Disk } from '../../etcd/disk/disk.ts'
 import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
+import { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { compareRevisions, revisionToBytes, type Revision } from '../../etcd/mvcc/revision.ts'
 import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import { BackendImage } from '../../etcd/server/storage/backend-image.ts'
@@ -81,6 +82,37 @@ export function buildDbView(
     },
   )
   return { ...view, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
+}
+
+/** The key histories in the files of members that are down. */
+const RESTORED = new WeakMap<DbFile, KvStore | null>()
+
+/**
+ * Returns a member's key history and the last revision that is in its file. While the member is down, the history is the
+ * one in the file, or null if that is unreadable.
+ */
+export function readKeyHistory({
+  disk,
+  server,
+}: SimMember): { readonly kv: KvStore; readonly committedRevision: number } | null {
+  const file = readDbFile(disk, server !== null)
+  if (server === null && file !== null && !RESTORED.has(file)) RESTORED.set(file, restoreKvStore(file))
+  const kv = server?.kv ?? (file && RESTORED.get(file))
+  const last = file && readRow(file, file.view.rowCount - 1)
+  return kv == null ? null : { kv, committedRevision: last?.[0].main ?? 0 }
+}
+
+function restoreKvStore(file: DbFile): KvStore | null {
+  const rows = Array.from({ length: file.view.rowCount }, (_, position) => readRow(file, position))
+  try {
+    return KvStore.restored(
+      rows.filter((row) => row !== undefined),
+      file.view.compacted,
+    )
+  } catch {
+    // Damage can put a key's revisions out of order.
+    return null
+  }
 }
 
 /** Decodes the file's row at a position. Returns undefined if there is none or it is damaged. */

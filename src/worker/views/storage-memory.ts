@@ -84,17 +84,27 @@ function summarize(sim: Simulation, entry: Entry): EntrySummary {
   return summary
 }
 
-/** Returns the user's latest request, if it is a recent read of one key that this process has answered. */
-export function findServedRead(sim: Simulation, { name, server, startedAt }: SimMember): StorageRead | null {
+/** Returns the user's latest request, if it was sent to this process and has not been over for long. */
+export function findRecentUserRequest(
+  sim: Simulation,
+  { name, server, startedAt }: SimMember,
+): SimRequest | null {
   let latest: SimRequest | undefined
   for (const { requests } of sim.clients) {
     const last = requests.findLast(({ byUser }) => byUser)
     if (last !== undefined && last.request > (latest?.request ?? 0)) latest = last
   }
   if (server === null || latest?.to !== name || latest.sentAt < startedAt) return null
-  const { request, what, doneAt } = latest
+  return latest.doneAt !== null && sim.pos.at > latest.doneAt + READ_SHOWN_MICROS ? null : latest
+}
+
+/** Returns the user's latest request, if it is a recent read of one key that this process has answered. */
+export function findServedRead(sim: Simulation, member: SimMember): StorageRead | null {
+  const { name, server } = member
+  const latest = findRecentUserRequest(sim, member)
+  if (server === null || latest === null) return null
+  const { request, what } = latest
   if (what.verb !== 'get' || what.span !== undefined) return null
-  if (doneAt !== null && sim.pos.at > doneAt + READ_SHOWN_MICROS) return null
   const reply = [...sim.flights.values()].find((one) => one.request === request && one.from === name)?.reply
   const response = reply?.status === 'ok' ? reply.response : latest.response
   if (response?.kind !== 'range') return null

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { START_POS, type SimMicros } from '../../model/position.ts'
+import type { RevisionsCursor } from '../../model/protocol/view/revisions.ts'
 import type { OpenedMember, StorageStep, StorageView } from '../../model/protocol/view/storage.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -7,8 +8,10 @@ import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import type { RunHistory } from './history.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
+import { findRevisionRequest, listWatches } from './revision-requests.ts'
 import { buildDbView } from './storage-db.ts'
 import { buildMemoryView, findServedRead } from './storage-memory.ts'
+import { buildRevisionsView } from './storage-revisions.ts'
 import { findNewestSnapFile, WalViewBuilder } from './storage-wal.ts'
 
 const RECENT_MICROS: SimMicros = 1_000_000
@@ -47,16 +50,17 @@ export class StorageRecorder {
   observe(sim: Simulation, happened: readonly TraceEvent[]): StorageStep | null {
     const member = sim.members.find(({ name }) => name === this.opened.member)
     if (member === undefined) return null
-    const fingerprint = [findServedRead(sim, member)?.request, ...fingerprintOf(sim, member)]
+    const fingerprint = [...requestsFingerprintOf(sim, member), ...fingerprintOf(sim, member)]
     if (fingerprint.every((part, i) => part === this.fingerprint[i])) return null
     this.fingerprint = fingerprint
     const before = this.view
-    const view = buildStorageView(sim, member, this.run.history, this.wal)
+    const view = buildStorageView(sim, member, this.run.history, this.opened.cursor, this.wal)
     this.view = reuseIfEqual(before, {
       ...view,
       memory: reuseIfEqual(before?.memory, view.memory),
       wal: reuseIfEqual(before?.wal, view.wal),
       db: reuseIfEqual(before?.db, view.db),
+      revisions: reuseIfEqual(before?.revisions, view.revisions),
       snapshot: reuseIfEqual(before?.snapshot, view.snapshot),
     })
     if (this.view === before) return null
@@ -70,18 +74,31 @@ export function buildStorageView(
   sim: Simulation,
   member: SimMember,
   history: RunHistory,
+  cursor: RevisionsCursor = {},
   wal = new WalViewBuilder(),
 ): StorageView {
   const served = findServedRead(sim, member)
-  const db = buildDbView(member, served, new RevisionToEntryLookup(history.revisions))
+  const origins = new RevisionToEntryLookup(history.revisions)
+  const db = buildDbView(member, served, origins)
   return {
     member: member.name,
     ignoresFsync: member.disk.ignoresFsync,
     memory: buildMemoryView(sim, member, served, db?.rows ?? []),
     wal: wal.build(sim, member),
     db,
+    revisions: buildRevisionsView(sim, member, origins, cursor),
     snapshot: findNewestSnapFile(member.disk),
   }
+}
+
+function requestsFingerprintOf(sim: Simulation, member: SimMember): readonly unknown[] {
+  return [
+    findServedRead(sim, member)?.request,
+    findRevisionRequest(sim, member)?.request,
+    listWatches(sim, member)
+      .map(({ events }) => events.map(({ main }) => main))
+      .join(' '),
+  ]
 }
 
 /** Returns values of which at least one changes whenever the view does. Events would not do: some timers emit none. */

@@ -1,6 +1,7 @@
 import type { EntrySummary, TraceEventKind } from '../../events/trace.ts'
 import type { Name } from '../../name.ts'
 import type { Pos, SimMicros } from '../../position.ts'
+import type { RevisionsCursor, RevisionsView } from './revisions.ts'
 
 /** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
@@ -13,6 +14,7 @@ export type CloseUp = (typeof CLOSE_UPS)[number]
 export interface OpenedMember {
   readonly member: Name
   readonly focus: CloseUp | null
+  readonly cursor?: RevisionsCursor
 }
 
 /** The most items of each kind that a `StorageView` lists. Each list holds the newest, and the rest are only counted. */
@@ -48,6 +50,8 @@ export interface StorageView {
   readonly wal: WalView
   /** Null if the member has no readable db file. */
   readonly db: DbView | null
+  /** The key history, for the revisions close-up. Null if the member is down and has no readable db file. */
+  readonly revisions: RevisionsView | null
   /** The newest `.snap` file, or null if there is none. */
   readonly snapshot: { readonly name: string; readonly index: number } | null
 }

@@ -1,7 +1,127 @@
-import { boxPath } from '../../geometry.ts'
-import { shapeMark, type Mark } from '../../mark.ts'
-import type { CloseUpScene } from '../scene.ts'
+import { easeCubicInOut } from 'd3'
 
-export function revisionsCloseUpMarks({ space }: CloseUpScene): readonly Mark[] {
-  return [shapeMark('revisions', boxPath(space.area), { stroke: 'l2' })]
+import { boxCenter, clamp } from '../../geometry.ts'
+import { findPhase } from '../../inside/choreography.ts'
+import { fittingLabel } from '../../inside/parts.ts'
+import { textMark, type Mark } from '../../mark.ts'
+import { estimateTextWidth } from '../../text-width.ts'
+import type { CloseUpScene } from '../scene.ts'
+import { measureGrid } from './grid.ts'
+import { noteMarks, resultsMarks } from './gutter.ts'
+import { barMarks, laneMarks, speckMarks } from './lanes.ts'
+import { compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
+import { buildPicture, presenceOf, type Picture } from './picture.ts'
+import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
+import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
+
+/** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
+export function revisionsCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
+  const picture = buildPicture(scene)
+  if (picture === null) return []
+  const { all } = picture
+  return [
+    ...headingMarks(picture),
+    ...counterMarks(picture),
+    ...resultsMarks(picture),
+    ...noteMarks(picture),
+    ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...emptyMarks(picture),
+    ...all('lane').flatMap((lane) => laneMarks(lane, picture)),
+    ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
+    ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
+    ...all('readLine').flatMap((line) => readLineMarks(line, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
+    ...all('row').flatMap((row) => rowMarks(row, picture)),
+    ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
+    ...all('fold').flatMap((fold) => foldMarks(fold, picture)),
+    ...all('request').flatMap((request) => [
+      ...lookupMarks(request, picture),
+      ...canceledWatchMarks(request, picture),
+    ]),
+    ...all('cursor').flatMap((cursor) => cursorMarks(cursor, picture)),
+    ...all('bar').flatMap((bar) => writeTokenMarks(bar, picture)),
+  ]
+}
+
+/** The width in pixels that the counter needs at the end of the heading's line. */
+const COUNTER_WIDTH = 120
+
+function headingMarks(picture: Picture): readonly Mark[] {
+  const { frame, regions, history } = picture
+  const { title, rows, font, isNarrow } = regions
+  const style = { x: title.x, anchor: 'start', size: font.title, weight: 680 } as const
+  const [name, y] = [frame.t('lanesTitle'), title.y + font.title]
+  const after = estimateTextWidth(name, font.title, 680) + 6
+  const subtitle = frame.t(isNarrow ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
+  const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
+  const newer = { x: rows.x + rows.width, y: regions.readY + 4, anchor: 'end', size: font.small } as const
+  return [
+    textMark('index:title', name, { ...style, y }),
+    ...fittingLabel('index:subtitle', [frame.t('lanesSubtitle')], title.width - after - COUNTER_WIDTH, {
+      x: title.x + after,
+      y,
+      size: font.title - 2,
+    }),
+    textMark('db:title', frame.t('rowsTitle'), { ...style, y: rows.y + font.title }),
+    ...subtitle.map((line, i) =>
+      textMark(`db:subtitle:${i}`, line, {
+        x: title.x,
+        y: rows.y + font.title + (i + 1) * (font.value + 3),
+        anchor: 'start',
+        size: font.value - 1,
+        fill: 'i3',
+      }),
+    ),
+    ...fittingLabel(
+      'db:newer',
+      newerRows > 0 ? [frame.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : [],
+      rows.width / 4,
+      newer,
+    ),
+  ]
+}
+
+/** Draws the store's revision as a counter that rolls on. */
+function counterMarks({ frame, regions: { title, font }, all }: Picture): readonly Mark[] {
+  const counters = all('counter')
+  const [x, y, size] = [title.x + title.width, title.y + font.title, font.title + 4]
+  const width = Math.max(
+    0,
+    ...counters.map(({ revision }) => estimateTextWidth(String(revision), size, 700, true)),
+  )
+  const opacity = clamp(counters.reduce((sum, counter) => sum + presenceOf(counter), 0))
+  return [
+    ...fittingLabel('counter:label', [frame.t('revisionCounter')], COUNTER_WIDTH, {
+      x: x - width - 6,
+      y,
+      anchor: 'end',
+      size: font.title - 2,
+      opacity,
+    }),
+    ...counters.flatMap((counter) => {
+      const { id, revision, enter, exit } = counter
+      const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
+      const style = { x, y: y - size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
+      return presenceOf(counter) > 0
+        ? textMark(id, String(revision), { ...style, opacity: presenceOf(counter) })
+        : []
+    }),
+  ]
+}
+
+/** Says why there are no lanes: memory is gone, or no key has been written. */
+function emptyMarks(picture: Picture): readonly Mark[] {
+  const { frame, view, regions, all } = picture
+  const isDown = view.memory === null
+  const gone = isDown
+    ? (findPhase(picture, 'crash')?.progress ?? 1)
+    : 1 - Math.max(0, ...all('lane').map(presenceOf))
+  if (!isDown && view.revisions?.keyCount !== 0) return []
+  return fittingLabel('index:empty', [frame.t(isDown ? 'memoryEmpty' : 'noKeys')], regions.lanes.width, {
+    ...boxCenter(regions.lanes),
+    anchor: 'middle',
+    size: regions.font.title,
+    opacity: clamp(3 * gone - 2),
+  })
 }

@@ -1,0 +1,81 @@
+import type { Name } from '../../name.ts'
+import type { SimMicros } from '../../position.ts'
+
+/** The most items of each kind that a `RevisionsView` lists. */
+export const REVISION_LIMITS = { columns: 16, rowsPerColumn: 3, lanes: 8, watches: 3, events: 4 } as const
+
+/** The part of the history that the user wants to see. Without one, a `RevisionsView` follows the newest writes. */
+export interface RevisionsCursor {
+  /** A key that must have a lane, as a binary string. */
+  readonly key?: string | undefined
+  /** A revision that must be among the columns. */
+  readonly revision?: number | undefined
+}
+
+/** A window on a member's key history, for the revisions close-up. Keys and values are formatted as in `StorageView`. */
+export interface RevisionsView {
+  /** The store's current revision, and the compaction revision or 0. */
+  readonly revision: number
+  readonly compacted: number
+  /** Consecutive revisions of those that still have rows, oldest first. */
+  readonly columns: readonly { readonly main: number; readonly rowCount: number }[]
+  /** The number of rows before and after the columns. */
+  readonly olderRows: number
+  readonly newerRows: number
+  /** In revision order: the first rows of each column, and every row that gives a lane a value within the columns. */
+  readonly rows: readonly RevisionRow[]
+  /** The keys that deserve a lane, the most important first. While the member is down, those that a restart will index. */
+  readonly lanes: readonly KeyLane[]
+  /** The number of keys, including deleted ones that are not compacted yet. */
+  readonly keyCount: number
+  readonly watches: readonly RevisionWatch[]
+  readonly request: RevisionRequest | null
+}
+
+export interface RevisionRow {
+  readonly main: number
+  readonly sub: number
+  readonly key: string
+  /** Null for a tombstone, whose version and create revision are 0. */
+  readonly value: string | null
+  readonly version: number
+  readonly createRevision: number
+  /** The log entry that made the revision. Both are 0 if it is unknown. */
+  readonly index: number
+  readonly term: number
+  /** Whether the row is in the file, and not only in the backend's open transaction. */
+  readonly isCommitted: boolean
+  /** False if a compaction has removed the revision from the key index, but has not reached its row yet. */
+  readonly isIndexed: boolean
+}
+
+export interface KeyLane {
+  readonly key: string
+  /** The create revision of the key's oldest generation. */
+  readonly since: number
+  /** The lease of its current value. `expiresAt` is null except on the leader, which alone tracks expiry. */
+  readonly lease: { readonly ttlMicros: SimMicros; readonly expiresAt: SimMicros | null } | null
+}
+
+/** The keys of a request: the first, as the client named it, and those of the lanes that are in its range. */
+interface RequestedKeys {
+  readonly request: number
+  readonly client: Name
+  readonly key: string
+  readonly lanes: readonly string[]
+}
+
+export interface RevisionWatch extends RequestedKeys {
+  /** The last revision that the watch has no more events for. */
+  readonly position: number
+  /** The last events that it was sent, oldest first. */
+  readonly events: readonly Pick<RevisionRow, 'main' | 'key' | 'value'>[]
+}
+
+/** The user's latest request, if it is a read that this member has just served, or was refused for its revision. */
+export interface RevisionRequest extends RequestedKeys {
+  readonly verb: 'get' | 'watch' | 'compaction'
+  readonly revision: number
+  /** etcd's error message, or null. */
+  readonly error: string | null
+}

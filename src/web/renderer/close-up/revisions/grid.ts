@@ -1,0 +1,135 @@
+import type { KeyLane, RevisionsView } from '../../../../model/protocol/view/revisions.ts'
+import { clamp } from '../../geometry.ts'
+import type { RevisionLine } from '../../input.ts'
+import { estimateTextWidth } from '../../text-width.ts'
+import type { Regions } from './regions.ts'
+
+/** Everything but the member's state that the layout depends on. */
+export interface Viewpoint {
+  readonly regions: Regions
+  /** The selected key, which keeps its lane. */
+  readonly key: string | null
+  readonly line: RevisionLine | null
+}
+
+/** The lanes and columns of one state. */
+export interface Grid {
+  /** The lanes in key order, each with its hue from 1 to 8, and the number of keys that share one more lane below them. */
+  readonly lanes: readonly (KeyLane & { readonly hue: number; readonly y: number })[]
+  readonly others: { readonly count: number; readonly y: number }
+  readonly lanePitch: number
+  readonly barHeight: number
+  /** The left edge of the first slot, the distance between slots, and their number. */
+  readonly left: number
+  readonly pitch: number
+  readonly slots: number
+  /** The revisions that have a slot. If there is older history, even compacted, it is folded into the first slot. */
+  readonly columns: readonly { readonly main: number; readonly rowCount: number; readonly x: number }[]
+  readonly olderRows: number
+  readonly newerRows: number
+  /** The right edge of the last column, where the current values end. */
+  readonly head: number
+}
+
+const HUES = 8
+const MAX_LANES = 7
+/** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
+const SIZES = {
+  wide: { column: 100, minLane: 36, maxLane: 84, maxBar: 46, label: 104, longLabelShare: 0.27 },
+  narrow: { column: 58, minLane: 26, maxLane: 58, maxBar: 32, label: 54, longLabelShare: 0.32 },
+} as const
+
+export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  const { lanes: box, isNarrow, font } = viewpoint.regions
+  const sizes = SIZES[isNarrow || box.width < 640 ? 'narrow' : 'wide']
+  const room = clamp(
+    Math.floor(box.height / SIZES[font.value < font.small + 2 ? 'narrow' : 'wide'].minLane),
+    2,
+    MAX_LANES,
+  )
+  const ranked = view.lanes.toSorted(
+    (a, b) => Number(b.key === viewpoint.key) - Number(a.key === viewpoint.key),
+  )
+  const shown = ranked.slice(0, view.keyCount > room ? room - 1 : room)
+  const otherCount = view.keyCount - shown.length
+  const count = Math.max(1, shown.length + Number(otherCount > 0))
+  const lanePitch = Math.min(sizes.maxLane, box.height / count)
+  const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
+  const hues = assignHues(shown)
+  const isLong = shown.some(({ key }) => estimateTextWidth(key, font.value, 680, true) > sizes.label - 4)
+  const labelWidth = isLong ? sizes.longLabelShare * box.width : isNarrow ? sizes.label : SIZES.wide.label
+  const slots = clamp(
+    Math.floor(
+      (box.width - labelWidth) /
+        (isNarrow ? sizes.column : 0.8 * SIZES.wide.column + (box.width < 640 ? 0 : 20)),
+    ),
+    3,
+    10,
+  )
+  const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
+  return {
+    lanes: shown
+      .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+      .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i) })),
+    others: { count: otherCount, y: laneY(count - 1) },
+    lanePitch,
+    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.45 * pitch)),
+    left,
+    pitch,
+    slots,
+    ...placeColumns(view, viewpoint.line, { left, pitch, slots }),
+  }
+}
+
+/** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
+function assignHues(lanes: readonly KeyLane[]): ReadonlyMap<string, number> {
+  const hues = new Map<string, number>()
+  for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
+    let hue = Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
+    while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
+    hues.set(key, hue + 1)
+  }
+  return hues
+}
+
+/** Shows the newest revisions, unless the one that is being read or compacted at is older. It then comes first. */
+function placeColumns(
+  { columns, olderRows, newerRows, compacted, request }: RevisionsView,
+  line: RevisionLine | null,
+  { left, pitch, slots }: Pick<Grid, 'left' | 'pitch' | 'slots'>,
+): Pick<Grid, 'columns' | 'olderRows' | 'newerRows' | 'head'> {
+  const wanted = Math.max(
+    compacted,
+    line?.revision ?? (request?.error === null ? request.revision : Infinity),
+  )
+  const hasFold = olderRows > 0 || compacted > 0 || columns.length > slots
+  const count = slots - Number(hasFold)
+  const anchor = columns.findLastIndex(({ main }) => main <= wanted)
+  const start = Math.max(0, Math.min(columns.length - count, anchor))
+  const shown = columns.slice(start, start + count)
+  const countRows = (some: typeof columns): number => some.reduce((sum, { rowCount }) => sum + rowCount, 0)
+  const first = left + Number(hasFold) * pitch
+  return {
+    columns: shown.map((column, i) => ({ ...column, x: first + i * pitch })),
+    olderRows: olderRows + countRows(columns.slice(0, start)),
+    newerRows: newerRows + countRows(columns.slice(start + count)),
+    head: first + shown.length * pitch,
+  }
+}
+
+/** Returns the right edge of the last column up to a revision, or of the fold. */
+export function columnEnd({ columns, pitch, head }: Grid, revision: number): number {
+  const column = columns.findLast(({ main }) => main <= revision)
+  return column === undefined ? (columns[0]?.x ?? head) : column.x + pitch
+}
+
+/** Returns where a read crosses the values of a revision: within its column, after the text. */
+export function readLineX(grid: Grid, revision: number): number {
+  return Math.max(grid.left, columnEnd(grid, revision) - 6 - grid.barHeight / 10)
+}
+
+/** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */
+export function compactionLineX(grid: Grid, revision: number): number {
+  const isFolded = revision <= 0 || (grid.olderRows > 0 && revision < (grid.columns[0]?.main ?? 0))
+  return (isFolded ? grid.left : columnEnd(grid, revision - 1)) - 2
+}

@@ -1,0 +1,248 @@
+import { easeCubicInOut } from 'd3'
+
+import { arcPath, boxAround, boxPath, circlePath, clamp, formatCoord, lerp, ORIGIN } from '../../geometry.ts'
+import { elide, fallMarks, fittingLabel } from '../../inside/parts.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../text-width.ts'
+import { measureGrid } from './grid.ts'
+import { describeItem, emphasisOf, findLane, presenceOf, type LivePiece, type Picture } from './picture.ts'
+
+/** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
+export const DIMMED_OPACITY = 0.35
+const LEASE_WIDTH = 20
+/** The least room in pixels between two bars for a label. */
+const MIN_LABEL_GAP = 16
+
+/** Draws a lane's line and its key. A long key gets two lines if there is room: its directory, and then its name. */
+export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
+  const { id, key, count, lease, pose, exit } = lane
+  const { regions, frame, view } = picture
+  const { font, lanes } = regions
+  const width = pose.x - lanes.x - 6
+  const line = shapeMark(`${id}:line`, `M${width + 6} 0H${lanes.width}`, { stroke: 'l1' })
+  const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
+  if (key === null) {
+    const texts = [frame.t('moreKeys', { n: count }), `+${count}`]
+    const label = fittingLabel(`${id}:label`, texts, width + 4, {
+      y: BASELINE_EMS * font.small,
+      size: font.small + 1,
+    })
+    return transformMarks([line, ...label], place)
+  }
+  const isSelected = key === picture.key
+  const room = width + (lease === null ? 2 : -LEASE_WIDTH)
+  const split = key.lastIndexOf('/', key.length - 2) + 1
+  const isSplit = split > 0 && pose.level >= 32 && estimateTextWidth(key, font.value, 680, true) > room
+  const name = elide(isSplit ? key.slice(split) : key, room, font.value)
+  const y = BASELINE_EMS * font.value + (isSplit ? font.small / 2 + 1 : 0)
+  const box = { x: -4, y: -pose.height / 2, width: width + 4, height: pose.height }
+  const style = { anchor: 'start', mono: true } as const
+  const underline = `M0 ${y + 4}h${estimateTextWidth(name, font.value, 680, true)}`
+  const marks = [
+    line,
+    shapeMark(id, isSelected ? underline : '', {
+      stroke: 'i1',
+      width: 2,
+      item: exit === undefined ? { kind: 'key', member: view.member, text: key, box } : undefined,
+    }),
+    textMark(`${id}:key`, name, { ...style, y, size: font.value, weight: 680 }),
+    ...(isSplit
+      ? [
+          textMark(`${id}:directory`, elide(key.slice(0, split), room, font.small), {
+            ...style,
+            y: y - font.value - 1,
+            size: font.small,
+            fill: 'i3',
+          }),
+        ]
+      : []),
+    ...transformMarks(leaseMarks(lane, picture), { x: width - LEASE_WIDTH / 2, y: 0 }),
+  ]
+  return transformMarks(marks, place)
+}
+
+/** Draws a lease as a ring that runs down. Only the leader counts it down. */
+function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): readonly Mark[] {
+  if (lease === null) return []
+  const left = lease.expiresAt === null ? 1 : (lease.expiresAt - frame.at) / lease.ttlMicros
+  const item = { kind: 'lease', text: key ?? '', box: boxAround(ORIGIN, 16, 16) } as const
+  return [
+    shapeMark(`${id}:lease`, circlePath(7), { stroke: 'l2', width: 3, item }),
+    shapeMark(`${id}:lease:left`, arcPath(7, 0, clamp(360 * left, 0.1, 359.9)), { stroke: 'i1', width: 3 }),
+  ]
+}
+
+/** Returns the width in pixels of a revision's dot. It is a circle unless its number needs more room. */
+export function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
+  return Math.max(dotHeight(barHeight), estimateTextWidth(String(main), regions.font.small, 680, true) + 6)
+}
+
+function dotHeight(barHeight: number): number {
+  return Math.max(18, 0.72 * barHeight)
+}
+
+/** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
+function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture): number {
+  const before = enter?.phase === 'tick' ? enter.transition.before.revisions : null
+  if (enter === undefined || before === null) return 0
+  const { head, pitch } = measureGrid(before, picture)
+  return clamp(head - pose.x, 0, pitch) * (1 - easeCubicInOut(enter.transition.phases.get('tick') ?? 1))
+}
+
+/** Draws a value as a bar with its revision's dot, or a delete as a tombstone. `layer` lets a line pass between the two. */
+export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture: Picture): readonly Mark[] {
+  const { pose, enter, exit } = bar
+  const lane = findLane(picture, bar.lane)
+  if (lane === undefined || pose.opacity <= 0) return []
+  const { y, height } = lane.pose
+  // A new bar grows out of its dot. One that is rebuilt does so once its dot has risen from its row.
+  const risen = enter?.phase === 'rebuild' ? easeCubicInOut(clamp(enter.progress / 0.6)) : 1
+  const grown =
+    enter?.phase === 'tick'
+      ? easeCubicInOut(enter.transition.phases.get('tick') ?? 1)
+      : enter?.phase === 'rebuild'
+        ? easeCubicInOut(clamp((enter.progress - 0.6) / 0.4))
+        : 1
+  const width = Math.max(height, pose.width * grown)
+  const marks = (layer === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
+  const entered =
+    enter?.phase === 'tick'
+      ? 4 * grown
+      : enter?.phase === 'rebuild'
+        ? 5 * enter.progress
+        : (enter?.progress ?? 1)
+  const opacity = clamp(pose.opacity) * clamp(entered) * (enter?.phase === 'rebuild' ? 1 : presenceOf(lane))
+  const at = { x: pose.x + scrollOf(bar, picture), y: lerp(picture.regions.rows.y + height / 2, y, risen) }
+  if (exit?.phase === 'fall') return fallMarks(marks, at, exit.progress, opacity, (12 * height) / width)
+  return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
+}
+
+/** Returns the outline of a bar: round where its dot is, and nearly square where it ends. */
+function barPath(width: number, height: number): string {
+  const [r, end] = [height / 2, height / 6]
+  const [length, rise] = [width - r - end, height - 2 * end].map(formatCoord)
+  return `M${r} ${-r}h${length}q${end} 0 ${end} ${end}v${rise}q0 ${end} ${-end} ${end}H${r}a${r} ${r} 0 0 1 0 ${-height}Z`
+}
+
+function bodyMarks(
+  bar: LivePiece<'bar'>,
+  width: number,
+  lane: LivePiece<'lane'>,
+  picture: Picture,
+): readonly Mark[] {
+  const { id, row, hue, label, exit } = bar
+  const { height } = lane.pose
+  const { dim, lit, isDoomed } = emphasisOf(bar, picture)
+  const box = { x: 0, y: -height / 2, width, height }
+  const item = { ...describeItem(row, picture), kind: 'revision', text: `${label} ${row.key}`, box } as const
+  const d = row.value === null ? '' : barPath(width, height)
+  return [
+    shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
+    isDoomed
+      ? shapeMark(`${id}:doomed`, d, { stroke: termLineColor(hue), width: 1.5, dash: [4, 4] })
+      : shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: lerp(1, DIMMED_OPACITY, dim) }),
+    ...(lit > 0 ? [shapeMark(`${id}:lit`, d, { stroke: 'i1', width: 2, opacity: lit })] : []),
+  ]
+}
+
+function textMarks(
+  bar: LivePiece<'bar'>,
+  width: number,
+  lane: LivePiece<'lane'>,
+  picture: Picture,
+): readonly Mark[] {
+  const { id, row, hue } = bar
+  const { height } = lane.pose
+  const { font } = picture.regions
+  const { dim, lit, isDoomed } = emphasisOf(bar, picture)
+  const inset = (height - dotHeight(height)) / 2
+  const dot = {
+    x: inset,
+    y: -dotHeight(height) / 2,
+    width: row.value === null ? dotHeight(height) : dotWidth(row.main, height, picture),
+    height: dotHeight(height),
+  }
+  const [center, x] = [dot.x + dot.width / 2, dot.x + dot.width + Math.max(2, inset)]
+  const room = width - x - inset
+  const size = estimateTextWidth(row.value ?? '', font.value, 640, true) > room ? font.small : font.value
+  const text = room < size ? '' : truncateText(row.value ?? String(row.main), room, size, true)
+  const isPale = dim > 0.5 || isDoomed || row.value === null
+  const end = x + estimateTextWidth(text, size, 640, true)
+  const arm = 0.2 * dot.height
+  return [
+    ...(row.value === null
+      ? [
+          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
+            fill: 'bg0',
+            stroke: lit > 0.5 ? 'i1' : termLineColor(hue),
+            width: 2,
+            dash: isDoomed ? [3, 3] : [],
+          }),
+          shapeMark(`${id}:cross`, `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`, {
+            x: center,
+            stroke: 'i1',
+            width: 2,
+            round: true,
+          }),
+        ]
+      : [
+          shapeMark(`${id}:dot`, boxPath(dot, dot.height), { fill: lit > 0.5 ? 'i1' : termLineColor(hue) }),
+          textMark(`${id}:revision`, String(row.main), {
+            x: center,
+            y: BASELINE_EMS * font.small,
+            size: font.small + Number(dot.height > 30 && row.main < 100) * 2,
+            mono: true,
+            weight: 680,
+            fill: lit > 0.5 ? 'bg0' : 'on-term',
+          }),
+        ]),
+    textMark(`${id}:value`, text, {
+      x,
+      y: BASELINE_EMS * size,
+      anchor: 'start',
+      size,
+      mono: true,
+      weight: isPale ? 440 : 640,
+      fill: isPale ? 'i3' : 'i1',
+    }),
+    ...(isDoomed ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: 1.5 })] : []),
+    ...versionMarks(bar, { end, width }, lane, picture),
+  ]
+}
+
+/** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */
+function versionMarks(
+  { id, row, isRecreated }: LivePiece<'bar'>,
+  { end, width }: { readonly end: number; readonly width: number },
+  { pose }: LivePiece<'lane'>,
+  { frame, key, regions: { font } }: Picture,
+): readonly Mark[] {
+  if (row.value !== null && row.key !== key && !isRecreated) return []
+  const versions = [
+    ...(isRecreated ? [frame.t('newGeneration')] : []),
+    frame.t('version', { n: row.version }),
+    `v${row.version}`,
+  ]
+  const texts = row.value === null ? [frame.t('tombstone')] : versions
+  const style = { size: font.small, fill: 'i2' } as const
+  return pose.level - pose.height >= MIN_LABEL_GAP
+    ? fittingLabel(`${id}:version`, texts, width - 2, { ...style, x: 4, y: pose.height / 2 + font.small + 1 })
+    : fittingLabel(`${id}:version`, texts, width - end - 12, {
+        ...style,
+        x: end + 6,
+        y: BASELINE_EMS * font.small,
+      })
+}
+
+/** Draws a write to a key without a lane as a small dot. Selecting it gives the key a lane. */
+export function speckMarks(speck: LivePiece<'speck'>, picture: Picture): readonly Mark[] {
+  const { id, row, pose, exit } = speck
+  const lane = findLane(picture, speck.lane)
+  if (lane === undefined) return []
+  const box = boxAround(ORIGIN, 24, 24)
+  const item = { kind: 'key', member: picture.view.member, text: row.key, box } as const
+  const marks = [shapeMark(id, circlePath(6), { fill: 'l3', item: exit === undefined ? item : undefined })]
+  const at = { x: pose.x + scrollOf(speck, picture) + lane.pose.height / 2, y: lane.pose.y }
+  if (exit?.phase === 'fall') return fallMarks(marks, at, exit.progress, pose.opacity)
+  return transformMarks(marks, { ...at, opacity: presenceOf(speck) * presenceOf(lane) })
+}

@@ -1,0 +1,111 @@
+/** The two lines that cross the history at a revision: the read line and the compaction line. */
+import { easeCubicInOut } from 'd3'
+
+import { boxAround, boxPath, clamp, lerp, ORIGIN } from '../../geometry.ts'
+import { findPhase } from '../../inside/choreography.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
+import { compactionLineX, measureGrid } from './grid.ts'
+import { presenceOf, type LivePiece, type Picture } from './picture.ts'
+import { HANDLE_HEIGHT } from './regions.ts'
+
+/** Draws a handle, which is solid while its line is in use. It stays within the lanes' width. */
+function handleMarks(
+  id: string,
+  text: string,
+  x: number,
+  y: number,
+  isActive: boolean,
+  { regions, view }: Picture,
+): readonly Mark[] {
+  const { lanes, font } = regions
+  const [label, size] = [`‹ ${text} ›`, font.small + 1]
+  const width = estimateTextWidth(label, size, 640) + 20
+  const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 6 - width / 2), y }
+  const box = boxAround(center, width, HANDLE_HEIGHT - 2)
+  return [
+    shapeMark(id, boxPath(box, HANDLE_HEIGHT), {
+      fill: isActive ? 'i1' : 'bg2',
+      stroke: isActive ? 'i1' : 'l3',
+      item: { kind: 'line', member: view.member, text, box },
+    }),
+    textMark(`${id}:text`, label, {
+      x: center.x,
+      y: y + BASELINE_EMS * size,
+      size,
+      weight: 640,
+      fill: isActive ? 'bg0' : 'i2',
+    }),
+  ]
+}
+
+/** Draws the read line. Without a read, it rests on the current revision. */
+export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
+  const { id, pose } = line
+  const { frame, regions, all } = picture
+  const read = all('request').findLast(({ verb }) => verb === 'get')
+  const isActive = read !== undefined && pose.level > 0.02
+  const marks = [
+    shapeMark(`${id}:line`, `M0 ${regions.readY}V${regions.lanes.y + regions.lanes.height}`, {
+      x: pose.x,
+      stroke: isActive ? 'i1' : 'l3',
+      width: lerp(1, 2.5, clamp(pose.level)),
+    }),
+    ...handleMarks(
+      id,
+      isActive ? frame.t('readAt', read) : frame.t('readHandle'),
+      pose.x,
+      regions.readY,
+      isActive,
+      picture,
+    ),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: presenceOf(line) })
+}
+
+/** Returns the compaction line's position. It sweeps over the old columns, and moves with them when they close up. */
+function sweptX({ pose }: LivePiece<'compactionLine'>, picture: Picture): number {
+  return picture.transitions.reduce((x, { phases, before: { revisions: before }, after }) => {
+    if (!phases.has('sweep') || before === null) return x
+    const grid = measureGrid(before, picture)
+    const distance =
+      compactionLineX(grid, after.revisions?.compacted ?? 0) - compactionLineX(grid, before.compacted)
+    return (
+      x + distance * easeCubicInOut(phases.get('sweep') ?? 1) * (1 - easeCubicInOut(phases.get('close') ?? 1))
+    )
+  }, pose.x)
+}
+
+/** Shades the revisions that cannot be read, because they are before the compaction line. */
+export function compactedShadeMarks(line: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
+  const { lanes, rows } = picture.regions
+  const x = (picture.all('fold')[0]?.pose.x ?? lanes.x) - 2
+  const box = { x, y: lanes.y, width: sweptX(line, picture) - x, height: rows.y + rows.height + 4 - lanes.y }
+  return box.width < 1
+    ? []
+    : [shapeMark(`${line.id}:shade`, boxPath(box), { fill: 'bg3', opacity: 0.7 * presenceOf(line) })]
+}
+
+export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
+  const { frame, regions, line, history } = picture
+  const revision = history?.compacted ?? 0
+  const isActive = line?.kind === 'compact' || (findPhase(picture, 'close')?.progress ?? 1) < 1
+  const idle = revision > 0 ? frame.t('compactedAt', { revision }) : frame.t('compactHandle')
+  const x = sweptX(piece, picture)
+  const marks = [
+    shapeMark(`${piece.id}:line`, `M0 ${regions.lanes.y}V${regions.compactionY}`, {
+      x,
+      stroke: isActive ? 'i1' : 'l3',
+      width: isActive ? 2.5 : 1,
+    }),
+    ...handleMarks(
+      piece.id,
+      line?.kind === 'compact' ? frame.t('compactAt', line) : idle,
+      x,
+      regions.compactionY,
+      isActive,
+      picture,
+    ),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: presenceOf(piece) })
+}

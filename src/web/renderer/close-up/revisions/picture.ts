@@ -1,0 +1,90 @@
+import type { RevisionRow, RevisionsView } from '../../../../model/protocol/view/revisions.ts'
+import type { Frame } from '../../frame.ts'
+import { clamp } from '../../geometry.ts'
+import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
+import type { MarkItem } from '../../mark.ts'
+import type { CloseUpScene } from '../scene.ts'
+import type { Viewpoint } from './grid.ts'
+import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
+import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
+import { measureRegions } from './regions.ts'
+
+export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
+
+/** The close-up at the playhead: everything that its parts are drawn from. */
+export interface Picture extends Viewpoint, Blend<Piece, Phase> {
+  readonly frame: Frame
+  /** The newest state's history, or null if the member has no readable db. */
+  readonly history: RevisionsView | null
+}
+
+export function buildPicture({ frame, space, steps }: CloseUpScene): Picture | null {
+  const viewpoint = {
+    regions: measureRegions(space),
+    key: frame.inside?.key ?? null,
+    line: frame.inside?.line ?? null,
+  }
+  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
+  if (blend === null) return null
+  const picture = { ...viewpoint, ...blend, frame, history: blend.view.revisions }
+  return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
+}
+
+/** A snapshot replaces the whole db, so even the pieces that both states have leave and then enter, from left to right. */
+function throughSnapshot<P extends LivePiece>(piece: P, picture: Picture): P {
+  const swap = findPhase(picture, 'swap')
+  if (swap === null) return piece
+  const { progress, transition } = swap
+  const isInDb = ['row', 'overflow', 'fold', 'compactionLine'].includes(piece.kind)
+  const phase = progress < 1 ? 'discard' : isInDb ? 'restore' : 'rebuild'
+  const { x, width } = picture.regions.lanes
+  const delay = clamp((piece.pose.x - x) / width)
+  const passage = { phase, transition, progress: clamp(2 * (transition.phases.get(phase) ?? 1) - delay) }
+  if (phase === 'discard') return { ...piece, exit: passage }
+  return piece.enter?.transition === transition || piece.enter === undefined
+    ? { ...piece, enter: passage }
+    : piece
+}
+
+/** Returns the opacity of a piece that fades in and out. */
+export function presenceOf({ pose, enter, exit }: LivePiece): number {
+  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+}
+
+export function findLane({ all }: Picture, id: string): LivePiece<'lane'> | undefined {
+  return all('lane').find((lane) => lane.id === id)
+}
+
+/** How a value stands out, each from 0 to 1. */
+export interface Emphasis {
+  /** How far it recedes, because a read passes it by. */
+  readonly dim: number
+  /** How far it is marked as the answer to a read, or as selected. */
+  readonly lit: number
+  /** Whether the compaction that the user is placing would delete it. */
+  readonly isDoomed: boolean
+}
+
+export function emphasisOf(value: Value, { all, line, frame }: Picture): Emphasis {
+  const { row, until } = value
+  let [dim, lit] = [0, Number(row.index > 0 && row.index === frame.inside?.entry)]
+  for (const request of all('request')) {
+    if (request.verb !== 'get') continue
+    if (request.error !== null || !isCurrentAt(value, request.revision) || value.hue === 0)
+      dim += presenceOf(request)
+    else if (request.lanes.includes(row.key) && row.value !== null) lit += presenceOf(request)
+  }
+  const isDoomed =
+    line?.kind === 'compact' && (until <= line.revision || (row.value === null && row.main < line.revision))
+  return { dim: clamp(dim), lit: clamp(lit), isDoomed }
+}
+
+/** Returns the text of a write, such as `city=oslo`. */
+export function formatWrite({ key, value }: Pick<RevisionRow, 'key' | 'value'>, { frame }: Picture): string {
+  return frame.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
+}
+
+/** Returns the fields that a revision's dot and its row have in common as drawn items. */
+export function describeItem({ main, index, term }: RevisionRow, { view }: Picture): Partial<MarkItem> {
+  return { revision: main, member: view.member, entry: index > 0 ? { index, term } : undefined }
+}

@@ -1,0 +1,52 @@
+import { clamp, type Box } from '../../geometry.ts'
+import type { CloseUpSpace } from '../layout.ts'
+
+/** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
+export interface Regions {
+  readonly isNarrow: boolean
+  /** The font sizes of details, of keys and values, and of headings. */
+  readonly font: { readonly small: number; readonly value: number; readonly title: number }
+  readonly title: Box
+  /** The lanes and the db's rows, each with their labels. */
+  readonly lanes: Box
+  readonly rows: Box
+  /** The centers of the read line's handle, above the lanes, and of the compaction line's, below the rows. */
+  readonly readY: number
+  readonly compactionY: number
+  /** The list of a read's results, beside the lanes. Null on a narrow stage, where the note has them. */
+  readonly results: Box | null
+  readonly note: Box
+}
+
+export const HANDLE_HEIGHT = 26
+/** A wide area that is lower or narrower than this gets smaller text and rows. */
+const MIN_ROOMY = { width: 860, height: 380 }
+
+export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
+  const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
+  const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 6 : 2) }
+  const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
+  const width = area.width - (isNarrow ? 6 : gutter + 20)
+  const title = { ...area, height: font.title + (isRoomy ? 12 : 6) }
+  const noteHeight = isNarrow ? 3 * (small + 3) + 8 : 0
+  const bottom = area.y + area.height - noteHeight
+  const rowsHeight = isRoomy ? clamp(0.19 * area.height, 72, 120) : 3 * (small + 3) + 6
+  const rows = { x: area.x, y: bottom - HANDLE_HEIGHT - gap / 2 - 4 - rowsHeight, width, height: rowsHeight }
+  const lanesY = title.y + title.height + HANDLE_HEIGHT + 2
+  const lanes = { x: area.x, y: lanesY, width, height: rows.y - gap - lanesY }
+  const side = { x: area.x + area.width - gutter, width: gutter }
+  const resultsY = lanesY - HANDLE_HEIGHT - 2
+  return {
+    isNarrow,
+    font,
+    title,
+    lanes,
+    rows,
+    readY: lanesY - HANDLE_HEIGHT / 2 - 2,
+    compactionY: rows.y + rows.height + gap / 2 + HANDLE_HEIGHT / 2,
+    results: isNarrow ? null : { ...side, y: resultsY, height: rows.y - gap / 2 - 4 - resultsY },
+    note: isNarrow
+      ? { ...area, y: bottom, height: noteHeight }
+      : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
+  }
+}

@@ -1,0 +1,173 @@
+import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
+import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
+import { compareRevisions, type Revision } from '../../etcd/mvcc/revision.ts'
+import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
+import type { KeyRange, MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
+import {
+  REVISION_LIMITS,
+  type KeyLane,
+  type RevisionRow,
+  type RevisionsCursor,
+  type RevisionsView,
+} from '../../model/protocol/view/revisions.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { isWorkloadKey } from '../../sim/cluster/workload.ts'
+import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
+import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
+import { readKeyHistory } from './storage-db.ts'
+import { listIndexedRevisions } from './storage-memory.ts'
+import { formatKey, formatValue } from './storage-text.ts'
+
+type Change = readonly [Revision, MvccRevisionRow]
+
+/** The number of columns that are listed after a revision that the user wants to see. */
+const COLUMNS_AFTER_CURSOR = 12
+/** The number of keys at the start of the key index that can get a lane without a recent write. */
+const SCANNED_KEYS = 32
+
+/** Builds the window on a member's key history. Returns null if it is down and has no readable db. */
+export function buildRevisionsView(
+  sim: Simulation,
+  member: SimMember,
+  origins: RevisionToEntryLookup,
+  cursor: RevisionsCursor,
+): RevisionsView | null {
+  const history = readKeyHistory(member)
+  if (history === null) return null
+  const { kv, committedRevision } = history
+  const [request, watches] = [findRevisionRequest(sim, member), listWatches(sim, member)]
+  const wanted = cursor.revision ?? (request?.error === null ? request.revision : kv.rev)
+  const end = Math.min(kv.rev, Math.max(wanted, kv.compactRev) + COLUMNS_AFTER_CURSOR)
+  const columns = listColumns(kv, end)
+  const changes = columns.flatMap(([, rows]) => rows)
+  const ranges = [request, ...watches.toReversed()].flatMap((one) => one?.range ?? [])
+  const keys = pickKeys(kv, changes, ranges, cursor.key)
+  const listed = [
+    ...listValuesAt(kv, keys, (columns[0]?.[0] ?? 0) - 1),
+    ...columns.flatMap(([, rows]) =>
+      rows.filter((change, i) => i < REVISION_LIMITS.rowsPerColumn || keys.includes(keyOf(change))),
+    ),
+  ]
+  const withLanes = <T>({ range, ...rest }: WithRange<T>) => ({
+    ...rest,
+    lanes: keys.filter((key) => range !== null && isInRange(key, range)).map(formatKeyText),
+  })
+  const newerRows = [...kv.changes(end + 1)].length
+  return {
+    revision: kv.rev,
+    compacted: Math.max(0, kv.compactRev),
+    columns: columns.map(([main, rows]) => ({ main, rowCount: rows.length })),
+    olderRows: kv.rowCount - changes.length - newerRows,
+    newerRows,
+    rows: listed.map((change) => describeRow(change, kv, committedRevision, origins)),
+    lanes: keys.map((key) => describeLane(key, kv, member)),
+    keyCount: kv.keys,
+    watches: watches.map(withLanes),
+    request: request && withLanes(request),
+  }
+}
+
+/** Returns the last revisions up to `end` that have rows, with their rows. Compaction leaves gaps between them. */
+function listColumns(kv: KvStore, end: number): readonly (readonly [number, readonly Change[]])[] {
+  for (let span: number = REVISION_LIMITS.columns; ; span *= 2) {
+    const columns = new Map<number, Change[]>()
+    for (const change of kv.changes(end - span + 1, end)) {
+      const { main } = change[0]
+      if (!columns.has(main)) columns.set(main, [])
+      columns.get(main)?.push(change)
+    }
+    if (columns.size >= REVISION_LIMITS.columns || span >= end)
+      return [...columns].slice(-REVISION_LIMITS.columns)
+  }
+}
+
+/**
+ * Ranks the keys for the lanes: the selected one, those being read or watched, the most recently written, and then the
+ * rest in key order. Background traffic does not count as writing, or else every write would replace a lane.
+ */
+function pickKeys(
+  kv: KvStore,
+  changes: readonly Change[],
+  ranges: readonly KeyRange[],
+  selected: MvccKeyString | undefined,
+): readonly MvccKeyString[] {
+  const listFrom = (start: MvccKeyString, count: number): readonly MvccKeyString[] => {
+    const keys: MvccKeyString[] = []
+    for (const [key] of kv.keyIndexes(start)) if (keys.push(key) >= count) break
+    return keys
+  }
+  const first = listFrom('', SCANNED_KEYS)
+  const ranked = new Set([
+    ...listFrom(selected ?? '', 1).filter((key) => key === selected),
+    ...ranges.flatMap((range) => listFrom(range.start, 1).filter((key) => isInRange(key, range))),
+    ...[...changes.map(keyOf).toReversed(), ...first].filter((key) => !isWorkloadKey(key)),
+    ...first,
+  ])
+  return [...ranked].filter((key) => listFrom(key, 1)[0] === key).slice(0, REVISION_LIMITS.lanes)
+}
+
+/** Returns the rows that hold the values of some keys at a revision, in revision order. */
+function listValuesAt(kv: KvStore, keys: readonly MvccKeyString[], main: number): readonly Change[] {
+  return keys
+    .flatMap((key): Change[] => {
+      const revision = kv.keyIndex(bytesOfKey(key)).get(main)?.modified
+      const row = revision && kv.rowAt(revision)
+      return revision === undefined || row === undefined ? [] : [[revision, row]]
+    })
+    .sort(([a], [b]) => compareRevisions(a, b))
+}
+
+function describeRow(
+  [revision, row]: Change,
+  kv: KvStore,
+  committedRevision: number,
+  origins: RevisionToEntryLookup,
+): RevisionRow {
+  const { main, sub } = revision
+  const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
+  const { index, term } = origins.entryFor(main)
+  return {
+    main,
+    sub,
+    key: formatKey(key),
+    value: put && formatValue(put.value),
+    version: put?.version ?? 0,
+    createRevision: put?.createRevision ?? 0,
+    index,
+    term,
+    isCommitted: main <= committedRevision,
+    isIndexed:
+      main > kv.compactRev ||
+      listIndexedRevisions(kv, key, main).some((one) => compareRevisions(one, revision) === 0),
+  }
+}
+
+function describeLane(key: MvccKeyString, kv: KvStore, { server, clock }: SimMember): KeyLane {
+  const { closed, open } = kv.keyIndex(bytesOfKey(key))
+  const row = listValuesAt(kv, [key], kv.rev)[0]?.[1]
+  const lease = row?.kind === 'put' ? server?.api.lessor.leases.get(row.kv.lease) : undefined
+  return {
+    key: formatKeyText(key),
+    since: (closed.length > 0 ? closed.at(0) : open)?.created.main ?? 0,
+    lease:
+      lease === undefined
+        ? null
+        : {
+            ttlMicros: lease.ttl * 1_000_000,
+            expiresAt: lease.expiry === null ? null : clock.toSimTime(lease.expiry),
+          },
+  }
+}
+
+function keyOf([, row]: Change): MvccKeyString {
+  return keyText(row.kind === 'put' ? row.kv.key : row.key)
+}
+
+function formatKeyText(key: MvccKeyString): string {
+  return formatKey(bytesOfKey(key))
+}
+
+function isInRange(key: MvccKeyString, { start, end }: KeyRange): boolean {
+  return key >= start && (end === null || key < end)
+}
