@@ -8,7 +8,7 @@ import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
-import { LinePrompt } from '../ui/stage/LinePrompt.tsx'
+import { LinePrompt } from '../ui/stage/close-up/LinePrompt.tsx'
 import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
 const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStrip.tsx')).StoryStrip)

@@ -272,7 +272,7 @@ export const pictureTexts = {
   valuesAt: (p: { revision: number }) => `At revision ${p.revision}`,
   notFound: 'not found',
   noKeys: 'No keys yet',
-  indexNote: 'The index holds only revisions. Each value comes from the db.',
+  indexNote: 'The index holds only revisions. Values come from the db.',
   downNote: 'The index was lost with the memory. A restart rebuilds it from the db’s rows.',
   rebuildNote: 'The index is rebuilt from the db’s rows.',
   readHandle: 'read',

@@ -5,16 +5,13 @@ import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import type { StorageView } from '../../../model/protocol/view/storage.ts'
 import { comparePos } from '../../../model/position.ts'
 import { distance, nearestPointInBox, type Point } from '../../renderer/geometry.ts'
-import type { InsideOptions, RevisionLine } from '../../renderer/input.ts'
+import type { InsideOptions } from '../../renderer/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../renderer/mark.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { Session } from '../../session/session.ts'
 import type { AppSelection, AppState } from '../../session/store/app-state.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { playAction } from './use-tool.ts'
 
 const WAL_DIR = 'member/wal/'
 
@@ -30,7 +27,7 @@ export function useInsideOptions(): InsideOptions | undefined {
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
-  const key = line?.kind === 'read' ? line.key : (selectedKeyText(selection) ?? storyKey)
+  const key = selectedKeyText(selection) ?? storyKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
   return useMemo(
     () => (member === null ? undefined : { member, half, focus, line, entry, key, record }),
@@ -77,41 +74,4 @@ export function selectionOf({
 export function hitTestInside(point: Point, items: readonly DrawnItem[]): AppSelection | null {
   const hits = items.filter(({ box }) => distance(point, nearestPointInBox(box, point)) < 3)
   return hits.map(selectionOf).findLast((selection) => selection !== null) ?? null
-}
-
-/**
- * Lets the user place the read line or the compaction line. A read is of the selected key, or else of the one with the most
- * recent history. The line starts where it shows something: before that key's last change. Does nothing without revisions.
- */
-export function startRevisionLine(session: Session, kind: RevisionLine['kind']): void {
-  const state = session.store.getState()
-  const { rows = [], compacted = 0 } = selectStorage(state)?.db ?? {}
-  const recent = rows.slice(-6)
-  const { selection } = state.view
-  const count = (key: string): number => recent.filter((row) => row.key === key).length
-  const key = selectedKeyText(selection) ?? recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
-  const last = recent.findLast((row) => row.key === key) ?? recent.at(-1)
-  if (key === undefined || last === undefined) return
-  const revision = Math.max(compacted + Number(kind === 'compact'), last.main - Number(kind === 'read'), 1)
-  session.lookInside(state.view.inside, 'revisions')
-  session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision } })
-}
-
-/** Sends the read or the compaction that a line stands for, and plays it. */
-export function sendRevisionLine(session: Session, line: RevisionLine): void {
-  const { view, moment } = session.store.getState()
-  const member = moment?.world.members.find(({ name }) => name === view.inside)
-  if (member === undefined) return
-  const request =
-    line.kind === 'read'
-      ? ({ verb: 'get', key: line.key, revision: line.revision, serializable: true } as const)
-      : ({ verb: 'compaction', revision: line.revision, physical: false } as const)
-  // A learner serves reads, but rejects a compaction.
-  const to =
-    (line.kind === 'compact' && member.isLearner ? moment?.world.cluster.leader : null) ?? member.name
-  const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
-  playAction(
-    session,
-    sending.then(() => session.setView({ line: null })),
-  )
 }

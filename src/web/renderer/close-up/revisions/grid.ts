@@ -35,21 +35,18 @@ const HUES = 8
 const MAX_LANES = 7
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
 const SIZES = {
-  wide: { column: 100, minLane: 36, maxLane: 84, maxBar: 46, label: 104, longLabelShare: 0.27 },
-  narrow: { column: 58, minLane: 26, maxLane: 58, maxBar: 32, label: 54, longLabelShare: 0.32 },
+  roomy: { column: 108, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
+  compact: { column: 76, minLane: 26, maxLane: 64, maxBar: 34, label: 84, longLabelShare: 0.3 },
+  narrow: { column: 60, minLane: 26, maxLane: 58, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const
+const SLOTS = { min: 3, max: 10 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
-  const { lanes: box, isNarrow, font } = viewpoint.regions
-  const sizes = SIZES[isNarrow || box.width < 640 ? 'narrow' : 'wide']
-  const room = clamp(
-    Math.floor(box.height / SIZES[font.value < font.small + 2 ? 'narrow' : 'wide'].minLane),
-    2,
-    MAX_LANES,
-  )
-  const ranked = view.lanes.toSorted(
-    (a, b) => Number(b.key === viewpoint.key) - Number(a.key === viewpoint.key),
-  )
+  const { lanes: box, density, font } = viewpoint.regions
+  const sizes = SIZES[density]
+  const room = clamp(Math.floor(box.height / sizes.minLane), 2, MAX_LANES)
+  const isSelected = ({ key }: KeyLane): number => Number(key === viewpoint.key)
+  const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
   const shown = ranked.slice(0, view.keyCount > room ? room - 1 : room)
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))
@@ -57,15 +54,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
   const hues = assignHues(shown)
   const isLong = shown.some(({ key }) => estimateTextWidth(key, font.value, 680, true) > sizes.label - 4)
-  const labelWidth = isLong ? sizes.longLabelShare * box.width : isNarrow ? sizes.label : SIZES.wide.label
-  const slots = clamp(
-    Math.floor(
-      (box.width - labelWidth) /
-        (isNarrow ? sizes.column : 0.8 * SIZES.wide.column + (box.width < 640 ? 0 : 20)),
-    ),
-    3,
-    10,
-  )
+  const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
+  const slots = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
   return {
     lanes: shown
@@ -73,7 +63,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
       .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i) })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
-    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.45 * pitch)),
+    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.4 * pitch)),
     left,
     pitch,
     slots,
@@ -92,19 +82,20 @@ function assignHues(lanes: readonly KeyLane[]): ReadonlyMap<string, number> {
   return hues
 }
 
-/** Shows the newest revisions, unless the one that is being read or compacted at is older. It then comes first. */
+/** Shows the newest revisions, unless the one that is being read or compacted at is older. */
 function placeColumns(
-  { columns, olderRows, newerRows, compacted, request }: RevisionsView,
+  { columns, rows, olderRows, newerRows, compacted, request }: RevisionsView,
   line: RevisionLine | null,
   { left, pitch, slots }: Pick<Grid, 'left' | 'pitch' | 'slots'>,
 ): Pick<Grid, 'columns' | 'olderRows' | 'newerRows' | 'head'> {
-  const wanted = Math.max(
-    compacted,
-    line?.revision ?? (request?.error === null ? request.revision : Infinity),
-  )
-  const hasFold = olderRows > 0 || compacted > 0 || columns.length > slots
+  const read = line === null && request?.error === null ? request : null
+  const indexOf = (revision = Infinity): number => columns.findLastIndex(({ main }) => main <= revision)
+  const wanted = indexOf(Math.max(compacted, (line ?? read)?.revision ?? Infinity))
+  // A read also shows the row that it finds, if both fit.
+  const found = indexOf(rows.findLast(({ key, main }) => key === read?.key && main <= read.revision)?.main)
+  const anchor = found >= 0 && wanted - found < slots - 1 ? Math.min(found, wanted) : wanted
+  const hasFold = olderRows > 0 || compacted > 0 || (columns.length > slots && anchor > 0)
   const count = slots - Number(hasFold)
-  const anchor = columns.findLastIndex(({ main }) => main <= wanted)
   const start = Math.max(0, Math.min(columns.length - count, anchor))
   const shown = columns.slice(start, start + count)
   const countRows = (some: typeof columns): number => some.reduce((sum, { rowCount }) => sum + rowCount, 0)
@@ -125,7 +116,7 @@ export function columnEnd({ columns, pitch, head }: Grid, revision: number): num
 
 /** Returns where a read crosses the values of a revision: within its column, after the text. */
 export function readLineX(grid: Grid, revision: number): number {
-  return Math.max(grid.left, columnEnd(grid, revision) - 6 - grid.barHeight / 10)
+  return Math.max(grid.left, columnEnd(grid, revision) - grid.barHeight / 4)
 }
 
 /** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */

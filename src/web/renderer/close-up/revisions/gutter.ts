@@ -69,7 +69,8 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
 }
 
 export function noteMarks(picture: Picture): readonly Mark[] {
-  const { note: box, font, isNarrow } = picture.regions
+  const { note: box, font, density } = picture.regions
+  const isNarrow = density === 'narrow'
   const { title, text, isError = false } = pickNote(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
   const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 3)]

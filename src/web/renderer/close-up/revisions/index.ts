@@ -49,11 +49,11 @@ const COUNTER_WIDTH = 120
 
 function headingMarks(picture: Picture): readonly Mark[] {
   const { frame, regions, history } = picture
-  const { title, rows, font, isNarrow } = regions
+  const { title, rows, font, density } = regions
   const style = { x: title.x, anchor: 'start', size: font.title, weight: 680 } as const
   const [name, y] = [frame.t('lanesTitle'), title.y + font.title]
   const after = estimateTextWidth(name, font.title, 680) + 6
-  const subtitle = frame.t(isNarrow ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
+  const subtitle = frame.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
   const newer = { x: rows.x + rows.width, y: regions.readY + 4, anchor: 'end', size: font.small } as const
   return [
@@ -102,7 +102,7 @@ function counterMarks({ frame, regions: { title, font }, all }: Picture): readon
     ...counters.flatMap((counter) => {
       const { id, revision, enter, exit } = counter
       const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
-      const style = { x, y: y - size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
+      const style = { x, y: y - 0.6 * size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
       return presenceOf(counter) > 0
         ? textMark(id, String(revision), { ...style, opacity: presenceOf(counter) })
         : []

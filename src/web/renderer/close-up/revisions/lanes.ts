@@ -163,11 +163,17 @@ function textMarks(
     height: dotHeight(height),
   }
   const [center, x] = [dot.x + dot.width / 2, dot.x + dot.width + Math.max(2, inset)]
-  const room = width - x - inset
-  const size = estimateTextWidth(row.value ?? '', font.value, 640, true) > room ? font.small : font.value
-  const text = room < size ? '' : truncateText(row.value ?? String(row.main), room, size, true)
+  const room = width - x - 1
+  const value = row.value ?? String(row.main)
+  const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
+  // Proportional letters are narrower.
+  const [size, mono] = [
+    [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small,
+    fits(font.small),
+  ]
+  const text = room < size ? '' : truncateText(value, room, size, mono)
   const isPale = dim > 0.5 || isDoomed || row.value === null
-  const end = x + estimateTextWidth(text, size, 640, true)
+  const end = x + estimateTextWidth(text, size, 640, mono)
   const arm = 0.2 * dot.height
   return [
     ...(row.value === null
@@ -201,8 +207,8 @@ function textMarks(
       y: BASELINE_EMS * size,
       anchor: 'start',
       size,
-      mono: true,
-      weight: isPale ? 440 : 640,
+      mono,
+      weight: isPale ? 440 : mono ? 640 : 540,
       fill: isPale ? 'i3' : 'i1',
     }),
     ...(isDoomed ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: 1.5 })] : []),

@@ -21,7 +21,7 @@ function handleMarks(
   const { lanes, font } = regions
   const [label, size] = [`‹ ${text} ›`, font.small + 1]
   const width = estimateTextWidth(label, size, 640) + 20
-  const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 6 - width / 2), y }
+  const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
   const box = boxAround(center, width, HANDLE_HEIGHT - 2)
   return [
     shapeMark(id, boxPath(box, HANDLE_HEIGHT), {

@@ -95,6 +95,12 @@ export function findShownRequest(view: RevisionsView, { line }: Viewpoint): Show
   return { verb: 'get', revision: line.revision, lanes: view.lanes.map(({ key }) => key), error }
 }
 
+/** Returns the left edge of a revision's column. One that is out of view lies in the fold, or just after the last column. */
+function slotX({ columns, left, head }: Grid, revision: number): number {
+  const isNewer = revision > (columns.at(-1)?.main ?? 0)
+  return columns.find(({ main }) => main === revision)?.x ?? (isNewer ? head : left)
+}
+
 function listValues({ rows, columns }: RevisionsView, { lanes }: Grid): readonly Value[] {
   return rows.map((row, i) => {
     const isShared = (columns.find(({ main }) => main === row.main)?.rowCount ?? 1) > 1
@@ -118,9 +124,9 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
     pose: pose({ ...box, level: Number(!value.row.isCommitted) }),
     ...value,
   })
-  const folded = values.filter(({ row }) => row.main < (columns[0]?.main ?? 0))
+  const folded = values.filter(({ row }) => !columns.some(({ main }) => main === row.main))
   return [
-    ...folded.map((value) => rowPiece(value, { ...cell, opacity: 0 })),
+    ...folded.map((value) => rowPiece(value, { ...cell, x: slotX(grid, value.row.main), opacity: 0 })),
     ...columns.flatMap(({ main, rowCount, x }): readonly Piece[] => {
       const share = (cell.height + COLUMN_GAP / 2) / Math.min(rowCount, most)
       const boxAt = (i: number): Box => ({
@@ -156,17 +162,17 @@ function lanePieces(values: readonly Value[], grid: Grid): readonly Piece[] {
     count: others.count,
     lease,
   })
-  const indexed = values.filter(({ row }) => row.isIndexed && row.main <= last)
+  const indexed = values.filter(({ row }) => row.isIndexed)
   const marks = indexed.flatMap((value, i): readonly Piece[] => {
     const { row, until, hue } = value
     const [id, isFolded] = [`${row.main}:${row.sub}`, row.main < first]
-    const x = columns.find(({ main }) => main === row.main)?.x ?? left
+    const x = slotX(grid, row.main)
     if (hue === 0) {
       const isFirst = !indexed.slice(0, i).some((one) => one.hue === 0 && one.row.main === row.main)
-      const box = pose({ x, width: pitch - COLUMN_GAP, opacity: Number(!isFolded) })
+      const box = pose({ x, width: pitch - COLUMN_GAP, opacity: Number(!isFolded && row.main <= last) })
       return isFirst ? [{ kind: 'speck', id: `speck:${id}`, pose: box, lane: laneId(null), ...value }] : []
     }
-    const isHidden = isFolded && (until < first || row.value === null)
+    const isHidden = row.main > last || (isFolded && (until < first || row.value === null))
     const end = row.value === null || isHidden ? x + pitch : columnEnd(grid, until - 1)
     const box = pose({ x, width: end - x - COLUMN_GAP, opacity: Number(!isHidden) })
     const isRecreated = indexed.slice(0, i).findLast((one) => one.row.key === row.key)?.row.value === null

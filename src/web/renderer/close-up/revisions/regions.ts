@@ -3,7 +3,7 @@ import type { CloseUpSpace } from '../layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
 export interface Regions {
-  readonly isNarrow: boolean
+  readonly density: 'roomy' | 'compact' | 'narrow'
   /** The font sizes of details, of keys and values, and of headings. */
   readonly font: { readonly small: number; readonly value: number; readonly title: number }
   readonly title: Box
@@ -26,7 +26,7 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
   const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 6 : 2) }
   const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
-  const width = area.width - (isNarrow ? 6 : gutter + 20)
+  const width = area.width - (isNarrow ? 0 : gutter + 20)
   const title = { ...area, height: font.title + (isRoomy ? 12 : 6) }
   const noteHeight = isNarrow ? 3 * (small + 3) + 8 : 0
   const bottom = area.y + area.height - noteHeight
@@ -37,7 +37,7 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
   const side = { x: area.x + area.width - gutter, width: gutter }
   const resultsY = lanesY - HANDLE_HEIGHT - 2
   return {
-    isNarrow,
+    density: isNarrow ? 'narrow' : isRoomy ? 'roomy' : 'compact',
     font,
     title,
     lanes,

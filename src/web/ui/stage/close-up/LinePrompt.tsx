@@ -1,7 +1,7 @@
-import { useT } from '../../i18n/use-t.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
-import { sendRevisionLine } from './inside-selection.ts'
-import styles from './Stage.module.css'
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import { sendRevisionLine } from './revision-line.ts'
+import styles from '../Stage.module.css'
 
 /** While the user places the read line or the compaction line, says how, in place of the caption. */
 export function LinePrompt() {
