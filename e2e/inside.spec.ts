@@ -243,24 +243,6 @@ test('on a narrow stage, the keyboard reaches every client that is drawn', async
   await expect(clients.last()).toHaveAttribute('aria-expanded', 'true')
 })
 
-test('a full page splits the leaf, and after a compaction, Defragment shrinks the file', async ({
-  page,
-  site,
-}) => {
-  const leaves = async () => (await drawn(page, 'db-page')).filter((text) => text.includes('leaf')).length
-  await open(page, site + INSIDE)
-  await choose(page, 'Fill a db page')
-  await expect.poll(leaves).toBeGreaterThan(1)
-  await button(page, 'Compact').click()
-  await perform(page, () => page.getByRole('slider', { name: 'Revision to compact at' }).press('Enter'), 0.4)
-  const size = async () =>
-    Number(/pages = (\d+) kB/.exec((await page.getByTestId('stage').textContent()) ?? '')?.[1])
-  await expect.poll(leaves).toBe(1)
-  const before = await size()
-  await perform(page, () => choose(page, 'Defragment'), 0.5)
-  await expect.poll(size).toBeLessThan(before)
-})
-
 test('a lease expires, a purge deletes the first segment, and a torn write crashes the member', async ({
   page,
   site,

@@ -4,6 +4,7 @@ import { Rng } from '../src/base/rng.ts'
 import type { ClientRequest } from '../src/model/input/client-request.ts'
 import type { Input } from '../src/model/input/input.ts'
 import { comparePos, posAtEndOfInstant } from '../src/model/position.ts'
+import { DB_PAGE_LIMITS } from '../src/model/protocol/view/db-pages.ts'
 import { STORAGE_LIMITS, type StorageStep } from '../src/model/protocol/view/storage.ts'
 import type { ClusterConfig } from '../src/model/recording/config.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../src/model/releases/releases.ts'
@@ -86,7 +87,8 @@ describe('the inside view of one member', () => {
     const { run, last, wal, db, memory } = play(puts, { walSegmentBytes: 14_000 }, 6000)
     expectPictureToMatchFiles(run, last)
     expect(wal.olderSegments + wal.segments.length).toBeGreaterThanOrEqual(50)
-    expect([memory?.keys, db?.depth, db?.pages.length]).toEqual([1000, 3, STORAGE_LIMITS.pages])
+    expect([memory?.keys, db?.depth]).toEqual([1000, 3])
+    expect(db?.pages.cells.length).toBeLessThanOrEqual(DB_PAGE_LIMITS.cells)
     expect(db?.rows.map(({ key }) => key)).toEqual(keys.slice(-STORAGE_LIMITS.rows))
     expect(JSON.stringify(last).length).toBeLessThan(30_000)
   })

@@ -112,19 +112,6 @@ const INSIDE_STRIPS = {
     2400,
   ],
   compaction: ['leader', ['etcdctl compaction 14 &'], 'compacts at', 4500],
-  split: ['leader', ['press More actions', 'choose page'], 'split', 2600],
-  defrag: [
-    'leader',
-    [
-      ...puts(12, '.'.repeat(900)),
-      'etcdctl compaction 25',
-      'wait 1s',
-      'press More actions',
-      'choose Defragment',
-    ],
-    'defragmented|shrinks|rewr',
-    2400,
-  ],
   overwrite: [
     'leader',
     ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
@@ -157,6 +144,34 @@ for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
     steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
     from,
     ms: Array(7).fill(ms / 7),
+  }
+
+const GROW = ['press Grow the tree', 'wait 400ms']
+const GROWN = [...GROW, ...GROW]
+
+/**
+ * The db close-up's strips: the steps, the caption to start at, and the intervals.
+ *
+ * @type {Record<string, [string[], string, number[]]>}
+ */
+const DB_STRIPS = {
+  commit: [[...GROWN, 'etcdctl put city oslo &'], 'applies', [500, 1100, 1900, 700, 900, 1100, 1300]],
+  split: [[...GROW, 'press Grow the tree'], 'splits', [1000, 900, 700, 900, 1000, 1000, 1500]],
+  lookup: [[...GROWN, 'press Look up'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
+  compaction: [[...GROWN, 'press Compact all'], 'compacts at', [1300, 1700, 2400, 1300, 1300, 900, 1500]],
+  defrag: [
+    [...GROWN, 'press Compact all', 'wait 400ms', 'press Defragment'],
+    'has defragmented',
+    [700, 900, 500, 800, 800, 700, 600],
+  ],
+}
+for (const [name, [steps, from, ms]] of Object.entries(DB_STRIPS))
+  STRIPS[`db-${name}`] = {
+    inside: 'leader',
+    focus: 'db',
+    steps: ['traffic off', 'wait 300ms', ...steps],
+    from,
+    ms,
   }
 
 /** Steps that give the Logs view some entries from two terms. Afterward, `<follower>` leads and `<leader>` follows. */

@@ -85,35 +85,58 @@ function hasValidChecksum(meta: Buffer): boolean {
 
 const [PAGE_BYTES, HEADER_BYTES, BRANCH_PAGE] = [4096, 16, 1]
 
-/** Returns the rows of a db file's `key` bucket, and the depth of its tree. Throws if the file is unreadable. */
+/** A page that a db file's current meta page reaches. */
+interface ReadPage {
+  readonly bucket: string
+  readonly isBranch: boolean
+  readonly span: number
+  /** The branch page that points to it, and its key there. Null for a bucket's root. */
+  readonly parent: { readonly id: number; readonly main: number } | null
+}
+
+/**
+ * Returns the rows of a db file's `key` bucket, the depth of its tree, the current meta page, and the pages in use by ID.
+ * The root bucket is named ''. Throws if the file is unreadable.
+ */
 export function readKeyBucket(file: Uint8Array): {
   readonly rows: readonly ReadRow[]
   readonly depth: number
+  readonly meta: { readonly page: number; readonly root: number; readonly highWater: number }
+  readonly pages: ReadonlyMap<number, ReadPage>
 } {
   const bytes = Buffer.from(file)
-  const [meta] = [0, PAGE_BYTES]
-    .map((start) => bytes.subarray(start + HEADER_BYTES))
-    .filter(hasValidChecksum)
-    .sort((a, b) => b.readUIntLE(48, 6) - a.readUIntLE(48, 6))
+  const metas = [0, PAGE_BYTES].map((start) => bytes.subarray(start + HEADER_BYTES))
+  const meta = metas.filter(hasValidChecksum).sort((a, b) => b.readUIntLE(48, 6) - a.readUIntLE(48, 6))[0]!
+  const pages = new Map<number, ReadPage>()
   /** Lists the leaf elements under a page. A bucket whose root is page 0 has its only page in `inline`. */
   const walk = (
     id: number,
     inline: Buffer,
     depth: number,
+    place: Pick<ReadPage, 'bucket' | 'parent'>,
   ): { key: Buffer; value: Buffer; page: number; depth: number }[] => {
     const page = id === 0 ? inline : bytes.subarray(id * PAGE_BYTES)
+    const isBranch = page.readUInt16LE(8) === BRANCH_PAGE
+    if (id > 0) pages.set(id, { ...place, isBranch, span: page.readUInt32LE(12) + 1 })
     return Array.from({ length: page.readUInt16LE(10) }, (_, i) =>
       page.subarray(HEADER_BYTES * (i + 1)),
     ).flatMap((element) => {
-      if (page.readUInt16LE(8) === BRANCH_PAGE) return walk(element.readUIntLE(8, 6), inline, depth + 1)
+      if (isBranch) {
+        const parent = { id, main: element.readUIntBE(element.readUInt32LE(0) + 2, 6) }
+        return walk(element.readUIntLE(8, 6), inline, depth + 1, { ...place, parent })
+      }
       const start = element.readUInt32LE(4)
       const middle = start + element.readUInt32LE(8)
       const value = element.subarray(middle, middle + element.readUInt32LE(12))
       return [{ key: element.subarray(start, middle), value, page: id, depth }]
     })
   }
-  const bucket = walk(meta!.readUIntLE(16, 6), bytes, 1).find(({ key }) => key.toString() === 'key')!.value
-  const elements = walk(bucket.readUIntLE(0, 6), bucket.subarray(HEADER_BYTES), 1)
+  const root = meta.readUIntLE(16, 6)
+  const elements = walk(root, bytes, 1, { bucket: '', parent: null }).flatMap(({ key, value }) => {
+    const bucket = key.toString()
+    const own = walk(value.readUIntLE(0, 6), value.subarray(HEADER_BYTES), 1, { bucket, parent: null })
+    return bucket === 'key' ? own : []
+  })
   const rows = elements.map(({ key, value, page }): ReadRow => {
     const { buffers } = readFields(value)
     const [main, sub] = [key.readUIntBE(2, 6), key.readUIntBE(11, 6)]
@@ -125,5 +148,6 @@ export function readKeyBucket(file: Uint8Array): {
       page,
     }
   })
-  return { rows, depth: elements[0]?.depth ?? 1 }
+  const current = { page: metas.indexOf(meta), root, highWater: meta.readUIntLE(40, 6) }
+  return { rows, depth: elements[0]?.depth ?? 1, meta: current, pages }
 }

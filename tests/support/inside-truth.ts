@@ -71,34 +71,37 @@ function expectWalToMatch({ items, count }: Picture, { view }: StorageStep, memb
   }
 }
 
-function expectDbToMatch(
-  { items, count }: Picture,
-  { view: { db, memory } }: StorageStep,
-  member: SimMember,
-): void {
-  const { disk } = member
-  if (!disk.has(DB_PATH)) return expect([db, items('db-row')]).toEqual([null, []])
+/** Reads a member's exported db. `rows` also has those of the open transaction. */
+export function readDb(member: SimMember) {
   // A commit is drawn once it is synced. Until then, its rows are hatched.
   const file = readKeyBucket(
-    exportFiles(member, (copy) => memory === null || disk.ignoresFsync || copy.disk.crash()).get('db')!,
+    exportFiles(member, ({ server, disk }) => server === null || disk.ignoresFsync || disk.crash()).get(
+      'db',
+    )!,
   )
   const committed = exportFiles(member, ({ server }) =>
     server?.backend.forceCommit(server.backendState, null),
   )
   const newest = file.rows.at(-1)?.main ?? 0
-  const rows = [...file.rows, ...readKeyBucket(committed.get('db')!).rows.filter(({ main }) => main > newest)]
+  const pending = readKeyBucket(committed.get('db')!).rows.filter(({ main }) => main > newest)
+  return { file, rows: [...file.rows, ...pending] }
+}
+
+function expectDbToMatch(
+  { items, count }: Picture,
+  { view: { db, memory } }: StorageStep,
+  member: SimMember,
+): void {
+  if (!member.disk.has(DB_PATH)) return expect([db, items('db-row')]).toEqual([null, []])
+  const { file, rows } = readDb(member)
   const revisionOf = ({ main, sub }: Pick<ReadRow, 'main' | 'sub'>): string => `${main}.${sub}`
   expect(db).toMatchObject({ depth: file.depth, rowCount: rows.length })
-  for (const { main, sub, key, value, page, position, isCommitted } of db!.rows) {
+  for (const { main, sub, key, value, position, isCommitted } of db!.rows) {
     const row = rows[position]!
     const { text } = STORAGE_LIMITS
     const shortened =
       row.value !== null && row.value.length > text ? `${row.value.slice(0, text - 1)}…` : row.value
-    expect({ main, sub, key, value, page }).toEqual({
-      ...row,
-      value: shortened,
-      page: isCommitted ? row.page : page,
-    })
+    expect({ ...row, value: shortened }).toMatchObject({ main, sub, key, value })
     expect(isCommitted).toBe(position < file.rows.length)
   }
   const drawn = items('db-row').map(({ text = '' }) => {

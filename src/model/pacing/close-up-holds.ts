@@ -31,11 +31,14 @@ export const CLOSE_UP_HOLDS: Readonly<Record<CloseUp, { readonly [K in TraceEven
   },
   // The db
   db: {
-    'db-committed': 4000,
-    'snapshot-restored': 4500,
-    'read-served': 4500,
-    'rows-compacted': 5000,
-    defragmented: 3000,
-    'leaf-split': 3000,
+    applied: 1800,
+    'db-committed': 5400,
+    'leaf-split': 7400,
+    'snapshot-restored': 3800,
+    'memory-lost': 2300,
+    stopped: 2300,
+    'read-served': 5400,
+    'rows-compacted': 3400,
+    defragmented: 5600,
   },
 }

@@ -22,7 +22,11 @@ export interface KeyEvent {
 
 /** Returns the key events for one view: the inside of a member, or with null the cluster. */
 export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember | null): readonly KeyEvent[] {
-  const own = all.filter(({ inside }) => inside === undefined || inside.member === opened?.member)
+  const own = all.filter(
+    ({ inside }) =>
+      inside === undefined ||
+      (inside.member === opened?.member && (inside.onlyIn ?? opened.focus) === opened.focus),
+  )
   if (opened === null) return own
   const { member, focus } = opened
   const shown = new Set(own.map(({ inside }) => inside?.request))

@@ -11,6 +11,8 @@ export interface StorageTiming {
   readonly parts: readonly StoragePart[]
   /** The user's request that the event serves, if any. */
   readonly request?: number
+  /** Set if only this close-up can show the event. */
+  readonly onlyIn?: CloseUp
 }
 
 /**
@@ -71,7 +73,12 @@ export class StorageKeyEventTracker {
       case 'synced':
         return this.endWaiting(event.kind, member, event.durable) && isStorageEvent(event) ? timing : null
       case 'db-committed':
-        return this.endWaiting(event.kind, member, event.index) ? timing : null
+        return this.timeCommit(timing, event.index)
+      case 'rows-compacted':
+        if (event.removed > 0) this.unsynced.set(`${member} pages-freed`, 0)
+        return this.repeat(kind, timing)
+      case 'leaf-split':
+        return this.repeat(kind, { ...timing, onlyIn: 'db' })
       case 'read-served':
         return userRequests.has(event.request) ? { ...timing, request: event.request } : null
       case 'watch-notified':
@@ -119,6 +126,13 @@ export class StorageKeyEventTracker {
     return { ...timing, request: write.request }
   }
 
+  /** A backend commit is a key event if it stores a user's write, or frees the pages of a compaction. */
+  private timeCommit(timing: StorageTiming, index: number): StorageTiming | null {
+    const freesPages = this.endWaiting('pages-freed', timing.member, index)
+    if (this.endWaiting('db-committed', timing.member, index)) return timing
+    return freesPages ? this.repeat('pages-freed', { ...timing, onlyIn: 'db' }) : null
+  }
+
   /** Returns whether a sync up to `index` is the one that a user's write was waiting for. */
   private endWaiting(sync: Sync, member: Name, index: number): boolean {
     if (this.unsynced.size === 0) return false
@@ -143,7 +157,7 @@ export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: Clo
   return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]
 }
 
-type Sync = 'synced' | 'db-committed'
+type Sync = 'synced' | 'db-committed' | 'pages-freed'
 
 function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof TIMINGS> {
   return event.kind in TIMINGS

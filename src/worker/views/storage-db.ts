@@ -22,11 +22,13 @@ import {
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
+import { buildPagesView, summarizePages, type PageSummary } from './storage-pages.ts'
 import { formatKey, formatValue } from './storage-text.ts'
 
 /** A db file as of one commit. */
 interface DbFile {
-  readonly view: Omit<DbView, 'rows'>
+  readonly view: Omit<DbView, 'rows' | 'pages'>
+  readonly pages: PageSummary
   /** The leaves of the `key` bucket, each with the number of rows before it. */
   readonly leaves: readonly { readonly page: BoltTreePage; readonly start: number }[]
 }
@@ -57,7 +59,6 @@ export function buildDbView(
       const { main, sub } = revision
       const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
       const { index, term } = origins.entryFor(main)
-      const leaf = leaves.findLastIndex(({ start }) => start <= position)
       const isIndexed =
         kv?.rowAt(revision) !== undefined &&
         (main > kv.compactRev ||
@@ -73,15 +74,15 @@ export function buildDbView(
           index,
           term,
           position,
-          leaf,
-          page: leaves[leaf]?.page.id ?? 0,
           isCommitted,
           isIndexed,
         },
       ]
     },
   )
-  return { ...view, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
+  const leaf = leaves.findLastIndex(({ start }) => start <= found)
+  const pages = buildPagesView(file.pages, kv, pending, read?.found ? { revision: read.found, leaf } : null)
+  return { ...view, pages, rows, rowCount, compacted: Math.max(0, kv?.compactRev ?? view.compacted) }
 }
 
 /** The key histories in the files of members that are down. */
@@ -163,46 +164,23 @@ function parseDb(bytes: Uint8Array): DbFile | null {
 }
 
 function summarizeDb(db: BoltDb): DbFile {
-  const kinds = Array.from({ length: db.meta.highWater }, (): DbView['pages'][number] => 'other')
-  for (const id of [...db.free, ...db.pending]) kinds[id] = 'free'
+  const pages = summarizePages(db)
   const leaves: DbFile['leaves'][number][] = []
-  let [rowCount, rowBytes, depth] = [0, 0, 1]
-  const visit = (page: BoltTreePage, level: number): void => {
-    kinds.fill('key', page.id, page.id + page.span)
-    depth = Math.max(depth, level)
-    if (!page.leaf) return page.items.forEach(({ value }) => visit(value as BoltTreePage, level + 1))
+  let rowCount = 0
+  for (const { page } of pages.tree) {
+    if (!page.leaf) continue
     leaves.push({ page, start: rowCount })
     rowCount += page.items.length
-    for (const { bytes } of page.items) rowBytes += bytes
   }
-  const bucket = db.bucket('key')
-  visit(bucket?.root ?? { id: 0, span: 0, leaf: true, items: bucket?.rows ?? [] }, 1)
   const meta = (key: string): Uint8Array => db.lookup('meta', key) ?? EMPTY_BYTES
   const index = meta('consistent_index')
   const view = {
     rowCount,
     compacted: decodeRevisionBytes(meta('scheduledCompactRev'))?.main ?? 0,
     consistentIndex: index.length === 8 ? decodeUint64BE(index) : 0,
-    depth,
+    depth: (pages.tree.at(-1)?.level ?? 0) + 1,
     leafCount: leaves.length,
-    pages: foldPages(kinds),
     bytes: db.size,
-    pageCount: kinds.length,
-    freePages: kinds.filter((kind) => kind === 'free').length,
-    rowBytes,
   }
-  return { view, leaves }
-}
-
-/** Divides the pages into at most `STORAGE_LIMITS.pages` equal shares, and returns the most common kind in each. */
-function foldPages(kinds: DbView['pages']): DbView['pages'] {
-  const count = Math.min(kinds.length, STORAGE_LIMITS.pages)
-  const startOf = (share: number): number => Math.floor((share * kinds.length) / count)
-  return Array.from({ length: count }, (_, share) => {
-    const tally = { key: 0, free: 0, other: 0 }
-    for (const kind of kinds.slice(startOf(share), startOf(share + 1))) tally[kind]++
-    return (['key', 'free', 'other'] as const).reduce((most, kind) =>
-      tally[kind] > tally[most] ? kind : most,
-    )
-  })
+  return { view, pages, leaves }
 }

@@ -2,6 +2,7 @@ import type { EntrySummary, TraceEventKind } from '../../events/trace.ts'
 import type { Name } from '../../name.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'
+import type { DbPagesView } from './db-pages.ts'
 
 /** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
@@ -23,7 +24,6 @@ export const STORAGE_LIMITS = {
   segments: 6,
   records: 56,
   rows: 16,
-  pages: 24,
   text: 24,
   key: 256,
 } as const
@@ -159,13 +159,9 @@ export interface DbView {
   /** The levels of the `key` bucket's B+tree in the file, 1 for a single leaf, and its number of leaves. */
   readonly depth: number
   readonly leafCount: number
-  /** The file's pages in order. Beyond `STORAGE_LIMITS.pages`, each item stands for an equal share of them. */
-  readonly pages: readonly ('key' | 'other' | 'free')[]
-  /** The size in bytes, as `etcdctl endpoint status` reports it, its number of pages and of free ones, and the bytes of its rows. */
+  /** The size in bytes, as `etcdctl endpoint status` reports it. */
   readonly bytes: number
-  readonly pageCount: number
-  readonly freePages: number
-  readonly rowBytes: number
+  readonly pages: DbPagesView
 }
 
 export interface DbRowView {
@@ -183,12 +179,6 @@ export interface DbRowView {
   readonly term: number
   /** The row's position in the bucket, from 0. */
   readonly position: number
-  /**
-   * The row's leaf: its position among the leaves from 0, and its page ID, which is 0 for an inline bucket. A row that is
-   * not committed has the last leaf.
-   */
-  readonly leaf: number
-  readonly page: number
   /** Whether the row is in the file and synced, and not only in the backend's open transaction. */
   readonly isCommitted: boolean
   /** Whether the key index has this revision. False while the member is down, and between the two stages of a compaction. */

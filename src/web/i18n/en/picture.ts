@@ -8,6 +8,8 @@ const CHANGES: Readonly<Record<string, string>> = {
   'member-promote': 'promoted',
 }
 
+type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
+
 /** The texts that are drawn on the stage. The paint worker bundles this catalog alone. */
 export const pictureTexts = {
   // Members
@@ -211,7 +213,7 @@ export const pictureTexts = {
   walSubtitle: 'the same entries, as files',
   indexTitle: 'Key index',
   indexSubtitle: 'the revisions at which each key changed',
-  dbTitle: 'B+tree',
+  dbTitle: 'db',
   dbSubtitle: 'values, sorted by revision',
   apply: 'apply',
   commitMarker: 'committed',
@@ -227,40 +229,24 @@ export const pictureTexts = {
   readAt: (p: { revision: number }) => `read at ${p.revision}`,
   compactAt: (p: { revision: number }) => `compact at ${p.revision}`,
   compactedAt: (p: { revision: number }) => `compacted at ${p.revision}`,
-  root: (p: { depth: number; leaves: number }) => `root of ${p.leaves} leaves`,
-  deepRoot: (p: { depth: number; leaves: number }) => `root · ${p.depth} levels, ${p.leaves} leaves`,
-  inlineLeaf: 'leaf',
-  leafPage: (p: { page: number }) => `leaf page ${p.page}`,
-  pageNumber: (p: { page: number }) => `page ${p.page}`,
   olderRows: (p: { n: number }) => `${p.n} older`,
   atRevision: (p: { revision: number }) => `at revision ${p.revision}`,
   generation: (p: { n: number }) => `generation ${p.n}`,
   generationBrief: (p: { n: number }) => `gen ${p.n}`,
   rowKey: (p: { main: number; sub: number; isTombstone: boolean }) =>
     `row key: main ${p.main}, sub ${p.sub}${p.isTombstone ? ', t (tombstone)' : ''}`,
-  freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
-  quota: (p: { size: string }) => `quota ${p.size}`,
   noSpaceAlarm: 'alarm: NOSPACE',
   noDb: 'no readable db file',
-  dbSize: (p: { size: string; pages: number; rows: string }) =>
-    `${p.pages} pages = ${p.size}, rows use ${p.rows}`,
-  dbSizeBrief: (p: { size: string; rows: string }) => `${p.size}, rows ${p.rows}`,
   revisionLabel: (p: { label: string }) => `rev${p.label}`,
-  keyPage: 'rows',
-  freePage: 'free',
-  otherPage: 'other',
   dbHasAll: (p: { index: number }) => `the db includes entries 1–${p.index}`,
   snapshotOfDb: 'snapshot: the whole db',
   dbCopy: (p: { index: number }) => `the leader’s db, up to entry ${p.index}`,
   hadValue: (p: { key: string; value: string }) => `${p.key} was “${p.value}”`,
   wasDeleted: (p: { key: string; value: string }) => `${p.key} was deleted`,
   watchCanceled: 'watch canceled: history compacted',
-  freeNote: (p: { size: string; before: string }) => `the file does not shrink: still ${p.size}`,
-  defragNote: (p: { size: string; before: string }) => `a new file: ${p.before} → ${p.size}`,
   snapshotIn: (p: { n: number }) => `snapshot in ${formatInteger(p.n)} ${pluralize(p.n, 'entry', 'entries')}`,
   snapshotInBrief: (p: { n: number }) => `snapshot in ${p.n}`,
   snapshotNow: 'snapshot now',
-  snapshotAt: (p: { index: number }) => `snapshot at entry ${p.index}`,
   // The revisions close-up
   lanesTitle: 'Key index',
   lanesSubtitle: 'in memory, by key',
@@ -296,6 +282,71 @@ export const pictureTexts = {
   compactionFails: (p: { revision: number }) => `Compact at ${p.revision} fails`,
   compactionTitle: (p: { revision: number }) => `Compaction at ${p.revision}`,
   compactionRule: 'A value that ended at or before the line is deleted, with its row.',
+  // The db close-up. A note is a headline, and a line that explains it.
+  treeTitle: 'B+tree',
+  treeSubtitle: 'of the key bucket, by revision',
+  metaPage: 'meta',
+  rootPage: 'root',
+  branchPage: 'branch',
+  leafPage: 'leaf',
+  otherPage: 'other',
+  freePage: 'free',
+  rootBucket: 'root bucket',
+  inlineBucket: 'key bucket, inline in the root bucket’s page',
+  inlineBrief: 'inline',
+  leaves: (p: { n: number }) => pluralize(p.n, 'leaf', 'leaves'),
+  rowCount: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'row', 'rows')}`,
+  revisionRange: (p: { range: string }) => `rev ${p.range}`,
+  pageFill: (p: { used: string; of: string }) => `${p.used} of ${p.of} KiB`,
+  openTransaction: (p: { n: number }) =>
+    `open transaction: ${p.n} ${pluralize(p.n, 'row', 'rows')} in memory`,
+  indexAnswer: (p: { key: string; revision: string }) => `key index: ${p.key} → revision ${p.revision}`,
+  dbFile: (p: { size: string }) => `db file: ${p.size}`,
+  newFile: (p: { size: string }) => `new file: ${p.size}`,
+  freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
+  pagesPerCell: (p: { n: number }) => `${p.n} pages per cell`,
+  sizeInUse: (p: { size: string }) =>
+    `etcd reports ${p.size} in use, counting the pages that the last commit freed`,
+  sizeInUseBrief: (p: { size: string }) => `${p.size} in use`,
+  quota: (p: { size: string }) => `quota ${p.size}`,
+  inlineNote: 'A small bucket has no page of its own.\nIt gets one when its rows take more than 1 KiB.',
+  leafNote: 'All rows fit in one leaf page.\nNew revisions go at the end, until the page is full.',
+  treeNote:
+    'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
+  rowKeyNote: 'The tree is sorted by this key.',
+  downNote: 'The open transaction was in memory, and is gone.\nThe file keeps the tree of the last commit.',
+  restoreNote:
+    'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',
+  writeNote: 'A write adds a row to the open transaction.\nThe file does not change until the next commit.',
+  fullNote: 'The last leaf is full.\nIts rows no longer fit in its page.',
+  outgrowNote: 'The bucket is too large to stay inline.\nIt gets a leaf page of its own.',
+  splitNote: 'The leaf splits.\nThe branch above lists where each new leaf starts.',
+  mergeNote: 'The next commit removes the deleted rows.\nEmpty leaves are dropped, and sparse ones merge.',
+  copyNote:
+    'Commit, 1 of 3: write copies of the changed pages.\nThey go to free pages, or else the file grows.',
+  switchNote: (p: { page: number }) =>
+    `Commit, 2 of 3: switch to meta page ${p.page}.\nIt points to the copies, so the change is durable.`,
+  freeNote: 'Commit, 3 of 3: free the old pages.\nThe next commit can reuse them.',
+  sweepNote: (p: { revision: number }) =>
+    `Compaction at revision ${p.revision} deletes old rows.\nEach key keeps the value that it had then.`,
+  freePagesNote: (p: { n: number; size: string }) =>
+    `${p.n} pages are free, but the file is still ${p.size}.\nFree pages stay in the file for later writes. Only defragmentation removes them.`,
+  rebuildNote: 'Defragmentation copies the rows into a new file.\nThe free pages are left behind.',
+  replaceNote: (p: { before: string; size: string }) =>
+    `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}.`,
+  overQuotaNote: 'The file has outgrown its quota.\nThe NOSPACE alarm rejects every put.',
+  alarmNote: 'The file is within its quota, but the alarm is raised.\nPuts fail until you disarm it.',
+  indexNote: (p: LookupFacts) =>
+    `The key index says: ${p.key} is at revision ${p.revision}.\nThe tree is sorted by revision, so it cannot find a key.`,
+  descendNote: (p: LookupFacts) =>
+    `Revision ${p.revision} descends the tree.\nA branch leads to the last page that starts at or before ${p.revision}.`,
+  searchLeafNote: (p: LookupFacts) =>
+    `There is only one leaf to search.\nIts rows are sorted, so revision ${p.revision} is quick to find.`,
+  foundNote: (p: LookupFacts) =>
+    `Row ${p.revision} has the value of ${p.key}: “${p.value}”.\nThe index gave the revision, and the tree led to its row.`,
+  bufferedNote: (p: LookupFacts) =>
+    `Row ${p.revision} has the value of ${p.key}: “${p.value}”.\nIt is still in the open transaction, so no page is read.`,
+  notFoundNote: (p: { key: string }) => `The key index has no value for ${p.key}.\nNo page is read.`,
   // Annotations: a term, and a line that explains it
   explainList: 'its keys\nwhat it has stored',
   explainCrown: 'leader\nthe others follow it',

@@ -6,7 +6,6 @@ import type {
   DbView,
   MemoryView,
   StorageRead,
-  StorageView,
   WalRecordView,
   WalSegmentView,
   WalView,
@@ -21,7 +20,7 @@ export interface Pose extends Box {
   readonly opacity: number
   /** How far the piece is hatched, because it would not survive a crash. For a tray, how far it is open. */
   readonly hatch: number
-  /** How far it has its full color: an entry is committed, a segment still needed, a page in use. */
+  /** How far it has its full color: an entry is committed, a segment still needed. */
   readonly fill: number
 }
 
@@ -42,10 +41,7 @@ interface PieceData {
     readonly followsGap: boolean
     readonly isDeleted: boolean
   }
-  readonly leaf: { readonly page: number }
-  readonly older: { readonly rows: number; readonly leaves: number }
-  readonly page: { readonly use: DbView['pages'][number] }
-  readonly snapshot: NonNullable<StorageView['snapshot']>
+  readonly older: { readonly rows: number }
   readonly watch: MemoryView['watches'][number]
   readonly read: { readonly read: StorageRead }
 }
@@ -59,22 +55,11 @@ export type Piece<K extends PieceKind = PieceKind> = {
 
 /** Places the pieces of one state. Those that do not fit are folded away at the edge through which they left. */
 export const layoutPieces = memoizeLayout((view, quadrants: Quadrants): readonly Piece[] => {
-  const { memory, wal, db, snapshot } = view
-  const { storeX, footerY, width } = quadrants
+  const { memory, wal, db } = view
   return [
     ...(memory === null ? [] : logPieces(memory, quadrants)),
     ...walPieces(wal, quadrants),
-    ...(db === null ? [] : [...storePieces(db, memory, quadrants), ...pagePieces(db, quadrants)]),
-    ...(snapshot === null
-      ? []
-      : [
-          {
-            kind: 'snapshot' as const,
-            id: `snapshot:${snapshot.name}`,
-            pose: pose({ x: storeX, y: footerY - 14, width, height: 18 }),
-            ...snapshot,
-          },
-        ]),
+    ...(db === null ? [] : storePieces(db, memory, quadrants)),
   ]
 })
 
@@ -186,8 +171,8 @@ function recordPieces(
   })
 }
 
-/** The least distance in pixels between two lanes, and the gap between the rows of two leaves. */
-const [MIN_LANE_PITCH, LEAF_GAP] = [20, 16]
+/** The least distance in pixels between two lanes. */
+const MIN_LANE_PITCH = 20
 
 /** Returns the newest rows that fit the columns, with the row that a read has found, and the newest keys that fit the lanes. */
 function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes, leaves }: Quadrants) {
@@ -202,21 +187,17 @@ function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes,
   return { shown: rows.filter((row) => shown.has(row)), keys: [...keys].sort() }
 }
 
-/** Gives each revision a column, with its dot in its key's lane and its row in a leaf. */
+/** Gives each revision a column, with its dot in its key's lane and its row in the db. */
 function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants): readonly Piece[] {
   const { lanes, leaves, storeX } = quadrants
   const { rows } = db
   const { shown, keys } = pickRows(rows, memory?.read ?? null, quadrants)
-  const groups = [...new Set(shown.map(({ leaf }) => leaf))]
-  const pitch = (leaves.width - 8 - LEAF_GAP * Math.max(0, groups.length - 1)) / leaves.columns
+  const pitch = (leaves.width - 8) / leaves.columns
   const lanePitch = Math.min(44, lanes.height / Math.max(1, keys.length))
   const laneY = (key: string): number => lanes.y + (Math.max(0, keys.indexOf(key)) + 0.5) * lanePitch
   const cellOf = (row: DbRowView): Box => {
     const column = shown.indexOf(row)
-    const x =
-      column < 0
-        ? leaves.x - 0.6 * pitch
-        : leaves.x + 6 + column * pitch + LEAF_GAP * groups.indexOf(row.leaf)
+    const x = column < 0 ? leaves.x - 0.6 * pitch : leaves.x + 6 + column * pitch
     return { x, y: leaves.y + 6, width: pitch - 4, height: leaves.height - 12 }
   }
   const axisX = (row: DbRowView | undefined): number =>
@@ -269,30 +250,12 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
   }
   const [first] = shown
   const older = { x: storeX, y: leaves.y, width: KEY_LABEL_WIDTH - 10, height: leaves.height }
-  for (const [i, leaf] of (groups.length === 0 ? [0] : groups).entries()) {
-    const own = shown.filter((row) => row.leaf === leaf)
-    const [left, right] = [own[0], own.at(-1)].map((row) => (row === undefined ? leaves : cellOf(row))) as [
-      Box,
-      Box,
-    ]
-    // The older rows are in the same leaf if there is no other.
-    const x = leaf === 0 ? storeX : left.x - 6
-    const end = i + 1 >= groups.length ? leaves.x + leaves.width : right.x + right.width + 6
-    pieces.push({
-      kind: 'leaf',
-      id: `leaf:${leaf}`,
-      pose: pose({ ...leaves, x, width: end - x }),
-      page: own[0]?.page ?? 0,
-    })
-  }
   const olderRows = first?.position ?? 0
-  const olderLevels = { opacity: Number(olderRows > 0), fill: Number((first?.leaf ?? 0) > 0) }
   pieces.push({
     kind: 'older',
     id: 'db:older',
-    pose: pose(older, olderLevels),
+    pose: pose(older, { opacity: Number(olderRows > 0) }),
     rows: olderRows,
-    leaves: first?.leaf ?? 0,
   })
   if (memory === null) return pieces
   const laneBox = (key: string): Box => ({ ...lanes, y: laneY(key), height: 0 })
@@ -318,17 +281,4 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
       ? []
       : [{ kind: 'read' as const, id: `read:${read.request}`, pose: pose(laneBox(read.key)), read }]),
   ]
-}
-
-function pagePieces({ pages }: DbView, { pages: strip, width }: Quadrants): readonly Piece[] {
-  const pitch = Math.min(strip.width < width ? strip.height + 3 : 44, strip.width / pages.length)
-  return pages.map((use, i) => ({
-    kind: 'page',
-    id: `page:${i}`,
-    pose: pose(
-      { ...strip, x: strip.x + i * pitch, width: Math.max(3, pitch - 3) },
-      { fill: Number(use !== 'free') },
-    ),
-    use,
-  }))
 }

@@ -27,10 +27,7 @@ export interface Quadrants {
   /** The area of the key lanes, without their labels. It has the same columns as `leaves`. */
   readonly lanes: Box
   readonly leaves: Box & { readonly columns: number }
-  /** The strip of pages. It has a row of its own if there is room, and otherwise shares the line at `pagesY`. */
-  readonly pages: Box
-  /** The baselines of the last two lines on disk. */
-  readonly pagesY: number
+  /** The baseline of the last line on disk. */
   readonly footerY: number
 }
 
@@ -54,10 +51,7 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
     const memoryTitleY = top + (isCompact ? 21 : 36)
     const diskTitleY = dividerY + (isCompact ? 21 : 46)
     const footerY = bottom - (isCompact ? 10 : 20)
-    const pagesY = footerY - (isCompact ? 21 : 34)
-    const leafHeight = clamp(pagesY - diskTitleY - (isCompact ? 70 : 100), 50, isCompact ? 68 : 92)
-    const pageRow = pagesY - diskTitleY >= 220 ? 30 : 0
-    const pageHeight = pageRow > 0 ? 24 : isCompact ? 14 : 18
+    const rowsHeight = clamp(footerY - diskTitleY - 72, 50, 124)
     const columns = { x: storeX + KEY_LABEL_WIDTH, width: width - KEY_LABEL_WIDTH }
     const lanesY = memoryTitleY + (isCompact ? 8 : 18)
     const walY = diskTitleY + (isCompact ? 4 : 12)
@@ -88,17 +82,10 @@ export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNar
       lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
       leaves: {
         ...columns,
-        y: pagesY - pageRow - (isCompact ? 34 : 44) - leafHeight,
-        height: leafHeight,
+        y: diskTitleY + 0.55 * (footerY - diskTitleY - rowsHeight),
+        height: rowsHeight,
         columns: clamp(Math.floor(columns.width / 47), 3, 12),
       },
-      pages: {
-        x: storeX,
-        y: pagesY - 4 - pageHeight / 2 - 0.85 * pageRow,
-        width: pageRow > 0 ? width : 0.4 * width,
-        height: pageHeight,
-      },
-      pagesY,
       footerY,
     }
   })

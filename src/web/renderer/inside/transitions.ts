@@ -16,7 +16,7 @@ export type Machine = Blend<Piece, Phase>
 
 /** Returns the overview's phases in their order, with their playback milliseconds. */
 function listPhases(change: StorageChange) {
-  const { before, after, causes, runs, starts, restores, rotates, applies, compacts, splits, reads } = change
+  const { before, after, causes, runs, starts, restores, rotates, applies, compacts, reads } = change
   const saves = causes.includes('snapshot-saved')
   const notifies = causes.includes('watch-notified')
   return {
@@ -29,21 +29,17 @@ function listPhases(change: StorageChange) {
     truncate: causes.includes('truncated') && 1300,
     append: runs && causes.includes('appended') && 450,
     write: change.writes && 900,
-    full: splits && 1300,
     rotate: rotates && 1300,
     commit: (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity) && 350,
     apply: applies && 850,
     store: applies && 650,
     notify: notifies && applies && 1500,
     sweep: compacts && 1700,
-    free: compacts && causes.includes('rows-compacted') && 1500,
     cancel:
       runs && notifies && (after.memory?.watches.length ?? 0) < (before.memory?.watches.length ?? 0) && 2200,
     save: saves && 1900,
     snapshot: (saves || after.snapshot?.name !== before.snapshot?.name) && 1200,
     release: saves && 2400,
-    split: splits && 1300,
-    defrag: change.shrinks && 1800,
     purge: causes.includes('purged') && 2800,
     read: reads && 1500,
     answer: reads && 1800,
@@ -63,23 +59,20 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>
   lane: { enter: ['rebuild', 'apply'], move: ['apply'], exit: ['crash', 'apply'] },
   bar: {
     enter: ['store', 'rebuild'],
-    move: ['split', 'defrag', 'apply', 'read'],
+    move: ['apply', 'read'],
     exit: ['crash', 'discard', 'sweep'],
   },
   dot: {
     enter: ['apply', 'rebuild'],
-    move: ['split', 'defrag', 'apply', 'read'],
+    move: ['apply', 'read'],
     exit: ['crash', 'discard', 'sweep'],
   },
   row: {
     enter: ['store', 'restore'],
-    move: ['split', 'defrag', 'apply', 'read'],
+    move: ['apply', 'read'],
     exit: ['crash', 'discard', 'sweep'],
   },
-  leaf: { enter: ['split'], exit: ['defrag'], move: ['split', 'defrag', 'apply', 'read'] },
-  older: { move: ['split', 'defrag', 'apply', 'read'] },
-  page: { enter: ['split'], move: ['defrag', 'split', 'free'], exit: ['defrag'] },
-  snapshot: { enter: ['snapshot'], exit: ['snapshot'] },
+  older: { move: ['apply', 'read'] },
   watch: { move: ['apply'], exit: ['crash', 'cancel'] },
   read: { enter: ['read'], move: ['apply'], exit: ['crash'] },
 }

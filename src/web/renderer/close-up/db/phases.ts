@@ -1,0 +1,68 @@
+import type { StorageStep, StorageView } from '../../../../model/protocol/view/storage.ts'
+import type { FrameContext } from '../../frame.ts'
+import type { Choreography, Way } from '../../inside/choreography.ts'
+import type { StorageChange } from '../../inside/storage-change.ts'
+import type { Piece, PieceKind } from './pieces.ts'
+
+export type Phase = keyof ReturnType<typeof listPhases>
+
+/** The playback milliseconds of a change for which playback does not hold, and the shortest hold that gets all phases. */
+const [QUIET_MS, MIN_HOLD_MS] = [450, 800]
+
+/** Returns the phases in their order, with their playback milliseconds. Without a hold, only rows that fall get a phase. */
+function listPhases(change: StorageChange, isHeld: boolean) {
+  const { before, after, causes, runs, restores, splits } = change
+  const defragments = isHeld && runs && causes.includes('defragmented')
+  const isRewritten = after.db?.pages.txid !== before.db?.pages.txid
+  const commits = isHeld && runs && isRewritten && (splits || causes.includes('db-committed'))
+  const outgrows = commits && before.db?.pages.tree[0]?.span === 0 && after.db?.pages.tree[0]?.span !== 0
+  const reads = isHeld && change.reads
+  return {
+    crash: change.crashes && 1500,
+    restore: restores && 3000,
+    write: isHeld && change.applies && 1000,
+    sweep: runs && countDeletedRows(after) > countDeletedRows(before) && 2600,
+    full: commits && (splits || outgrows) && 1300,
+    reshape: commits && (splits || outgrows || countDeletedRows(before) > 0) && 1300,
+    copy: commits && 1600,
+    switch: commits && 1000,
+    free: commits && 1400,
+    rebuild: defragments && 2800,
+    replace: defragments && 2000,
+    index: reads && 1200,
+    descend: reads && 2400,
+  }
+}
+
+export function countDeletedRows({ db }: StorageView): number {
+  return db?.pages.deletedRows ?? 0
+}
+
+/** The phases in which the tree changes shape. The first that occurs counts. */
+const RESHAPING = ['reshape', 'replace', 'restore', 'index', 'write', 'crash', 'sweep', 'copy'] as const
+
+const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>> = {
+  row: { exit: ['crash', 'sweep', ...RESHAPING] },
+  hole: { enter: ['sweep', ...RESHAPING] },
+  pending: { exit: ['reshape', 'switch', 'crash'] },
+  cell: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['restore'] },
+  content: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['free', 'restore'] },
+  current: { move: ['switch'] },
+  quota: { move: ['copy'] },
+}
+
+/** Returns the choreography for a frame. It depends on the frame because a commit is only explained during a hold. */
+export function choreographyOf(
+  steps: readonly StorageStep[],
+  { viewMs }: FrameContext,
+): Choreography<Piece, Phase> {
+  const isHeld = ({ after }: StorageChange): boolean => {
+    const at = steps.findLast(({ view }) => view === after)?.pos.at ?? 0
+    return viewMs(at + 1) - viewMs(at) >= MIN_HOLD_MS
+  }
+  return {
+    listPhases: (change) => listPhases(change, isHeld(change)),
+    phasesOf: ({ kind }, way) => TIMING[kind]?.[way] ?? RESHAPING,
+    timeWithoutHold: (phases) => ({ ms: Math.min(3, phases.length) * QUIET_MS, delayMs: 0 }),
+  }
+}
