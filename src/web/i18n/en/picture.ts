@@ -291,6 +291,7 @@ export const pictureTexts = {
   leafPage: 'leaf',
   otherPage: 'other',
   freePage: 'free',
+  namedPage: (p: { name: string; id: string }) => `${p.name} · page ${p.id}`,
   rootBucket: 'root bucket',
   inlineBucket: 'key bucket, inline in the root bucket’s page',
   inlineBrief: 'inline',
@@ -305,8 +306,7 @@ export const pictureTexts = {
   newFile: (p: { size: string }) => `new file: ${p.size}`,
   freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
   pagesPerCell: (p: { n: number }) => `${p.n} pages per cell`,
-  sizeInUse: (p: { size: string }) =>
-    `etcd reports ${p.size} in use, counting the pages that the last commit freed`,
+  sizeInUse: (p: { size: string }) => `${p.size} in use, including pages just freed`,
   sizeInUseBrief: (p: { size: string }) => `${p.size} in use`,
   quota: (p: { size: string }) => `quota ${p.size}`,
   inlineNote: 'A small bucket has no page of its own.\nIt gets one when its rows take more than 1 KiB.',

@@ -10,7 +10,7 @@ import { layoutFile } from './file-layout.ts'
 import { fileFooterMarks, fileTitleMarks, stripMarks } from './file.ts'
 import { findFetchedRevision, lookupMarks } from './lookup.ts'
 import { noteMarks } from './notes.ts'
-import { choreographyOf } from './phases.ts'
+import { choreographyOf, listHeldViews } from './phases.ts'
 import type { DbPicture } from './picture.ts'
 import { rowsMarks } from './rows.ts'
 import { layoutTree } from './tree-layout.ts'
@@ -54,8 +54,9 @@ export function dbCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
 function buildPicture({ frame, space, steps }: CloseUpScene): DbPicture | null {
   const bands = measureBands(space)
   const layout = layoutPieces(bands)
-  const blend = blendStates(steps, layout, choreographyOf(steps, frame), frame)
-  return blend?.view.db ? { frame, bands, layout, blend, db: blend.view.db } : null
+  const held = listHeldViews(steps, frame)
+  const blend = blendStates(steps, layout, choreographyOf(held), frame)
+  return blend?.view.db ? { frame, bands, layout, blend, held, db: blend.view.db } : null
 }
 
 function fileMarks(picture: DbPicture, scene: CloseUpScene): readonly Mark[] {

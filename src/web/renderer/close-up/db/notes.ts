@@ -96,7 +96,12 @@ function describeState(view: StorageView, picture: DbPicture): string {
   if (detail.explains === 'row' && newest)
     return `${t('rowKey', { ...newest, isTombstone: newest.value === null })}\n${t('rowKeyNote')}`
   if (view.memory.read !== null) return describeRead(view, 'foundNote', picture)
+  // Background writes get no note, or it would flicker.
+  const isFollowed = picture.held.some(
+    ({ db }) => db?.pages.txid === pages.txid && db.pages.pending.length > 0,
+  )
   if (countDeletedRows(view) > 0) return t('sweepNote', { revision: compacted })
+  if (isFollowed && pages.pending.length > 0) return t('writeNote')
   // A commit alone frees one page per level, and the root bucket's.
   if (compacted > 0 && pages.freeCount > depth + 1)
     return t('freePagesNote', { n: pages.freeCount, size: formatSize(bytes) })

@@ -8,6 +8,8 @@ export type Phase = keyof ReturnType<typeof listPhases>
 
 /** The playback milliseconds of a change for which playback does not hold, and the shortest hold that gets all phases. */
 const [QUIET_MS, MIN_HOLD_MS] = [450, 800]
+/** The number of recent steps that are checked for a hold, which bounds the work per frame. */
+const MAX_CHECKED_STEPS = 64
 
 /** Returns the phases in their order, with their playback milliseconds. Without a hold, only rows that fall get a phase. */
 function listPhases(change: StorageChange, isHeld: boolean) {
@@ -51,17 +53,21 @@ const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>>
   quota: { move: ['copy'] },
 }
 
-/** Returns the choreography for a frame. It depends on the frame because a commit is only explained during a hold. */
-export function choreographyOf(
+/** Returns the states on which playback holds. */
+export function listHeldViews(
   steps: readonly StorageStep[],
   { viewMs }: FrameContext,
-): Choreography<Piece, Phase> {
-  const isHeld = ({ after }: StorageChange): boolean => {
-    const at = steps.findLast(({ view }) => view === after)?.pos.at ?? 0
-    return viewMs(at + 1) - viewMs(at) >= MIN_HOLD_MS
-  }
+): readonly StorageView[] {
+  const instants = steps.slice(-MAX_CHECKED_STEPS).filter(({ pos }, i, all) => all[i + 1]?.pos.at !== pos.at)
+  return instants
+    .filter(({ pos: { at } }) => viewMs(at + 1) - viewMs(at) >= MIN_HOLD_MS)
+    .map(({ view }) => view)
+}
+
+/** Returns the choreography that explains the changes to the states in `held`, and keeps the others quiet. */
+export function choreographyOf(held: readonly StorageView[]): Choreography<Piece, Phase> {
   return {
-    listPhases: (change) => listPhases(change, isHeld(change)),
+    listPhases: (change) => listPhases(change, held.includes(change.after)),
     phasesOf: ({ kind }, way) => TIMING[kind]?.[way] ?? RESHAPING,
     timeWithoutHold: (phases) => ({ ms: Math.min(3, phases.length) * QUIET_MS, delayMs: 0 }),
   }

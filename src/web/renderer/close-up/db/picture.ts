@@ -1,5 +1,6 @@
 import type { DbPageUse } from '../../../../model/protocol/view/db-pages.ts'
 import type { DbView, StorageView } from '../../../../model/protocol/view/storage.ts'
+import { progressIn, type Interval } from '../../animation.ts'
 import type { Frame } from '../../frame.ts'
 import { boxCenter, type Box } from '../../geometry.ts'
 import { findPhase, type Blend, type Live, type PieceLayout } from '../../inside/choreography.ts'
@@ -18,6 +19,8 @@ export interface DbPicture {
   readonly bands: Bands
   readonly layout: PieceLayout<Piece>
   readonly blend: Blend<Piece, Phase>
+  /** The recent states on which playback holds. */
+  readonly held: readonly StorageView[]
   /** The db in the newest state. */
   readonly db: DbView
 }
@@ -33,8 +36,12 @@ export const PAGE_COLORS: Readonly<
   other: { fill: 'l1', line: 'l3' },
 }
 
+const AFTER_NEIGHBORS_MOVED: Interval = { from: 0.5, to: 1 }
+
 export function opacityOf({ enter, exit }: LivePiece): number {
-  return (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+  const entered =
+    enter?.phase === 'reshape' ? progressIn(AFTER_NEIGHBORS_MOVED, enter.progress) : (enter?.progress ?? 1)
+  return entered * (1 - (exit?.progress ?? 0))
 }
 
 /** Returns the state before a transition under way until one of `phases` has come as far as `share`, and then the newest. */

@@ -8,6 +8,7 @@ import {
   clamp,
   formatCoord,
   hatchPath,
+  inflateBox,
   lerp,
   ORIGIN,
   type Box,
@@ -86,14 +87,24 @@ function rowMarks(row: LivePiece<'row'>, picture: DbPicture): readonly Mark[] {
 function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPicture): readonly Mark[] {
   const style = { size: bands.font.small, mono: true }
   const revision = formatRevision(slice)
-  const fits = (text: string): boolean => estimateTextWidth(text, style.size, 640, true) <= box.width - 2
+  const fits = (text: string): boolean => estimateTextWidth(text, style.size, 640, true) <= box.width
   // Keys tend to differ in their last part.
   const key = [slice.key, `…${slice.key.slice(-12)}`, `…${slice.key.slice(-5)}`].find(fits)
   if (!fits(revision)) return []
   const lift = key === undefined || box.height < MIN_TWO_LINE_HEIGHT ? 0 : Math.min(10, box.height / 4)
   return [
-    ...centeredLabel(`${id}:revision`, [revision], { ...box, y: box.y - lift }, { ...style, weight: 680 }),
-    ...centeredLabel(`${id}:key`, lift > 0 && key ? [key] : [], { ...box, y: box.y + lift }, style),
+    ...centeredLabel(
+      `${id}:revision`,
+      [revision],
+      { ...inflateBox(box, 1), y: box.y - 1 - lift },
+      { ...style, weight: 680 },
+    ),
+    ...centeredLabel(
+      `${id}:key`,
+      lift > 0 && key ? [key] : [],
+      { ...inflateBox(box, 1), y: box.y - 1 + lift },
+      style,
+    ),
   ]
 }
 

@@ -93,7 +93,7 @@ function placeColumns(
   bands: Bands,
 ): readonly Piece[] {
   const { leaves, isNarrow } = bands
-  const [gap, foldWidth] = isNarrow ? [6, 48] : [14, 72]
+  const [gap, foldWidth] = isNarrow ? [6, 48] : [10, 72]
   const capacityOf = ({ span }: DbPageView): number => (span || INLINE_SHARE) * pageBytes
   // A leaf with overflow pages is at most twice as wide as the others.
   const drawnBytesOf = (page: DbPageView): number => Math.min(capacityOf(page), 2 * pageBytes)
@@ -167,7 +167,7 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
   const levels = drawn.at(-1)?.level ?? 0
   const height = Math.min(MAX_BRANCH_HEIGHT, band.height / (levels + 1.4))
   const gap = (band.height - levels * height) / (levels + 1)
-  const padding = isNarrow ? 10 : 28
+  const padding = isNarrow ? 10 : 32
   return Array.from({ length: levels }, (_, level) => {
     const y = band.y + (level + 0.85) * gap + level * height
     let x = 0
@@ -180,7 +180,9 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
       .flatMap((page, i): readonly Piece[] => {
         x += i > 0 ? padding : 0
         const owner = pieceIdOf(page)
-        const tab = poseOf(take(isNarrow && levels > 1 ? String(page.id) : `branch ${page.id}`))
+        const tab = poseOf(
+          take(isNarrow ? (levels > 1 ? String(page.id) : `branch ${page.id}`) : `branch · page ${page.id}`),
+        )
         const pointers = listPointers(page, drawn, columns).map(({ target, separator }): Piece => {
           const pose = poseOf(take(formatSeparator(separator)))
           return { kind: 'pointer', id: `${owner}>${target}`, pose, owner, target, separator }

@@ -20,7 +20,7 @@ import { formatRevision } from './pieces.ts'
 import { formatSeparator, LEAF_HEADER, MIN_TALL_LEAF } from './tree-layout.ts'
 
 /** The widths in pixels of the boxes of the meta page and the root bucket, and of the arrow between them. */
-const TOP_WIDTHS = { wide: [112, 170, 40], narrow: [76, 136, 22] } as const
+const TOP_WIDTHS = { wide: [116, 204, 36], narrow: [76, 136, 22] } as const
 const EDGE = { stroke: 'l3', width: 1.5 } as const
 /** The progress of the `switch` phase at which the other meta page becomes current. */
 export const SWITCH_AT = 0.5
@@ -91,6 +91,16 @@ function formatTreePageId({ id, page }: LivePiece<'leaf' | 'branch'>, picture: D
   return formatPageId(page.id, findBefore, picture)
 }
 
+/** Returns the labels of a page, longest first. A page that has no ID yet has only its name. */
+function listPageNames(
+  kind: 'metaPage' | 'rootBucket' | 'branchPage' | 'leafPage',
+  id: string,
+  { frame: { t } }: DbPicture,
+): readonly string[] {
+  const name = t(kind)
+  return id === '' ? [name] : [t('namedPage', { name, id }), `${name} ${id}`, id]
+}
+
 function topMarks(picture: DbPicture): readonly Mark[] {
   const { frame, bands, db } = picture
   const { meta, root } = topBoxesOf(bands)
@@ -104,7 +114,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
       fill: 'i1',
       item: pageItem(picture, metaPage, frame.t('metaPage'), meta),
     }),
-    ...centeredLabel('db:meta:label', [`${frame.t('metaPage')} ${metaPage}`], meta, {
+    ...centeredLabel('db:meta:label', listPageNames('metaPage', String(metaPage), picture), meta, {
       size,
       weight: 640,
       fill: 'bg0',
@@ -113,7 +123,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
       fill: PAGE_COLORS.root.fill,
       item: pageItem(picture, rootPage, frame.t('rootBucket'), root),
     }),
-    ...centeredLabel('db:root:label', [`${frame.t('rootBucket')} ${id}`, id], root, { size, weight: 640 }),
+    ...centeredLabel('db:root:label', listPageNames('rootBucket', id, picture), root, { size, weight: 640 }),
   ]
 }
 
@@ -125,7 +135,12 @@ function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly 
   const style = { size: picture.bands.font.small + 1, weight: 640 }
   const marks = [
     shapeMark(id, boxPath(pose, 3), { fill, stroke: line, item }),
-    ...centeredLabel(`${id}:label`, [`${name} ${pageId}`, pageId, String(page.id)], pose, style),
+    ...centeredLabel(
+      `${id}:label`,
+      [...listPageNames('branchPage', pageId, picture), String(page.id)],
+      pose,
+      style,
+    ),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(branch) })
 }
@@ -189,7 +204,7 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
   const names =
     page.id === 0
       ? [frame.t('inlineBucket'), frame.t('inlineBrief')]
-      : [`${frame.t('leafPage')} ${pageId}`, pageId]
+      : listPageNames('leafPage', pageId, picture)
   const slices = page.slices ?? []
   const rows = sum(slices, (slice) => slice.rows)
   const range = slices[0]
