@@ -263,15 +263,20 @@ function showLease(from: Rehearsal, member: Name): PlanResult {
   return ok(rehearsal.toPlan())
 }
 
-/** Overwrites one key with more than a page of values, so that a leaf splits and a compaction can free pages. */
+/**
+ * Writes more than a page of values, so that a leaf splits. The first goes to a key of its own, for a lookup to find. The
+ * others overwrite one key, so that a compaction can free their pages.
+ */
 function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const contact = contactFor(rehearsal, member) ?? member
-  // The writes are close together, so that one backend commit splits the leaf.
-  const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter) => {
-    const put = rehearsal.send({ verb: 'put', key: 'blob', value: letter.repeat(LARGE_VALUE_BYTES) }, contact)
-    rehearsal.wait(BURST_MICROS / 8)
-    return put
-  })
+  const ownKey = `doc${(rehearsal.sim.member(member).server?.kv.rev ?? 0) % 10}`
+  // The writes go together, so that one backend commit splits the leaf.
+  const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter, i) =>
+    rehearsal.send(
+      { verb: 'put', key: i === 0 ? ownKey : 'blob', value: letter.repeat(LARGE_VALUE_BYTES) },
+      contact,
+    ),
+  )
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
   if (last()?.state !== 'ok') return err(obstacleOf(last()))

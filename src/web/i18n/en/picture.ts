@@ -329,8 +329,8 @@ export const pictureTexts = {
   freeNote: 'Commit, 3 of 3: free the old pages.\nThe next commit can reuse them.',
   sweepNote: (p: { revision: number }) =>
     `Compaction at revision ${p.revision} deletes old rows.\nEach key keeps the value that it had then.`,
-  freePagesNote: (p: { n: number; size: string }) =>
-    `${p.n} pages are free, but the file is still ${p.size}.\nFree pages stay in the file for later writes. Only defragmentation removes them.`,
+  freePagesNote: (p: { n: number }) =>
+    `${p.n} pages are free, but the file does not shrink.\nFree pages stay in the file for later writes. Only defragmentation removes them.`,
   rebuildNote: 'Defragmentation copies the rows into a new file.\nThe free pages are left behind.',
   replaceNote: (p: { before: string; size: string }) =>
     `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}.`,

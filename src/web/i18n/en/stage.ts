@@ -75,6 +75,7 @@ export const stageTexts = {
   'part entry': (p: { text: string }) => `Raft log entry ${p.text}`,
   'part wal-segment': (p: { text: string }) => `WAL segment ${p.text}`,
   'part key': (p: { text: string }) => `Key ${p.text}`,
+  'part db-page': (p: { text: string }) => `Page ${p.text}`,
   'part db-row': (p: { text: string }) => `Revision ${p.text}`,
   'drag read': 'Drag the line to see the values at another revision, or use the arrow keys.',
   'drag compact': 'Drag the line to choose where history begins. The struck-out values will be deleted.',

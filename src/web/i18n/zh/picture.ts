@@ -305,7 +305,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   freeNote: '提交第 3 步：释放旧的页。\n下一次提交可以重用它们。',
   sweepNote: (p) => `压缩到修订号 ${p.revision}，删除旧的行。\n每个键保留它当时的值。`,
   freePagesNote: (p) =>
-    `${p.n} 页空闲，但文件仍是 ${p.size}。\n空闲页留在文件里供以后写入，只有碎片整理才会去掉它们。`,
+    `${p.n} 页空闲，但文件不会缩小。\n空闲页留在文件里供以后写入，只有碎片整理才会去掉它们。`,
   rebuildNote: '碎片整理把各行复制到一个新文件里。\n空闲页不会被复制。',
   replaceNote: (p) => `新文件替换旧文件。\ndb 从 ${p.before} 变为 ${p.size}。`,
   overQuotaNote: '文件超出了配额。\nNOSPACE 告警会拒绝所有 put。',

@@ -74,6 +74,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   'part entry': (p) => `Raft 日志条目 ${p.text}`,
   'part wal-segment': (p) => `段 ${p.text}`,
   'part key': (p) => `键 ${p.text}`,
+  'part db-page': (p) => `页 ${p.text}`,
   'part db-row': (p) => `修订号 ${p.text}`,
   'drag read': '拖动竖线，查看其他修订号时的值，也可以用方向键。',
   'drag compact': '拖动竖线，选择历史从哪里开始。划掉的值会被删除。',

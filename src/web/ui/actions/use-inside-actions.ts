@@ -76,7 +76,7 @@ export function useInsideActions(name: Name) {
   const [read, compact] = [drag('read'), drag('compact')]
   const deleteKey = write('delete', t('delete', { key }), () => ({ verb: 'del', key }))
   const [purge, tornWrite, fillPage] = [plan('purge'), plan('torn-write'), plan('fill-page')]
-  const defragment = ask(t('defragment'), { verb: 'defragment' })
+  const { lookUp, compactAll, defragment } = useDbActions(name, ask)
   return {
     power: {
       id: 'power',
@@ -92,7 +92,7 @@ export function useInsideActions(name: Name) {
       overview: [writeTen, read, compact],
       wal: [writeTen, purge, tornWrite],
       revisions: [deleteKey, read, compact],
-      db: [fillPage, compact, defragment],
+      db: [fillPage, lookUp, compactAll, defragment],
     } as const,
     keys: [
       writeTen,
@@ -110,8 +110,42 @@ export function useInsideActions(name: Name) {
       ...(compacted > 1 ? [ask(t('watchCompacted'), watchFrom(compacted - 1))] : []),
       plan('lease'),
     ],
-    files: [fillPage, defragment, purge, plan('snapshot-transfer'), tornWrite],
+    files: [fillPage, lookUp, compactAll, defragment, purge, plan('snapshot-transfer'), tornWrite],
   }
+}
+
+/** Returns the requests that the db close-up shows. Each opens it first. */
+function useDbActions(name: Name, ask: (label: string, request: ClientRequest) => BarAction) {
+  const t = useT('actions')
+  const session = useSession()
+  const { key, revision, isCompacted } = useApp((state) => {
+    const { memory, db } = selectStorage(state) ?? {}
+    const newest = memory?.revision ?? 0
+    return { key: selectLookupKey(state), revision: newest, isCompacted: (db?.compacted ?? 0) >= newest }
+  })
+  const inCloseUp = (action: BarAction, isPointless = false): BarAction => ({
+    ...action,
+    isDisabled: action.isDisabled === true || isPointless,
+    run: () => {
+      session.lookInside(name, 'db')
+      action.run()
+    },
+  })
+  return {
+    lookUp: inCloseUp(ask(t('lookUp', { key }), { verb: 'get', key, serializable: true })),
+    compactAll: inCloseUp(
+      ask(t('compactAll'), { verb: 'compaction', revision, physical: false }),
+      isCompacted,
+    ),
+    defragment: inCloseUp(ask(t('defragment'), { verb: 'defragment' })),
+  }
+}
+
+/** Returns the selected key, or else the listed one that has not changed for longest, whose row is deepest in the past. */
+function selectLookupKey(state: AppState): string {
+  const rows = selectStorage(state)?.db?.rows ?? []
+  const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
+  return selectedKeyText(state.view.selection) ?? oldest?.key ?? samplePair(0).key
 }
 
 /** Returns the selected key, or else the last written one that still exists. */

@@ -40,7 +40,7 @@ export function InsideControls({
 
 /** The least width and height of a part's button, in pixels (WCAG 2.5.8). */
 const MIN_PART_SIZE = 24
-const PART_KINDS = ['entry', 'wal-segment', 'key', 'db-row'] as const
+const PART_KINDS = ['entry', 'wal-segment', 'key', 'db-row', 'db-page'] as const
 
 /** One tab stop that lets the keyboard and a screen reader go through the entries, segments, keys and rows. */
 function PartButtons({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {

@@ -138,9 +138,9 @@ export function lerpBox(from: Box, to: Box, share: number): Box {
 export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   const { frame, bands } = picture
   const { fileTitle: box, font } = bands
-  const { bytes } = stateAt(picture, ['copy', 'replace'], 0.5).db ?? picture.db
+  const { bytes } = stateAt(picture, ['copy', 'replace']).db ?? picture.db
   const { count, freeCount, bytesInUse, pagesPerCell } = (
-    stateAt(picture, ['free', 'replace'], 0.5).db ?? picture.db
+    stateAt(picture, ['free', 'replace']).db ?? picture.db
   ).pages
   const title = frame.t('dbFile', { size: formatSize(bytes) })
   const y = box.y + box.height - 0.5 * font.title

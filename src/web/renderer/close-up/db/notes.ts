@@ -103,8 +103,7 @@ function describeState(view: StorageView, picture: DbPicture): string {
   if (countDeletedRows(view) > 0) return t('sweepNote', { revision: compacted })
   if (isFollowed && pages.pending.length > 0) return t('writeNote')
   // A commit alone frees one page per level, and the root bucket's.
-  if (compacted > 0 && pages.freeCount > depth + 1)
-    return t('freePagesNote', { n: pages.freeCount, size: formatSize(bytes) })
+  if (compacted > 0 && pages.freeCount > depth + 1) return t('freePagesNote', { n: pages.freeCount })
   if (view.memory.hasNoSpaceAlarm) return t(bytes > view.memory.quotaBytes ? 'overQuotaNote' : 'alarmNote')
   return t(pages.tree[0]?.span === 0 ? 'inlineNote' : depth === 1 ? 'leafNote' : 'treeNote')
 }

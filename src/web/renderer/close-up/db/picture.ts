@@ -3,7 +3,7 @@ import type { DbView, StorageView } from '../../../../model/protocol/view/storag
 import { progressIn, type Interval } from '../../animation.ts'
 import type { Frame } from '../../frame.ts'
 import { boxCenter, type Box } from '../../geometry.ts'
-import { findPhase, type Blend, type Live, type PieceLayout } from '../../inside/choreography.ts'
+import { type Blend, type Live, type Passage, type PieceLayout } from '../../inside/choreography.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import type { ColorToken, Mark, MarkItem } from '../../mark.ts'
 import { BASELINE_EMS } from '../../text-width.ts'
@@ -36,20 +36,30 @@ export const PAGE_COLORS: Readonly<
   other: { fill: 'l1', line: 'l3' },
 }
 
-const AFTER_NEIGHBORS_MOVED: Interval = { from: 0.5, to: 1 }
+/** When the tree changes shape, pieces leave before their neighbors arrive, and enter after those have made room. */
+const EARLY: Interval = { from: 0, to: 0.45 }
+const LATE: Interval = { from: 0.5, to: 1 }
 
 export function opacityOf({ enter, exit }: LivePiece): number {
-  const entered =
-    enter?.phase === 'reshape' ? progressIn(AFTER_NEIGHBORS_MOVED, enter.progress) : (enter?.progress ?? 1)
-  return entered * (1 - (exit?.progress ?? 0))
+  return (enter ? progressOf(enter, LATE) : 1) * (exit ? 1 - progressOf(exit, EARLY) : 1)
 }
 
-/** Returns the state before a transition under way until one of `phases` has come as far as `share`, and then the newest. */
-export function stateAt({ blend }: DbPicture, phases: readonly Phase[], share: number): StorageView {
-  const waiting = phases
-    .map((phase) => findPhase(blend, phase))
-    .find((one) => one !== null && one.progress < share)
-  return waiting?.transition.before ?? blend.view
+function progressOf({ phase, progress, transition }: Passage<Phase>, interval: Interval): number {
+  return phase === 'reshape' || phase === 'replace'
+    ? progressIn(interval, transition.phases.get(phase) ?? 1)
+    : progress
+}
+
+/**
+ * Returns the state that a label describes. It changes halfway through the first of `phases` that a transition has, or else
+ * as the transition settles.
+ */
+export function stateAt({ blend }: DbPicture, phases: readonly Phase[]): StorageView {
+  const waiting = blend.transitions.find(
+    (transition) =>
+      (transition.phases.get(phases.find((phase) => transition.phases.has(phase)) ?? 'settle') ?? 1) < 0.5,
+  )
+  return waiting?.before ?? blend.view
 }
 
 /** Returns the item of a mark that stands for a page. Its text starts with the page ID. */

@@ -1,5 +1,6 @@
 import { sum } from 'd3'
 
+import type { DbPageView } from '../../../../model/protocol/view/db-pages.ts'
 import type { StorageView } from '../../../../model/protocol/view/storage.ts'
 import { boxAround, boxCenter, boxPath, formatCoord, ORIGIN, type Box, type Point } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
@@ -22,8 +23,6 @@ import { formatSeparator, LEAF_HEADER, MIN_TALL_LEAF } from './tree-layout.ts'
 /** The widths in pixels of the boxes of the meta page and the root bucket, and of the arrow between them. */
 const TOP_WIDTHS = { wide: [116, 204, 36], narrow: [76, 136, 22] } as const
 const EDGE = { stroke: 'l3', width: 1.5 } as const
-/** The progress of the `switch` phase at which the other meta page becomes current. */
-export const SWITCH_AT = 0.5
 
 /** Draws the pages from the current meta page down to the leaves, without the rows. */
 export function treeMarks(picture: DbPicture): readonly Mark[] {
@@ -70,25 +69,26 @@ function edgeMarks(pointer: LivePiece<'pointer'>, picture: DbPicture): readonly 
   return end === null ? [] : [shapeMark(`${pointer.id}:edge`, edgePath(bottomOf(pointer.pose), end), paint)]
 }
 
-/** Returns how to write a page's ID: as "7 → 9" while a commit moves it, and as before until then. */
-function formatPageId(
-  now: number,
-  findBefore: (view: StorageView) => number | undefined,
-  picture: DbPicture,
-): string {
+/** Returns a page's ID in a state, or 0 if it has none there. */
+type PageIdIn = (view: StorageView) => number
+
+/** Formats a page's ID: as "7 → 9" while a commit moves it, and as '' while it has none. */
+function formatPageId(idIn: PageIdIn, picture: DbPicture): string {
   const { transition, progress = 0 } = findPhase(picture.blend, 'copy') ?? {}
-  const before = findBefore(transition?.before ?? stateAt(picture, ['replace'], SWITCH_AT))
-  if (before === now || transition?.phases.get('free') === 1) return String(now)
-  if (progress === 0) return before ? String(before) : ''
-  return before ? `${before} → ${now}` : String(now)
+  const isMoving = transition !== undefined && progress > 0 && transition.phases.get('free') !== 1
+  const views = isMoving ? [transition.before, transition.after] : [stateAt(picture, ['copy', 'replace'])]
+  return [...new Set(views.map(idIn))].filter((id) => id > 0).join(' → ')
 }
 
-function formatTreePageId({ id, page }: LivePiece<'leaf' | 'branch'>, picture: DbPicture): string {
-  const findBefore = (view: StorageView): number | undefined => {
+/** After a merge, the leaf in a position may be another one, so a page is only traced back to one with the same start. */
+function formatTreePageId(id: string, page: DbPageView, picture: DbPicture): string {
+  return formatPageId((view) => {
     const piece = picture.layout(view).get(id)
-    return piece?.kind === 'leaf' || piece?.kind === 'branch' ? piece.page.id : undefined
-  }
-  return formatPageId(page.id, findBefore, picture)
+    const isPage = piece?.kind === 'leaf' || piece?.kind === 'branch'
+    return isPage && (page.firstLeaf === 0 || piece.page.separator?.main === page.separator?.main)
+      ? piece.page.id
+      : 0
+  }, picture)
 }
 
 /** Returns the labels of a page, longest first. A page that has no ID yet has only its name. */
@@ -104,9 +104,9 @@ function listPageNames(
 function topMarks(picture: DbPicture): readonly Mark[] {
   const { frame, bands, db } = picture
   const { meta, root } = topBoxesOf(bands)
-  const metaPage = (stateAt(picture, ['switch', 'replace'], SWITCH_AT).db ?? db).pages.txid % 2
+  const metaPage = (stateAt(picture, ['switch', 'replace']).db ?? db).pages.txid % 2
   const { rootPage } = db.pages
-  const id = formatPageId(rootPage, (view) => view.db?.pages.rootPage, picture)
+  const id = formatPageId((view) => view.db?.pages.rootPage ?? 0, picture)
   const [size, y] = [bands.font.small + Number(!bands.isNarrow), boxCenter(root).y]
   return [
     shapeMark('db:meta:arrow', `M${meta.x + meta.width} ${y}H${root.x}m-6-4l6 4l-6 4`, EDGE),
@@ -129,7 +129,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
 
 function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, page, exit } = branch
-  const [name, pageId] = [picture.frame.t('branchPage'), formatTreePageId(branch, picture)]
+  const [name, pageId] = [picture.frame.t('branchPage'), formatTreePageId(id, page, picture)]
   const { fill, line } = PAGE_COLORS.branch
   const item = exit ? undefined : pageItem(picture, page.id, name, pose)
   const style = { size: picture.bands.font.small + 1, weight: 640 }
@@ -198,9 +198,9 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
 function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[] {
   const { frame, bands, db, layout } = picture
   const { id, pose, exit } = leaf
-  const before = layout(stateAt(picture, ['reshape', 'replace'], SWITCH_AT)).get(id)
+  const before = layout(stateAt(picture, ['reshape', 'replace', 'copy'])).get(id)
   const { page, capacityBytes } = before?.kind === 'leaf' ? before : leaf
-  const pageId = formatTreePageId(leaf, picture)
+  const pageId = formatTreePageId(id, page, picture)
   const names =
     page.id === 0
       ? [frame.t('inlineBucket'), frame.t('inlineBrief')]
