@@ -1,14 +1,15 @@
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 
+import type { Lang } from '../src/base/lang.ts'
 import { Rng } from '../src/base/rng.ts'
 import type { ClientRequest } from '../src/model/input/client-request.ts'
 import type { Input } from '../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../src/model/position.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import type { SimMember } from '../src/sim/cluster/member.ts'
-import { pictureTexts as chinese } from '../src/web/i18n/zh/picture.ts'
+import { loadTranslations } from '../src/web/i18n/texts.ts'
 import { boxCenter, distance, overlapArea } from '../src/web/renderer/geometry.ts'
-import type { PictureTexts, StageMoment, StageOptions } from '../src/web/renderer/input.ts'
+import type { StageMoment, StageOptions } from '../src/web/renderer/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
@@ -27,6 +28,8 @@ const SIZES = [
   { width: 390, height: 460 },
   { width: 360, height: 322 },
 ] as const
+
+beforeAll(() => loadTranslations('zh'))
 
 const send = (request: ClientRequest): Input => ({ kind: 'client', client: 'c1', request, to: ['n1'] })
 const put = (key: string, bytes: number): Input => send({ verb: 'put', key, value: 'v'.repeat(bytes) })
@@ -67,13 +70,13 @@ function randomGroups(seed: number, count: number): readonly (readonly Input[])[
 function drawAtRest(
   run: SeekableRun,
   overrides: Partial<StageOptions & StageMoment> = {},
-  t?: PictureTexts,
+  lang: Lang = 'en',
 ): readonly Mark[] {
   const { sim } = run
   const storage = new StorageRecorder(run, INSIDE).recent.slice(-1)
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const moment = { inside: INSIDE, storage, at: sim.pos.at, isStill: true, size: SIZES[0], ...overrides }
-  return drawTestStage(world, moment, undefined, t).marks
+  return drawTestStage(world, moment, null, lang).marks
 }
 
 function runTo(recording: Recording, at: number): SeekableRun {
@@ -157,20 +160,12 @@ function expectPictureToMatch(marks: readonly Mark[], member: SimMember): void {
   expectTreeToMatch(marks, db)
 }
 
-const IN_CHINESE = Object.assign(
-  (key: keyof typeof chinese, params: never) => {
-    const text = chinese[key]
-    return typeof text === 'function' ? text(params) : text
-  },
-  { lang: 'zh' },
-) as PictureTexts
-
 /** Lists the texts that are too small, shortened, off the stage or on top of each other, at any size and in either language. */
 function findTextProblems(run: SeekableRun): readonly string[] {
   const storage = new StorageRecorder(run, INSIDE).recent.slice(-1)
   return SIZES.flatMap((size) =>
-    [undefined, IN_CHINESE].flatMap((t) => {
-      const marks = drawAtRest(run, { size, storage }, t)
+    (['en', 'zh'] as const).flatMap((lang) => {
+      const marks = drawAtRest(run, { size, storage }, lang)
       const texts = marks.flatMap((mark) => (mark.kind === 'text' ? { ...mark, box: textBox(mark) } : []))
       const problems = texts.flatMap(({ id, box, text, size: fontSize }, i) => [
         ...(fontSize < 12 ? [`${id} is small`] : []),

@@ -1,3 +1,4 @@
+import type { Lang } from '../../src/base/lang.ts'
 import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
 import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
@@ -113,6 +114,7 @@ export function drawTestStage(
   world: World,
   overrides: Partial<StageOptions & StageMoment> = {},
   tween: LayoutTween | null = null,
+  lang: Lang = 'en',
 ): StageDrawing {
   const input = {
     ...STILL_OPTIONS,
@@ -128,5 +130,5 @@ export function drawTestStage(
     restedAt: null,
     ...overrides,
   }
-  return buildStageDrawing(input, input, createCatalogTranslator('picture', 'en'), tween)
+  return buildStageDrawing(input, input, createCatalogTranslator('picture', lang), tween)
 }

@@ -314,7 +314,7 @@ export const pictureTexts = {
   treeNote:
     'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
   rowKeyNote: 'The tree is sorted by this key.',
-  downNote: 'The open transaction was in memory, and is gone.\nThe file keeps the tree of the last commit.',
+  dbDownNote: 'The open transaction was in memory, and is gone.\nThe file keeps the tree of the last commit.',
   restoreNote:
     'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',
   writeNote: 'A write adds a row to the open transaction.\nThe file does not change until the next commit.',
@@ -331,12 +331,12 @@ export const pictureTexts = {
     `Compaction at revision ${p.revision} deletes old rows.\nEach key keeps the value that it had then.`,
   freePagesNote: (p: { n: number }) =>
     `${p.n} pages are free, but the file does not shrink.\nFree pages stay in the file for later writes. Only defragmentation removes them.`,
-  rebuildNote: 'Defragmentation copies the rows into a new file.\nThe free pages are left behind.',
+  dbRebuildNote: 'Defragmentation copies the rows into a new file.\nThe free pages are left behind.',
   replaceNote: (p: { before: string; size: string }) =>
     `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}.`,
   overQuotaNote: 'The file has outgrown its quota.\nThe NOSPACE alarm rejects every put.',
   alarmNote: 'The file is within its quota, but the alarm is raised.\nPuts fail until you disarm it.',
-  indexNote: (p: LookupFacts) =>
+  dbIndexNote: (p: LookupFacts) =>
     `The key index says: ${p.key} is at revision ${p.revision}.\nThe tree is sorted by revision, so it cannot find a key.`,
   descendNote: (p: LookupFacts) =>
     `Revision ${p.revision} descends the tree.\nA branch leads to the last page that starts at or before ${p.revision}.`,

@@ -293,7 +293,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   leafNote: '所有的行都在一个叶子页里。\n新的修订号追加在末尾，直到这一页写满。',
   treeNote: '叶子页按修订号的顺序存放各行。\n分支页记录每个子页的第一个修订号。',
   rowKeyNote: 'B+ 树按这个键排序。',
-  downNote: '未提交的事务在内存里，已经丢失。\n文件里仍是上次提交的那棵树。',
+  dbDownNote: '未提交的事务在内存里，已经丢失。\n文件里仍是上次提交的那棵树。',
   restoreNote: '领导者的快照替换了整个文件。\n它是领导者 db 的逐页副本。',
   writeNote: '一次写入向未提交的事务添加一行。\n下次提交之前，文件不会改变。',
   fullNote: '最后一个叶子页满了。\n这一页已经放不下这些行。',
@@ -306,11 +306,11 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   sweepNote: (p) => `压缩到修订号 ${p.revision}，删除旧的行。\n每个键保留它当时的值。`,
   freePagesNote: (p) =>
     `${p.n} 页空闲，但文件不会缩小。\n空闲页留在文件里供以后写入，只有碎片整理才会去掉它们。`,
-  rebuildNote: '碎片整理把各行复制到一个新文件里。\n空闲页不会被复制。',
+  dbRebuildNote: '碎片整理把各行复制到一个新文件里。\n空闲页不会被复制。',
   replaceNote: (p) => `新文件替换旧文件。\ndb 从 ${p.before} 变为 ${p.size}。`,
   overQuotaNote: '文件超出了配额。\nNOSPACE 告警会拒绝所有 put。',
   alarmNote: '文件没有超出配额，但告警还在。\n解除告警之前，put 都会失败。',
-  indexNote: (p) => `键索引给出：${p.key} 在修订号 ${p.revision}。\nB+ 树按修订号排序，不能直接查找键。`,
+  dbIndexNote: (p) => `键索引给出：${p.key} 在修订号 ${p.revision}。\nB+ 树按修订号排序，不能直接查找键。`,
   descendNote: (p) =>
     `带着修订号 ${p.revision} 沿树向下查找。\n分支页指向起点不大于 ${p.revision} 的最后一个子页。`,
   searchLeafNote: (p) => `只需查找一个叶子页。\n各行是有序的，很快就能找到修订号 ${p.revision}。`,

@@ -78,11 +78,11 @@ function describePhase(phase: Phase, { before, after }: Transition<Phase>, pictu
     case 'free':
       return compacts ? describeState(after, picture) : t('freeNote')
     case 'rebuild':
-      return t('rebuildNote')
+      return t('dbRebuildNote')
     case 'replace':
       return t('replaceNote', sizes)
     case 'index':
-      return describeRead(after, 'indexNote', picture)
+      return describeRead(after, 'dbIndexNote', picture)
     case 'descend':
       return describeRead(after, 'descendNote', picture)
   }
@@ -92,7 +92,7 @@ function describeState(view: StorageView, picture: DbPicture): string {
   const { t, detail } = picture.frame
   const { bytes, pages, depth, rows, compacted } = view.db ?? picture.db
   const newest = rows.at(-1)
-  if (view.memory === null) return t('downNote')
+  if (view.memory === null) return t('dbDownNote')
   if (detail.explains === 'row' && newest)
     return `${t('rowKey', { ...newest, isTombstone: newest.value === null })}\n${t('rowKeyNote')}`
   if (view.memory.read !== null) return describeRead(view, 'foundNote', picture)
@@ -110,7 +110,7 @@ function describeState(view: StorageView, picture: DbPicture): string {
 
 function describeRead(
   view: StorageView,
-  note: 'indexNote' | 'descendNote' | 'foundNote',
+  note: 'dbIndexNote' | 'descendNote' | 'foundNote',
   { frame: { t }, bands, db }: DbPicture,
 ): string {
   const { pages, rows, depth } = view.db ?? db
@@ -119,6 +119,6 @@ function describeRead(
   if (found === null) return t('notFoundNote', { key })
   const value = truncateText(rows.find((row) => row === found)?.value ?? '', MAX_QUOTE_WIDTH, bands.font.note)
   const facts = { key, value, revision: formatRevision(found) }
-  if (note !== 'indexNote' && findLeaf(pages, found) === undefined) return t('bufferedNote', facts)
+  if (note !== 'dbIndexNote' && findLeaf(pages, found) === undefined) return t('bufferedNote', facts)
   return t(note === 'descendNote' && depth === 1 ? 'searchLeafNote' : note, facts)
 }
